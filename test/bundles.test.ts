@@ -1,16 +1,16 @@
-/** What may be inside each bundle, and how big it may grow. `npm run build` makes them. */
+/** Tests the contents and size of each bundle. Run `npm run build` first. */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 
 const root = join(import.meta.dirname, '..')
 
-/** Sizes are the real ones and a tenth: what grows more is looked at, and the number changed by hand. */
+/** Limits for one bundle. The size limit is the actual size plus 10%, so review any larger growth before raising it. */
 interface BundleLimits {
   readonly file: string
-  /** Inputs that must not be in it. */
+  /** Input files that the bundle must not contain. */
   readonly forbiddenInputs: RegExp
-  /** Modules that it may ask of its host. */
+  /** External modules that the bundle may import from its runtime. */
   readonly allowedExternals: RegExp
   readonly maxKilobytes: number
 }
@@ -78,15 +78,15 @@ describe.each(Object.entries(bundles))('%s', (name, limits) => {
   const metaPath = join(root, `dist/meta/${name}.json`)
   const meta: Metafile = existsSync(metaPath) ? JSON.parse(readFileSync(metaPath, 'utf8')) : { inputs: {}, outputs: {} }
 
-  test('is built: npm run build', () => {
+  test('has been built (npm run build)', () => {
     expect(existsSync(metaPath) && existsSync(join(root, limits.file))).toBe(true)
   })
 
-  test('holds only what belongs there', () => {
+  test('contains no forbidden inputs', () => {
     expect(Object.keys(meta.inputs).filter(input => limits.forbiddenInputs.test(input))).toEqual([])
   })
 
-  test('asks nothing of its host but what that has', () => {
+  test('imports only modules that its runtime provides', () => {
     const externals = Object.values(meta.outputs).flatMap(output =>
       output.imports.filter(({ external }) => external).map(({ path }) => path),
     )

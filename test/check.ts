@@ -1,6 +1,6 @@
 /**
- * The few functions by which tests ask the product about a fixture. Nobody else calls its API, so that a change of the
- * API edits only these.
+ * Test helpers that analyze a fixture and compare the findings with its marks. Tests use these instead of the workspace
+ * API, so that an API change affects only this file.
  */
 import { expect } from 'vitest'
 import { expandOccurrences, type Finding } from '../server/src/core/findings/finding.ts'
@@ -12,16 +12,20 @@ import { createWorkspace } from '../server/src/core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../server/src/core/workspace/workspace-options.ts'
 import { type Fixture, type Mark, parseFixture } from './fixture.ts'
 
-/** The day on which fixtures play, where they do not say. */
+/** The current date for fixtures that do not specify one. */
 const defaultToday = '2026-06-01'
 
-/** What is said of a fixture: of one with an edit, what is new with it. */
+/**
+ * Returns the findings of a fixture. If the fixture has an `#- edit` directive, returns only the findings that the edit
+ * adds.
+ */
 export function analyzeFixture(fixture: Fixture): Pick<Snapshot, 'findings'> {
   if (!fixture.before) return buildSnapshot(fixture)
   const before = buildSnapshot({ ...fixture, files: fixture.before })
   return { findings: compareRevisions(before, buildSnapshot(fixture), fixture.today ?? defaultToday).added }
 }
 
+/** Loads the files of a fixture into a new workspace and returns its snapshot. */
 export function buildSnapshot(fixture: Fixture): Snapshot {
   const options: WorkspaceOptions = {
     today: fixture.today ?? defaultToday,
@@ -33,17 +37,17 @@ export function buildSnapshot(fixture: Fixture): Snapshot {
   return workspace.snapshot()
 }
 
-/** Every finding is marked and every mark is found. */
+/** Asserts that every finding has a mark and every mark has a finding. */
 export function check(text: string): void {
   compareWithMarks(parseFixture(text), () => true)
 }
 
-/** As `check`, for the findings of one rule (`group/rule`) or group (`group`). */
+/** Like `check`, but only for the findings of one rule (`group/rule`) or group (`group`). */
 export function checkOnly(ruleOrGroup: string, text: string): void {
   compareWithMarks(parseFixture(text), rule => rule === ruleOrGroup || rule.startsWith(`${ruleOrGroup}/`))
 }
 
-/** The findings of one rule or group, one for each place. */
+/** Returns the findings of one rule or group in a fixture, with one finding per occurrence. */
 export function getFindings(ruleOrGroup: string, text: string): readonly Finding[] {
   return analyzeFixture(parseFixture(text))
     .findings.flatMap(expandOccurrences)
@@ -51,8 +55,8 @@ export function getFindings(ruleOrGroup: string, text: string): readonly Finding
 }
 
 /**
- * The first fix of the only finding of `rule` in `before` gives the files of `after`, which has no finding of that
- * rule.
+ * Asserts that `before` has exactly one finding of `rule`, that its first fix produces the files of `after`, and that
+ * `after` has no finding of that rule.
  */
 export function checkFix(rule: string, before: string, after: string): void {
   const fixture = parseFixture(before)
@@ -90,7 +94,7 @@ function compareWithMarks(fixture: Fixture, includesRule: (rule: string) => bool
   expect.fail(lines.join('\n'))
 }
 
-/** Whether a mark is at the finding's place (its first line) and says what the finding says. */
+/** Checks whether a mark matches a finding's rule, severity, location (its first line only), message and fix. */
 export function matchesMark(mark: Mark, finding: Finding): boolean {
   const location = getMarkLocation(finding)
   return (

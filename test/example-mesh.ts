@@ -1,6 +1,6 @@
 /** Builds WireGuard files with made-up keys, for the `#- mesh` directive of fixtures and for tests that vary them. */
 
-/** Key pairs that nobody uses; the private halves spell out that they are examples. */
+/** Key pairs that are not in use anywhere. Each private key spells out that it is an example. */
 export const exampleKeys = [
   { private: 'foretellExampleKeyOfDb1///////////////////A=', public: 'aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=' },
   { private: 'foretellExampleKeyOfDb2///////////////////A=', public: 'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=' },
@@ -8,11 +8,14 @@ export const exampleKeys = [
   { private: 'foretellExampleKeyOfDb4///////////////////A=', public: '4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=' },
 ] as const
 
-/** A hook that sets the key of an interface without PrivateKey: no file tells whose public key is whose. */
+/**
+ * A hook command that sets the key of an interface without PrivateKey, so that no file reveals which host owns which
+ * public key.
+ */
 export const setKeyHook = 'wg set %i private-key /etc/wireguard/private.key'
 
 /**
- * Lines that take the place of others by their key; `undefined` takes a line away. A value may go on with a mark line.
+ * Values that replace the default lines, by key. `undefined` removes the line. A value may be followed by a mark line.
  */
 export type LineOverrides = Readonly<Record<string, string | undefined>>
 
@@ -23,22 +26,28 @@ function formatLines(settings: LineOverrides): string {
     .join('')
 }
 
-/** `[Interface]` of host `n` (1 to 4): 10.20.1.1n/24 inside, 192.0.2.n outside. */
+/**
+ * Returns the `[Interface]` section of host `n` (1 to 4), whose tunnel address is 10.20.1.1n/24 and underlay address is
+ * 192.0.2.n.
+ */
 export function exampleInterface(n: number, overrides: LineOverrides = {}): string {
   return `[Interface]\n${formatLines({ PrivateKey: exampleKeys[n - 1]!.private, Address: `10.20.1.1${n}/24`, ListenPort: '51820', MTU: '1420', ...overrides })}`
 }
 
-/** A fixture of one file of these sections. */
+/** Returns a fixture with a single wg0.conf that consists of the given sections. */
 export function exampleFile(...sections: readonly string[]): string {
   return ['#- wg0.conf', ...sections].join('\n')
 }
 
-/** `[Peer]` for host `n`. */
+/** Returns a `[Peer]` section for host `n`. */
 export function examplePeer(n: number, overrides: LineOverrides = {}): string {
   return `[Peer]\n${formatLines({ PublicKey: exampleKeys[n - 1]!.public, AllowedIPs: `10.20.1.1${n}/32`, Endpoint: `192.0.2.${n}:51820`, PersistentKeepalive: '25', ...overrides })}`
 }
 
-/** A file of host `n` whose blocks are those of the others, unless `parts` says otherwise. */
+/**
+ * Returns the configuration file of host `n`, with a `[Peer]` section for every other host. A peer that `overrides`
+ * maps to `undefined` is omitted.
+ */
 export function exampleHostConfig(
   n: number,
   hostCount: number,
@@ -58,7 +67,10 @@ export function exampleHostConfig(
 
 type HostOverrides = Parameters<typeof exampleHostConfig>[2]
 
-/** A mesh of hosts `dbN/wg0.conf`; with `cassandra`, they are the nodes of a healthy cluster of one datacenter. */
+/**
+ * Returns a fixture with a mesh of hosts in `dbN/wg0.conf`. With `withCluster`, the hosts are also the nodes of a
+ * healthy single-datacenter cluster.
+ */
 export function exampleMesh(
   hostCount: number,
   overrides: Readonly<Record<number, HostOverrides>> = {},

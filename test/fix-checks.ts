@@ -1,6 +1,6 @@
 /**
- * What a fix does to everything else: each is applied alone, the workspace is judged again, and no new error or warning
- * may stand there. A safe fix besides settles in one pass.
+ * Checks fixes for side effects. Each fix is applied alone and the workspace is analyzed again, which must produce no
+ * new error or warning. A safe fix must also converge in one pass.
  */
 import type { Finding } from '../server/src/core/findings/finding.ts'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
@@ -11,10 +11,16 @@ import type { Snapshot } from '../server/src/core/workspace/snapshot.ts'
 import { createWorkspace, type Workspace } from '../server/src/core/workspace/workspace.ts'
 import { type Fixture, parseFixture } from './fixture.ts'
 
-/** Of one rule in one workspace: a typo in 40 hosts is tried on a few of them. */
+/**
+ * Limits the findings of one rule that are tried per workspace, so that a typo on 40 hosts is fixed on only a few of
+ * them.
+ */
 const maxFindingsPerRule = 4
 
-/** What the fixes of a workspace do wrong, a line each; `only` names a rule or a group. */
+/**
+ * Returns one line for each problem that a fix in the workspace causes. `ruleOrGroup` restricts the fixes that are
+ * tried.
+ */
 export function findFixProblems(fixture: Fixture, ruleOrGroup = ''): readonly string[] {
   const workspace = createWorkspace({
     today: fixture.today ?? '2026-06-01',
@@ -36,7 +42,7 @@ export function findFixProblems(fixture: Fixture, ruleOrGroup = ''): readonly st
   })
 }
 
-/** Leaves the workspace as it was. */
+/** Applies one fix, returns the problems that it causes, and restores the workspace. */
 function tryFix(workspace: Workspace, before: Snapshot, finding: Finding, fix: Fix): readonly string[] {
   const edited = computeEditedFiles(fix.edits)
   const originals = edited.map(({ original }) => original)
@@ -63,7 +69,7 @@ const isErrorOrWarning = ({ severity }: Finding) => severity === 'error' || seve
 const getFindingKey = ({ rule, entities, names, span }: Finding) =>
   `${rule} ${entities.length > 0 ? names().slice(0, entities.length).join(' ') : span.file.path}`
 
-/** Errors and warnings that were not there, but for those which the findings that are gone had explained. */
+/** Lists the new errors and warnings, except those that a now resolved finding had hidden. */
 function listNewProblems(fixed: Finding, before: readonly Finding[], after: readonly Finding[]): string[] {
   const problemKeysBefore = new Set(before.filter(isErrorOrWarning).map(getFindingKey))
   const keysAfter = new Set(after.map(getFindingKey))
@@ -74,12 +80,15 @@ function listNewProblems(fixed: Finding, before: readonly Finding[], after: read
     .map(({ severity, rule, message }) => `new ${severity} ${rule}: ${message}`)
 }
 
-/** What nobody could judge while another finding stood. */
+/** Maps a rule to another rule that cannot be evaluated until the first rule's finding is resolved. */
 const blockedRules: Readonly<Record<string, string>> = {
   'assertions/undecidable': 'assertions/failed',
 }
 
-/** Nothing is said of a file that cannot be read, and a rule that yields speaks when the other one is silent. */
+/**
+ * Checks whether the first finding was hidden by the second. A file that cannot be parsed has no other findings, and a
+ * superseded finding appears when the superseding one is resolved.
+ */
 function wasHiddenBy({ rule: id }: Finding, { rule: fixed }: Finding): boolean {
   if (blockedRules[fixed] === id) return true
   if (/^syntax\/(?:merge-conflict|yaml-unreadable)$/.test(fixed)) return true
@@ -88,7 +97,9 @@ function wasHiddenBy({ rule: id }: Finding, { rule: fixed }: Finding): boolean {
   return supersededBy.some(({ rule }) => rule === fixed || rule === `${group}/*` || rule === '*')
 }
 
-/** Whatever is fixed stays fixed: the same place has no further safe fix of the rule, as a repeated edit would be. */
+/**
+ * Checks that a fix converges: the same finding must not offer the same safe fix again, which would repeat the edit.
+ */
 function checkConvergence({ id, rule }: Finding, fix: Fix, after: Snapshot): readonly string[] {
   const remaining = after.findings.find(finding => finding.id === id)
   if (!remaining) return []
@@ -96,7 +107,7 @@ function checkConvergence({ id, rule }: Finding, fix: Fix, after: Snapshot): rea
   return isOfferedAgain ? [`is offered again after it was applied (${rule})`] : []
 }
 
-/** Of a fixture's text. */
+/** Like `findFixProblems`, for the text of a fixture. */
 export function findFixProblemsInExample(example: string, ruleOrGroup?: string): readonly string[] {
   return findFixProblems(parseFixture(example), ruleOrGroup)
 }

@@ -1,7 +1,9 @@
 /**
- * A fix is a claim, too: applied alone it leaves nothing worse. Asked of each rule's own fixes in its example, and of
- * every fix in every sample and real tree. `FIXES=seeds npx vitest run test/fixes.test.ts` asks one rule or group
- * everywhere, `FIXES=all` every fix in every example.
+ * Tests that no fix, applied alone, causes a new problem.
+ *
+ * Covers each rule's own fixes in its example, and every fix in every sample and real configuration tree. `FIXES=seeds
+ * npx vitest run test/fixes.test.ts` tests one rule or group everywhere, and `FIXES=all` tests every fix in every
+ * example.
  */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -23,7 +25,7 @@ const toFixture = (files: readonly SourceFile[]) => ({
   isolated: false,
 })
 
-describe('fixes leave nothing worse', () => {
+describe('fixes cause no new problems', () => {
   test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (id, { invalid }) =>
     expect(findFixProblemsInExample(invalid, ruleOrGroup ?? id)).toEqual([]),
   )

@@ -1,4 +1,4 @@
-/** The fixture notation: patches, globs, meshes, and the check that keeps carets visible. */
+/** Tests the fixture notation: patches, globs, meshes, and the check that keeps carets visible. */
 import { describe, expect, test } from 'vitest'
 import { healthyCluster, parseFixture } from './fixture.ts'
 import { findHiddenMarks } from './hidden-marks.ts'

@@ -1,6 +1,6 @@
 /**
- * Fixtures: one text that holds several files and marks the findings expected in them. CONTRIBUTING.md describes the
- * notation. Marks are comments in the file's own format and stay in its text.
+ * Parser for fixtures: texts that hold several files and mark the findings expected in them. CONTRIBUTING.md describes
+ * the notation. Marks are comments in the file's own format and stay in its text.
  */
 import { type CassandraVersion, parseVersion } from '../server/src/core/catalog/release.ts'
 import { getLineText, offsetToPosition } from '../server/src/core/source/line-index.ts'
@@ -8,21 +8,22 @@ import type { SourceFile } from '../server/src/core/source/source-file.ts'
 import { exampleHostConfig } from './example-mesh.ts'
 import { patchYaml } from './yaml-patch.ts'
 
+/** An expected finding, written as a comment with carets under the text that it refers to. */
 export interface Mark {
   readonly path: string
-  /** From 0. */
+  /** Zero-based. */
   readonly line: number
   readonly column: number
   readonly length: number
   readonly hasFix: boolean
   readonly severity: string
   readonly rule: string
-  /** What the message must contain. */
+  /** Text that the message must contain. */
   readonly messagePart: string | undefined
 }
 
 export interface Fixture {
-  /** As they were before the edit; undefined without one. */
+  /** The files before the `#- edit` directive, or undefined if there is none. */
   readonly before?: readonly SourceFile[] | undefined
   readonly files: readonly SourceFile[]
   readonly marks: readonly Mark[]
@@ -45,7 +46,7 @@ interface Section {
   readonly lines: string[]
 }
 
-/** The files, marks and circumstances that a fixture describes. */
+/** Parses the files, marks and options of a fixture. */
 export function parseFixture(text: string): Fixture {
   const contents = new Map<string, string>()
   let version: CassandraVersion | undefined
@@ -101,7 +102,7 @@ function addCluster(contents: Map<string, string>, shape: string): void {
   for (const [path, content] of healthyCluster(datacenters!, nodes!)) contents.set(path, content)
 }
 
-/** A full mesh of up to four hosts. After `#- cluster`, the hosts are that cluster's nodes. */
+/** Adds a full mesh of up to four hosts. After `#- cluster`, the hosts are that cluster's nodes. */
 function addMesh(contents: Map<string, string>, hosts: number): void {
   for (let host = 1; host <= hosts; host++) {
     const nodeFile = [...contents.keys()].find(path => matchesGlob(path, `*/db${host}/cassandra.yaml`))
@@ -168,7 +169,10 @@ function parseMarks(file: SourceFile): Mark[] {
   return marks
 }
 
-/** A cluster without a fault: `datacenters` × `nodes`, each node in a rack of its own, two seeds per datacenter. */
+/**
+ * Returns the files of a cluster without problems: `datacenters` × `nodes` nodes, each in its own rack, with two seeds
+ * per datacenter.
+ */
 export function healthyCluster(datacenters: number, nodes: number): Map<string, string> {
   const files = new Map<string, string>()
   const clusterNodes: { name: string; datacenter: string; rack: string; address: string }[] = []

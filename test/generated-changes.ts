@@ -1,6 +1,6 @@
 /**
- * docs/changes.md: what `foretell diff` writes under three changes of a sample, as they stand in a pull request. Made
- * by `npm run generate`.
+ * Generates docs/changes.md for `npm run generate`: the pull request comments that `foretell diff` writes for three
+ * changes to a sample.
  */
 import { renderChangeMarkdown } from '../server/src/core/change-review/change-markdown.ts'
 import { buildChangeReport } from '../server/src/core/change-review/change-report.ts'
@@ -13,7 +13,7 @@ const today = '2026-06-01'
 
 interface ExampleChange {
   readonly title: string
-  /** The text of a file after the change. */
+  /** Returns the text of a file after the change. */
   readonly edit: (file: SourceFile) => string
 }
 

@@ -1,4 +1,7 @@
-/** Files that are made from the code and committed: `npm run generate` writes them, generated.test.ts compares. */
+/**
+ * Lists the files that are generated from the code and committed. `npm run generate` writes them, and generated.test.ts
+ * checks that they are up to date.
+ */
 import { printPretty } from '../server/src/cli/print-pretty.ts'
 import { getForetellSchema } from '../server/src/core/help/foretell-schema.ts'
 import { renderRuleExample } from '../server/src/core/help/rule-example.ts'
@@ -13,7 +16,7 @@ import { generateDefaultConfigsJson } from './generated-shipped-files.ts'
 import { renderFeaturesPage } from './lsp/protocol/features-page.ts'
 import { generateSourcesPage } from './sources-page.ts'
 
-/** Path from the root → text. */
+/** Returns the text of each generated file, by its path from the repository root. */
 export function generateFiles(): ReadonlyMap<string, string> {
   return new Map([
     ['docs/rules.md', generateRulesPage()],
@@ -64,7 +67,10 @@ function renderRuleSection(rule: AnyRule): string {
   ].join('\n\n')
 }
 
-/** What the terminal shows of the bad example, this rule's findings only; why and remedy stand above already. */
+/**
+ * Returns the terminal output for a rule's invalid example, limited to that rule's findings. Omits the rationale and
+ * remedy, which the page already shows.
+ */
 function renderExampleOutput(rule: AnyRule): string {
   const findings = analyzeFixture(parseFixture(rule.invalid)).findings.filter(finding => finding.rule === rule.id)
   return printPretty({

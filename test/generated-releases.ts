@@ -1,6 +1,6 @@
 /**
- * What the one list of releases, tasks/catalogue/releases.tsv, becomes: the types and data of the catalogue, the
- * manifest, pages.
+ * Generates the files that depend on the list of Cassandra versions in tasks/catalogue/releases.tsv: the catalog's
+ * types and data, package.json and the README.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import { repositoryRoot } from './source-files.ts'
 interface ListedVersion {
   readonly series: string
   readonly version: string
-  /** Not yet released: never taken without a word. */
+  /** Whether the version is unreleased. A preview is only used when it is explicitly requested. */
   readonly isPreview: boolean
 }
 
@@ -25,6 +25,7 @@ const listedVersions: readonly ListedVersion[] = readFileSync(
 const folder = 'server/src/core/catalog/releases'
 const generatedNotice = ' * Made by `npm run generate` from tasks/catalogue/releases.tsv. Do not edit.'
 
+/** Returns the path and text of each file that depends on the version list. */
 export function generateVersionFiles(): readonly (readonly [string, string])[] {
   return [
     [`${folder}/release-lines.ts`, generateSeriesModule()],
@@ -77,7 +78,7 @@ ${listedVersions.map(({ series }) => `  '${series}': ${toImportName(series)},`).
 
 const seriesAsMarkdown = listedVersions.map(({ series }) => `\`${series}\``).join(', ')
 
-/** The setting of the editor: its examples are what the release picker offers, too. */
+/** Updates the version setting in package.json. The version picker also offers the setting's examples. */
 function generateManifest(): string {
   const text = readFileSync(join(repositoryRoot, 'package.json'), 'utf8')
   const json = JSON.parse(text)
@@ -90,7 +91,7 @@ function generateManifest(): string {
   return `${JSON.stringify(json, undefined, 2)}\n`
 }
 
-/** A page whose words between `<!-- releases -->` and `<!-- /releases -->` are the list. */
+/** Returns a page with the text between `<!-- releases -->` and `<!-- /releases -->` replaced by the version list. */
 function insertVersionList(path: string): string {
   const versionList = listedVersions.map(({ series }) => series).join(', ')
   return readFileSync(join(repositoryRoot, path), 'utf8').replaceAll(

@@ -1,11 +1,14 @@
 /**
- * The settings of the cassandra.yaml that each release ships, for `core/catalog/releases/shipped-files.json`: without comments,
- * but for the settings that images' entry points write also where they are commented out.
+ * Generates `core/catalog/releases/shipped-files.json` from the default cassandra.yaml of each version. Comments are
+ * removed, except for the commented-out settings that the entry points of container images also set.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** Folders of test/corpus/stock (from the project's root, where its commands run), each as its project ships it. */
+/**
+ * The folder in test/corpus/stock with the unmodified files of each version series. Paths are relative to the
+ * repository root, where commands run.
+ */
 const stockFolderBySeries: Readonly<Record<string, string>> = {
   '3.11': '3.11.17',
   '4.0': '4.0.0',
@@ -24,7 +27,7 @@ export function generateDefaultConfigsJson(): string {
   return `${JSON.stringify(Object.fromEntries(files), undefined, 1)}\n`
 }
 
-/** Undefined where the release ships none of that name. */
+/** Returns the settings of a default file, or undefined if the version has no file of that name. */
 function readSettings(folder: string, name: string): string | undefined {
   const text = readOptionalFile(join('test/corpus/stock', folder, name))
   return text

@@ -1,4 +1,4 @@
-/** Generated files are as the code makes them now. */
+/** Tests that the committed generated files are up to date. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -7,10 +7,10 @@ import { generateFiles } from './generated-files.ts'
 
 const root = join(import.meta.dirname, '..')
 
-test.each([...generateFiles()])('%s is up to date: npm run generate', (path, text) => {
+test.each([...generateFiles()])('%s is up to date (npm run generate)', (path, text) => {
   expect(existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : 'missing').toBe(text)
 })
 
-test('the tool and the package have one version', () => {
+test('the tool reports the version in package.json', () => {
   expect(toolVersion).toBe(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version)
 })

@@ -1,4 +1,4 @@
-/** What is shipped besides our own code is named with its licence, in both packages. `npm run build` writes it. */
+/** Tests that both packages list all bundled third-party code with its license. `npm run build` writes the notices. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 const root = join(import.meta.dirname, '..')
 const read = (path: string) => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '')
 
-/** Names of packages in any bundle, as esbuild tells. */
+/** Returns the names of the packages in any bundle, according to esbuild's metafiles. */
 function listBundledPackages(): readonly string[] {
   const packageNames = new Set<string>()
   for (const file of readdirSync(join(root, 'dist/meta'))) {
@@ -29,10 +29,10 @@ interface Sbom {
   }[]
 }
 
-/** Each lets anybody ship the code under another licence, when its own words are kept. */
+/** Licenses that allow redistribution under another license, provided that their own text is kept. */
 const permissiveLicensePattern = /^(?:MIT|ISC|BSD-[23]-Clause|Apache-2\.0|BlueOak-1\.0\.0|0BSD)$/
 
-test('every package of a bundle is named with its licence', () => {
+test('every bundled package is listed with a permissive license', () => {
   const names = listBundledPackages()
   const notices = read('dist/THIRD-PARTY-NOTICES.txt')
   const { components } = JSON.parse(read('dist/sbom.cdx.json')) as Sbom
@@ -45,7 +45,7 @@ test('every package of a bundle is named with its licence', () => {
   expect(notices.match(/copyright|blue oak/gi)!.length).toBeGreaterThanOrEqual(names.length)
 })
 
-test('the extension and the npm package hold the notices, and the npm package neither tests nor their corpus', () => {
+test('both packages include the notices, and the npm package excludes the tests and the corpus', () => {
   const { files } = JSON.parse(read('package.json')) as { readonly files: readonly string[] }
   expect(files).toContain('dist/THIRD-PARTY-NOTICES.txt')
   expect(files.filter(file => /^(?:test|server|client|tasks)/.test(file))).toEqual([])

@@ -1,6 +1,6 @@
 /**
- * Whether a regular expression takes time that grows with the text, as `recheck` proves it: by its automaton, where that
- * can be built, else by a search for a text that it is slow on.
+ * Checks with `recheck` that a regular expression runs in linear time. Uses automaton analysis where the automaton can
+ * be built, and otherwise fuzzes for a slow input.
  */
 import { createRequire } from 'node:module'
 
@@ -12,10 +12,10 @@ interface Recheck {
   check(source: string, flags: string, limits: object): Promise<RecheckResult>
 }
 
-/** `proven`: by its automaton. `searched`: no slow text was found. */
+/** `proven`: automaton analysis shows that the time is linear. `searched`: fuzzing found no slow input. */
 export type RegexVerdict = 'proven' | 'searched' | 'slow' | 'unknown'
 
-/** Its own limits are for patterns that strangers send. */
+/** Raises the limits of `recheck`, whose defaults are meant for untrusted patterns. */
 const automatonOptions = {
   checker: 'automaton',
   maxRepeatCount: 1e6,
@@ -25,7 +25,7 @@ const automatonOptions = {
 }
 
 export async function checkRegexComplexity(expression: string): Promise<RegexVerdict> {
-  // Not by `import`, so that types are checked where it is not installed.
+  // Avoid `import`, so that type checking works where `recheck` is not installed.
   const { check } = createRequire(import.meta.url)('recheck') as Recheck
   const closingSlash = expression.lastIndexOf('/')
   const [source, flags] = [expression.slice(1, closingSlash), expression.slice(closingSlash + 1)]
@@ -38,8 +38,9 @@ export async function checkRegexComplexity(expression: string): Promise<RegexVer
 }
 
 /**
- * The expression without what it asks of the text around a place, and with an end that no text has: it tries at least
- * every way that the whole one tries. Undefined where an assertion is not bounded, or refers back.
+ * Removes the lookaround assertions from a pattern and appends a character that no input contains. The result tries at
+ * least every path that the original tries. Returns undefined if a lookaround is unbounded or the pattern has a
+ * backreference.
  */
 export function removeLookarounds(source: string): string | undefined {
   let stripped = ''
@@ -55,7 +56,7 @@ export function removeLookarounds(source: string): string | undefined {
   return `(?:${stripped})\u{FFFF}`
 }
 
-/** After an escape, a class of characters, or one character. */
+/** Returns the offset after the escape, character class or single character at `offset`. */
 function findItemEnd(source: string, offset: number): number {
   if (source[offset] === '\\') return offset + 2
   if (source[offset] !== '[') return offset + 1

@@ -1,6 +1,6 @@
 /**
- * Properties draw the same cases in every run, so that a commit is green or red by what it changed. To search for new
- * faults: `SEED=2 npx vitest run`.
+ * Fixes the seed of property-based tests, so that a commit passes or fails only because of its changes. To search for
+ * new bugs, run `SEED=2 npx vitest run`.
  */
 import fc from 'fast-check'
 

@@ -1,7 +1,9 @@
 /**
- * Numbers and releases in the prose of hovers are claims. Each is proven by the catalogue, which is asked of the jars,
- * or by a row of test/conformance/sources/prose.tsv: the words, and what says so. That is looked up, too: in the files
- * that Cassandra ships, in its sources, or in what was measured here.
+ * Extracts the numbers and versions from hover text as claims, and finds the evidence for each.
+ *
+ * Evidence is either the settings catalog, which is generated from Cassandra's jars, or a row of
+ * test/conformance/sources/prose.tsv with a phrase and its source. The source is verified too: in Cassandra's default
+ * files, in its source code, or in this repository's measurements.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -24,15 +26,15 @@ const proseFiles = [
 
 export interface ProseClaim {
   readonly page: string
-  /** The setting that the sentence is about, where the page is a table of them. */
+  /** The setting that the sentence describes, if the file is a table of settings. */
   readonly name: string
   readonly sentence: string
-  /** `0`, `4.0`, `3.x`. */
+  /** For example `0`, `4.0` or `3.x`. */
   readonly number: string
   readonly start: number
 }
 
-/** A number, and no part of a name such as `IPv6`, `wg0`, `T4` or `10.20.1.11`. */
+/** Matches a number that is not part of a name such as `IPv6`, `wg0`, `T4` or `10.20.1.11`. */
 const numberPattern = /(?<![\w./`-])[−-]?\d+(?:[.,]\d+|\.x)?(?![\w/]|\.\d)/g
 
 export function listProseClaims(): readonly ProseClaim[] {
@@ -42,7 +44,7 @@ export function listProseClaims(): readonly ProseClaim[] {
     let name = ''
     for (const line of text.split('\n')) {
       name = /^ {2}'?([\w.*-]+)'?:/.exec(line)?.[1] ?? name
-      // Prose alone: sources, examples and comments are none.
+      // Skip sources, examples and comments, which are not prose.
       if (/^\s*(?:\*|\/\*|\/\/|source:|example:|\[\/\^)/.test(line) || /documentation[;:]/.test(line)) continue
       for (const [, singleQuoted, doubleQuoted, template] of line.matchAll(
         /(?:'((?:[^'\\]|\\.)*)'|"([^"]*)"|`((?:[^`\\]|\\.)*)`)/g,
@@ -59,7 +61,7 @@ export function listProseClaims(): readonly ProseClaim[] {
 }
 
 export interface ProseEvidence {
-  /** The words of the prose that it proves. */
+  /** The phrase in the hover text that the source supports. */
   readonly phrase: string
   readonly source: string
 }
@@ -73,7 +75,10 @@ export const proseEvidence: readonly ProseEvidence[] = readFileSync(
   .map(row => row.split('\t'))
   .map(([phrase = '', source = '']) => ({ phrase, source }))
 
-/** The catalogue says it itself: which releases have the setting, and since when a switch is on or off. */
+/**
+ * Checks whether the catalog confirms a claim about which versions have a setting, or since when a boolean setting
+ * defaults to on or off.
+ */
 function isConfirmedByCatalog({ name, sentence, number, start }: ProseClaim): boolean {
   const acceptingSeries = listSeriesWithSetting(name)
   const precedingText = sentence.slice(0, start)
@@ -89,6 +94,7 @@ function isConfirmedByCatalog({ name, sentence, number, start }: ProseClaim): bo
   return defaults.every((value, i) => (value === (claimedState === 'on')) === i >= sinceIndex)
 }
 
+/** Returns the source that supports a claim, if there is one. */
 export function findEvidence(claim: ProseClaim): string | undefined {
   if (isConfirmedByCatalog(claim)) return 'the catalogue'
   return proseEvidence.find(({ phrase }) => {
@@ -109,7 +115,10 @@ const defaultFilesText = (() => {
   return normalizeText(files.map(path => readFileSync(join(folder, `${path}`), 'utf8')).join('\n'))
 })()
 
-/** `shipped: words` of a shipped file, `Cassandra: Class (words)`, or `path: words` of a file here. */
+/**
+ * Checks that a source contains the text that it cites. The forms are `shipped: text` for a default configuration file,
+ * `Cassandra: Class (text)`, and `path: text` for a file in this repository.
+ */
 export function isSourceVerified(source: string): boolean {
   const [, location, citedText = ''] = /^(.+?): (.*)$/s.exec(source) ?? []
   if (location?.startsWith('https://')) return citedText !== ''

@@ -1,4 +1,4 @@
-/** Reads folders of test/corpus as a host would read a workspace: paths relative to the folder, text as UTF-8. */
+/** Reads folders of test/corpus as workspaces: paths are relative to the folder, and text is decoded as UTF-8. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import type { SourceFile } from '../server/src/core/source/source-file.ts'
@@ -6,12 +6,12 @@ import type { SourceFile } from '../server/src/core/source/source-file.ts'
 /** Tests and benchmarks run from the root of the repository. */
 export const corpusRoot = join(process.cwd(), 'test/corpus')
 
-/** All files below a folder of the corpus, in path order. */
+/** Reads all files below a folder of the corpus, sorted by path. */
 export function readCorpus(folder: string): SourceFile[] {
   return readFolder(join(corpusRoot, folder))
 }
 
-/** All files below a folder, in path order, by their paths from it. */
+/** Reads all files below a folder, sorted by path. Paths are relative to that folder. */
 export function readFolder(root: string): SourceFile[] {
   const walk = (directory: string): string[] =>
     readdirSync(directory)
@@ -25,7 +25,7 @@ export function readFolder(root: string): SourceFile[] {
   }))
 }
 
-/** The folders directly below a folder of the corpus. */
+/** Lists the direct subfolders of a folder of the corpus. */
 export function listCorpusFolders(folder: string): string[] {
   return readdirSync(join(corpusRoot, folder))
     .filter(name => statSync(join(corpusRoot, folder, name)).isDirectory())

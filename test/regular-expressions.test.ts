@@ -1,7 +1,8 @@
 /**
- * No regular expression of the product is slow on any text, and none is made of a stranger's words.
- * docs/regular-expressions.md has the proofs; `UPDATE=1 npx vitest run test/regular-expressions.test.ts` looks for those
- * that are missing, and with `AGAIN=1` for all.
+ * Tests that no regular expression in Foretell is slow on any input, and that none is built from untrusted text.
+ *
+ * docs/regular-expressions.md records the results. `UPDATE=1 npx vitest run test/regular-expressions.test.ts` checks
+ * the expressions that have no result yet. Add `AGAIN=1` to check all of them.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -55,7 +56,7 @@ async function checkExpressions(expressions: readonly string[]): Promise<Readonl
   return verdicts
 }
 
-test('every regular expression is linear in the text', { timeout: 3_600_000 }, async () => {
+test('every regular expression runs in linear time', { timeout: 3_600_000 }, async () => {
   const expressions = await collectRegularExpressions()
   if (process.env.UPDATE === '1') writePage(await checkExpressions(expressions))
   const verdicts = readPage()
@@ -64,13 +65,13 @@ test('every regular expression is linear in the text', { timeout: 3_600_000 }, a
   expect(expressions.filter(isUnverified), hint).toEqual([])
 })
 
-test('no function makes a regular expression: a word of a file could get into it', () => {
-  // Their parts are constants: names of settings.
+test('no function constructs a regular expression, which could include text from a file', () => {
+  // These files build their patterns from constant setting names.
   const exemptFilePattern = /\/image\/(?:(?:bitnami|official)-entry-point|changed-lines)\.ts$/
   expect(productFiles.filter(path => !exemptFilePattern.test(path)).flatMap(findRegExpCallsInFunctions)).toEqual([])
 })
 
-test('an expression without its assertions can only be slower', () => {
+test('removes bounded lookarounds from a pattern, and rejects unbounded ones and backreferences', () => {
   expect(removeLookarounds('a(?=b|[)])c(?!d)')).toBe('(?:ac)\uFFFF')
   expect(removeLookarounds('a(?=b*)')).toBeUndefined()
   expect(removeLookarounds(String.raw`("?)\w\1`)).toBeUndefined()

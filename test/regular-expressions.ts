@@ -1,11 +1,11 @@
 /**
- * Every regular expression of the product: literals as the parser of JavaScript sees them, and those that are built of
- * parts, caught while the product is loaded.
+ * Collects every regular expression in Foretell: literals by parsing the source, and constructed expressions by
+ * intercepting `RegExp` while the modules load.
  */
 import { parseSync, Visitor } from 'oxc-parser'
 import { productFiles, readSource } from './source-files.ts'
 
-/** As it stands between slashes, with its flags behind them. */
+/** Returns the regular expression literals in a source file, each as `/pattern/flags`. */
 export function listRegexLiterals(path: string): readonly string[] {
   const literals: string[] = []
   const visitor = new Visitor({
@@ -17,7 +17,7 @@ export function listRegexLiterals(path: string): readonly string[] {
   return literals
 }
 
-/** Where `RegExp` is called, by path: whether it is inside of a function, where a stranger's text may get into it. */
+/** Finds the `RegExp` calls inside the functions of a source file, where untrusted text could get into the pattern. */
 export function findRegExpCallsInFunctions(path: string): readonly string[] {
   const { program } = parseSync(path, readSource(path))
   const calls: string[] = []
@@ -46,7 +46,7 @@ export function findRegExpCallsInFunctions(path: string): readonly string[] {
   return calls
 }
 
-/** Those that are built while the command line and the language server are loaded. */
+/** Returns the expressions that are constructed while the CLI and the language server load. */
 async function collectConstructedRegexes(): Promise<readonly string[]> {
   const OriginalRegExp = globalThis.RegExp
   const expressions: string[] = []

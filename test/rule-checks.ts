@@ -1,6 +1,5 @@
 /**
- * What holds for every rule, as questions that answer with what is wrong: rules.test.ts asks all of them of all rules,
- * `npm run test:rule` of one.
+ * Checks that every rule must pass. rules.test.ts runs them on all rules, and `npm run test:rule` on selected rules.
  */
 import { expandOccurrences } from '../server/src/core/findings/finding.ts'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
@@ -17,7 +16,7 @@ type FixtureResult = ReturnType<typeof analyzeFixture>
 
 export interface RuleCheck {
   readonly name: string
-  /** What is wrong, a line each; none when it holds. */
+  /** Returns one line per problem, or an empty list if the rule passes. */
   readonly problems: (rule: AnyRule) => readonly string[]
 }
 
@@ -34,7 +33,10 @@ export const ruleChecks: readonly RuleCheck[] = [
   { name: 'each fix removes its finding', problems: checkFixes },
 ]
 
-/** Rules by id, or all of a group; in `unknown` a word that is neither, with what is meant. */
+/**
+ * Selects rules by id or group. `unknown` has an error message for each selector that matches nothing, with a
+ * suggestion if there is a similar id.
+ */
 export function selectRules(selectors: readonly string[]): {
   readonly rules: readonly AnyRule[]
   readonly unknown: readonly string[]
@@ -159,7 +161,7 @@ function checkFixesInFixture(id: string, fixture: Fixture): string[] {
 
 const countErrors = ({ findings }: FixtureResult) => findings.filter(({ severity }) => severity === 'error').length
 
-/** The fixture after edits, which may make files that it does not have. */
+/** Applies edits to a fixture. The edits may create new files. */
 function applyEditsToFixture(fixture: Fixture, edits: Parameters<typeof applyEdits>[1]): Fixture {
   const files = new Map(fixture.files.map(file => [file.path, file] as const))
   for (const { span } of edits) if (!files.has(span.file.path)) files.set(span.file.path, span.file)

@@ -1,15 +1,19 @@
 /**
- * Whether what a rule cites can be looked up. `npm run conformance:sources` looks up classes, members and quoted texts
- * of Cassandra in the sources of each release; keys of cassandra.yaml are in the catalogue; measurements stand in this
- * repository. Pages and books count beside those, never alone.
+ * Checks that the sources a rule cites can be verified.
+ *
+ * `npm run conformance:sources` looks up Cassandra classes, members and quotations in the source code of each version.
+ * Keys of cassandra.yaml are in the catalog, and measurements are in this repository. Web pages and books may accompany
+ * those sources but are not enough alone.
  */
 import { listSeriesWithSetting } from '../server/src/core/catalog/settings-catalogue.ts'
 import found from './conformance/sources/found.json' with { type: 'json' }
 
-/** The releases in whose sources each cited place of Cassandra was found. */
+/** The versions whose source code contains each Cassandra citation. */
 const versionsByCitation: Readonly<Record<string, readonly string[]>> = found
 
-/** What of a rule's sources is wrong, and whether anything of them proves itself; none when all is well. */
+/**
+ * Returns the problems with a rule's sources. The list is empty if no source is invalid and at least one is verifiable.
+ */
 export function checkRuleSources(sources: readonly string[]): string[] {
   const problems = sources.flatMap(source => checkSource(source) ?? [])
   return problems.length > 0 || sources.some(isVerifiable)
@@ -25,7 +29,10 @@ function checkSource(source: string): string | undefined {
   return unknownKeys.length === 0 ? undefined : `no release has the setting ${unknownKeys}`
 }
 
-/** Programs, their files and functions, standards with a section, and what was measured here. */
+/**
+ * Matches verifiable sources: programs and their files and functions, standards with a section, and this project's
+ * measurements.
+ */
 const verifiableSourcePattern =
   /^(?:Cassandra: |cassandra\.yaml: |cassandra-env\.sh|cassandra\.in\.sh|jvm-server\.options of Cassandra: |wireguard-tools: |wireguard-go: |Linux: |Java: |SnakeYAML: |OpenJDK \d+: |RFC \d+|CVE-|CASSANDRA-\d+|Measured|asked of the jars|Answers of Cassandra|Foretell: )/
 function isVerifiable(source: string): boolean {

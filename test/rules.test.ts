@@ -1,6 +1,6 @@
 /**
- * What holds for every rule: documented, registered, spelled right, its examples are true, its fixes fix, its severity
- * follows from its effect.
+ * Tests every rule: it is documented and registered, its id is well formed, its examples are accurate, its fixes work,
+ * and its severity follows from its effect.
  */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ import { ruleChecks } from './rule-checks.ts'
 
 const rulesFolder = join(import.meta.dirname, '../server/src/core/rules')
 
-test('every rule file is in the list, and the list is sorted', () => {
+test('every rule file is registered, in sorted order', () => {
   const files = readdirSync(rulesFolder, { withFileTypes: true, recursive: true })
     .filter(entry => entry.isFile() && entry.name.endsWith('.ts') && entry.parentPath !== rulesFolder)
     .map(entry => `${entry.parentPath.slice(rulesFolder.length + 1)}/${entry.name.slice(0, -3)}`)
@@ -20,7 +20,7 @@ test('every rule file is in the list, and the list is sorted', () => {
   expect(allRules.map(({ id }) => id)).toEqual(files)
 })
 
-test('no id is used twice or again', () => {
+test('rule ids are unique and do not reuse a retired id', () => {
   const ids = allRules.map(({ id }) => id)
   expect(new Set(ids).size).toBe(ids.length)
   expect(ids.filter(id => retiredRuleIds.has(id))).toEqual([])

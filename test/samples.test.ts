@@ -1,7 +1,9 @@
 /**
- * Every sample says what its expected.txt shows: a transcript of commands (`$ foretell …`) and what the terminal prints
- * at 80 columns. After a change that is meant, `UPDATE=1 npx vitest run test/samples.test.ts` rewrites them; the
- * difference is reviewed as behaviour.
+ * Snapshot tests for the samples. Each expected.txt is a transcript of commands (`$ foretell …`) and their terminal
+ * output at 80 columns.
+ *
+ * After an intended change, `UPDATE=1 npx vitest run test/samples.test.ts` rewrites the transcripts. Review the diff as
+ * a change in behavior.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -36,7 +38,7 @@ describe.each(samples)('samples/%s', sample => {
   const expected = readFileSync(path, 'utf8')
   const commands = [...expected.matchAll(/^\$ foretell (.+)$/gm)].map(match => match[1]!)
 
-  test('says what expected.txt shows; UPDATE=1 rewrites it', async () => {
+  test('matches expected.txt (UPDATE=1 rewrites it)', async () => {
     expect(commands.length).toBeGreaterThan(0)
     const actual = await recordSampleTranscript(sample, commands)
     if (process.env.UPDATE === '1') writeFileSync(path, actual)
@@ -44,7 +46,7 @@ describe.each(samples)('samples/%s', sample => {
   })
 })
 
-test('there are healthy and broken ones', async () => {
+test('the samples include both healthy and broken clusters', async () => {
   const statuses = await Promise.all(
     samples.map(async sample => (await runCommand(['check', '--fail-on', 'warning'], readSampleFiles(sample))).status),
   )

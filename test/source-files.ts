@@ -1,11 +1,11 @@
-/** The files of this repository, for the tests that judge the house itself. */
+/** Lists and reads the source files of this repository, for the tests that check the codebase itself. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
 /** Tests run from the root of the repository, and so does `npm run generate`, which bundles this file. */
 export const repositoryRoot = process.cwd()
 
-/** Files of a folder and below whose name fits, by their path from the root. */
+/** Recursively lists the files in a folder whose names match `pattern`, as paths from the repository root. */
 export function listSourceFiles(folder: string, pattern: RegExp): string[] {
   return readdirSync(join(repositoryRoot, folder), { withFileTypes: true, recursive: true })
     .filter(entry => entry.isFile() && pattern.test(entry.name))
@@ -18,7 +18,7 @@ export function readSource(path: string): string {
   return readFileSync(join(repositoryRoot, path), 'utf8')
 }
 
-/** What is shipped: the server and the client. */
+/** The source files that are released: the server and the client. */
 export const productFiles: readonly string[] = [
   ...listSourceFiles('server/src', /\.ts$/),
   ...listSourceFiles('client', /\.(?:ts|tsx)$/),

@@ -1,8 +1,8 @@
-/** docs/sources.md: how many claims there are, by what proves them. */
+/** Generates docs/sources.md, which counts the claims in rules and hovers by their kind of evidence. */
 import { allRules } from '../server/src/core/rules/all-rules.ts'
 import { findEvidence, listProseClaims } from './prose-claims.ts'
 
-/** The first that fits. */
+/** A source belongs to the first kind whose pattern matches. */
 const sourceKinds: readonly (readonly [name: string, checked: string, pattern: RegExp])[] = [
   ['Classes and members of Cassandra', '`npm run conformance:sources`, in the sources of each release', /^Cassandra: /],
   [

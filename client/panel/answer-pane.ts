@@ -1,5 +1,5 @@
 /**
- * The pane beside the map: the availability matrix, the explanation of the selected cell, the timeline and the notes.
+ * Result pane beside the map: the availability matrix, the explanation of the selected cell, the timeline and notes.
  */
 
 import { listCommonLevels } from '../../server/src/core/analysis/requests/level-order.ts'
@@ -21,7 +21,7 @@ export interface ResultPaneEvents {
 const operations = ['read', 'write', 'lwt'] as const
 const tabLabels = { read: 'Reads', write: 'Writes', lwt: 'Lightweight transactions' }
 
-/** The user's choices stay while the results change. */
+/** The user's selections, which are kept when the results change. */
 let operation: (typeof operations)[number] = 'read'
 let showsAllLevels = false
 let selectedCellKey: string | undefined
@@ -91,7 +91,7 @@ function renderTabBar(tabs: readonly (typeof operations)[number][], { redraw }: 
   return createElement('div', { class: 'tabs' }, ...buttons, createElement('label', {}, checkbox, ' All levels'))
 }
 
-/** The reason for a cell's result, and the button that finds the smallest set of nodes that breaks it. */
+/** Renders the reason for a cell's result, and the button that finds the smallest set of nodes that breaks it. */
 function renderExplanation(
   { outcome, description }: MatrixCell,
   { cluster, lose, replication, smallest, savedOn }: WhatIfState,

@@ -1,6 +1,8 @@
 /**
- * One tab stop for many things (the pattern of WAI-ARIA for grids and toolbars): arrow keys go to the next one in their
- * direction, Home and End to the first and last. What was focused last is what Tab comes back to.
+ * Roving tabindex: one tab stop for a group of elements, as in the WAI-ARIA patterns for grids and toolbars.
+ *
+ * Arrow keys move to the next element in their direction, and Home and End move to the first and last. Tab returns to
+ * the element that had the focus last.
  */
 
 const directions: Readonly<Record<string, readonly [number, number]>> = {
@@ -10,7 +12,10 @@ const directions: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 1],
 }
 
-/** `things` are elements of `within` that take part; each has `tabindex` -1 at first. */
+/**
+ * Enables arrow-key navigation among the elements of `container` that match `selector`. Each of them starts with
+ * `tabindex` -1.
+ */
 export function enableArrowKeyNavigation(container: HTMLElement, selector: string): void {
   const listItems = () => [...container.querySelectorAll<HTMLElement>(selector)]
   const setTabStop = (item: HTMLElement | undefined) => {
@@ -38,7 +43,7 @@ export function enableArrowKeyNavigation(container: HTMLElement, selector: strin
   })
 }
 
-/** The nearest thing in a direction; what lies askew counts as further away. */
+/** Finds the nearest element in the direction of an arrow key. Sideways distance counts more than forward distance. */
 function findNearestItem(from: HTMLElement, items: readonly HTMLElement[], key: string): HTMLElement | undefined {
   const direction = directions[key]
   if (!direction) return undefined

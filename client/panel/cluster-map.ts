@@ -1,6 +1,8 @@
 /**
- * The map: datacenters, their racks and nodes, and the tunnels between them. Every thing is a toggle button: pressed is
- * lost. It is drawn once for a cluster; a press changes only what it changes.
+ * Renders the cluster map: datacenters, their racks and nodes, and the tunnels between them.
+ *
+ * Every failure target is a toggle button, and pressed means down. The map is drawn once per cluster, and a click
+ * updates only the affected elements.
  */
 
 import { pluralize } from '../../server/src/core/format/words.ts'
@@ -12,16 +14,16 @@ import type { CellSize, MapLayout, RackBox, SiteBox } from './map-layout.ts'
 export interface RenderedMap {
   readonly stage: HTMLElement
   readonly layout: MapLayout
-  /** Shows what is lost now. */
+  /** Marks the given failure targets as down. */
   show(lose: readonly string[]): void
-  /** Marks the nodes whose name or address holds a text; how many there are, and the first. */
+  /** Highlights the nodes whose name or address contains the text. Returns the number of matches and the first one. */
   search(text: string): { readonly matchCount: number; readonly firstMatch: HTMLElement | undefined }
 }
 
 export interface MapEvents {
-  /** A thing was pressed, by the id that `simulate` takes. */
+  /** Called when a failure target is clicked, with the id that `simulate` accepts. */
   toggle(id: string): void
-  /** Tunnels were pressed: of two sites, or inside of one. */
+  /** Called when the tunnels between two sites, or within one site, are clicked. */
   openLink(link: MapLink): void
 }
 
@@ -142,7 +144,7 @@ function renderRack(box: RackBox, site: MapSite, cell: CellSize): HTMLElement {
   )
 }
 
-/** Without an id it cannot be lost by itself. */
+/** Renders a toggle button for a failure target. Without an id, the button is disabled. */
 function renderTargetButton(id: string | undefined, kind: string, name: string, label: string): HTMLButtonElement {
   return createElement(
     'button',

@@ -1,10 +1,10 @@
-/** Makes elements in one expression. Texts become text nodes: nothing that a file says is ever read as HTML. */
+/** Builds DOM elements in one expression. Strings become text nodes, so file contents are never parsed as HTML. */
 
 type Attribute = string | number | boolean | ((event: Event) => void) | undefined
 type Attributes = Readonly<Record<string, Attribute>>
 type Child = Node | string | undefined
 
-/** `on…` attributes are listeners; `false` and `undefined` leave an attribute out. */
+/** Creates an HTML element. `on…` attributes add event listeners, and `false` or `undefined` omits an attribute. */
 export function createElement<K extends keyof HTMLElementTagNameMap>(
   name: K,
   attributes: Attributes = {},
@@ -13,7 +13,7 @@ export function createElement<K extends keyof HTMLElementTagNameMap>(
   return populateElement(document.createElement(name), attributes, children)
 }
 
-/** A text in which backticks mark commands, as children of an element. */
+/** Converts text to the children of an element. Commands in backticks become `code` elements. */
 export function renderInlineCode(text: string): readonly Child[] {
   const parts = text.split('`')
   return parts.length % 2 === 0
@@ -21,7 +21,7 @@ export function renderInlineCode(text: string): readonly Child[] {
     : parts.map((part, index) => (index % 2 ? createElement('code', {}, part) : part))
 }
 
-/** Like `element`, for SVG. */
+/** Creates an SVG element, with the same conventions as `createElement`. */
 export function createSvgElement<K extends keyof SVGElementTagNameMap>(
   name: K,
   attributes: Attributes = {},

@@ -1,12 +1,12 @@
-/** Numbers on the map: more reads on the nodes that are left, and what writes take of each link. */
+/** Badges on the map: the extra read load on the remaining nodes, and how much of each link writes use. */
 import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
 import { createElement } from './element.ts'
 
 export type MapEstimates = Pick<ClusterFailure, 'numbers' | 'links'>
 
-/** Without numbers, as while an answer is awaited, all badges go. */
+/** Updates the badges. Without estimates, as while a simulation is running, all badges are removed. */
 export function showBadges(stage: HTMLElement, estimates: MapEstimates | undefined): void {
-  // Of several workloads a node shows the one that grows most.
+  // With several workloads, a node shows the one whose load grows most.
   const loads = (estimates?.numbers ?? []).filter(({ nodes }) => nodes).sort((a, b) => a.value - b.value)
   const loadByNodeId = new Map(loads.flatMap(load => load.nodes!.map(name => [`node:${name}`, load])))
   for (const node of stage.querySelectorAll<HTMLElement>(loads.length > 0 ? '.node' : '.loaded')) {

@@ -1,4 +1,4 @@
-/** The part of the page that the map lies on: it zooms, scrolls, and draws the map as it fits best. */
+/** Viewport of the cluster map. It handles zooming and scrolling, and picks the layout that fits best. */
 
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import { type MapEvents, type RenderedMap, renderMap } from './cluster-map.ts'
@@ -10,7 +10,7 @@ const [minZoom, maxZoom] = [0.15, 8]
 
 export interface MapCanvas {
   readonly view: HTMLElement
-  /** `map` is drawn anew only when it is another one. */
+  /** Shows a map with a failure. The map is redrawn only if `map` is a different object than before. */
   show(map: ClusterMap, lose: readonly string[], estimates: MapEstimates | undefined): void
   zoomBy(factor: number): void
   zoomToFit(): void
@@ -44,7 +44,7 @@ export function createMapCanvas(events: MapEvents): MapCanvas {
     if (!current) return
     const { stage, layout } = current.rendered
     stage.style.zoom = String(zoom)
-    // Names that nobody can read only blur the dots.
+    // Unreadably small names would only blur the dots.
     stage.classList.toggle('far', layout.cell.name === 'dot' && zoom < 2.2)
   }
   const zoomToFit = () => {

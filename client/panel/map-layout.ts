@@ -1,6 +1,8 @@
 /**
- * Where everything on the map lies, in pixels before zooming: sites in one column or two with a gap between them, so
- * that a line between two of them crosses no third.
+ * Layout of the cluster map, in pixels before zooming.
+ *
+ * Sites are arranged in one or two columns with a gap between them, so that a line between two sites never crosses a
+ * third.
  */
 import type { ClusterMap, MapLink, MapRack, MapSite } from '../../server/src/core/reports/cluster-map.ts'
 
@@ -12,28 +14,28 @@ export interface Box {
 }
 export interface RackBox extends Box {
   readonly rack: MapRack
-  /** Nodes in a row. */
+  /** The number of nodes per row. */
   readonly columns: number
 }
 export interface SiteBox extends Box {
   readonly site: MapSite
-  /** Relative to the site. */
+  /** Rack positions are relative to the site. */
   readonly racks: readonly RackBox[]
 }
 export interface LinkPath {
   readonly link: MapLink
-  /** For `d` of an SVG path. */
+  /** The `d` attribute of an SVG path. */
   readonly path: string
-  /** Where its label stands. */
+  /** The position of the link's label. */
   readonly x: number
   readonly y: number
 }
 export interface MapLayout {
   readonly width: number
   readonly height: number
-  /** Of sites. */
+  /** The number of columns of sites. */
   readonly columns: 1 | 2
-  /** A node. */
+  /** The size of one node. */
   readonly cell: CellSize
   readonly sites: readonly SiteBox[]
   readonly links: readonly LinkPath[]
@@ -53,18 +55,18 @@ const gap = 4
 const padding = 10
 const siteHeaderHeight = 34
 const rackHeaderHeight = 22
-/** Between two columns of sites, and between two rows. */
+/** The gaps between columns and between rows of sites. */
 const [columnGap, rowGap] = [150, 56]
-/** What a line along a column bends out by, for each site that it passes. */
+/** How far a line along a column bends outward for each site that it passes. */
 const bendPerSite = 34
 
-/** The layout that is drawn biggest in a view. */
+/** Returns the layout that can be drawn largest in a view. */
 export function chooseBestLayout(map: ClusterMap, view: Pick<Box, 'width' | 'height'>): MapLayout {
   const layouts = map.sites.length > 1 ? [computeLayout(map, 2), computeLayout(map, 1)] : [computeLayout(map, 1)]
   return layouts.reduce((best, layout) => (computeFitScale(layout, view) > computeFitScale(best, view) ? layout : best))
 }
 
-/** What a layout is zoomed by to be seen whole. */
+/** Returns the zoom factor at which the whole layout fits in a view. */
 export function computeFitScale({ width, height }: MapLayout, view: Pick<Box, 'width' | 'height'>): number {
   return Math.min(view.width / width, view.height / height)
 }
@@ -126,7 +128,7 @@ function layOutRacks(site: MapSite, cell: CellSize): Omit<SiteBox, 'site' | 'x' 
   return { racks, width: Math.max(190, maxWidth), height: y + rowHeight + padding + gatewaysHeight }
 }
 
-/** None for tunnels inside of a site: they are told at its name. */
+/** Routes the line of a link. Tunnels within one site get no line, because they are shown beside the site's name. */
 function routeLink(link: MapLink, sites: readonly SiteBox[], columns: number): readonly LinkPath[] {
   const [a, b] = link.between.map(name => sites.findIndex(({ site }) => site.name === name)) as [number, number]
   if (a === b || a < 0 || b < 0) return []
@@ -138,7 +140,7 @@ function routeLink(link: MapLink, sites: readonly SiteBox[], columns: number): r
       { x: left.x + left.width, y: getCenterY(left) },
       { x: right.x, y: getCenterY(right) },
     ]
-    // Lines that cross have their labels on different sides of the crossing.
+    // Keeps the labels of crossing lines on different sides of the crossing.
     const fraction = from.y === to.y ? 0.5 : 0.28
     const label = { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction }
     return [{ link, path: `M${from.x} ${from.y}L${to.x} ${to.y}`, ...label }]

@@ -1,9 +1,9 @@
-/** The map with what is beside it: search, zoom, and the list of the tunnels between two sites. */
+/** Map pane: the cluster map with its search field, zoom buttons and the list of tunnels between two sites. */
 import type { MapLink } from '../../server/src/core/reports/cluster-map.ts'
 import { createElement } from './element.ts'
 import { createMapCanvas, type MapCanvas } from './map-canvas.ts'
 
-/** More tunnels than these are no list to read: searching finds the others. */
+/** A longer list of tunnels would be unreadable. The user finds the others by searching. */
 const maxListedTunnels = 60
 
 export interface MapPane {
@@ -11,7 +11,7 @@ export interface MapPane {
   readonly show: MapCanvas['show']
 }
 
-/** `choose` is called with the ids to lose from now on. */
+/** Creates the pane. `onChange` is called with the ids of all targets that are now down. */
 export function createMapPane(onChange: (lose: readonly string[]) => void): MapPane {
   let downIds: readonly string[] = []
   let openedLink: MapLink | undefined

@@ -1,6 +1,8 @@
 /**
- * Outcomes as rows of a matrix, merged so that thirty keyspaces fit on a screen. Keyspaces share rows only if every
- * explanation is the same for all of them. Client datacenters share a row if their results are equal.
+ * Groups outcomes into the rows of the availability matrix, merged so that thirty keyspaces fit on a screen.
+ *
+ * Keyspaces share rows only if every explanation is the same for all of them. Client datacenters share a row if their
+ * results are equal.
  */
 import { levelOrder } from '../../server/src/core/analysis/requests/level-order.ts'
 import { groupBy } from '../../server/src/core/collections/groups.ts'
@@ -8,7 +10,7 @@ import type { ComparedOutcome as Outcome } from '../../server/src/core/reports/f
 
 export interface MatrixRow {
   readonly clients: readonly string[]
-  /** One for each column; of the first keyspace and client. */
+  /** One outcome per column, taken from the first keyspace and the first client datacenter. */
   readonly cells: readonly (Outcome | undefined)[]
 }
 export interface MatrixGroup {
@@ -16,7 +18,7 @@ export interface MatrixGroup {
   readonly rows: readonly MatrixRow[]
 }
 export interface MatrixRows {
-  /** Levels, those that ask less first. */
+  /** Consistency levels, weakest first. */
   readonly columns: readonly string[]
   readonly groups: readonly MatrixGroup[]
 }
@@ -56,6 +58,6 @@ function mergeClientRows(outcomes: readonly Outcome[], columns: readonly string[
   return [...rows.values()]
 }
 
-/** What a cell shows: equal ones need no cell each. */
+/** Returns the values that a cell displays. Outcomes with equal values can share a cell. */
 const getDisplayedValues = (outcome: Outcome | undefined) =>
   outcome && [outcome.verdict, outcome.before, outcome.onBase, outcome.dependsOnCoordinator, outcome.ring]

@@ -1,6 +1,7 @@
 /**
- * What the what-if page and its host say to each other; all of it JSON. The page knows no editor: a saved page, and
- * whoever else has the same data, shows the same.
+ * JSON messages between the what-if page and its host.
+ *
+ * The page does not depend on an editor, so a saved page or any other host with the same data shows the same content.
  */
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
@@ -9,43 +10,46 @@ import type { PrecomputedSimulations } from '../../server/src/core/reports/page-
 import type { SmallestFailure } from '../../server/src/core/reports/smallest-loss.ts'
 import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
 
-/** Host → page: what has changed; what is missing is as before. */
+/** A message from the host to the page. It holds what has changed, and omitted fields keep their previous values. */
 export interface HostMessage {
-  /** Comes when files have changed, not with every press. */
+  /** Sent when files have changed, not on every click. */
   readonly clusters?: readonly ClusterMap[]
+  /** The current state of the page. */
   readonly now?: WhatIfState
-  /** In a page that works alone: it answers itself, with what it was given. */
+  /** Precomputed results for a standalone page, which has no host to run simulations. */
   readonly answers?: PrecomputedSimulations
 }
 
 export interface WhatIfState {
-  /** The cluster that is looked at. */
+  /** The selected cluster. */
   readonly cluster: string
+  /** The ids of the failure targets that are down. */
   readonly lose: readonly string[]
-  /** The only keyspace that is shown; all where it is missing. */
+  /** The only keyspace to show. All keyspaces are shown if it is omitted. */
   readonly keyspace?: string
   /** A replication that the user is trying instead of the one in the files. */
   readonly replication?: string | undefined
-  /** `asking`: the answer is the one before. */
+  /** During `asking`, a simulation is running and `answer` is still the previous result. */
   readonly phase: 'loading' | 'asking' | 'ready' | 'cancelled' | 'failed'
   readonly answer?: WhatIfResult
-  /** Why there is no answer. */
+  /** The reason why there is no result. */
   readonly problem?: string
+  /** The smallest failing sets that the user asked for last. */
   readonly smallest?: SmallestFailure
-  /** Of a page that was saved as a file: nobody answers it. */
+  /** The date on which the page was saved as a file. A saved page has no host. */
   readonly savedOn?: string
 }
 
 export interface WhatIfResult {
-  /** What was lost in it. */
+  /** The failure targets that were down in this simulation. */
   readonly lose: readonly string[]
   readonly failure: ClusterFailure
   readonly advice: readonly OutageAdvice[]
-  /** While a branch is compared with: how to read the matrix. */
+  /** Explains how to read the matrix during a comparison with a branch. */
   readonly compared?: string | undefined
 }
 
-/** Page → host. */
+/** A message from the page to the host. */
 export type PageMessage =
   | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' }
   | {

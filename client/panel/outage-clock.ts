@@ -1,18 +1,18 @@
-/** The clock of a loss: a slider for how long it lasts, what has happened by then, and what to do afterwards. */
+/** Timeline of an outage: a slider for its duration, the events up to that time, and what to do afterward. */
 import { formatDuration } from '../../server/src/core/format/duration.ts'
 import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
 import type { TimelineEntry } from '../../server/src/core/simulation/loss-timeline.ts'
 import type { ClusterEstimate } from '../../server/src/core/simulation/time/foretold-number.ts'
 import { createElement, renderInlineCode } from './element.ts'
 
-/** Seconds at the ends of the slider; between them each step is a few percent more. */
+/** The range of the slider. Its scale is logarithmic, so each step adds a few percent. */
 const [minSeconds, maxSeconds] = [10, 30 * 86_400]
 const stepCount = 400
 const stepToSeconds = (step: number) => minSeconds * (maxSeconds / minSeconds) ** (step / stepCount)
 const secondsToStep = (seconds: number) =>
   Math.round((stepCount * Math.log(Math.max(minSeconds, seconds) / minSeconds)) / Math.log(maxSeconds / minSeconds))
 
-/** What the slider stands at, kept while the page is drawn anew. */
+/** The position of the slider, which is kept when the page is redrawn. */
 let selectedStep = secondsToStep(3600)
 
 export function renderOutageTimeline(
@@ -67,7 +67,7 @@ export function renderOutageTimeline(
   )
 }
 
-/** The loss, and below it the way back, on one scale. */
+/** Renders a bar for the outage and, below it, a bar for hint delivery on the same scale. */
 function renderDurationBars(outageSeconds: number, deliverySeconds: number): readonly HTMLElement[] {
   const toPercent = (seconds: number) => `${(100 * seconds) / (outageSeconds + deliverySeconds)}%`
   const renderBar = (name: string, start: number, seconds: number, caption: string) => [
@@ -94,8 +94,9 @@ function renderDurationBars(outageSeconds: number, deliverySeconds: number): rea
 }
 
 /**
- * Seconds that hints take at least to deliver after a loss of so many seconds: in proportion to what an hour takes,
- * up to when hints are no longer stored. Undefined where foretell.yaml declares no writes.
+ * Returns a function from the duration of an outage to the minimum time for delivering its hints, both in seconds. The
+ * time is extrapolated from a one-hour outage, up to the point at which hints are no longer stored. Returns undefined
+ * if foretell.yaml declares no writes.
  */
 function createDeliveryEstimator(
   timeline: readonly TimelineEntry[],

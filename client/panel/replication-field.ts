@@ -1,4 +1,4 @@
-/** The field in which the user tries a replication other than the one in the files. */
+/** Input field in which the user tries a replication other than the one in the files. */
 import { createElement } from './element.ts'
 
 export interface ReplicationField {
@@ -7,7 +7,10 @@ export interface ReplicationField {
   show(replication: string, example: string): void
 }
 
-/** `apply` is called on Enter and when the field is cleared. The empty text stands for the replication in the files. */
+/**
+ * Creates the field. `apply` is called on Enter and when the field is cleared. An empty string stands for the
+ * replication in the files.
+ */
 export function createReplicationField(apply: (replication: string) => void): ReplicationField {
   let appliedReplication = ''
   const input = createElement('input', {

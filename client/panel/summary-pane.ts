@@ -3,10 +3,13 @@ import { formatTruncatedList, pluralize } from '../../server/src/core/format/wor
 import { createElement, renderInlineCode } from './element.ts'
 import type { WhatIfResult } from './messages.ts'
 
-/** A screen reader announces these after every change, and the map must not move. The rest opens on request. */
+/**
+ * Keeps the summary short, because a screen reader announces it after every change and the map must not move. Further
+ * lines are collapsed.
+ */
 const maxLines = 4
 
-/** A saved page has room for every line. */
+/** Renders the summary. A saved page shows every line. */
 export function renderSummaryPane({ lose, failure: { says } }: WhatIfResult, isSaved: boolean): HTMLElement {
   const worstStatus = says.find(({ status }) => status !== 'NOTE')?.status ?? 'UNKNOWN'
   const shownCount = isSaved || says.length <= maxLines ? says.length : maxLines - 1
@@ -47,7 +50,7 @@ export function renderSummaryPane({ lose, failure: { says } }: WhatIfResult, isS
   )
 }
 
-/** In the order in which they were selected. Many tunnels are only counted. */
+/** Lists failure targets in the order in which they were selected. More than three tunnels are only counted. */
 function describeTargets(targets: readonly string[]): string {
   const tunnels = targets.filter(id => id.startsWith('tunnel:'))
   const listed = tunnels.length > 3 ? targets.filter(id => !tunnels.includes(id)) : targets

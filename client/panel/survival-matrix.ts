@@ -29,7 +29,7 @@ export interface MatrixCell {
   readonly description: string
 }
 
-/** The result is the same with all nodes up, so the failure is not its cause. */
+/** Returns whether the request has the same bad result with all nodes up, so that the failure is not its cause. */
 export const isPreexisting = ({ verdict, before }: Outcome): boolean => verdict !== 'survives' && before === verdict
 
 export const getCellKey = (outcome: Outcome): string =>
@@ -44,7 +44,9 @@ export interface CellPreference {
   readonly levels: readonly string[]
 }
 
-/** The cell selected before, else a failing one at a preferred level, else any at such a level. */
+/**
+ * Returns the previously selected cell, or else a failing cell at a preferred level, or else any cell at such a level.
+ */
 function selectCell(cells: readonly MatrixCell[], { key, levels }: CellPreference): MatrixCell | undefined {
   const preferred = cells.filter(({ outcome }) => levels.includes(outcome.level))
   return (
@@ -121,7 +123,9 @@ export function renderAvailabilityMatrix(
   return { table, selected }
 }
 
-/** Names only the client datacenter that the cell's explanation is about, even if the row stands for several. */
+/**
+ * Describes a cell. Names only the client datacenter that its explanation is about, even if the row stands for several.
+ */
 function describeCell({ keyspaces }: MatrixGroup, outcome: Outcome): string {
   const verdict = getDisplayedVerdict(outcome)
   const share = verdict === 'partial' && formatUnavailableShare(outcome.ring)

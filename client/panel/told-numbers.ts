@@ -1,9 +1,9 @@
-/** How slow, how long, how much: each number opens its formula, what went into it, and where it is read. */
+/** Section with latency, load and recovery time estimates. Each one expands to its formula, inputs and source. */
 import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
 import type { DerivedEstimate } from '../../server/src/core/simulation/time/foretold-number.ts'
 import { createElement } from './element.ts'
 
-/** Titles of what stands open, kept while the page is drawn anew. */
+/** The titles of the expanded estimates, which are kept when the page is redrawn. */
 const expandedTitles = new Set<string>()
 
 export function renderEstimates({ numbers, links }: ClusterFailure): readonly HTMLElement[] {
@@ -20,7 +20,7 @@ export function renderEstimates({ numbers, links }: ClusterFailure): readonly HT
   ]
 }
 
-/** The names of the inputs are keys of the JSON output, so they cannot change there. */
+/** Display labels for input names. The names are keys of the JSON output, so they cannot be changed there. */
 const inputLabels = Object.entries({
   'lost nodes': 'down nodes',
   'hints for each': 'hints per node',

@@ -1,7 +1,9 @@
 /**
- * The what-if page. Clicking a node, rack, datacenter or tunnel takes it down, and the summary, the matrix and the
- * timeline follow. It uses plain elements and the editor's colors, so that themes, high contrast, the keyboard and
- * screen readers work.
+ * Entry point of the what-if page. Clicking a node, rack, datacenter or tunnel takes it down and updates the summary,
+ * the matrix and the timeline.
+ *
+ * The page uses plain elements and the editor's colors, so that themes, high contrast, the keyboard and screen readers
+ * work.
  */
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { PrecomputedSimulation, PrecomputedSimulations } from '../../server/src/core/reports/page-answers.ts'
@@ -18,7 +20,7 @@ interface WebviewHost {
 }
 declare const acquireVsCodeApi: undefined | (() => WebviewHost)
 
-/** A page that was saved as a file has its data in itself, and nobody to ask. */
+/** The data embedded in a page that was saved as a file. Such a page has no host to query. */
 const embeddedJson = document.querySelector('#saved')?.textContent
 const host: WebviewHost =
   typeof acquireVsCodeApi === 'function'
@@ -52,7 +54,10 @@ function updateSelection(change: {
   host.postMessage({ kind: 'lose', ...next })
 }
 
-/** A page that works alone knows what each single loss does: a press loses that thing, and brings back another. */
+/**
+ * Shows a precomputed result in a standalone page. Only single failures are available, so a click takes its target down
+ * and restores the previous one.
+ */
 function showPrecomputedResult({
   cluster = state!.cluster,
   lose = [],
@@ -187,7 +192,7 @@ function renderHeader(
   ]
 }
 
-/** What is to be said before there is a map. */
+/** Renders the placeholder that is shown while there is no map. */
 function renderEmptyState({ phase, problem }: WhatIfState): readonly HTMLElement[] {
   if (phase === 'loading' || phase === 'asking')
     return [createElement('p', { class: 'busy' }, 'Reading the cluster files…')]
@@ -203,7 +208,7 @@ function renderEmptyState({ phase, problem }: WhatIfState): readonly HTMLElement
   ]
 }
 
-/** What is to be said of the answer below it. */
+/** Renders the notice above the results when a simulation is running, was canceled or has failed. */
 function renderPhaseNotice({ phase, problem }: WhatIfState): readonly HTMLElement[] {
   if (phase === 'asking')
     return [createElement('p', { class: 'busy', role: 'status' }, 'Simulating… ', renderButton('Cancel', 'cancel'))]

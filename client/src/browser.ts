@@ -1,4 +1,4 @@
-/** The extension in the browser's host: the server is a web worker. */
+/** Entry point of the extension in the web extension host, where the server runs as a web worker. */
 import * as vscode from 'vscode'
 import { BrowserMessageReader, BrowserMessageWriter, LanguageClient } from 'vscode-languageclient/browser'
 import { activateExtension, clientOptions } from './extension.ts'
@@ -10,13 +10,14 @@ export function activate(context: vscode.ExtensionContext): void {
     worker?.terminate()
     workerUrl ??= await createWorkerUrl(context.extensionUri)
     worker = new Worker(workerUrl)
-    // Said in full: the editor's host has workers of its own, which the client does not know as such.
+    // Pass the reader and writer explicitly, because the extension host has its own kind of worker, which the language
+    // client does not recognize.
     return { reader: new BrowserMessageReader(worker), writer: new BrowserMessageWriter(worker) }
   }
   activateExtension(context, new LanguageClient('foretell', 'Foretell', connect, clientOptions))
 }
 
-/** A worker is started from one address of the web: the texts of the core and of the server are given one together. */
+/** Returns a blob URL that concatenates the core and server bundles, because a worker starts from a single URL. */
 async function createWorkerUrl(extensionUri: vscode.Uri): Promise<string> {
   const readBundle = async (path: string) =>
     new Uint8Array(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extensionUri, path)))

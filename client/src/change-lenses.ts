@@ -1,4 +1,4 @@
-/** Lenses and quick fixes on the edited lines of a comparison: what running nodes make of them, and *Restore*. */
+/** Code lenses and quick fixes on the changed lines of a comparison: the effect on running nodes, and *Restore*. */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { toEditorRange } from './cluster-tree.ts'
@@ -10,7 +10,7 @@ type LineFix = ChangeLensItem['fixes'][number]
 export function createChangeLenses(client: BaseLanguageClient) {
   const changed = new vscode.EventEmitter<void>()
   let lines: readonly ChangeLensItem[] = []
-  /** Of the open documents when the lines were asked for: an edit fits that text alone. */
+  /** The versions of the open documents when the comparison was requested. An edit is valid only for that version. */
   let versions: ReadonlyMap<string, number> = new Map()
   const hasUri = (document: vscode.TextDocument, uri: string) =>
     vscode.Uri.parse(uri).toString() === document.uri.toString()

@@ -1,4 +1,4 @@
-/** The edits of a comparison in the panel, by when running clusters take them up; the verdict stands above. */
+/** Tree view of the changes in a comparison, grouped by how they take effect on running clusters, below a summary. */
 import * as vscode from 'vscode'
 import { createOpenCommand } from './cluster-tree.ts'
 import type { ChangeGroupItem, CompareResponse } from './server-requests.ts'

@@ -1,15 +1,15 @@
 /**
- * Files for a server that has no disk: the browser and virtual workspaces. Reads what the editor can read, and nothing
- * else.
+ * Provides files to a server that has no disk access, as in the browser and in virtual workspaces. Only files that the
+ * editor can read are served.
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { ListFilesParams, ReadFileParams } from '../../server/src/lsp/custom-requests.ts'
 import { listFilesMethod, readFileMethod } from './server-requests.ts'
 
-/** Bytes; a bigger file is no configuration. */
+/** A larger file is not a configuration file. */
 const maxFileBytes = 32 * 2 ** 20
-/** More files than that are no configuration either. */
+/** A real configuration has fewer files than this. */
 const maxFiles = 20_000
 
 export function registerFileHandlers(client: BaseLanguageClient): vscode.Disposable {

@@ -1,6 +1,6 @@
 /**
- * The tree of clusters in the side bar: cluster › datacenter › rack › node › files, and keyspaces with what they
- * survive.
+ * Tree view of clusters in the side bar: cluster › datacenter › rack › node › files, and keyspaces with the failures
+ * that they tolerate.
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
@@ -35,7 +35,7 @@ export function createClusterTree(
   )
 }
 
-/** Clusters and datacenters stand open; what has nothing in it cannot be opened. */
+/** Clusters and datacenters start expanded. An item without children cannot be expanded. */
 function getCollapsibleState({ kind, children }: ClusterTreeNode): vscode.TreeItemCollapsibleState {
   const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState
   if (children.length === 0) return None
@@ -49,7 +49,7 @@ function toTreeItem(node: ClusterTreeNode): vscode.TreeItem {
   item.contextValue = node.loseId ? `${node.kind} losable` : node.kind
   item.accessibilityInformation = { label: `${node.kind} ${node.name}, ${node.detail}` }
   if (node.at) {
-    // Then the editor colours it by its problems, as in the explorer.
+    // With a resource URI, the editor colors the item by its problems, as in the Explorer.
     if (node.kind === 'file' || node.kind === 'node') item.resourceUri = vscode.Uri.parse(node.at.uri)
     item.command = createOpenCommand(node.at)
   }

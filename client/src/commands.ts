@@ -1,4 +1,4 @@
-/** Commands of the palette, the lenses and the tree. */
+/** Registers the commands that the Command Palette, code lenses and tree views run. */
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, Location, Position } from 'vscode-languageclient'
@@ -74,7 +74,7 @@ export function registerCommands(
   ]
 }
 
-/** These work while the server does not. */
+/** Commands that work while the server is not running. */
 const serverlessCommands: ReadonlySet<string> = new Set([
   'foretell.menu',
   'foretell.openLesson',
@@ -83,7 +83,7 @@ const serverlessCommands: ReadonlySet<string> = new Set([
   'foretell.showLog',
 ])
 
-/** A lens or a tree node gives what it knows; the rest is asked for. */
+/** Converts the argument from a code lens or tree node to simulation parameters. The user is prompted for the rest. */
 function toSimulateParams(argument: Partial<SimulateParams> | ClusterTreeNode | undefined): Partial<SimulateParams> {
   if (!argument) return {}
   if (!('kind' in argument)) return argument

@@ -1,6 +1,8 @@
 /**
- * *Compare with Branch…*: what the edits since a branch do to running clusters, as a page, a tree, lenses, and problems
- * of their own beside those of the files. They follow every edit until the comparison is cleared.
+ * The *Compare with Branch…* command, which shows how the edits since a branch affect running clusters.
+ *
+ * The results appear as a page, a tree, code lenses, and a separate set of diagnostics. They are updated after every
+ * edit until the comparison is cleared.
  */
 import * as vscode from 'vscode'
 import { createChangeLenses } from './change-lenses.ts'
@@ -10,14 +12,14 @@ import type { ServerLifecycle } from './server-life.ts'
 import { type CompareParams, requestComparison } from './server-requests.ts'
 
 export interface Comparison extends vscode.Disposable {
-  /** A revision or a folder; without one the user is asked. */
+  /** Compares the workspace with a revision or a folder. Prompts the user if `base` is omitted. */
   compare(base?: string | vscode.Uri): Promise<void>
   clear(): Promise<void>
-  /** Another base, or none. */
+  /** Fires when the base changes or the comparison is cleared. */
   readonly onDidChange: vscode.Event<void>
 }
 
-/** What is used of the Git extension's own interface. */
+/** The part of the Git extension's API that is used here. */
 interface GitExtension {
   getAPI(version: 1): {
     readonly repositories: readonly {
@@ -36,7 +38,7 @@ export function createComparison(
   const changed = new vscode.EventEmitter<void>()
   const [tree, lenses] = [createChangeTree(), createChangeLenses(client)]
   let current: CompareParams = {}
-  // One question at a time: a late answer must not bring back what was cleared.
+  // Requests run one at a time, so that a late response cannot restore a cleared comparison.
   let queue: Promise<unknown> = Promise.resolve()
   const enqueue = <T>(task: () => Promise<T>) => {
     const result = queue.then(task)
@@ -62,7 +64,7 @@ export function createComparison(
   }
   const createRefreshListener = (reuseBase: boolean) => () =>
     void enqueue(async () => current.base && runComparison(current, reuseBase))
-  // A branch may have moved: it is read anew when a file is saved.
+  // The branch may have moved, so the base is read again when a file is saved.
   const subscriptions = [
     onStatus(createRefreshListener(true)),
     vscode.workspace.onDidSaveTextDocument(createRefreshListener(false)),
@@ -104,7 +106,7 @@ async function pickBase(): Promise<string | vscode.Uri | undefined> {
   )?.[0]
 }
 
-/** None where the editor's Git is off. */
+/** Lists the branches of the first repository. Returns none if the Git extension is disabled. */
 async function listBranches(): Promise<string[]> {
   try {
     const git = vscode.extensions.getExtension<GitExtension>('vscode.git')

@@ -1,6 +1,8 @@
 /**
- * What both hosts share: wires commands, the status bar and the tree to a language client that its host made, and
- * starts that when the workspace turns out to have to do with Cassandra or WireGuard, or a command asks for it.
+ * Activation code shared by the desktop and web entry points.
+ *
+ * Connects the commands, the status bar and the views to a language client. The client starts when the workspace turns
+ * out to contain Cassandra or WireGuard files, or when a command needs it.
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient'
@@ -15,7 +17,7 @@ import { statusMethod, type WorkspaceStatus } from './server-requests.ts'
 import { createStatusItem } from './status-item.ts'
 import { createWhatIfPanel } from './what-if-panel.ts'
 
-/** Files that the server judges; which of them really are configuration it decides itself. */
+/** The files that are sent to the server. The server decides which of them really are configuration files. */
 const documentSelector = [
   { language: 'wireguard' },
   { language: 'cql' },
@@ -29,13 +31,13 @@ export const clientOptions: LanguageClientOptions = {
   documentSelector,
   initializationOptions: { clientCommands: true, clientFiles: true },
   diagnosticCollectionName: 'foretell',
-  // Trust is asked for nowhere: reports hold text and tables only.
+  // Trusted Markdown is never needed, because reports contain only text and tables.
   markdown: { isTrusted: false, supportHtml: false },
 }
 
 export function activateExtension(context: vscode.ExtensionContext, client: BaseLanguageClient): void {
   const reports = createReportDocuments(context.extensionUri)
-  // One listener for each kind of notification: a second would take the first one's place.
+  // The client keeps one handler per notification type and a second would replace the first, so an emitter fans it out.
   const statusEmitter = new vscode.EventEmitter<WorkspaceStatus>()
   const statusSubscription = client.onNotification(statusMethod, (status: WorkspaceStatus) =>
     statusEmitter.fire(status),

@@ -1,6 +1,8 @@
 /**
- * Whether a workspace has anything to do with Cassandra or WireGuard: the extension wakes by names that others use, too
- * (compose.yaml, *.conf, *.cql), and stays silent until the text of a file says so.
+ * Detects whether a workspace has anything to do with Cassandra or WireGuard.
+ *
+ * The extension is activated by file names that other tools also use (compose.yaml, *.conf, *.cql), so it stays idle
+ * until a file proves to be relevant.
  */
 import * as vscode from 'vscode'
 
@@ -9,7 +11,6 @@ const candidateGlob =
 const excludeGlob = '**/{.git,node_modules}/**'
 const excludedPathPattern = /\/(?:\.git|node_modules)(?:\/|$)/
 const maxFiles = 400
-/** Bytes. */
 const maxFileBytes = 2 ** 20
 
 const conclusiveNamePattern =
@@ -17,7 +18,10 @@ const conclusiveNamePattern =
 const relevantTextPattern =
   /cassandra|scylla|^[ \t]*\[(?:Interface|Peer)\]|\b(?:CREATE|ALTER)\s+(?:KEYSPACE|TABLE|TYPE|MATERIALIZED)\b/im
 
-/** Calls `found` once: now, or when such a file comes or is opened. */
+/**
+ * Calls `onDetected` once: right away if the workspace has a relevant file, or else when one is created, changed or
+ * opened.
+ */
 export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable {
   const subscriptions: vscode.Disposable[] = []
   let isDone = false
@@ -35,7 +39,7 @@ export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable
     if (!isDone && (await isRelevantFile(uri))) notify()
   }
   const watcher = vscode.workspace.createFileSystemWatcher(candidateGlob, false, false, true)
-  // Of a folder that comes with files in it, as by git checkout, only its own name is sure to be reported.
+  // When a folder appears with files in it, as after `git checkout`, only the folder itself is sure to be reported.
   const folderWatcher = vscode.workspace.createFileSystemWatcher('**/*', false, true, true)
   subscriptions.push(
     watcher,
@@ -57,7 +61,7 @@ export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable
   })
 }
 
-/** Files with telling names first: then one is enough. */
+/** Checks the files that match a glob. Files with conclusive names come first, because one of them is enough. */
 async function scanFiles(
   checkFile: (uri: vscode.Uri) => Promise<void>,
   glob: vscode.GlobPattern = candidateGlob,

@@ -1,4 +1,6 @@
-/** *Open a Lesson…*: a copy of one cluster of samples/course, where the user wants it, in a window of its own. */
+/**
+ * The *Open a Lesson…* command. Copies a cluster from samples/course to a chosen folder and opens it in a new window.
+ */
 import * as vscode from 'vscode'
 
 interface Lesson {
@@ -27,7 +29,7 @@ export async function openLesson(extensionUri: vscode.Uri): Promise<void> {
   if (!parent) return
   const name = `foretell-${lesson.name}`
   const folder = vscode.Uri.joinPath(parent, name)
-  // A lesson that was begun is opened as it was left.
+  // An existing copy is not overwritten, so the user can continue a lesson.
   if (!(await fs.readDirectory(parent)).some(([entryName]) => entryName === name))
     for (const { path, text } of lesson.files)
       await fs.writeFile(vscode.Uri.joinPath(folder, path), new TextEncoder().encode(text))

@@ -1,4 +1,4 @@
-/** The extension in the desktop's host: the server is a process of its own. */
+/** Entry point of the extension in the desktop extension host, where the server runs as a separate process. */
 import type * as vscode from 'vscode'
 import { LanguageClient, TransportKind } from 'vscode-languageclient/node'
 import { activateExtension, clientOptions } from './extension.ts'

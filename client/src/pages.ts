@@ -1,4 +1,4 @@
-/** Commands that answer with a page: a keyspace, a rule, the rolling restart. */
+/** Commands that show a report page for a keyspace or a rule. */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { ReportDocuments } from './report-documents.ts'

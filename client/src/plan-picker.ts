@@ -1,6 +1,6 @@
 /**
- * The command *Plan a Change…*: which procedure, what it is about, the plan as a document, and the files of the step
- * that comes next, when the operator wants them written.
+ * The *Plan a Change…* command. Prompts for a procedure and its options, shows the plan as a document, and offers to
+ * write the files of the next step.
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
@@ -22,7 +22,9 @@ export async function planChange(client: BaseLanguageClient, reports: ReportDocu
   if (options !== undefined) await showPlan(client, reports, { ...params, options })
 }
 
-/** What is wrong with the options is said below the field, and they can be mended there. */
+/**
+ * Prompts for the options until they are valid. An error appears below the input box, where the user can correct it.
+ */
 async function promptForOptions(
   client: BaseLanguageClient,
   params: PlanParams,
@@ -49,7 +51,7 @@ async function showPlan(client: BaseLanguageClient, reports: ReportDocuments, pa
     writeAction,
   )
   if (action !== writeAction) return
-  // Asked again: a file may have changed while the question stood.
+  // Request the plan again, because a file may have changed while the prompt was open.
   const { next: currentStep } = await requestPlan(client, params)
   const edit =
     currentStep?.title === next.title

@@ -1,6 +1,6 @@
 /**
- * The commands *Set Cassandra Release…*, which writes the setting of the workspace, and *Migrate to Release…*, which
- * changes the files for it first.
+ * Commands for choosing the Cassandra version. *Set Cassandra Release…* writes the workspace setting, and *Migrate to
+ * Release…* first updates the files for that version.
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
@@ -39,7 +39,7 @@ async function saveVersionSetting(version: string): Promise<void> {
   await settings.update('cassandraRelease', version === '' ? undefined : version, target)
 }
 
-/** Shows what would change, and changes it when the operator says so: one edit, one step to undo. */
+/** Previews a migration and applies it on confirmation, as a single edit that is undone in one step. */
 export async function migrateToVersion(client: BaseLanguageClient, reports: ReportDocuments): Promise<void> {
   const seriesItems = versionItems.filter(({ version }) => version !== '')
   const picked = await vscode.window.showQuickPick(seriesItems, {
@@ -56,7 +56,7 @@ export async function migrateToVersion(client: BaseLanguageClient, reports: Repo
   const action = await promptForAction(preview)
   if (action === detailsAction) await reports.show(`Migrate to ${version}`, preview.markdown)
   if (action === undefined || action === detailsAction) return
-  // Asked again: a file may have changed while the question stood.
+  // Request the migration again, because a file may have changed while the prompt was open.
   const { edit, problem, markdown } = preview.edit ? await requestMigration(client, version) : preview
   const changes = edit && (await client.protocol2CodeConverter.asWorkspaceEdit(edit))
   const finalEdit = changes && action === reviewAction ? requireConfirmation(changes, version) : changes
@@ -96,7 +96,7 @@ async function promptForAction({
   )
 }
 
-/** The same edit as the editor shows it line by line before it changes anything. */
+/** Copies an edit and marks it as needing confirmation, so that the editor previews each change before applying it. */
 function requireConfirmation(changes: vscode.WorkspaceEdit, version: string): vscode.WorkspaceEdit {
   const markedEdit = new vscode.WorkspaceEdit()
   const metadata = { needsConfirmation: true, label: `For Cassandra ${version}` }

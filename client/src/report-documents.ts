@@ -1,13 +1,16 @@
 /**
- * Reports as pages with titles of their own: the editor's Markdown, in its own style, selectable, searchable, in every
- * theme, read by screen readers. Its preview would put "Preview" before each title, and come back empty after a reload.
+ * Shows Markdown reports in webview panels with their own titles.
+ *
+ * The panels use the editor's Markdown renderer and styles, so the text is selectable, searchable, themed and
+ * accessible to screen readers. The built-in preview is not used, because it puts "Preview" before each title and comes
+ * back empty after a reload.
  */
 import * as vscode from 'vscode'
 
 const scheme = 'foretell-report'
 
 export interface ReportDocuments extends vscode.Disposable {
-  /** Shows a page under a title; a page with the same title is replaced. */
+  /** Shows a report under a title. Replaces an open report with the same title. */
   show(title: string, markdown: string): Promise<void>
 }
 
@@ -23,7 +26,7 @@ export function createReportDocuments(extensionUri: vscode.Uri): ReportDocuments
         panel.onDidDispose(() => panelsByTitle.delete(title))
       }
       panel.reveal()
-      // The page is there at once; its text waits for the editor to start its Markdown extension.
+      // The panel appears at once, but its content has to wait until the editor has started the Markdown extension.
       const html = await vscode.commands.executeCommand<string>('markdown.api.render', markdown)
       if (panelsByTitle.get(title) === panel) panel.webview.html = renderReportHtml(panel.webview, title, html)
     },
@@ -34,7 +37,9 @@ export function createReportDocuments(extensionUri: vscode.Uri): ReportDocuments
   }
 }
 
-/** Undefined in an editor without its Markdown extension. */
+/**
+ * Finds the folder with the Markdown extension's style sheets. Returns undefined if the editor lacks that extension.
+ */
 const findStyleFolder = () => {
   const markdown = vscode.extensions.getExtension('vscode.markdown-language-features')
   return markdown && vscode.Uri.joinPath(markdown.extensionUri, 'media')
@@ -67,7 +72,7 @@ ${links}
 </html>`
 }
 
-/** The text itself, which reads well enough. */
+/** Creates the fallback that shows the Markdown source, which is readable enough. */
 function createPlainTextDocuments(): ReportDocuments {
   const texts = new Map<string, string>()
   const changed = new vscode.EventEmitter<vscode.Uri>()

@@ -1,4 +1,4 @@
-/** Saves what the what-if page shows as one HTML file that works alone: style, script and answers are in it. */
+/** Saves the what-if page as a standalone HTML file that embeds its styles, script and results. */
 import * as vscode from 'vscode'
 import type { HostMessage } from '../panel/messages.ts'
 
@@ -24,7 +24,7 @@ export async function saveWhatIfPage(extensionUri: vscode.Uri, message: HostMess
   if (action === openAction) await vscode.env.openExternal(target)
 }
 
-/** What files say stays text: nothing in it ends the element that holds it. */
+/** Renders the file. The data is escaped, so that text from the user's files cannot close the enclosing element. */
 function renderStandaloneHtml(style: string, script: string, data: object): string {
   const json = JSON.stringify(data).replaceAll('<', '\\u003c')
   return `<!DOCTYPE html>

@@ -1,4 +1,4 @@
-/** The language server from its start to its end: started once it is needed, started again on request. */
+/** Lifecycle of the language server, which starts on demand and restarts on request. */
 import * as vscode from 'vscode'
 import { type BaseLanguageClient, State } from 'vscode-languageclient'
 import type { WorkspaceStatus } from './server-requests.ts'
@@ -10,7 +10,7 @@ export type ServerState =
 export interface ServerLifecycle extends vscode.Disposable {
   readonly client: BaseLanguageClient
   readonly onDidChangeState: vscode.Event<ServerState>
-  /** Starts it where nobody has; rejects when it does not start. */
+  /** Starts the server unless it was already started. Rejects if it fails to start. */
   ensureStarted(): Promise<void>
   restart(): Promise<void>
 }

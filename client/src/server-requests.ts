@@ -1,4 +1,4 @@
-/** The server's own requests, typed: names and shapes are the server's (types only; none of its code is here). */
+/** Typed wrappers for the server's custom LSP requests. Only types are imported from the server, not its code. */
 import type { CancellationToken } from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type * as requests from '../../server/src/lsp/custom-requests.ts'

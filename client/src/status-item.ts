@@ -1,6 +1,6 @@
 /**
- * The status bar: whether the server is starting, ready or failed, how many nodes are understood and what is wrong with
- * them. A click opens the menu.
+ * Status bar item that shows whether the server is starting, ready or failed, and how many nodes and problems it found.
+ * Clicking it opens the menu.
  */
 import * as vscode from 'vscode'
 import { pluralize } from '../../server/src/core/format/words.ts'
@@ -30,7 +30,7 @@ export function createStatusItem(server: ServerLifecycle): vscode.Disposable {
 interface StatusItemContent {
   readonly text: string
   readonly tooltip: string | vscode.MarkdownString
-  /** What a screen reader says. */
+  /** The text for screen readers. */
   readonly label: string
 }
 

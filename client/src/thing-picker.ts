@@ -1,4 +1,4 @@
-/** The pick list of what to lose: datacenters, racks, nodes, tunnels and gateways, several at once. */
+/** Multi-select quick pick of failure targets: datacenters, racks, nodes, tunnels and gateways. */
 import * as vscode from 'vscode'
 import type { FailureTargetItem } from './server-requests.ts'
 
@@ -14,7 +14,7 @@ interface TargetItem extends vscode.QuickPickItem {
   readonly id?: string
 }
 
-/** Ids as `simulate` takes them; undefined when the operator changed their mind. */
+/** Returns the ids of the selected targets, as `simulate` accepts them, or undefined if the user cancels. */
 export async function pickFailureTargets(
   targets: readonly FailureTargetItem[],
 ): Promise<readonly string[] | undefined> {

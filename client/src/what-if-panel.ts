@@ -1,4 +1,4 @@
-/** The what-if page in the editor: one panel, kept current with the files, asked again at every press. */
+/** Hosts the what-if page in a single webview panel. The simulation runs again on every click and file change. */
 import * as vscode from 'vscode'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
@@ -18,18 +18,18 @@ export interface WhatIfSelection {
 }
 
 export interface WhatIfPanel extends vscode.Disposable {
-  /** Opens the page with a loss; without one as it was last. */
+  /** Opens the page with the given selection, or with the previous one if it is omitted. */
   show(selection?: WhatIfSelection): void
 }
 
-/** What the page shows, and what is being asked for it. */
+/** The content of the page and its pending request. */
 interface PanelState {
   panel: vscode.WebviewPanel | undefined
   selection: WhatIfSelection
   clusters: readonly ClusterMap[]
   result: WhatIfResult | undefined
   smallestFailure: WhatIfState['smallest']
-  /** The answer as text. */
+  /** The result as Markdown. */
   markdown: string
   pendingRequest: vscode.CancellationTokenSource | undefined
 }
@@ -131,7 +131,9 @@ async function handlePageMessage(
   }
 }
 
-/** Asks for the answer to what is wanted now; a later press gives up what an earlier one asked for. */
+/**
+ * Simulates the current selection and posts the result to the page. Cancels any earlier request that is still pending.
+ */
 async function refreshPanel(server: ServerLifecycle, state: PanelState, filesChanged: boolean): Promise<void> {
   state.pendingRequest?.cancel()
   const request = new vscode.CancellationTokenSource()
@@ -195,7 +197,9 @@ function buildHostMessage(
   }
 }
 
-/** Whether a thing that is to be lost is still there: files may have gone meanwhile. */
+/**
+ * Returns a predicate for whether a failure target still exists, because files may have been removed in the meantime.
+ */
 function createTargetFilter({ sites, links }: ClusterMap): (id: string) => boolean {
   const targetIds = new Set<string>()
   for (const site of sites) {
@@ -214,7 +218,7 @@ function createTargetFilter({ sites, links }: ClusterMap): (id: string) => boole
 function renderPanelHtml(webview: vscode.Webview, extensionUri: vscode.Uri): string {
   const getAssetUri = (name: string) =>
     webview.asWebviewUri(vscode.Uri.joinPath(extensionUri, 'dist/panel', name)).toString()
-  // Places on the map are styles of their elements.
+  // Inline styles are allowed because they position the elements of the map.
   const policy = `default-src 'none'; style-src ${webview.cspSource} 'unsafe-inline'; script-src ${webview.cspSource}`
   return `<!DOCTYPE html>
 <html lang="en">

@@ -1,4 +1,6 @@
-/** The site: its pages are staged by tasks/site.mjs, which runs every command that they show. */
+/**
+ * VitePress configuration for the documentation site. tasks/site.mjs stages the pages and runs every command they show.
+ */
 import { defineConfig } from 'vitepress'
 
 const guideLinks = [
@@ -37,7 +39,7 @@ export default defineConfig({
   lang: 'en',
   srcDir: '.staged',
   outDir: '../dist-site',
-  // Opened under any address, also from a folder of one.
+  // The site can be served from any URL, including a subdirectory.
   base: process.env.FORETELL_SITE_BASE ?? '/',
   cleanUrls: true,
   markdown: { theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' } },

@@ -1,4 +1,6 @@
-/** Random small clusters for property tests: places, tokens, replications, networks with gateways. */
+/**
+ * Generators of small random clusters for property tests: locations, tokens, replication, and networks with gateways.
+ */
 import fc from 'fast-check'
 import { type GatewayChain, type Network, routeKind } from '../../server/src/core/analysis/network/reachability.ts'
 import { createGroupRoutes, createPairwiseRoutes, getRoute } from '../../server/src/core/analysis/network/routes.ts'
@@ -60,7 +62,7 @@ export const randomReplication: fc.Arbitrary<RingReplication> = fc.oneof(
   },
 )
 
-/** full mesh; one gateway for each datacenter; a hub; or any mixture of ways. */
+/** Generates no network, a full mesh, one gateway per datacenter, a hub, or an arbitrary mix of routes. */
 export function randomNetwork(topology: ClusterTopology): fc.Arbitrary<Network | undefined> {
   const size = topology.nodes.length
   const hosts = [...topology.nodes.map(node => node.name), 'gw1', 'gw2']
@@ -136,7 +138,7 @@ export function randomNetwork(topology: ClusterTopology): fc.Arbitrary<Network |
     .map(([network, isGrouped]) => (network && isGrouped ? groupEquivalentNodes(network) : network))
 }
 
-/** The same ways, between groups of nodes that all others treat alike. */
+/** Returns the same routes, stored between groups of nodes that have identical routes to and from all other nodes. */
 function groupEquivalentNodes(network: Network): Network {
   const way = (from: number, to: number) => getRoute(network.routes, from, to)
   const nodes = network.routes.groups.flat()

@@ -1,4 +1,4 @@
-/** Promises: how they are read, with places, and that their verdicts are the simulator's. */
+/** Tests the parsing of assertions, including spans, and that their results agree with the simulator. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type FailureUnit, resolveFailureUnits } from '../../server/src/core/analysis/network/reachability.ts'
@@ -16,8 +16,8 @@ const parse = (text: string) => {
   return parseAssertion(located(text, createSpan(file, 2, file.text.length)))
 }
 
-describe('reading', () => {
-  test('keyspace, level, datacenters, any number', () => {
+describe('parsing assertions', () => {
+  test('parses a keyspace, a level, client datacenters and a number of failure units', () => {
     const assertion = parse('shop LOCAL_QUORUM from dc1, dc2 survives any 2 racks')
     expect(assertion).toMatchObject({
       kind: 'survives',
@@ -29,7 +29,7 @@ describe('reading', () => {
         [assertion.keyspace!, ...assertion.clientDatacenters].map(({ span }) => getSpanText(span)),
     ).toEqual(['shop', 'dc1', 'dc2'])
   })
-  test('what is left out', () => {
+  test('accepts assertions that omit the optional parts', () => {
     expect(parse('shop survives any 1 datacenter')).toMatchObject({
       clientDatacenters: [],
       failure: { any: [{ count: 1, unit: 'datacenter' }] },
@@ -44,7 +44,7 @@ describe('reading', () => {
       failure: { any: [], named: [{ unit: 'datacenter', name: { value: 'dc2' } }] },
     })
   })
-  test('several named things, and names that are keywords', () => {
+  test('parses several named units, and names that are keywords', () => {
     expect(parse('shop survives nodes db1 and db2')).toMatchObject({
       failure: { named: [{ name: { value: 'db1' } }, { unit: 'node', name: { value: 'db2' } }] },
     })
@@ -53,7 +53,7 @@ describe('reading', () => {
       to: { name: { value: 'dc' } },
     })
   })
-  test('who reaches whom', () => {
+  test('parses reachability assertions', () => {
     expect(parse('every datacenter reaches every other without any 1 gateway')).toMatchObject({
       kind: 'reaches',
       clientDatacenters: { kind: 'every', unit: 'datacenter' },
@@ -66,7 +66,7 @@ describe('reading', () => {
       failure: { any: [], named: [] },
     })
   })
-  test('several kinds at once, operations and durations', () => {
+  test('parses combined failure units, operations and durations', () => {
     expect(parse('shop lwt survives any 1 rack and any 1 gateway for 6h')).toMatchObject({
       operation: 'lwt',
       failure: {
@@ -94,7 +94,7 @@ describe('reading', () => {
     ['datacentr dc1 reaches dc2', 'datacentr', 'datacenter'],
     ['LOCAL_QUORUM from dc1 survives any 1 rack', 'LOCAL_QUORUM', 'every keyspace LOCAL_QUORUM'],
     ['shop lwt LOCAL_QUORUM survives any 1 rack', 'LOCAL_QUORUM', 'LOCAL_SERIAL'],
-  ])('%s: the word that is meant', (text, token, suggestion) => {
+  ])('suggests a correction for %s', (text, token, suggestion) => {
     const assertion = parse(text)
     expect(assertion.kind === 'unreadable' && [getSpanText(assertion.span), assertion.replacement]).toEqual([
       token,
@@ -146,7 +146,7 @@ describe('reading', () => {
   })
 })
 
-/** Six nodes with tokens, two datacenters; racks and factors as drawn. */
+/** Creates six nodes with tokens in two datacenters, with the given racks and replication factors. */
 function createCluster(
   racks: readonly number[],
   factors: readonly [number, number],
@@ -180,7 +180,7 @@ function listCombinations<T>(items: readonly T[], size: number): readonly (reado
   return items.flatMap((first, i) => listCombinations(items.slice(i + 1), size - 1).map(rest => [first, ...rest]))
 }
 
-test('any so many nodes or racks: the verdict is that of the simulator for every choice', () => {
+test('an assertion about any N nodes or racks passes exactly when every such failure succeeds in the simulator', () => {
   fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 6, maxLength: 6 }),
@@ -220,7 +220,7 @@ test('any so many nodes or racks: the verdict is that of the simulator for every
   )
 })
 
-test('with a failover: clients of a datacenter that is wholly lost are served there', () => {
+test('with a failover, clients move to the other datacenter when all nodes of their own are down', () => {
   const failover = '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, clients: [dc1], failover: [dc2] }\n'
   fc.assert(
     fc.property(

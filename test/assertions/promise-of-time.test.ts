@@ -1,4 +1,7 @@
-/** Promises about time and place: refuted by what is declared, never proven by it, and undecidable without. */
+/**
+ * Tests assertions about time and locality. The numbers in the project config can refute a time assertion but never
+ * prove it, and without them it is undecided.
+ */
 import { describe, expect, test } from 'vitest'
 import { evaluateAssertion } from '../../server/src/core/assertions/promise-kept.ts'
 import { suggestAssertionWords } from '../../server/src/core/editor/foretell-yaml/promise-completion.ts'
@@ -28,29 +31,29 @@ function evaluate(text: string, cluster = configured) {
   return assertion.kind === 'unreadable' ? assertion : evaluateAssertion(cluster, assertion)
 }
 
-describe('hints are delivered in time', () => {
+describe('an assertion about hint delivery time', () => {
   const createAssertion = (within: string) => `hints of a 2h loss of dc2 are delivered within ${within}`
-  test('refuted where even the bound is longer', () => {
+  test('fails when even the lower bound exceeds the limit', () => {
     expect(evaluate(createAssertion('1h'))).toMatchObject({
       kind: 'failed',
       reason: 'their delivery takes at least 4.4 h',
     })
   })
-  test('never proven', () => {
+  test('is never proven, only unrefuted', () => {
     expect(evaluate(createAssertion('6h'))).toEqual({
       kind: 'unrefuted',
       detail: 'their delivery takes at least 4.4 h',
     })
   })
-  test('broken where some writes have no hints at all', () => {
+  test('fails when some writes get no hints', () => {
     expect(evaluate('hints of a 5h loss of datacenter dc2 are delivered within 9d')).toMatchObject({ kind: 'failed' })
   })
-  test('not judged without the declared writes', () => {
+  test('is undecided without a configured write rate', () => {
     expect(evaluate(createAssertion('6h'), unconfigured)).toMatchObject({ kind: 'undecidable' })
   })
 })
 
-describe('a datacenter rebuilds in time', () => {
+describe('an assertion about datacenter rebuild time', () => {
   test.each([
     ['dc2 rebuilds within 6h', configured, 'failed'],
     ['datacenter dc2 rebuilds within 1d', configured, 'unrefuted'],
@@ -66,7 +69,7 @@ test.each([
   ['shop stays local', 'holds'],
   ['shop EACH_QUORUM from dc1 stays local', 'failed'],
   ['shop QUORUM from dc2 stays local', 'failed'],
-  // Three of the four copies are in dc1, and yet another one may be asked.
+  // Three of the four replicas are in dc1, but the read may still go to the remote one.
   ['shop read QUORUM from dc1 stays local', 'undecidable'],
   ['shop lwt LOCAL_SERIAL from dc1 stays local', 'holds'],
   ['shop lwt SERIAL from dc2 stays local', 'failed'],
@@ -74,13 +77,13 @@ test.each([
   expect(evaluate(text).kind).toBe(kind)
 })
 
-test('what does not fit is named, with the word that is meant', () => {
+test('reports an unexpected word with a suggestion or with the expected syntax', () => {
   expect(evaluate('hints of a 2h loss of dc2 are deliverd within 6h')).toMatchObject({ replacement: 'delivered' })
   expect(evaluate('dc2 rebuilds within soon')).toMatchObject({ expected: 'a duration such as 6h or 7d' })
   expect(evaluate('shop stays locl')).toMatchObject({ replacement: 'local' })
 })
 
-test('the next words are offered', () => {
+test('completes the next word of an assertion', () => {
   const complete = (prefix: string) => suggestAssertionWords([configured], prefix).map(({ label }) => label)
   expect(complete('hints of')).toEqual(['3h', '6h', '1d'])
   expect(complete('hints of a 2h loss of')).toContain('dc2')

@@ -1,6 +1,8 @@
 /**
- * A CQL dump of 5 MB with 50,000 INSERTs: from text to keyspaces, findings and line numbers, beside reading its
- * characters once. Prints, asserts nothing.
+ * Benchmark: a 5 MB CQL dump with 50,000 INSERT statements.
+ *
+ * Measures the time from text to keyspaces, findings and line numbers, compared with reading every character once.
+ * Prints the results and asserts nothing.
  */
 
 import { parseCql } from '../../server/src/core/syntax/cql/parser.ts'
@@ -32,7 +34,10 @@ const benchmarks: Readonly<Record<string, (text: string) => unknown>> = {
   },
 }
 
-/** Smallest of the runs, in turn, each with a fresh text so that nothing is remembered; milliseconds. */
+/**
+ * The best time of each benchmark, in milliseconds. Runs are interleaved, and each gets a new string to avoid cache
+ * hits.
+ */
 const bestTimes = new Map<string, number>()
 for (let run = 0; run < 25; run++) {
   for (const [label, benchmark] of Object.entries(benchmarks)) {

@@ -1,6 +1,7 @@
 /**
- * 1,000 nodes × 256 tokens × 50 keyspaces: time and memory of smallest fatal sets, of restart batches and of a
- * simulated loss. Prints, asserts nothing.
+ * Benchmark: minimal cut sets, restart batches and failure simulation for 1,000 nodes × 256 tokens × 50 keyspaces.
+ *
+ * Prints time and memory use, and asserts nothing.
  */
 
 import { planRestartBatches } from '../../server/src/core/analysis/cut-sets/restart-batches.ts'
@@ -32,7 +33,7 @@ const nodes = generateRingNodes({
   dcs: ['dc1', 'dc2'],
   racks: { dc1: racks, dc2: racks },
 })
-/** 50 keyspaces with 25 different replications. */
+/** 50 keyspaces with 25 different combinations of replication factors. */
 const keyspaces = Array.from({ length: 50 }, (_, i) => {
   const rfByDatacenter = new Map([
     ['dc1', { total: 1 + (i % 5), transient: 0 }],

@@ -1,6 +1,7 @@
 /**
- * One keystroke where 300 nodes are declared together, in a compose file or an inventory, beside one in a cassandra.yaml
- * of as many nodes with files of their own.
+ * Benchmark: one keystroke in a Compose file or an Ansible inventory that declares 300 nodes.
+ *
+ * The baseline is one keystroke in a cassandra.yaml, in a workspace of 300 nodes that each have their own files.
  */
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
@@ -41,7 +42,7 @@ const inventory: readonly SourceFile[] = [
 
 const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1]!
 
-/** Milliseconds of the processor from an edited text to all findings. */
+/** Returns the median CPU time from an edit to all findings, in milliseconds. */
 function measureKeystroke(files: readonly SourceFile[], path: string, tokenCountPattern: RegExp): number {
   const workspace = createWorkspace()
   workspace.apply({ set: files })

@@ -1,6 +1,8 @@
 /**
- * One keystroke in a stock cassandra.yaml of 110 kB: parsed, loaded, validated, judged to findings, beside what `yaml`
- * alone needs to parse it.
+ * Benchmark: one keystroke in a default cassandra.yaml of 110 kB.
+ *
+ * Measures parsing, loading, validation and rules, compared with the time that the `yaml` package needs to parse the
+ * file.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -24,7 +26,7 @@ function measureMedian(run: (i: number) => void): number {
   return times.sort((a, b) => a - b)[20]!
 }
 
-// Interleaved warming, so that neither is measured cold.
+// Interleave the warm-up runs, so that neither side is measured cold.
 for (let i = 0; i < 10; i++) {
   parseDocument(editText(i), { version: '1.1', prettyErrors: false })
   workspace.apply({ set: [{ path, text: editText(i) }] })

@@ -1,6 +1,7 @@
 /**
- * One keystroke in a workspace of 1,000 nodes: from the edited text to all findings, beside reading the same file once
- * with `yaml` alone.
+ * Benchmark: one keystroke in a workspace of 1,000 nodes.
+ *
+ * Measures the time from the edit to all findings, compared with parsing the edited file once with the `yaml` package.
  */
 import { parseDocument } from 'yaml'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
@@ -9,7 +10,7 @@ import { generateManyNodes } from './thousand-nodes.ts'
 const files = generateManyNodes(1000)
 const workspace = createWorkspace()
 
-/** Milliseconds of the clock and of the processor. */
+/** Returns the wall-clock time and the CPU time of `run`, in milliseconds. */
 function measure(run: () => void): { readonly clock: number; readonly cpu: number } {
   const start = performance.now()
   const cpuAtStart = process.cpuUsage()

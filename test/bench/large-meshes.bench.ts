@@ -1,6 +1,8 @@
 /**
- * What `simulate` and `resilience` take beside `check` of the same tree, each in a process of its own, where hundreds of
- * nodes meet over WireGuard, or many keyspaces lie in many datacenters. Needs `npm run build`. Prints ratios: wanted are 3 of the time and 1.3 of the memory.
+ * Benchmark: `simulate` and `resilience` compared with `check` on the same files, each in its own process.
+ *
+ * The workspaces have hundreds of nodes connected by WireGuard, or many keyspaces in many datacenters. Requires `npm
+ * run build`. Prints ratios. The goal is at most 3 times the time and 1.3 times the memory of `check`.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -33,7 +35,7 @@ for (const [name, files] of workspaces) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
   }
-  // The process tells its own use when it ends.
+  // A preloaded script makes the process record its own resource usage when it exits.
   const usageFile = join(folder, '.use')
   const preloadScript = join(folder, '.teller.cjs')
   writeFileSync(

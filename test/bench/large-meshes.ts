@@ -1,7 +1,7 @@
-/** Workspaces of hundreds of nodes whose datacenters meet over WireGuard: a sparse mesh, and nodes behind gateways. */
+/** Generators for large benchmark workspaces: a sparse WireGuard mesh, nodes behind gateways, and many keyspaces. */
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 
-/** A valid key from two numbers. */
+/** Derives a valid WireGuard key from two numbers. */
 function createKey(a: number, b: number): string {
   const bytes = Array.from({ length: 32 }, (_, i) => (a * 31 + b * 17 + i * 7 + ((a * i) >> 3) + ((b * i) >> 2)) & 255)
   return Buffer.from(bytes).toString('base64')
@@ -14,7 +14,7 @@ interface Host {
   readonly address: string
 }
 
-/** `datacenters` of `size` nodes each, in three racks; the first two of each are seeds. */
+/** Creates `size` hosts per datacenter, in three racks. The first two hosts of each datacenter become seeds. */
 function createHosts(datacenters: number, size: number): readonly Host[] {
   return Array.from({ length: datacenters * size }, (_, i) => {
     const [datacenter, position] = [Math.floor(i / size) + 1, i % size]
@@ -32,7 +32,7 @@ const listDatacenters = (hosts: readonly Host[]) => [...new Set(hosts.map(({ dat
 const formatCreateKeyspace = (name: string, factors: readonly string[]) =>
   `CREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${factors.join(', ')}};\n`
 
-/** Three copies of three keyspaces everywhere. */
+/** Creates three keyspaces with RF 3 in every datacenter. */
 const createDefaultKeyspaces = (hosts: readonly Host[]) =>
   ['orders', 'stock', 'users'].map(name =>
     formatCreateKeyspace(
@@ -80,7 +80,10 @@ function createWireGuardFile(
   }
 }
 
-/** Keyspaces that are placed in six ways, as teams copy their maps from each other; no tunnels. */
+/**
+ * Creates a workspace without tunnels and with `count` keyspaces. The keyspaces share six replication maps, because
+ * teams tend to copy these maps from each other.
+ */
 export function generateManyKeyspaces(count: number, datacenters: number, size: number): SourceFile[] {
   const hosts = createHosts(datacenters, size)
   const keyspaces = Array.from({ length: count }, (_, index) => {
@@ -96,10 +99,13 @@ export function generateManyKeyspaces(count: number, datacenters: number, size: 
   return createNodeFiles(hosts, keyspaces)
 }
 
-/** The private key of a host, for whoever works out its public half. */
+/** Returns the private key of a host, so that the caller can derive the public key. */
 export const privateKeyOf = (number: number) => createKey(number, 1000)
 
-/** Every node has tunnels to `peers` neighbours on a ring, and none to the rest; to all where that is everybody. */
+/**
+ * Creates a mesh in which every node has tunnels only to its `peers` nearest neighbors on a ring. The result is a full
+ * mesh if `peers` covers all other nodes.
+ */
 export function sparseMesh(nodes: number, peers: number, getPublicKey: (number: number) => string): SourceFile[] {
   const hosts = createHosts(2, nodes / 2)
   const interfaces = hosts.map(({ datacenter, name, address }, number) => ({
@@ -121,7 +127,7 @@ export function sparseMesh(nodes: number, peers: number, getPublicKey: (number: 
   ]
 }
 
-/** Nodes without WireGuard files behind one gateway for each datacenter; every two gateways have a tunnel. */
+/** Creates nodes without WireGuard files behind one gateway per datacenter. The gateways form a full mesh. */
 export function generateNodesBehindGateways(
   datacenters: number,
   size: number,

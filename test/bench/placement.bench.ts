@@ -1,7 +1,9 @@
 /**
- * Placement of every range against Cassandra's own code in the same run: 1,000 nodes × 16 and × 256 tokens, {dc1: 3,
- * dc2: 3}. Needs Java 11 or later and Maven; the jars come from Maven Central into .cache/. Both sides must give the
- * same placements (sha256), then the ratios are printed.
+ * Benchmark: replica placement of every token range, compared with Cassandra's own code in the same run.
+ *
+ * Uses 1,000 nodes with 16 and with 256 tokens each, and `{dc1: 3, dc2: 3}`. Requires Java 11 or later and Maven, which
+ * downloads the jars from Maven Central into .cache/. Both sides must produce the same placement (compared by SHA-256).
+ * Prints the ratios of the times.
  */
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -98,7 +100,7 @@ for (const [tokenCount, warmupRuns, runs] of [
   const isSamePlacement = hash.digest('hex') === javaOutput[javaOutput.length - 2]
   const times: number[] = []
   for (let i = -warmupRuns; i < runs; i++) {
-    // A new ring object each time: what is known of a ring would be remembered.
+    // Copy the ring for each run, because results are memoized per ring object.
     const ringCopy = { ...ring }
     const start = performance.now()
     placeReplicas(ringCopy, replication)

@@ -1,12 +1,13 @@
 /**
- * A workspace of 1,000 nodes as a generator of the test writes it: two datacenters, five racks each, stock-sized
- * settings.
+ * Generator for a benchmark workspace of 1,000 nodes: two datacenters with five racks each, and a full-size
+ * cassandra.yaml per node.
  */
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { readCorpus } from '../read-corpus.ts'
 
 /**
- * Files of `count` nodes in two datacenters; every cassandra.yaml is the stock file of 5.0 with a node's own values.
+ * Generates the files of `count` nodes in two datacenters. Each cassandra.yaml is the default file of Cassandra 5.0
+ * with the node's own values.
  */
 export function generateManyNodes(count: number): SourceFile[] {
   const defaultText = readCorpus('stock/5.0.1').find(file => file.path === 'cassandra.yaml')!.text

@@ -1,7 +1,8 @@
 /**
- * What breaks first, where tokens are not known: 1,000 nodes in 5 datacenters with 3 keyspaces, 50 nodes with 30
- * keyspaces, and 300 nodes behind a WireGuard gateway for each datacenter. Time and memory of `foretell resilience` and
- * `simulate` against `foretell check` of the same files, as ratios of one run.
+ * Benchmark: `foretell resilience` and `foretell simulate` when tokens are unknown.
+ *
+ * Uses 1,000 nodes in 5 datacenters with 3 keyspaces, 50 nodes with 30 keyspaces, and 300 nodes behind one WireGuard
+ * gateway per datacenter. Prints time and memory as ratios to `foretell check` on the same files in the same run.
  */
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
@@ -17,7 +18,10 @@ const getAddress = (i: number) => {
   return `10.${(i % datacenters.length) + 1}.${Math.floor(indexInDatacenter / 250)}.${(indexInDatacenter % 250) + 1}`
 }
 
-/** `racks` of each datacenter; with fewer racks than copies tokens decide what a rack holds. */
+/**
+ * Creates the node files and the schema, with `racks` racks per datacenter. With fewer racks than replicas, the tokens
+ * determine which data a rack stores.
+ */
 function createClusterFiles(nodes: number, keyspaces: number, racks: number): SourceFile[] {
   const address = getAddress
   const files: SourceFile[] = []
@@ -48,7 +52,7 @@ function createClusterFiles(nodes: number, keyspaces: number, racks: number): So
   return [...files, { path: 'schema.cql', text: schema.join('\n') }]
 }
 
-/** Every node has a tunnel to the gateway of its datacenter, and the gateways to each other. */
+/** Creates WireGuard files: every node has a tunnel to its datacenter's gateway, and the gateways form a full mesh. */
 function createTunnelFiles(nodes: number): SourceFile[] {
   const getPrivateKey = (host: number) =>
     Buffer.from(Array.from({ length: 32 }, (_, i) => (host * 31 + i * 7 + ((host * i) >> 3)) & 255)).toString('base64')
@@ -76,7 +80,7 @@ function createTunnelFiles(nodes: number): SourceFile[] {
   ]
 }
 
-/** Processor time and the most memory that is held at its end, from reading the files on. */
+/** Measures the CPU time to load the files and run `query`, and how much more memory is in use at the end. */
 function measure(files: readonly SourceFile[], query: (snapshot: Snapshot) => unknown) {
   globalThis.gc?.()
   const memoryAtStart = process.memoryUsage()

@@ -1,6 +1,8 @@
 /**
- * What a press on the map of 1,000 nodes takes, each with tunnels to 12 others, beside the server's first pass over
- * them, in one process: wanted is less than a tenth. The map is opened before, which asks what works with nothing lost.
+ * Benchmark: one click on the what-if map of 1,000 nodes, each with tunnels to 12 others.
+ *
+ * The goal is less than a tenth of the time of the server's first analysis pass in the same process. The first
+ * simulation has no failures, like the one that runs when the map opens.
  */
 
 import type { Task } from '../../server/src/core/control-flow/in-slices.ts'
@@ -16,7 +18,7 @@ const files = sparseMesh(1000, 12, hostIndex => {
   return publicKey
 })
 
-/** Seconds of the processor. */
+/** Returns the CPU time that this process has used, in seconds. */
 function getCpuSeconds(): number {
   const { user, system } = process.cpuUsage()
   return (user + system) / 1e6

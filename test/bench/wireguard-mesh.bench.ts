@@ -1,6 +1,7 @@
 /**
- * A full mesh of 200 hosts, 200 files × 199 peers: judging it as a whole against reading and tokenising its files.
- * Prints one run and a ratio.
+ * Benchmark: a full WireGuard mesh of 200 hosts (200 files × 199 peers).
+ *
+ * Compares a complete check with only reading and parsing the files. Prints the times and the ratio of each run.
  */
 
 import { buildMeshes } from '../../server/src/core/model/mesh/build-mesh.ts'
@@ -11,7 +12,7 @@ import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 
 const hostCount = 200
 
-/** A valid key from two numbers. */
+/** Derives a valid WireGuard key from two numbers. */
 function createKey(a: number, b: number): string {
   return Buffer.from(
     Array.from({ length: 32 }, (_, i) => (a * 31 + b * 17 + i * 7 + ((a * i) >> 3) + ((b * i) >> 2)) & 255),

@@ -1,4 +1,4 @@
-/** Which values the generational cache reuses, and which it drops. */
+/** Tests which values the generational cache reuses and which it evicts. */
 import { expect, test } from 'vitest'
 import { GenerationalCache } from '../../server/src/core/cache/generational-cache.ts'
 

@@ -1,4 +1,4 @@
-/** Memoization under derived keys, and of generators. */
+/** Tests memoization with derived keys, and memoization of generators. */
 import { expect, test, vi } from 'vitest'
 import { memoizeGenerator, memoizeWithKey } from '../../server/src/core/cache/memo.ts'
 

@@ -1,6 +1,6 @@
 /**
- * Reconstructions of real configuration mistakes. judge-case.ts defines what a case is. `CASE=word` runs only the cases
- * with that word in their name.
+ * Tests reconstructions of real configuration mistakes. check-case.ts defines the format of a case. `CASE=word` runs
+ * only the cases with that word in their name.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

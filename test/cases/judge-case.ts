@@ -1,7 +1,8 @@
 /**
- * A case of the field: a mistake that operators made, as a folder. `files/` is the workspace, `solved/` the same after
- * the known solution, `case.json` what must and must not be said. The command line judges it on the real disk, in this
- * process.
+ * Checks a test case that reconstructs a mistake made by real operators.
+ *
+ * A case is a folder: `files/` is the workspace, `solved/` is the same workspace with the known solution applied, and
+ * `case.json` lists the required and forbidden findings. The CLI runs in this process, against the real file system.
  */
 
 import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs'
@@ -17,16 +18,17 @@ import { createNodeHost } from '../../server/src/entry/node-host.ts'
 import { type CommandExpectation, checkCommands } from './questions.ts'
 import { runCli, silentIo } from './run-cli.ts'
 
+/** The contents of `case.json`. */
 export interface CaseExpectations {
-  /** The truth, in words. */
+  /** A description of the actual problem. */
   readonly what: string
-  /** Options of check. */
+  /** Extra arguments for `foretell check`. */
   readonly args?: readonly string[]
-  /** Must be found; `a|b` is either. */
+  /** Findings that must be reported. The rule `a|b` matches either rule. */
   readonly must?: readonly { readonly rule: string; readonly file?: string; readonly count?: number }[]
-  /** May not be found; `rule:warning` not at that severity. */
+  /** Rules that must not report. `rule:warning` forbids only that severity. */
   readonly mustNot?: readonly string[]
-  /** Errors and warnings in all, at most; and in each file. */
+  /** The maximum number of errors and warnings in total (`most`) and in any one file (`mostPerFile`). */
   readonly most?: number
   readonly mostPerFile?: number
   readonly run?: readonly CommandExpectation[]
@@ -50,7 +52,7 @@ interface JsonEdit extends JsonLocation {
   readonly newText: string
 }
 
-/** What is not as it should be, a line each. */
+/** Runs a case and returns one line for each expectation that is not met. */
 export async function checkCase(folder: string, expected: CaseExpectations): Promise<readonly string[]> {
   const tempFolder = mkdtempSync(join(tmpdir(), 'foretell-case-'))
   const workspace = join(tempFolder, 'files')
@@ -110,7 +112,7 @@ function checkFindings(
   ]
 }
 
-/** No fix may bring an error or a warning of a rule that was silent before. */
+/** Checks that no fix causes an error or warning from a rule that reported nothing before. */
 async function checkFixes(
   findings: readonly JsonFinding[],
   args: readonly string[],
@@ -135,7 +137,10 @@ async function checkFixes(
   return [...new Set([...mismatches, ...(newRules ? [`--fix brings ${newRules}`] : [])])]
 }
 
-/** Findings after the edits of one fix, which are taken back again: in memory, as there are hundreds. */
+/**
+ * Creates a function that applies the edits of one fix, collects the findings and reverts the edits. Works in memory
+ * because there are hundreds of fixes.
+ */
 function createFixRunner(folder: string, args: readonly string[]): (edits: readonly JsonEdit[]) => readonly Finding[] {
   const cassandra = args[args.indexOf('--cassandra') + 1]
   const request = { paths: ['.'], cassandra: args.includes('--cassandra') ? cassandra : undefined, config: undefined }
@@ -152,7 +157,7 @@ function createFixRunner(folder: string, args: readonly string[]): (edits: reado
   }
 }
 
-/** Edits as JSON has them: lines and columns from 1. */
+/** Applies edits from the JSON output, whose lines and columns are 1-based. */
 function applyJsonEdits(file: SourceFile, edits: readonly JsonEdit[]): string {
   const starts = getLineStarts(file)
   const toOffset = ({ line, column }: JsonPosition) => (starts[line - 1] ?? file.text.length) + column - 1

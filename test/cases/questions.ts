@@ -1,17 +1,21 @@
-/** What a case asks of `simulate` and `resilience` beside `check`, and how their JSON is held against it. */
+/**
+ * Runs the `simulate` and `resilience` commands that a case lists, and compares their JSON output with the
+ * expectations.
+ */
 import { runCli } from './run-cli.ts'
 
+/** One entry of `run` in `case.json`: a command and its expected result. */
 export interface CommandExpectation {
   readonly argv: readonly string[]
-  /** The verdicts that are right. */
+  /** The acceptable verdicts. */
   readonly verdict?: readonly string[]
-  /** Another verdict is right, too, where it says what it assumes. */
+  /** Whether any other verdict is also acceptable, provided that the outcome states its assumptions. */
   readonly orAssuming?: boolean
   readonly dependsOnCoordinator?: boolean
   readonly fraction?: 'unknown'
-  /** Seconds after which hints stop. */
+  /** The number of seconds after which hints are no longer stored. */
   readonly hintsStop?: number
-  /** Sizes of the smallest losses that break it. */
+  /** The expected size of the minimal cut sets, in nodes, racks and tunnels. */
   readonly nodes?: number
   readonly racks?: number
   readonly tunnels?: number
@@ -29,6 +33,7 @@ interface JsonClusterResult {
   readonly rows?: readonly { readonly smallestFatal: Record<string, { readonly size: number | null }> }[]
 }
 
+/** Runs each command in `folder` and returns one line for each expectation that is not met. */
 export async function checkCommands(folder: string, expectations: readonly CommandExpectation[]): Promise<string[]> {
   const mismatches: string[] = []
   for (const expectation of expectations) {

@@ -1,8 +1,9 @@
-/** Runs the command line in this process on the folder of a case. */
+/** Runs the CLI in the current process, in the folder of a test case. */
 
 import { runCommandLine } from '../../server/src/cli/main.ts'
 import { createNodeHost, type ProcessIo } from '../../server/src/entry/node-host.ts'
 
+/** Process I/O that discards all output and provides no input. */
 export const silentIo: ProcessIo = {
   write: () => undefined,
   writeStderr: () => undefined,

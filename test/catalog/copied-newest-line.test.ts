@@ -1,7 +1,9 @@
 /**
- * A new release begins as the newest one is: with a line that is made as a copy of the newest, every rule's example and
- * every real tree gives what it gives with the newest. Nothing is lost, nothing comes new, and nobody has to be told of
- * the line.
+ * Tests that a new version series initially behaves like the newest one.
+ *
+ * Foretell is bundled with an extra series that is a copy of the newest. Every rule example and every real
+ * configuration tree must give the same findings for both: no finding disappears, none is added, and no other code
+ * needs to know about the new series.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -19,7 +21,7 @@ import { repositoryRoot } from '../source-files.ts'
 const newestSeries = allVersionSeries.at(-1)!
 const copiedSeries = newestSeries.replace(/\d+$/, minor => String(Number(minor) + 1))
 
-/** The product's own code, with one more release line. */
+/** An esbuild plugin that adds one more version series to Foretell's source. */
 const addSeriesPlugin: Plugin = {
   name: 'one more release line',
   setup({ onLoad }) {
@@ -74,7 +76,7 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** As it would be said of the newest line. */
+/** Rewrites a finding to name the newest series instead of the copy. */
 const normalizeSeries = (finding: string) => finding.replaceAll(copiedSeries, newestSeries)
 
 function expectSameFindings(files: readonly SourceFile[]): void {
@@ -84,13 +86,13 @@ function expectSameFindings(files: readonly SourceFile[]): void {
   )
 }
 
-test('the line is there', () => {
+test('accepts the copied series in foretell.yaml', () => {
   expect(patchedBuild.findings([{ path: 'foretell.yaml', text: `cassandra: "${copiedSeries}"\n` }], undefined)).toEqual(
     [],
   )
 })
 
-describe(`${copiedSeries}, a copy of ${newestSeries}, is judged as ${newestSeries}`, () => {
+describe(`${copiedSeries}, a copy of ${newestSeries}, gives the same findings as ${newestSeries}`, () => {
   test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (_id, { invalid }) =>
     expectSameFindings(parseFixture(invalid).files),
   )

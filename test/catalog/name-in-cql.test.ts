@@ -1,4 +1,4 @@
-/** Names as Foretell writes them into CQL: the parser of every release has to read the same name again. */
+/** Tests the quoting of CQL identifiers: the parser of every Cassandra version must read the original name back. */
 import { expect, test } from 'vitest'
 import { formatCqlIdentifier } from '../../server/src/core/catalog/cql-words.ts'
 import { allVersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'

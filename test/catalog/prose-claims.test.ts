@@ -1,16 +1,16 @@
-/** Numbers and releases in the prose of hovers: each is proven, and what proves it stands where it is said to stand. */
+/** Tests that every number and version in hover text has evidence, and that the evidence exists at the cited source. */
 import { expect, test } from 'vitest'
 import { findEvidence, isSourceVerified, listProseClaims, proseEvidence } from '../prose-claims.ts'
 
 const claims = listProseClaims()
 
-test('each number has a proof', () => {
+test('every number has evidence', () => {
   expect(claims.length).toBeGreaterThan(80)
   const unproven = claims.filter(claim => findEvidence(claim) === undefined)
   expect(unproven.map(({ number, sentence }) => `${number}: ${sentence}`)).toEqual([])
 })
 
-test('each proof can be looked up and is needed', () => {
+test('all evidence exists at its source and supports a claim', () => {
   expect(proseEvidence.filter(({ source }) => !isSourceVerified(source))).toEqual([])
   expect(proseEvidence.filter(({ phrase }) => !claims.some(({ sentence }) => sentence.includes(phrase)))).toEqual([])
 })

@@ -1,6 +1,6 @@
 /**
- * The catalogue of settings: made by the present program from the listed releases, and its questions answered as the
- * jars answer.
+ * Tests the settings catalog: the data comes from the current generator and the listed versions, and lookups agree with
+ * the Cassandra jars.
  */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -24,7 +24,7 @@ import { documentedSettings, findSettingDoc } from '../../server/src/core/catalo
 
 const generatorFolder = join(import.meta.dirname, '../../tasks/catalogue')
 
-test('the data is made by the present program from the listed releases: npm run catalogue', () => {
+test('the data comes from the current generator and listed versions (npm run catalogue)', () => {
   const generatorHash = createHash('sha256')
     .update(readFileSync(join(generatorFolder, 'Catalogue.java')))
     .digest('hex')
@@ -38,7 +38,7 @@ test('the data is made by the present program from the listed releases: npm run 
   ).toEqual(listedVersions.map(([series, version]) => [series, version, generatorHash]))
 })
 
-describe('names', () => {
+describe('setting names', () => {
   test.each([
     ['read_request_timeout_in_ms', 'read_request_timeout', allVersionSeries],
     ['start_rpc', 'start_rpc', ['3.11']],
@@ -51,7 +51,7 @@ describe('names', () => {
     expect(listSeriesWithSetting(key)).toEqual(acceptingSeries)
   })
 
-  test('a setting is known by the name of each line', () => {
+  test('maps a renamed setting to its name in each version series', () => {
     expect(allVersionSeries.map(series => findSettingNameInSeries(series, 'stream_throughput_outbound'))).toEqual([
       ...listSeriesBefore('4.1').map(() => 'stream_throughput_outbound_megabits_per_sec'),
       ...listSeriesSince('4.1').map(() => 'stream_throughput_outbound'),
@@ -60,7 +60,7 @@ describe('names', () => {
     expect(listSettingAliases('max_hint_window')).toEqual(['max_hint_window', 'max_hint_window_in_ms'])
   })
 
-  test('dotted keys are read from 4.1', () => {
+  test('accepts dotted keys from 4.1 on', () => {
     expect(allVersionSeries.filter(series => acceptsSetting(series, 'audit_logging_options.enabled'))).toEqual(
       listSeriesSince('4.1'),
     )
@@ -86,19 +86,19 @@ describe('quantities', () => {
     const parsed = parseQuantity(text, millis)
     expect(parsed.ok ? parsed.value.amount : parsed.error).toBe(expected)
   })
-  test('bounds count in the least unit', () => {
+  test('checks bounds in the smallest allowed unit', () => {
     expect(parseQuantity('2147483646MiB', mebibytes)).toMatchObject({ value: { unit: 'MiB' } })
     expect(parseQuantity('2147483647MiB', mebibytes)).toEqual({ ok: false, error: 'too-large' })
     expect(parseQuantity('1024KiB', mebibytes)).toEqual({ ok: false, error: 'unit-too-small' })
   })
-  test('amounts are written in their largest whole unit', () => {
+  test('formats an amount in the largest unit that gives an integer', () => {
     expect(formatQuantity(5000, millis)).toBe('5s')
     expect(formatQuantity(1500, millis)).toBe('1500ms')
     expect(formatQuantity(0, mebibytes)).toBe('0MiB')
   })
 })
 
-test('prose is about settings that some release has, by their newest names, and names its source', () => {
+test('descriptions use the newest name of an existing setting and cite a source', () => {
   const knownKeys = new Set(allVersionSeries.flatMap(series => listTopLevelSettings(series)))
   expect(documentedSettings.filter(name => !knownKeys.has(name) || getLatestSettingName(name) !== name)).toEqual([])
   expect(documentedSettings.length).toBeGreaterThan(150)

@@ -1,6 +1,6 @@
 /**
- * Prose of settings: it is about settings that exist, is complete for what shipped files write, and says where it comes
- * from.
+ * Tests the descriptions of settings: they describe settings that exist, cover every setting in the default
+ * configuration files, and cite a source.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,14 +14,14 @@ import {
 } from '../../server/src/core/catalog/settings-catalogue.ts'
 import { documentedSettings, findSettingDoc } from '../../server/src/core/catalog/settings-prose.ts'
 
-test('is about settings that some release has, by their newest names', () => {
+test('describes only existing settings, under their newest names', () => {
   expect(
     documentedSettings.filter(name => getLatestSettingName(name) !== name || listSeriesWithSetting(name).length === 0),
   ).toEqual([])
   expect(documentedSettings.length).toBeGreaterThan(150)
 })
 
-test('covers every setting that a shipped file writes or shows as a comment', () => {
+test('covers every setting in the default files, including commented-out ones', () => {
   const stockFolder = join(import.meta.dirname, '../corpus/stock')
   const stockSettings = new Set<string>()
   for (const version of readdirSync(stockFolder))
@@ -36,7 +36,7 @@ test('covers every setting that a shipped file writes or shows as a comment', ()
   expect([...stockSettings].filter(name => !findSettingDoc(name)).sort()).toEqual([])
 })
 
-test('names a source, and is short', () => {
+test('every description is short and cites a source', () => {
   const settingNames = new Set(
     allVersionSeries
       .flatMap(series => Object.keys(getSettingsCatalog(series).classes[rootConfigClass]!.properties))

@@ -1,4 +1,7 @@
-/** When an edited setting takes effect: the rows that rules and plans rest on, and commands that set the right thing. */
+/**
+ * Tests how a changed setting takes effect: the table rows that rules and plans depend on, and that each command sets
+ * the right value.
+ */
 import { expect, test } from 'vitest'
 import { liveSettings } from '../../server/src/core/catalog/live-settings-table.ts'
 import { allVersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
@@ -29,7 +32,7 @@ test.each([
   expect(command).toBe(expected)
 })
 
-test.each(allVersionSeries)('nodetool of %s has every command and option that is named', series => {
+test.each(allVersionSeries)('nodetool %s has every command and option that the table mentions', series => {
   const optionsByCommand = (commands as Record<string, Record<string, string[]>>)[series]!
   for (const name of Object.keys({ ...liveSettings, ...activationOverrides }).filter(setting =>
     findSettingNameInSeries(series, setting),

@@ -1,4 +1,7 @@
-/** Edits that no running cluster notices, on every sample and on real repositories: the diff says nothing. */
+/**
+ * Tests that the diff is empty for edits that do not affect a running cluster, on every sample and on real
+ * repositories.
+ */
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../server/src/core/change-review/change-report.ts'
@@ -8,7 +11,7 @@ import { listCorpusFolders, readCorpus, readFolder } from '../read-corpus.ts'
 import { noOpEdits } from './healthy-edits.ts'
 
 const workspaces: ReadonlyMap<string, () => readonly SourceFile[]> = new Map([
-  // Where two peers claim one prefix, their order is a change.
+  // Skips `stolen-prefix`, because the order of peers matters when two of them claim the same prefix.
   ...readdirSync('samples').map(
     name =>
       [
@@ -20,7 +23,7 @@ const workspaces: ReadonlyMap<string, () => readonly SourceFile[]> = new Map([
 ])
 
 describe.each([...workspaces])('%s', (_, readFiles) => {
-  test('no healthy edit is worth a word', () => {
+  test('reports nothing for any no-op edit', () => {
     const files = readFiles().filter(({ path }) => !path.endsWith('expected.txt'))
     const workspace = createWorkspace({ today: '2026-06-01' })
     workspace.apply({ set: files })

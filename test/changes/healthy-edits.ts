@@ -1,14 +1,14 @@
-/** Edits that no running cluster notices, as functions of files: what `foretell diff` has to be silent on. */
+/** File edits that do not affect a running cluster. `foretell diff` must report nothing for them. */
 
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { parseFile } from '../../server/src/core/syntax/file-kind.ts'
 
-/** The file after the edit; the same one where it has nothing to edit. */
+/** Returns the edited file, or the same object if the edit does not apply. */
 export type NoOpEdit = (file: SourceFile) => SourceFile
 
 type FileKind = ReturnType<typeof parseFile>['kind']
 
-/** Edits the text of files of one kind that are no templates. */
+/** Restricts a text edit to files of one kind that are not templates and have no syntax errors. */
 const editFilesOfKind =
   (kind: FileKind, edit: (text: string) => string): NoOpEdit =>
   file => {
@@ -20,7 +20,7 @@ const editFilesOfKind =
 const editLines = (edit: (line: string) => string) => (text: string) => text.split('\n').map(edit).join('\n')
 const prependComment = (marker: string) => (text: string) => `${marker} somebody was here\n${text}`
 
-/** Whole settings at the margin, with the comments and blocks that follow them. */
+/** Splits a YAML text into its top-level settings, each with the comments and nested blocks that follow it. */
 function splitSettings(text: string): { readonly head: string; readonly settings: readonly string[] } {
   const [head = '', ...settings] = text.split(/^(?=[a-z_]\w*:)/m)
   return { head, settings }
@@ -29,7 +29,7 @@ function splitSettings(text: string): { readonly head: string; readonly settings
 function reverseSettings(text: string): string {
   const { head, settings } = splitSettings(text.endsWith('\n') ? text : `${text}\n`)
   const names = settings.map(setting => setting.slice(0, setting.indexOf(':')))
-  // Of a repeated key the last one counts.
+  // Order matters for a duplicate key, because the last one wins.
   return new Set(names).size < names.length || /^(?:---|\.\.\.|%)/m.test(text)
     ? text
     : head + [...settings].reverse().join('')

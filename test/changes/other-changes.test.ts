@@ -1,4 +1,7 @@
-/** Edits outside of cassandra.yaml are listed, too: no cluster is said not to notice another heap or MTU. */
+/**
+ * Tests that changes outside cassandra.yaml, such as a different heap size or MTU, are listed and not reported as
+ * having no effect.
+ */
 
 import { expect, test } from 'vitest'
 import { buildChangeReport } from '../../server/src/core/change-review/change-report.ts'
@@ -11,7 +14,7 @@ const findPath = (suffix: string) => [...snapshot.parsed.keys()].find(path => pa
 const [wireGuard, schema] = [findPath('db1/wg0.conf'), findPath('.cql')]
 const options = wireGuard.replace('wg0.conf', 'jvm-server.options')
 
-/** Lines at the end of a file, before and after. */
+/** Lists the changes between two revisions of a file that differ in the appended lines. */
 function listChanges(path: string, before: string, after: string): readonly string[] {
   const withLines = (lines: string) =>
     snapshot.withTexts(
@@ -55,27 +58,30 @@ test.each([
     createPeer('AllowedIPs = 10.9.0.1/32, 10.9.0.2/32'),
     createPeer('AllowedIPs=10.9.0.2\nAllowedIPs=10.9.0.1'),
   ],
-])('%s: %j is %j', (path, before, after) => {
+])('%s: %j is equivalent to %j', (path, before, after) => {
   expect(listChanges(path, before, after)).toEqual([])
 })
 
-test.each(['json', 'markdown', 'pretty'])('%s shows no secret that an edit brings or takes away', async format => {
-  const { files, secrets } = plantSecrets()
-  const removeSecrets = (text: string) =>
-    text
-      .split('\n')
-      .filter(line => findLeaks(line, secrets).length === 0)
-      .join('\n')
-  const revisions = [...files].flatMap(([path, text]) => [
-    [`with/${path}`, text] as const,
-    [`without/${path}`, removeSecrets(text)] as const,
-  ])
-  for (const folders of [
-    ['with', 'without'],
-    ['without', 'with'],
-  ]) {
-    const { output } = await runCommand(['diff', '--format', format, '--base', ...folders], revisions)
-    expect(output).toContain('-D')
-    expect(findLeaks(output, secrets)).toEqual([])
-  }
-})
+test.each(['json', 'markdown', 'pretty'])(
+  'the %s format shows no secret that an edit adds or removes',
+  async format => {
+    const { files, secrets } = plantSecrets()
+    const removeSecrets = (text: string) =>
+      text
+        .split('\n')
+        .filter(line => findLeaks(line, secrets).length === 0)
+        .join('\n')
+    const revisions = [...files].flatMap(([path, text]) => [
+      [`with/${path}`, text] as const,
+      [`without/${path}`, removeSecrets(text)] as const,
+    ])
+    for (const folders of [
+      ['with', 'without'],
+      ['without', 'with'],
+    ]) {
+      const { output } = await runCommand(['diff', '--format', format, '--base', ...folders], revisions)
+      expect(output).toContain('-D')
+      expect(findLeaks(output, secrets)).toEqual([])
+    }
+  },
+)

@@ -1,4 +1,7 @@
-/** What an edit does to a cluster, on recorded pairs of revisions: findings, tolerance, and the data that moves. */
+/**
+ * Tests the effect of an edit on a cluster against recorded pairs of revisions: findings, failure tolerance and moved
+ * data.
+ */
 import { describe, expect, test } from 'vitest'
 import pairs from '../conformance/changes/pairs.json' with { type: 'json' }
 import { applyRecordedEdit, compareRecordedRevisions } from './recorded.ts'
@@ -37,7 +40,7 @@ describe.each((pairs as readonly RecordedPair[]).map(pair => [pair.name, pair] a
     files: occurrences.map(({ span }) => span.file.path),
   }))
 
-  test('says what it must, and nothing false', () => {
+  test('reports the expected findings and no false positives', () => {
     const isReported = ({
       rule,
       anyOf = [rule!],
@@ -64,7 +67,7 @@ describe.each((pairs as readonly RecordedPair[]).map(pair => [pair.name, pair] a
     ).toEqual([])
   })
 
-  test('counts what is tolerated and what moves', () => {
+  test('computes the change in failure tolerance and the amount of moved data', () => {
     const rows = new Map(
       report.resilience.flatMap(({ isExact, before: oldValue, after: newValue, ...key }) =>
         isExact ? [[Object.values(key).join(' '), [oldValue, newValue]] as const] : [],

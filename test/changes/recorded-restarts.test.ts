@@ -1,4 +1,7 @@
-/** Nodes with data that were stopped, edited and started: an edit is refused if and only if the node did not start. */
+/**
+ * Tests against recordings of real nodes with data that were stopped, edited and restarted. An edit must be rejected if
+ * and only if the node did not start.
+ */
 import { expect, test } from 'vitest'
 import { predictStartupErrors, restarts } from './recorded.ts'
 

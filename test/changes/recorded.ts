@@ -1,4 +1,4 @@
-/** Recorded edits (test/conformance/changes): the files before and after each, and what is known of it. */
+/** Loads the recorded edits in test/conformance/changes: the files before and after each edit, and its known result. */
 
 import { parseVersion } from '../../server/src/core/catalog/release.ts'
 import { buildChangeReport, type ChangeReport } from '../../server/src/core/change-review/change-report.ts'
@@ -7,7 +7,7 @@ import bases from '../conformance/changes/bases.json' with { type: 'json' }
 import recordedRestarts from '../conformance/changes/restarts.json' with { type: 'json' }
 import texts from '../conformance/changes/texts.json' with { type: 'json' }
 
-/** Path → the id of its text; null takes a file away. */
+/** Maps a path to the id of its text. Null deletes the file. */
 type TextIdsByPath = Readonly<Record<string, string | null>>
 
 export const textsById = texts as Readonly<Record<string, string>>
@@ -20,7 +20,7 @@ export function applyRecordedEdit(
   return { before: baseRevisions[base]!, after: { ...baseRevisions[base], ...edit } }
 }
 
-/** What an edit does, by texts of files. `line`: as `--cassandra`. */
+/** Compares two recorded revisions. `versionOption` has the meaning of `--cassandra`. */
 export function compareRecordedRevisions(
   before: TextIdsByPath,
   after: TextIdsByPath,
@@ -43,7 +43,7 @@ export function compareRecordedRevisions(
   return buildChangeReport(baseSnapshot, workspace.snapshot(), '2026-06-01')
 }
 
-/** A node with data that was stopped, edited and started. */
+/** A recording of a node with data that was stopped, edited and restarted. */
 export interface RecordedRestart {
   readonly name: string
   readonly release: string
@@ -55,7 +55,7 @@ export interface RecordedRestart {
 
 export const restarts = recordedRestarts as readonly RecordedRestart[]
 
-/** Why the node is foretold not to start; nothing where it is to start. */
+/** Returns the predicted reasons why the node will not start, or an empty list if it is predicted to start. */
 export function predictStartupErrors({ release, before, after }: RecordedRestart): readonly string[] {
   const moveToNodeFolder = (files: TextIdsByPath) =>
     Object.fromEntries(Object.entries(files).map(([name, id]) => [`n1/${name}`, id]))

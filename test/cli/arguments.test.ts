@@ -1,4 +1,4 @@
-/** The parser gives each option the type and default that the command table declares. */
+/** Tests that the argument parser gives each option the type and default that the command table declares. */
 import { expect, test } from 'vitest'
 import { parseArguments } from '../../server/src/cli/arguments.ts'
 import { commands, commandTable } from '../../server/src/cli/command-table.ts'

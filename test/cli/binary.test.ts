@@ -1,4 +1,7 @@
-/** The built binary on a real disk: exit status, colours, standard input, bad input. `npm run build` makes it. */
+/**
+ * Tests the built CLI on a real file system: exit status, colors, standard input and malformed input. Requires `npm run
+ * build`.
+ */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -29,14 +32,14 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
-test('exit status 0, 1 and 2', () => {
+test('exits with 0 for no errors, 1 for errors and 2 for a missing path', () => {
   expect(foretell(['check', 'good'])).toMatchObject({ status: 0, stderr: '' })
   expect(foretell(['check', 'bad'])).toMatchObject({ status: 1, stderr: '' })
   expect(foretell(['check', 'nowhere'])).toMatchObject({ status: 2, stdout: '' })
 })
 
 describe.runIf(process.platform === 'linux')('on Linux', () => {
-  test('a slow reader gets all, one that leaves changes no status, and a full disk is status 2', () => {
+  test('writes all output to a slow pipe, keeps its status if the pipe closes, and exits with 2 on a full disk', () => {
     write(
       'long/cassandra.yaml',
       `cluster_name: a\nnum_tokens: 1\n${Array.from({ length: 400 }, (_, i) => `key_${i}: 1\n`).join('')}`,
@@ -53,13 +56,13 @@ describe.runIf(process.platform === 'linux')('on Linux', () => {
   })
 })
 
-test('paths are relative to the working directory, also below a foretell.yaml', () => {
+test('prints paths relative to the working directory, even below a foretell.yaml', () => {
   write('bad/deep/cassandra-rackdc.properties', '# foretell: ignore identity/none because\ndc=dc1\nrack=r1\n')
   const findings = JSON.parse(foretell(['check', '--format', 'json'], { cwd: join(root, 'bad/deep') }).stdout).findings
   expect(findings.map(({ file }: { file: string }) => file)).toContain('cassandra-rackdc.properties')
 })
 
-test('no colours into a pipe; FORCE_COLOR has them, NO_COLOR wins', () => {
+test('prints no colors to a pipe unless FORCE_COLOR is set, and NO_COLOR takes precedence', () => {
   const escapePrefix = '\u001b['
   expect(foretell(['check', 'bad']).stdout).not.toContain(escapePrefix)
   expect(foretell(['check', 'bad'], { env: { FORCE_COLOR: '1' } }).stdout).toContain(escapePrefix)
@@ -69,7 +72,7 @@ test('no colours into a pipe; FORCE_COLOR has them, NO_COLOR wins', () => {
 test.each([
   ['a usable cache directory', 'cache'],
   ['a cache directory that cannot be created', 'bad/foretell.yaml/cache'],
-])('lsp --stdio serves until the client leaves, with %s', async (_, cacheDirectory) => {
+])('lsp --stdio runs until the client exits, with %s', async (_, cacheDirectory) => {
   const server = spawn(process.execPath, [binary, 'lsp', '--stdio'], {
     cwd: root,
     env: { ...process.env, XDG_CACHE_HOME: join(root, cacheDirectory) },
@@ -93,7 +96,7 @@ test.each([
   expect(status).toBe(0)
 })
 
-test('standard input stands for a file', () => {
+test('reads a file from standard input', () => {
   const { stdout, status } = foretell(
     ['check', '--format', 'json', '--isolated', '--stdin', '--stdin-filename', 'foretell.yaml'],
     {
@@ -104,7 +107,7 @@ test('standard input stands for a file', () => {
   expect(JSON.parse(stdout).findings[0]).toMatchObject({ rule: 'syntax/foretell-unreadable', file: 'foretell.yaml' })
 })
 
-describe('bad input gives an answer, not a crash', () => {
+describe('reports malformed input without crashing', () => {
   const longText = 'x'.repeat(4 * 2 ** 20)
   const fileNames = [
     'cassandra.yaml',
@@ -143,7 +146,7 @@ describe('bad input gives an answer, not a crash', () => {
   })
 })
 
-test('no secret in any output', () => {
+test('prints no secret in any output format', () => {
   const secrets = { key: 'yAnz5TF+lXXJte14tji3zlMNq+hd2rYUIgJBgB3fBmk=', password: 'hunter2-correct-horse' }
   write(
     'secret/db1/wg0.conf',

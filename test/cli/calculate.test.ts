@@ -1,4 +1,6 @@
-/** `foretell calculate`: bare numbers for programs, steps with their relation for people, and what is typed in wrongly. */
+/**
+ * Tests `foretell calculate`: plain numbers in JSON, labeled estimates with their precision in text, and invalid input.
+ */
 import { describe, expect, test } from 'vitest'
 import { calculationNames } from '../../server/src/core/calculator/calculate.ts'
 import { runCommand } from './run-command.ts'
@@ -18,7 +20,7 @@ const outage = {
   outageS: 7200,
 }
 
-test('two hours without a datacenter, in steps', async () => {
+test('prints the hint estimates for a two-hour datacenter outage', async () => {
   const { output, status } = await calculate('hints', outage)
   expect(output).toBe(`  stored         about 7.6 GB on each coordinator, in about 2 h
   delivery       at least 11 h, starting up to 20 s after the return
@@ -34,12 +36,12 @@ test('two hours without a datacenter, in steps', async () => {
   expect(status).toBe(0)
 })
 
-test('the same as JSON is bare', async () => {
+test('prints plain values with --format json', async () => {
   const { output } = await calculate('hints', outage, '--format', 'json')
   expect(JSON.parse(output)).toMatchObject({ hintBytes: 423, hintedS: 7200, repairOwed: false, capReachedS: null })
 })
 
-test('a file is read as well', async () => {
+test('reads the inputs from a file', async () => {
   const files = new Map([['links.json', '{"legsMs": [90, 240]}']])
   const { output } = await runCommand(['calculate', 'detour', '--input', 'links.json'], files)
   expect(output).toBe('  round trip  at least 330 ms, the sum of the links\n')
@@ -51,25 +53,25 @@ test('help lists the required and optional inputs of each calculation', async ()
   expect(output).toMatch(/hintBytes .*\n +Required: mutationBytes\n +Optional: gcGraceS\n/)
 })
 
-describe('status 2 and a reason for', () => {
+describe('exits with 2 and gives a reason', () => {
   const getErrorOutput = async (name: string, inputs: object) => {
     const result = await calculate(name, inputs)
     expect(result.status).toBe(2)
     return result.errorOutput
   }
-  test('what nothing calculates', async () => {
+  test('for an unknown or missing calculation name', async () => {
     expect(await getErrorOutput('hint', {})).toContain('Did you mean "hints"?')
     expect((await runCommand(['calculate'], noFiles)).errorOutput).toContain(calculationNames.join(', '))
   })
-  test('an input that no calculation has', async () => {
+  test('for an unknown input', async () => {
     expect(await getErrorOutput('hints', { ...outage, writesPerSec: 1 })).toContain('"writesPerS" is meant?')
   })
-  test('an input that is missing or is none', async () => {
+  test('for a missing or invalid input', async () => {
     expect(await getErrorOutput('hints', { ...outage, writesPerS: 'many' })).toContain('writesPerS: a number')
     expect(await getErrorOutput('detour', {})).toContain('legsMs')
     expect(await getErrorOutput('wg', { mtu: 20 })).toContain('an MTU from 576 bytes')
   })
-  test('a text that is no JSON, and a file that is not there', async () => {
+  test('for invalid JSON and for a missing file', async () => {
     const invalidJson = await runCommand(['calculate', 'wg', '--input', '-'], noFiles, { standardInput: 'mtu 1420' })
     expect(invalidJson.errorOutput).toContain('no JSON')
     const missingFile = await runCommand(['calculate', 'wg', '--input', 'gone.json'], noFiles)

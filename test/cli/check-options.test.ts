@@ -1,4 +1,6 @@
-/** What the options of `check` leave, write and print: choice of rules, formats for pipelines, SARIF, fixes as a diff. */
+/**
+ * Tests the options of `foretell check`: rule selection, CI formats, SARIF, output files and fixes printed as a diff.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Ajv } from 'ajv'
@@ -19,16 +21,16 @@ describe('--select and --ignore', () => {
     const { findings } = JSON.parse((await check('--format', 'json', ...args)).output)
     return findings.map(({ rule }: { rule: string }) => rule)
   }
-  test('take rules and groups', async () => {
+  test('accept rule ids and groups', async () => {
     expect(await getRuleIds('--select', 'suppressions')).toEqual(['suppressions/needless'])
     expect(await getRuleIds('--select', 'suppressions/needless,seeds/*')).toEqual(['suppressions/needless'])
     expect(await getRuleIds('--ignore', 'suppressions', '--ignore', 'syntax')).toEqual([])
   })
-  test('decide about the exit status, too', async () => {
+  test('also affect the exit status', async () => {
     expect((await check('--select', 'suppressions')).status).toBe(0)
     expect((await check()).status).toBe(1)
   })
-  test('refuse what is no rule', async () => {
+  test('reject an unknown rule', async () => {
     expect(await check('--select', 'seeds/to-few')).toMatchObject({
       status: 2,
       errorOutput: 'foretell: Unknown rule "seeds/to-few". Did you mean "seeds/too-few"?\n',
@@ -36,7 +38,7 @@ describe('--select and --ignore', () => {
   })
 })
 
-test('one fault in two files is one finding with two places, and fixed in both', async () => {
+test('reports the same problem in two files as one finding with two locations, and fixes both', async () => {
   const { findings } = JSON.parse((await check('--format', 'json', '--select', 'suppressions')).output)
   expect(findings).toHaveLength(1)
   expect(findings[0].file).toBe('db1/cassandra-rackdc.properties')
@@ -58,7 +60,7 @@ test('--fix --diff prints a patch and writes nothing', async () => {
   expect(files.get('db1/cassandra-rackdc.properties')).toBe(unusedSuppression)
 })
 
-test('--output-file takes the report, --quiet the summary away', async () => {
+test('--output-file writes the report to a file, and --quiet omits the summary', async () => {
   const { output, files } = await check('--format', 'concise', '--output-file', 'report.txt')
   expect(output).toBe('')
   expect(files.get('report.txt')).toMatch(
@@ -68,13 +70,13 @@ test('--output-file takes the report, --quiet the summary away', async () => {
   expect((await check('--quiet', '--select', 'seeds')).output).toBe('')
 })
 
-test('a patch level that does not exist is refused', async () => {
+test('rejects a patch version that does not exist', async () => {
   expect((await check('--cassandra', '4.1.99')).errorOutput).toMatch(/4\.1\.99.*newest known 4\.1 version is 4\.1\.\d+/)
   expect((await check('--cassandra', '4.1.1')).status).toBe(1)
 })
 
-describe('formats for pipelines', () => {
-  test('gitlab has fingerprints that outlive moved lines', async () => {
+describe('CI formats', () => {
+  test('gitlab fingerprints stay the same when lines move', async () => {
     const shiftedFiles = new Map(invalidFiles).set('foretell.yaml', '\n\nlongestOutage: soon\nasertions: []\n')
     const getFingerprints = async (files: ReadonlyMap<string, string>) => {
       const report = JSON.parse((await runCommand(['check', '--format', 'gitlab'], files)).output)
@@ -83,12 +85,12 @@ describe('formats for pipelines', () => {
     expect(await getFingerprints(shiftedFiles)).toEqual(await getFingerprints(invalidFiles))
     expect(new Set(await getFingerprints(invalidFiles)).size).toBe(3)
   })
-  test('junit fails the tests that fail the command', async () => {
+  test('junit marks only the findings that fail the command as failures', async () => {
     const { output } = await check('--format', 'junit')
     expect(output).toContain('<testsuites tests="3" failures="2">')
     expect((await check('--format', 'junit', '--fail-on', 'never')).output).toContain('failures="0"')
   })
-  test('sarif is valid, with fixes, fingerprints, places and what is suppressed', async () => {
+  test('sarif matches its schema and has fixes, fingerprints, locations and suppressions', async () => {
     const {
       id: _,
       $schema,
@@ -119,7 +121,7 @@ describe('formats for pipelines', () => {
   })
 })
 
-test('explain lists the rules that have a word', async () => {
+test('explain lists the rules that match a search word', async () => {
   const { status, errorOutput } = await runCommand(['explain', 'underlay'], [])
   expect(status).toBe(2)
   expect(errorOutput).toContain('\n  mtu/above-underlay  ')

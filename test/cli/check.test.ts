@@ -1,5 +1,5 @@
 /**
- * `foretell check`: its contract with scripts (JSON, exit status), options that do not go together, baselines, fixes,
+ * Tests `foretell check`: its contract with scripts (JSON and exit status), conflicting options, baselines, fixes and
  * suppressions.
  */
 import { describe, expect, test } from 'vitest'
@@ -10,14 +10,14 @@ const invalidConfig = new Map([['foretell.yaml', 'longestOutage: soon\nasertions
 const parseJson = (text: string) => JSON.parse(text)
 
 describe('exit status', () => {
-  test('0 when nothing is found', async () => {
+  test('is 0 when there are no findings', async () => {
     expect(await runCommand(['check'], healthyCluster(2, 3))).toMatchObject({ status: 0, errorOutput: '' })
   })
-  test('1 with an error, 0 when only more serious findings count', async () => {
+  test('is 1 for an error, and 0 with --fail-on never', async () => {
     expect((await runCommand(['check'], invalidConfig)).status).toBe(1)
     expect((await runCommand(['check', '--fail-on', 'never'], invalidConfig)).status).toBe(0)
   })
-  test('a hint counts only with --fail-on hint', async () => {
+  test('is 1 for a hint only with --fail-on hint', async () => {
     const files = new Map([['foretell.yaml', '# foretell: ignore seeds/too-few it was so\ncassandra: "5.0"\n']])
     expect((await runCommand(['check'], files)).status).toBe(0)
     expect((await runCommand(['check', '--fail-on', 'info'], files)).status).toBe(0)
@@ -39,7 +39,7 @@ describe('exit status', () => {
     [['schema', '2.0'], 'Unknown Cassandra version "2.0"'],
     [['simulate', '--for', 'ever'], 'for --for. Expected a duration'],
     [['--frobnicate'], 'Unknown option "--frobnicate"'],
-  ])('2 for %j, with the reason on standard error only', async (argv, reason) => {
+  ])('is 2 for %j, with the reason only on standard error', async (argv, reason) => {
     const result = await runCommand(argv, healthyCluster(1, 3))
     expect(result.status).toBe(2)
     expect(result.errorOutput).toContain(reason)
@@ -47,7 +47,7 @@ describe('exit status', () => {
   })
 })
 
-describe('JSON', () => {
+describe('JSON output', () => {
   test('has exactly the keys of version 1', async () => {
     const report = parseJson((await runCommand(['check', '--format', 'json'], invalidConfig)).output)
     expect(Object.keys(report)).toEqual(['version', 'tool', 'summary', 'findings'])
@@ -69,7 +69,7 @@ describe('JSON', () => {
       'fixes',
     ])
   })
-  test('counts lines and columns from 1, the end exclusive', async () => {
+  test('uses 1-based lines and columns with an exclusive end', async () => {
     const [first, second] = parseJson((await runCommand(['check', '--format', 'json'], invalidConfig)).output).findings
     expect(first.range).toEqual({ start: { line: 1, column: 16 }, end: { line: 1, column: 20 } })
     expect(second.range).toEqual({ start: { line: 2, column: 1 }, end: { line: 2, column: 10 } })
@@ -77,7 +77,7 @@ describe('JSON', () => {
     expect(second.fixes).toEqual([{ title: 'Write assertions', safe: false, edits }])
     expect(second.docs).toMatch(/^https:\/\/\S+#syntaxforetell-unreadable$/)
   })
-  test('counts nodes and clusters, none when isolated', async () => {
+  test('counts nodes and clusters, but not with --isolated', async () => {
     const files = healthyCluster(2, 3)
     expect(parseJson((await runCommand(['check', '--format', 'json'], files)).output).summary).toMatchObject({
       files: 12,
@@ -108,25 +108,25 @@ describe('options', () => {
       'syntax/foretell-unreadable',
     ])
   })
-  test('--config stands in for the foretell.yaml that is there', async () => {
+  test('--config accepts a project config with another file name', async () => {
     const files = new Map([...invalidConfig, ['other.yaml', 'cassandra: "5.0"\n'] as const])
     const findings = parseJson(
       (await runCommand(['check', '--format', 'json', '--config', 'other.yaml'], files)).output,
     ).findings
     expect(findings.filter((finding: { file: string }) => finding.file === 'other.yaml')).toEqual([])
   })
-  test('--fix applies safe fixes only, and says what is left', async () => {
+  test('--fix applies only safe fixes and reports the remaining findings', async () => {
     const files = new Map([['foretell.yaml', '# foretell: ignore seeds/too-few it was so\nasertions: []\n']])
     const result = await runCommand(['check', '--fix', '--format', 'json'], files)
     expect(result.files.get('foretell.yaml')).toBe('asertions: []\n')
     expect(parseJson(result.output).findings).toHaveLength(1)
   })
-  test('--fix leaves a file alone whose bytes it could not read', async () => {
+  test('--fix does not change a file that has undecodable bytes', async () => {
     const text = '# foretell: ignore seeds/too-few it was so \ufffd\n'
     const result = await runCommand(['check', '--fix'], new Map([['foretell.yaml', text]]))
     expect(result.files.get('foretell.yaml')).toBe(text)
   })
-  test('exclude leaves files out, unless they are named', async () => {
+  test('exclude skips files unless they are given on the command line', async () => {
     const unusedSuppression = '# foretell: ignore seeds/too-few it was so\ndc=dc1\nrack=r1\n'
     const files = new Map([
       ['foretell.yaml', 'exclude: [attic]\n'],
@@ -141,8 +141,8 @@ describe('options', () => {
   })
 })
 
-describe('a baseline', () => {
-  test('hides what it knows, shows what is new, and says what it need not know', async () => {
+describe('baseline', () => {
+  test('hides known findings, and reports new findings and unused entries', async () => {
     const update = await runCommand(['check', '--update-baseline', '--baseline', 'known.json'], invalidConfig)
     expect(update.status).toBe(0)
     const files = new Map([...update.files])
@@ -156,7 +156,7 @@ describe('a baseline', () => {
       ['suppressions/needless', 'known.json'],
     ])
   })
-  test('may be named in foretell.yaml', async () => {
+  test('can be set in foretell.yaml', async () => {
     const files = new Map([['foretell.yaml', 'baseline: known.json\nasertions: []\n']])
     const update = await runCommand(['check', '--update-baseline'], files)
     expect(update.files.has('known.json')).toBe(true)
@@ -164,8 +164,8 @@ describe('a baseline', () => {
   })
 })
 
-describe('pretty', () => {
-  test('shows the line, carets, why, what to do and a summary, within 80 columns', async () => {
+describe('pretty output', () => {
+  test('shows the source line, carets, reason, remedy and summary within 80 columns', async () => {
     const { output } = await runCommand(['check'], invalidConfig)
     expect(output).toContain('foretell.yaml:1:16')
     expect(output).toContain('   1 │ longestOutage: soon\n     │                ^^^^')
@@ -174,7 +174,7 @@ describe('pretty', () => {
     expect(output.trimEnd().split('\n').at(-1)).toBe('2 errors in 1 file.')
     expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
   })
-  test('says the same of many files once', async () => {
+  test('prints a message once for many files', async () => {
     const files = new Map(
       Array.from(
         { length: 20 },
@@ -186,7 +186,7 @@ describe('pretty', () => {
     expect(output.match(/identity\/none is no rule/g)).toHaveLength(1)
     expect(output).toContain('more places')
   })
-  test('crops a line of a megabyte and moves no cursor', async () => {
+  test('crops a one-megabyte line and prints no terminal escape sequences', async () => {
     const { output } = await runCommand(
       ['check'],
       new Map([['foretell.yaml', `longestOutage: \u001b[2J${'x'.repeat(1_000_000)}\n`]]),
@@ -196,18 +196,18 @@ describe('pretty', () => {
   })
 })
 
-describe('formats for reviews', () => {
-  test('github escapes what would end a command', async () => {
+describe('code review formats', () => {
+  test('github prints a workflow command with the location and rule of a finding', async () => {
     const { output } = await runCommand(['check', '--format', 'github'], invalidConfig)
     expect(output.split('\n')[0]).toMatch(
       /^::error file=foretell\.yaml,line=1,endLine=1,col=16,endColumn=20,title=syntax\/foretell-unreadable::\S/,
     )
   })
-  test('markdown is a table', async () => {
+  test('markdown prints a table', async () => {
     const { output } = await runCommand(['check', '--format', 'markdown'], invalidConfig)
     expect(output).toContain('| error | `foretell.yaml:1` |')
   })
-  test('sarif has every rule that speaks', async () => {
+  test('sarif lists the rules that have findings', async () => {
     const log = parseJson((await runCommand(['check', '--format', 'sarif'], invalidConfig)).output)
     expect(log.version).toBe('2.1.0')
     expect(log.runs[0].tool.driver.rules.map((rule: { id: string }) => rule.id)).toEqual(['syntax/foretell-unreadable'])

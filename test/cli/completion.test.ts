@@ -1,4 +1,4 @@
-/** What shells complete, asked of the shells that are there; bash always is. */
+/** Tests the shell completion scripts in real shells. Bash is required; zsh and fish are used if they are installed. */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -28,14 +28,14 @@ test.each([
   ['foretell init --', ['--write', '--cassandra']],
   ['foretell calculate --format ', ['pretty', 'json']],
   ['foretell simulate --operation l', ['lwt']],
-  // Paths are the shell's own matter.
+  // Paths are left to the shell's own completion.
   ['foretell check ', ['']],
   ['foretell check --config ', ['']],
-])('bash: %s', async (line, expected) => {
+])('bash completes "%s"', async (line, expected) => {
   expect(await completeInBash(line)).toEqual(expected)
 })
 
-test.each(['zsh', 'fish'])('%s reads its script, where it is installed', async shell => {
+test.each(['zsh', 'fish'])('the %s script has valid syntax, if that shell is installed', async shell => {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-completion-'))
   writeFileSync(join(folder, 'script'), await getScript(shell))
   const { error, status, stderr } = spawnSync(shell, ['-n', join(folder, 'script')], { encoding: 'utf8' })
@@ -44,7 +44,7 @@ test.each(['zsh', 'fish'])('%s reads its script, where it is installed', async s
   expect(await getScript(shell)).toMatch(/simulate[\s\S]*scan/)
 })
 
-test('another shell is refused', async () => {
+test('rejects an unsupported shell', async () => {
   expect(await runCommand(['completion', 'powershell'], [])).toMatchObject({
     status: 2,
     errorOutput: expect.stringContaining('bash, zsh, fish'),

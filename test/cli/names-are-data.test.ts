@@ -1,4 +1,7 @@
-/** Names in a repository are a stranger's: in no output does one become a command, a link or a line of its own. */
+/**
+ * Tests that names from an untrusted repository cannot inject a workflow command, a link or an extra line into any
+ * output.
+ */
 import { expect, test } from 'vitest'
 import {
   encodePathAsUri,
@@ -38,7 +41,10 @@ const files = new Map([
   ['a#b?c/cassandra.yaml', `${yaml}nothing: 1\n`],
   ['tick`@octocat`/cassandra.yaml', `${yaml}nothing: 1\n`],
 ])
-/** As the runner reads a line: blanks before a command do not count, and the older form counts anywhere. */
+/**
+ * Returns the lines that the GitHub Actions runner would treat as commands. The runner ignores whitespace before `::`
+ * and accepts the older `##[` syntax anywhere in a line.
+ */
 const listWorkflowCommands = (text: string) =>
   text.split(/[\n\r]/).filter(line => /^\s*::/.test(line) || line.includes('##['))
 
@@ -60,7 +66,7 @@ test.each([
   ['check', '::error::x'],
   ['check', 'x\n::error::x'],
   ['simulate', '--lose', 'node:x\n::error::x', '.'],
-])('no line is a command: %s %s %s %s', async (...argv) => {
+])('prints no workflow command for %s %s %s %s', async (...argv) => {
   for (const columns of [40, 57, 80]) {
     const { output, errorOutput } = await runCommand(argv, files, { columns })
     expect(`${output}${errorOutput}`.length).toBeGreaterThan(10)
@@ -68,7 +74,7 @@ test.each([
   }
 })
 
-test('GitHub gets one command for each finding and no other', async () => {
+test('github prints only the workflow commands for findings', async () => {
   const { output } = await check('github')
   const lines = output.trimEnd().split('\n')
   expect(lines.length).toBeGreaterThan(5)
@@ -76,16 +82,13 @@ test('GitHub gets one command for each finding and no other', async () => {
   expect(output).not.toMatch(/##\[|[\u0000-\u0009\u000b-\u001f]/)
 })
 
-test.each(['pretty', 'concise', 'markdown', 'github'])(
-  '%s shows control characters of a path escaped',
-  async format => {
-    const { output } = await check(format)
-    expect(output).toMatch(/x(?:\\n|\\\\n)/)
-    expect(output).not.toMatch(/[\u0000-\u0009\u000b-\u001f]/)
-  },
-)
+test.each(['pretty', 'concise', 'markdown', 'github'])('%s escapes control characters in paths', async format => {
+  const { output } = await check(format)
+  expect(output).toMatch(/x(?:\\n|\\\\n)/)
+  expect(output).not.toMatch(/[\u0000-\u0009\u000b-\u001f]/)
+})
 
-test('in Markdown no name is alive', async () => {
+test('markdown does not turn names into links, images or mentions', async () => {
   const { output } = await check('markdown')
   expect(output).toContain('evil')
   const withoutRuleLinks = output.replace(/\[[\w/-]+\]\(https:\/\/[^)]*\)/g, '')
@@ -93,12 +96,12 @@ test('in Markdown no name is alive', async () => {
   expect(withoutRuleLinks.replace(/(`+)[^`].*?[^`]\1(?!`)/g, '')).not.toMatch(/@octocat/)
 })
 
-test('a path is one address in SARIF', async () => {
+test('sarif percent-encodes paths', async () => {
   const { output } = await check('sarif')
   expect(output).toContain('"uri": "a%23b%3Fc/cassandra.yaml"')
 })
 
-test('encoders', () => {
+test('the escape functions handle control characters, Markdown and URIs', () => {
   expect(escapeControlCharacters('a\n\u001b\u2028b')).toBe('a\\n\\u001b\\u2028b')
   expect(escapeMarkdownText('\\[a](b) | `c` &#64;x <b>')).toBe('\\\\\\[a\\](b) \\| \\`c\\` &amp;#\u200b64;x &lt;b>')
   expect(formatCodeSpan('a.yaml:1')).toBe('`a.yaml:1`')

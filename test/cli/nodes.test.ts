@@ -1,4 +1,4 @@
-/** `foretell nodes`: clusters, nodes, settings with their places, and what was left out. */
+/** Tests `foretell nodes`: clusters, nodes, settings with their locations, and skipped files. */
 import { expect, test } from 'vitest'
 import { exampleCluster } from '../example-cluster.ts'
 import { parseFixture } from '../fixture.ts'
@@ -17,7 +17,7 @@ listen_address: {{ address }}
 const files = fixture.files.map(({ path, text }) => [path, text] as const)
 const runNodes = (...args: readonly string[]) => runCommand(['nodes', ...args], files)
 
-test('JSON has facts as values, null, or why they are unknown', async () => {
+test('JSON output has the values of settings, or the reason why a value is unknown', async () => {
   const settings =
     'commitlog_sync_period,num_tokens,concurrent_reads,trickle_fsync,server_encryption_options.keystore_password'
   const { output, status } = await runNodes('--format', 'json', '--settings', settings)
@@ -49,7 +49,7 @@ test('JSON has facts as values, null, or why they are unknown', async () => {
   expect(output).not.toContain('Krokodil7')
 })
 
-test('the text has a table of nodes, one per setting, and what was left out', async () => {
+test('text output has a table of nodes, a table per setting, and the skipped files', async () => {
   const { output } = await runNodes('--settings', 'commitlog_sync_period')
   expect(output).toContain('  db1 (seed)  dc1         r1    10.20.1.11  dc1/db1/ (2 files)\n')
   expect(output).toMatch(/Setting commitlog_sync_period\n.*\n {2}db1 +20s +dc1\/db1\/cassandra.yaml:\d+\n/)
@@ -61,14 +61,14 @@ test('--verbose lists every file of a node', async () => {
   expect((await runNodes('--verbose')).output).toContain('dc1/db1/cassandra-rackdc.properties')
 })
 
-test('a setting that no release has is refused', async () => {
+test('rejects a setting that no Cassandra version has', async () => {
   expect(await runNodes('--settings', 'num_tokenz')).toMatchObject({
     status: 2,
     errorOutput: 'foretell: Unknown setting "num_tokenz". Did you mean "num_tokens"?\n',
   })
 })
 
-test('files of WireGuard alone are no cluster, and are told', async () => {
+test('reports that there are no nodes when it finds only WireGuard files', async () => {
   const { output } = await runCommand(['nodes'], [['gw1/wg0.conf', '[Interface]\nAddress = 10.0.0.1/24\n']])
   expect(output).toBe('No Cassandra nodes were found, only 1 WireGuard file.\n')
 })

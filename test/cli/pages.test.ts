@@ -1,4 +1,4 @@
-/** Commands that print what Foretell knows of itself, and the foretell.yaml that it proposes. */
+/** Tests the commands that print help, rule documentation and schemas, and the `init` and `tokens` generators. */
 import { expect, test } from 'vitest'
 import { commands, commandTable } from '../../server/src/cli/command-table.ts'
 import { healthyCluster } from '../fixture.ts'
@@ -6,7 +6,7 @@ import { runCommand } from './run-command.ts'
 
 const noFiles = new Map<string, string>()
 
-test.each(commands)('%s --help fits 80 columns and names its options', async command => {
+test.each(commands)('%s --help fits in 80 columns and lists every option', async command => {
   const { output, status } = await runCommand([command, '--help'], noFiles)
   expect(status).toBe(0)
   expect(output.startsWith(`Usage: foretell ${command}`)).toBe(true)
@@ -15,21 +15,21 @@ test.each(commands)('%s --help fits 80 columns and names its options', async com
   expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
 })
 
-test('help without a command lists all of them', async () => {
+test('--help without a command lists all commands', async () => {
   const { output, status } = await runCommand(['--help'], noFiles)
   expect(status).toBe(0)
   for (const command of commands) expect(output).toContain(`foretell ${command}`)
   expect((await runCommand([], noFiles)).status).toBe(2)
 })
 
-test('explain prints the page of a rule', async () => {
+test('explain prints the documentation of a rule', async () => {
   const { output, status } = await runCommand(['explain', 'seeds/too-few'], noFiles)
   expect(status).toBe(0)
   expect(output).toContain('# seeds/too-few')
   expect(output).not.toMatch(/\^\^\^.*\[seeds/)
 })
 
-test('rules as JSON name everything that another program needs', async () => {
+test('rules --format json lists the severities, certainty and versions of a rule', async () => {
   const { version, rules } = JSON.parse((await runCommand(['rules', '--format', 'json'], noFiles)).output)
   expect(version).toBe(1)
   expect(rules.find(({ id }: { id: string }) => id === 'syntax/foretell-unreadable')).toMatchObject({
@@ -39,14 +39,14 @@ test('rules as JSON name everything that another program needs', async () => {
   })
 })
 
-test('the schema of foretell.yaml', async () => {
+test('schema prints the JSON schema of foretell.yaml', async () => {
   expect(JSON.parse((await runCommand(['schema'], noFiles)).output)).toMatchObject({
     title: 'foretell.yaml',
     type: 'object',
   })
 })
 
-test('the schema of a release', async () => {
+test('schema prints the JSON schema of cassandra.yaml for a version', async () => {
   expect(JSON.parse((await runCommand(['schema', '5.0'], noFiles)).output)).toMatchObject({
     type: 'object',
     additionalProperties: false,
@@ -72,7 +72,7 @@ test('init proposes a foretell.yaml that check accepts', async () => {
   expect((await runCommand(['init', '--write'], new Map([...files, ['foretell.yaml', output]]))).status).toBe(2)
 })
 
-test('tokens plans a ring that is even, the same for the same seed', async () => {
+test('tokens generates a balanced ring, and the same ring for the same seed', async () => {
   const planTokens = async (...args: string[]) =>
     JSON.parse((await runCommand(['tokens', '--format', 'json', '--nodes', '6', ...args], noFiles)).output)
   const defaultPlan = await planTokens()

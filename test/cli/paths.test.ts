@@ -1,6 +1,8 @@
 /**
- * A path is judged with its workspace: what is printed of a part is what the whole says of it, no more and no less. On
- * the real disk, as folders above the working directory count.
+ * Tests that a path is checked in the context of its workspace: the findings for a subset of the files are exactly
+ * those that a full check reports for these files.
+ *
+ * Uses the real file system, because directories above the working directory affect the result.
  */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -32,7 +34,7 @@ describe.each(readdirSync(samples))('samples/%s', name => {
     .filter(entry => entry.isFile() && entry.name !== 'expected.txt')
     .map(entry => join(entry.parentPath, entry.name).slice(folder.length + 1))
 
-  test('the same is found from a folder beside it, wherever the two lie', async () => {
+  test('gives the same findings when checked from another directory', async () => {
     const root = mkdtempSync(join(tmpdir(), 'foretell-'))
     onTestFinished(() => rmSync(root, { recursive: true }))
     cpSync(folder, join(root, '.checkouts/ops'), { recursive: true })
@@ -43,7 +45,7 @@ describe.each(readdirSync(samples))('samples/%s', name => {
     )
   })
 
-  test('any three files print exactly what the whole says of them', async () => {
+  test('reports exactly the findings of a full check for any three files', async () => {
     const allFindings = await getFindings(folder)
     const threeFiles = fc.subarray(files, {
       minLength: Math.min(3, files.length),
@@ -61,7 +63,7 @@ describe.each(readdirSync(samples))('samples/%s', name => {
   })
 })
 
-describe('the workspace of a path', () => {
+describe('workspace of a path', () => {
   let root = ''
   afterEach(() => rmSync(root, { recursive: true, force: true }))
   const writeFiles = (texts: Readonly<Record<string, string>>) => {
@@ -75,12 +77,12 @@ describe('the workspace of a path', () => {
   const cluster = Object.fromEntries(healthyCluster(1, 3))
   const firstPath = Object.keys(cluster)[0]!
 
-  test('is the nearest folder above it with a foretell.yaml', async () => {
+  test('is the nearest parent directory with a foretell.yaml', async () => {
     writeFiles({ ...cluster, 'foretell.yaml': 'cassandra: "5.0"\n' })
     const { output } = await runCli(join(root, dirname(firstPath)), ['check'])
     expect(output).toMatch(/judged with 7 files, 3 nodes, 1 cluster/)
   })
-  test('is else the working directory, and outside of it the path itself', async () => {
+  test('defaults to the working directory, or to the path itself if it is outside that directory', async () => {
     writeFiles(cluster)
     expect((await runCli(root, ['check', firstPath])).output).toMatch(/in 1 file, judged with 6 files, 3 nodes/)
     const elsewhere = join(root, 'elsewhere')
@@ -88,20 +90,20 @@ describe('the workspace of a path', () => {
     const [datacenter] = firstPath.split('/')
     expect((await runCli(elsewhere, ['check', `../${datacenter}`])).output).toMatch(/in 6 files, 3 nodes/)
   })
-  test('without anything to judge is status 2, unless that is allowed', async () => {
+  test('exits with 2 if there is nothing to check, unless --allow-empty is given', async () => {
     writeFiles({ 'README.md': 'nothing' })
     const emptyRun = await runCli(root, ['check', '--format', 'json'])
     expect(emptyRun).toMatchObject({ status: 2, errorOutput: expect.stringContaining('nothing to judge here') })
     expect(JSON.parse(emptyRun.output).findings).toEqual([])
     expect(await runCli(root, ['check', '--allow-empty'])).toMatchObject({ status: 0, errorOutput: '' })
   })
-  test('what cannot be opened hides nothing of the rest', async () => {
+  test('checks the other paths when one cannot be opened', async () => {
     writeFiles({ 'foretell.yaml': 'longestOutage: soon\n' })
     const result = await runCli(root, ['check', '--format', 'concise', 'nowhere', 'foretell.yaml'])
     expect(result).toMatchObject({ status: 2, errorOutput: 'foretell: nowhere: no such file or folder\n' })
     expect(result.output).toContain('foretell.yaml:1:16: error')
   })
-  test('a baseline that leads out of the workspace is neither read nor written', async () => {
+  test('neither reads nor writes a baseline outside the workspace', async () => {
     const outsideText = 'a precious file'
     writeFiles({ 'own.txt': outsideText, 'work/foretell.yaml': 'baseline: ../own.txt\n' })
     const workspace = join(root, 'work')
@@ -113,7 +115,7 @@ describe('the workspace of a path', () => {
     expect((await runCli(workspace, ['check', '--update-baseline'])).status).toBe(2)
     expect(readFileSync(join(root, 'own.txt'), 'utf8')).toBe(outsideText)
   })
-  test('--fix writes only into what is named, and through a link into the file itself', async () => {
+  test('--fix changes only the given paths and leaves no extra files', async () => {
     const unusedSuppression = '# foretell: ignore seeds/too-few it was so\ndc=dc1\nrack=r1\n'
     writeFiles({
       'a/cassandra-rackdc.properties': unusedSuppression,

@@ -1,12 +1,12 @@
 /**
- * `foretell replicas` and `foretell tokens` as a person reads them: ranges and shares, what is not known and why, and
- * what is asked wrongly.
+ * Tests the text output of `foretell replicas` and `foretell tokens`: token ranges, ownership, unknown values with
+ * their reasons, and invalid arguments.
  */
 import { describe, expect, test } from 'vitest'
 import { healthyCluster } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
 
-/** Three nodes of one datacenter with a token each, as the map of the ring below shows. */
+/** Creates three nodes in one datacenter, with the tokens -100, 0 and 100. */
 function createThreeNodeRing(schema: string): ReadonlyMap<string, string> {
   const files = new Map([...healthyCluster(1, 3), ['schema.cql', schema] as const])
   for (const [i, token] of ['-100', '0', '100'].entries()) {
@@ -22,8 +22,8 @@ const rf2Schema = formatCreateKeyspace('two', "'class': 'NetworkTopologyStrategy
 const runReplicas = (schema: string, ...args: string[]) =>
   runCommand(['replicas', ...args], createThreeNodeRing(schema))
 
-describe('replicas', () => {
-  test('are printed range by range, numbers below each other', async () => {
+describe('replicas command', () => {
+  test('prints one token range per line, with aligned numbers', async () => {
     const { output, status } = await runReplicas(rf2Schema)
     expect(output).toBe(
       ['two in prod', '  ( 100, -100]  db1  db2', '  (-100,    0]  db2  db3', '  (   0,  100]  db3  db1', ''].join(
@@ -32,7 +32,7 @@ describe('replicas', () => {
     )
     expect(status).toBe(0)
   })
-  test('of one key come with its token', async () => {
+  test('prints the token and replicas of a key', async () => {
     const { output } = await runReplicas(rf2Schema, '--key', 'user-1', '--type', 'text')
     expect(output.split('\n').slice(0, 3)).toEqual([
       'two in prod',
@@ -40,7 +40,7 @@ describe('replicas', () => {
       expect.stringMatching(/^ {2}db\d {2}db\d$/),
     ])
   })
-  test('of one key are known without tokens where every node holds everything', async () => {
+  test('finds the replicas of a key without tokens if every node is a replica', async () => {
     const getKeyReplicas = async (rf: number) => {
       const schema = formatCreateKeyspace('all', `'class': 'NetworkTopologyStrategy', 'dc1': ${rf}`)
       const files = new Map([...healthyCluster(1, 3), ['schema.cql', schema] as const])
@@ -49,7 +49,7 @@ describe('replicas', () => {
     expect(await getKeyReplicas(3)).toMatch(/token -?\d+\n {2}db1 {2}db2 {2}db3\n/)
     expect(await getKeyReplicas(2)).toContain('the tokens of db1, db2, db3 are not known')
   })
-  test('of several keyspaces stand below each other; only one when it is named; none that is not distributed', async () => {
+  test('prints every distributed keyspace, or only the one given by --keyspace', async () => {
     const schema = rf2Schema + formatCreateKeyspace('three', "'class': 'SimpleStrategy', 'replication_factor': 3")
     const localSchema = formatCreateKeyspace('here', "'class': 'LocalStrategy'")
     const getHeadings = (output: string) => output.split('\n').filter(line => / in prod$/.test(line))
@@ -57,7 +57,7 @@ describe('replicas', () => {
     expect(getHeadings((await runReplicas(schema, '--keyspace', 'three')).output)).toEqual(['three in prod'])
     expect((await runReplicas('USE shop;\n')).output).toBe('No keyspace is described here.\n')
   })
-  test('that are not known say why', async () => {
+  test('explains why a placement is unknown', async () => {
     const customSchema = formatCreateKeyspace('own', "'class': 'com.example.Own'")
     expect((await runReplicas(customSchema)).output).toBe(
       'own in prod\n  unknown   placement of own: the strategy com.example.Own is not one whose\n            placement is known\n',
@@ -66,7 +66,7 @@ describe('replicas', () => {
     const { output } = await runCommand(['replicas'], files)
     expect(output.replace(/\s+/g, ' ')).toContain('the tokens of db1, db2, db3, db4, db5 and 3 more are not known')
   })
-  test('more ranges than a person reads are cut, and counted', async () => {
+  test('truncates a long list of ranges and counts the omitted ones', async () => {
     const files = new Map(createThreeNodeRing(rf2Schema))
     for (const [i, name] of ['db1', 'db2', 'db3'].entries()) {
       const tokens = Array.from({ length: 80 }, (_, n) => String(n * 300 + i * 100)).join(',')
@@ -86,7 +86,7 @@ describe('replicas', () => {
     [['--cluster', 'x'], 'Unknown cluster "x"'],
     [['--format', 'markdown'], 'Invalid value "markdown" for --format. Expected one of pretty, json.'],
     [['dc1', 'dc1'], 'Unexpected argument "dc1". Usage: foretell replicas [PATH]'],
-  ])('%j is asked wrongly', async (args, reason) => {
+  ])('rejects %j', async (args, reason) => {
     const { status, errorOutput, output } = await runReplicas(rf2Schema, ...args)
     expect({ status, output }).toEqual({ status: 2, output: '' })
     expect(errorOutput).toContain(reason)
@@ -95,8 +95,8 @@ describe('replicas', () => {
 
 const runTokens = (...args: string[]) => runCommand(['tokens', ...args], [])
 
-describe('tokens', () => {
-  test('are printed node by node with their shares, and how even they are', async () => {
+describe('tokens command', () => {
+  test('prints the tokens and ownership of each node, and the balance of the ring', async () => {
     const { output, status } = await runTokens('--nodes', '6', '--num-tokens', '2', '--dc', 'west')
     const lines = output.trimEnd().split('\n')
     expect(status).toBe(0)
@@ -107,14 +107,14 @@ describe('tokens', () => {
     )
     expect(lines.at(-1)).toMatch(/^The busiest node holds [1-9]\.\d\d of the mean, the idlest [01]\.\d\d\.$/)
   })
-  test('are the same for the same seed, others for another', async () => {
+  test('generates the same tokens for the same seed, and different tokens for another', async () => {
     const args = ['--nodes', '3', '--format', 'json']
     const plan = await runTokens(...args, '--seed', '7')
     expect(JSON.parse(plan.output)).toMatchObject({ version: 1, datacenter: 'dc1' })
     expect((await runTokens(...args, '--seed', '7')).output).toBe(plan.output)
     expect((await runTokens(...args, '--seed', '8')).output).not.toBe(plan.output)
   })
-  test('racks follow the copies, as far as there are nodes', async () => {
+  test('defaults the number of racks to the replication factor, up to the number of nodes', async () => {
     const countRacks = async (...args: string[]) => {
       const { nodes } = JSON.parse((await runTokens('--format', 'json', ...args)).output)
       return new Set(nodes.map(({ rack }: { rack: string }) => rack)).size
@@ -124,7 +124,7 @@ describe('tokens', () => {
     expect(await countRacks('--nodes', '2')).toBe(2)
     expect(await countRacks('--nodes', '6', '--racks', '6')).toBe(6)
   })
-  test('a node that Cassandra refuses has its words and no share', async () => {
+  test("prints Cassandra's error instead of ownership when token allocation fails", async () => {
     const { output } = await runTokens('--nodes', '3', '--racks', '2', '--factor', '3')
     expect(output).toContain(
       [
@@ -148,12 +148,12 @@ describe('tokens', () => {
     [['--nodes'], 'Option --nodes requires a value.'],
     [['--nodes', '--racks', '3'], 'Option --nodes requires a value.'],
     [['--nodes=3', '-x'], 'Unknown option "-x". Run "foretell tokens --help"'],
-  ])('%j is asked wrongly', async (args, reason) => {
+  ])('rejects %j', async (args, reason) => {
     const { status, errorOutput, output } = await runTokens(...args)
     expect({ status, output }).toEqual({ status: 2, output: '' })
     expect(errorOutput).toContain(reason)
   })
-  test('an option that takes no value says so', async () => {
+  test('rejects a value for an option that takes none', async () => {
     const { status, errorOutput } = await runCommand(['check', '--fix=yes'], [])
     expect({ status, complaint: errorOutput }).toEqual({
       status: 2,

@@ -1,4 +1,4 @@
-/** The page of `foretell report`: it works alone, runs no script but its own, and names in it stay words. */
+/** Tests the HTML page of `foretell report`: it is self-contained, runs only its own script, and escapes names. */
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { parseFixture } from '../fixture.ts'
@@ -25,7 +25,7 @@ assertions:
 
 const cluster = new Map(fixtureFiles.map(({ path, text }) => [path, text]))
 
-test('it has the answers to every single loss, findings and promises', async () => {
+test('embeds the result of every single failure, the findings and the assertions', async () => {
   const page = await generatePage(cluster)
   const { answers, clusters } = parseEmbeddedJson(page, 'saved')
   expect(clusters).toHaveLength(1)
@@ -38,7 +38,7 @@ test('it has the answers to every single loss, findings and promises', async () 
   expect(page).toContain('<strong>failed</strong> <code>shop QUORUM from dc1 survives any 1 datacenter</code>')
 })
 
-test('it asks nobody, and no script runs but the one that it names', async () => {
+test('loads no external resources and allows only its own script', async () => {
   const page = await generatePage(cluster)
   const [policy] = /default-src[^"]*/.exec(page)!
   const script = page.slice(page.lastIndexOf('<script>') + '<script>'.length, page.lastIndexOf('</script>'))
@@ -47,7 +47,7 @@ test('it asks nobody, and no script runs but the one that it names', async () =>
   expect(page).not.toMatch(/<(?:link|img|iframe)\b|\bsrc=/)
 })
 
-test('names stay words', async () => {
+test('escapes HTML in names', async () => {
   const name = '</script><img src=x onerror=alert(1)>'
   const files = new Map(cluster).set(
     'schema.cql',
@@ -58,19 +58,19 @@ test('names stay words', async () => {
   expect(page).not.toContain('<img')
 })
 
-test('no secret gets into it', async () => {
+test('contains no secrets', async () => {
   const { files, secrets } = plantSecrets()
   expect(findLeaks(await generatePage(files), secrets)).toEqual([])
 })
 
-test('it needs a file to write', async () => {
+test('requires an output file', async () => {
   expect(await runCommand(['report', '.'], cluster)).toMatchObject({
     status: 2,
     errorOutput: expect.stringContaining('--output FILE'),
   })
 })
 
-test('with a base it says what the edits do', async () => {
+test('describes the changes when --base is given', async () => {
   const copyToFolder = (folder: string) => [...cluster].map(([path, text]) => [`${folder}/${path}`, text] as const)
   const files = new Map([...copyToFolder('old'), ...copyToFolder('new')])
   files.set('new/dc1/db3/cassandra-rackdc.properties', 'dc=dc1\nrack=<img>\n')

@@ -1,6 +1,4 @@
-/**
- * `foretell resilience` and `foretell replicas`: their JSON contracts, what options filter, names that do not exist.
- */
+/** Tests `foretell resilience` and `foretell replicas`: their JSON contracts, filter options and unknown names. */
 import { describe, expect, test } from 'vitest'
 import { healthyCluster } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
@@ -24,8 +22,8 @@ const runJson = async (files: ReadonlyMap<string, string>, ...argv: string[]) =>
   return JSON.parse(result.output)
 }
 
-describe('resilience', () => {
-  test('has the keys of version 1', async () => {
+describe('resilience command', () => {
+  test('JSON output has the keys of version 1', async () => {
     const report = await runJson(unknownTokens, 'resilience', '--level', 'LOCAL_QUORUM', '--operation', 'read')
     expect(report.version).toBe(1)
     const [cluster] = report.clusters
@@ -44,7 +42,7 @@ describe('resilience', () => {
     expect(Object.keys(row.smallestFatal.nodes)).toEqual(['size', 'count', 'sets', 'basis'])
     expect(row.tolerates).toMatchObject({ nodes: 1, racks: 1 })
   })
-  test('factor two tolerates no node at LOCAL_QUORUM', async () => {
+  test('RF 2 tolerates no node failure at LOCAL_QUORUM', async () => {
     const { clusters } = await runJson(
       knownTokens,
       'resilience',
@@ -58,7 +56,7 @@ describe('resilience', () => {
     expect(clusters[0].rows[0].tolerates.nodes).toBe(0)
     expect(clusters[0].rows[0].smallestFatal.nodes).toMatchObject({ size: 1, count: 3, basis: 'exact' })
   })
-  test('batches part the nodes; a whole rack of each datacenter may go at once', async () => {
+  test('restart batches partition the nodes, with one rack per datacenter in each batch', async () => {
     const healthy = new Map([
       ...healthyCluster(2, 3),
       [
@@ -70,21 +68,21 @@ describe('resilience', () => {
     expect(clusters[0].restartBatches.flat().sort()).toEqual(['db1', 'db2', 'db3', 'db4', 'db5', 'db6'])
     expect(clusters[0].restartBatches).toHaveLength(3)
   })
-  test('pretty stays within 80 columns', async () => {
+  test('pretty output fits in 80 columns', async () => {
     const { output } = await runCommand(['resilience'], unknownTokens)
     expect(output).toContain('  LOCAL_QUORUM       1      1      ok              2 nodes that share a range\n')
     expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
   })
 })
 
-describe('for a person', () => {
+describe('text output and restart advice', () => {
   const datacenters = ['dc1', 'dc2', 'dc3', 'dc4', 'dc5']
   const formatCreateKeyspace = (name: string, factors: readonly number[]) =>
     `CREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${factors
       .flatMap((rf, index) => (rf > 0 ? [`'${datacenters[index]}': ${rf}`] : []))
       .join(', ')}};\n`
 
-  test('thirty keyspaces in five datacenters fit on a page, the loss of one of them too', async () => {
+  test('resilience and simulate fit on one page for 30 keyspaces in five datacenters', async () => {
     const placements = [
       [3, 3, 3, 3, 3],
       [3, 3],
@@ -102,20 +100,20 @@ describe('for a person', () => {
       expect(Math.max(...lines.map(line => line.length)), argv[0]).toBeLessThanOrEqual(80)
     }
   })
-  test('without a keyspace no two nodes may be restarted together', async () => {
+  test('restarts one node at a time when no keyspace is known', async () => {
     const { clusters } = await runJson(new Map(healthyCluster(1, 3)), 'resilience')
     expect(clusters[0].restartBatches).toEqual([['db1'], ['db2'], ['db3']])
     const { output } = await runCommand(['resilience'], healthyCluster(1, 3))
     expect(output).toContain('Restart one node at a time, because the real replication')
   })
-  test('nor where a single node is too much for everything', async () => {
+  test('restarts one node at a time when a single node failure already breaks requests', async () => {
     const fragile = new Map([...healthyCluster(1, 3), ['schema.cql', formatCreateKeyspace('shop', [2])] as const])
     expect((await runJson(fragile, 'resilience')).clusters[0].restartBatches).toHaveLength(3)
   })
 })
 
-describe('replicas', () => {
-  test('every range, the first may wrap', async () => {
+describe('replicas command', () => {
+  test('lists every token range, starting with the one that wraps around', async () => {
     const report = await runJson(knownTokens, 'replicas', '--keyspace', 'shop')
     const [shop] = report.clusters
     expect(Object.keys(shop)).toEqual(['cluster', 'keyspace', 'basis', 'ranges'])
@@ -127,14 +125,14 @@ describe('replicas', () => {
       replicas: ['db1', 'db2', 'db3', 'db4', 'db5'],
     })
   })
-  test('the token and the replicas of a key', async () => {
+  test('gives the token and replicas of a key', async () => {
     const [shop] = (await runJson(knownTokens, 'replicas', '--keyspace', 'shop', '--key', '1', '--type', 'int'))
       .clusters
     expect(Object.keys(shop)).toEqual(['cluster', 'keyspace', 'basis', 'token', 'replicas'])
     expect(shop.token).toBe('-4069959284402364209')
     expect(shop.replicas).toHaveLength(5)
   })
-  test('unknown tokens are said, keyspaces that are not distributed left out', async () => {
+  test('reports unknown tokens and omits keyspaces that are not distributed', async () => {
     const { clusters } = await runJson(unknownTokens, 'replicas')
     expect(clusters.map((placement: { keyspace: string }) => placement.keyspace)).toEqual(['shop'])
     expect(clusters[0]).toMatchObject({ basis: 'unknown', ranges: [], unknown: [{ fact: 'tokens' }] })
@@ -145,7 +143,7 @@ describe('replicas', () => {
     [['--key', 'one', '--type', 'int'], 'is no int'],
     [['--keyspace', 'shops'], 'Did you mean "shop"?'],
     [['--cluster', 'nobody'], 'Unknown cluster'],
-  ])('2 for %j', async (argv, reason) => {
+  ])('exits with 2 for %j', async (argv, reason) => {
     const result = await runCommand(['replicas', ...argv], knownTokens)
     expect(result).toMatchObject({ status: 2, output: '' })
     expect(result.errorOutput).toContain(reason)

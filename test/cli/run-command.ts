@@ -1,4 +1,4 @@
-/** The command line on files in memory: what it writes, what it complains about, its exit status. */
+/** Test helper that runs the CLI on in-memory files and captures its output, error output and exit status. */
 
 import type { Host } from '../../server/src/cli/host.ts'
 import { runCommandLine } from '../../server/src/cli/main.ts'
@@ -10,7 +10,7 @@ export interface CommandResult {
   readonly status: number
   readonly output: string
   readonly errorOutput: string
-  /** After the command. */
+  /** The files after the command has run. */
   readonly files: ReadonlyMap<string, string>
 }
 
@@ -98,7 +98,7 @@ export async function runCommand(
   return { status, output, errorOutput, files: workspaceFiles }
 }
 
-/** A command with all that a terminal shows of it. */
+/** Runs a command and returns a terminal transcript: the command line, its output and any nonzero exit status. */
 export async function captureTranscript(command: string, files: Iterable<readonly [string, string]>): Promise<string> {
   const { output, errorOutput, status } = await runCommand(command.split(' '), files)
   return `$ foretell ${command}\n${output}${errorOutput}${status === 0 ? '' : `(exit status ${status})\n`}`

@@ -1,4 +1,4 @@
-/** `foretell simulate`: its JSON contract, what options filter, names that do not exist. */
+/** Tests `foretell simulate`: its JSON contract, filter options and unknown names. */
 import { describe, expect, test } from 'vitest'
 import { healthyCluster } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
@@ -34,7 +34,7 @@ const getVerdict = async (args: string[], operation: string, level: string, clie
       outcome.operation === operation && outcome.level === level && outcome.clientDatacenter === clientDatacenter,
   )?.verdict
 
-describe('JSON', () => {
+describe('JSON output', () => {
   test('has exactly the keys of version 1', async () => {
     const report = await simulate('--lose', 'node:db1')
     expect(Object.keys(report)).toEqual(['version', 'clusters'])
@@ -67,14 +67,14 @@ describe('JSON', () => {
     ])
     expect(Object.keys(cluster.timeline[0])).toEqual(['after', 'event', 'text'])
   })
-  test('one outcome per keyspace, datacenter, operation and allowed level', async () => {
+  test('has one outcome per keyspace, datacenter, operation and allowed consistency level', async () => {
     const outcomes = await getOutcomes('--lose', 'node:db1')
     const countOutcomes = (operation: string) =>
       outcomes.filter(outcome => outcome.operation === operation && outcome.clientDatacenter === 'dc1').length
     expect([countOutcomes('read'), countOutcomes('write'), countOutcomes('lwt')]).toEqual([10, 9, 4])
     expect(outcomes.filter(outcome => outcome.operation === 'read' && outcome.level === 'ANY')).toEqual([])
   })
-  test('options filter', async () => {
+  test('is filtered by the options', async () => {
     const outcomes = await getOutcomes(
       '--lose',
       'dc:dc2',
@@ -100,7 +100,7 @@ describe('workloads', () => {
   }
   const workload = '  - { keyspace: shop, read: LOCAL_QUORUM, write: QUORUM, clients: [dc1], failover: [dc2] }\n'
 
-  test('before the loss, and after it and the failover; paper says the same first', async () => {
+  test('have results before the failure and after failover, and come first in text output', async () => {
     const result = await runCommand(['simulate', '--format', 'json', '--lose', 'dc:dc1'], addWorkloads(workload))
     const { workloads } = JSON.parse(result.output).clusters[0]
     expect(workloads).toEqual([
@@ -132,7 +132,7 @@ describe('workloads', () => {
       workloads.map(({ says }: { says: string }, index: number) => `${['FAIL', 'OK  '][index]}  ${says}`),
     )
   })
-  test('empty where nothing is declared; paper tells what is usual', async () => {
+  test('are empty without a project config, and text output falls back to the default levels', async () => {
     expect((await simulate('--lose', 'dc:dc1')).clusters[0].workloads).toEqual([])
     const { output } = await runCommand(['simulate', '--lose', 'dc:dc1'], files, { columns: 300 })
     expect(output.replaceAll('\n      ', ' ').split('\n').slice(2, 5)).toEqual([
@@ -141,7 +141,7 @@ describe('workloads', () => {
       'OK    Keyspace shop, clients in dc2: LOCAL_QUORUM reads and writes succeed (2 replicas needed, 3 up).',
     ])
   })
-  test('what fails with nothing lost is said apart', async () => {
+  test('are marked if they fail even with all nodes up', async () => {
     const failingWorkload = '  - { keyspace: shop, read: LOCAL_QUORUM, clients: [dc2] }\n'
     const filesWithoutReplicas = new Map([
       ...addWorkloads(failingWorkload),
@@ -163,22 +163,22 @@ test.each([
 })
 
 describe('verdicts with unknown tokens', () => {
-  test('a rack of three with factor three breaks ALL only', async () => {
+  test('with RF 3, one of three racks down breaks ALL but not LOCAL_QUORUM', async () => {
     expect(await getVerdict(['--lose', 'rack:dc1/r1'], 'read', 'LOCAL_QUORUM', 'dc1')).toBe('survives')
     expect(await getVerdict(['--lose', 'rack:dc1/r1'], 'read', 'ALL', 'dc1')).toBe('fails')
   })
-  test('two racks break LOCAL_QUORUM there and not elsewhere', async () => {
+  test('two racks down break LOCAL_QUORUM only in their own datacenter', async () => {
     const args = ['--lose', 'rack:dc1/r1', '--lose', 'rack:dc1/r2']
     expect(await getVerdict(args, 'write', 'LOCAL_QUORUM', 'dc1')).toBe('fails')
     expect(await getVerdict(args, 'write', 'LOCAL_QUORUM', 'dc2')).toBe('survives')
   })
-  test('a lost datacenter leaves its clients without a coordinator', async () => {
+  test('a datacenter outage leaves its clients without a coordinator', async () => {
     const outcomes = await getOutcomes('--lose', 'dc:dc1', '--client-dc', 'dc1')
     expect(new Set(outcomes.map(outcome => outcome.verdict))).toEqual(new Set(['fails']))
   })
 })
 
-test('the clock: conviction by the threshold, hints by their window, tombstones by their grace', async () => {
+test('the timeline follows phi_convict_threshold, max_hint_window and gc_grace_seconds', async () => {
   const tunedFiles = new Map([
     ...files,
     [
@@ -220,13 +220,13 @@ test.each([
   [['--client-dc', 'dc9'], 'Unknown datacenter'],
   [['--operation', 'delete'], 'Unknown operation'],
   [['--cluster', 'nobody'], 'Unknown cluster'],
-])('2 for %j', async (args, reason) => {
+])('exits with 2 for %j', async (args, reason) => {
   const result = await runCommand(['simulate', ...args], files)
   expect(result).toMatchObject({ status: 2, output: '' })
   expect(result.errorOutput).toContain(reason)
 })
 
-test('pretty stays within 80 columns and names what is lost', async () => {
+test('pretty output fits in 80 columns and names the nodes that are down', async () => {
   const { output, status } = await runCommand(['simulate', '--lose', 'rack:dc1/r1'], files)
   expect(status).toBe(0)
   expect(output).toContain('rack dc1/r1 is down (db1)')

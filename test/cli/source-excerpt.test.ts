@@ -1,4 +1,4 @@
-/** Carets under a line: inside the terminal, and never under what the line does not show. */
+/** Tests source excerpts: they fit in the terminal, and carets never extend past the visible part of the line. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createPainter, getTextWidth } from '../../server/src/cli/paint.ts'
@@ -6,7 +6,7 @@ import { printSourceExcerpt } from '../../server/src/cli/source-excerpt.ts'
 
 const fragments = fc.constantFrom('a', '\t', '日', 'é', 'word', 'x'.repeat(60), '😀', 'y'.repeat(25_000))
 
-test('carets end where the shown line ends', () => {
+test('carets stay within the visible line', () => {
   fc.assert(
     fc.property(fc.array(fragments, { minLength: 1, maxLength: 8 }), fc.nat(), fc.nat(), (parts, offset, length) => {
       const text = `z${parts.join('')}z`

@@ -1,4 +1,4 @@
-/** Terminal columns of text, which align tables and carets. */
+/** Tests the width of text in terminal columns, which is used to align tables and carets. */
 import { expect, test } from 'vitest'
 import { getTextWidth } from '../../server/src/cli/paint.ts'
 
@@ -10,6 +10,6 @@ test.each([
   ['😀', 2],
   ['e\u0301', 1],
   ['a\u200bb', 2],
-])('%s takes %i columns', (text, columns) => {
+])('%s is %i columns wide', (text, columns) => {
   expect(getTextWidth(text)).toBe(columns)
 })

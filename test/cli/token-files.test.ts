@@ -1,4 +1,4 @@
-/** Token files that foretell.yaml names make simulations exact; without them only bounds are known. */
+/** Tests that token files referenced by foretell.yaml make simulations exact. Without them, only bounds are known. */
 import { expect, test } from 'vitest'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { healthyCluster } from '../fixture.ts'
@@ -27,7 +27,7 @@ async function simulateBasis(extraFiles: Iterable<readonly [string, string]>, ..
   }
 }
 
-test('a file for each node: exact', async () => {
+test('one token file per node gives exact results', async () => {
   expect((await simulateBasis([])).basis).not.toEqual(['exact'])
   const files = nodeNames.map((name, i) => [`tokens/${name}.txt`, `# ring\n${i * 1000}\n`] as const)
   expect(await simulateBasis([['foretell.yaml', createConfig(name => `tokens/${name}.txt`)], ...files])).toMatchObject({
@@ -35,7 +35,7 @@ test('a file for each node: exact', async () => {
   })
 })
 
-test('one output of nodetool ring for all: exact, even below an excluded folder or a --config elsewhere', async () => {
+test('shared nodetool ring output gives exact results, even if it is excluded or --config is in another folder', async () => {
   const text = `${createConfig(() => './ring.log')}exclude: ['ring.log']\n`
   expect(
     await simulateBasis([
@@ -55,7 +55,7 @@ test('one output of nodetool ring for all: exact, even below an excluded folder 
   ).toMatchObject({ basis: ['exact'] })
 })
 
-test('a file that cannot be read leaves tokens unknown, and says why', async () => {
+test('an unreadable token file leaves the tokens unknown and gives the reason', async () => {
   const { basis, unknown } = await simulateBasis([['foretell.yaml', createConfig(name => `${name}.txt`)]])
   expect(basis).not.toEqual(['exact'])
   expect(unknown).toContainEqual(
@@ -77,7 +77,7 @@ test('a file that cannot be read leaves tokens unknown, and says why', async () 
     'known',
     ...Array.from({ length: 3 }, () => "tokens.txt has no row of this node's address"),
   ])
-  // An edit of the token file alone is enough.
+  // Editing only the token file updates the nodes.
   workspace.apply({ set: [{ path: 'tokens.txt', text: ringOutput }] })
   expect(workspace.snapshot().nodes.map(({ tokenCount }) => tokenCount.kind === 'known' && tokenCount.value)).toEqual([
     1, 1, 1, 1,

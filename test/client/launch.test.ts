@@ -1,10 +1,11 @@
 /**
- * F5 in VS Code: the launches name tasks that exist, the tasks scripts that exist, and the watch says what is awaited.
+ * Tests the F5 setup for VS Code: launch configurations refer to existing tasks, tasks refer to existing npm scripts,
+ * and the watch task prints what its problem matcher expects.
  */
 import { expect, test } from 'vitest'
 import { readSource } from '../source-files.ts'
 
-/** JSON as VS Code writes it: with comments on lines of their own. */
+/** Reads a VS Code JSON file, which may have comments on their own lines. */
 const readJson = (path: string) => JSON.parse(readSource(path).replace(/^\s*\/\/.*$/gm, ''))
 
 interface Task {
@@ -20,7 +21,7 @@ const tasks: readonly Task[] = readJson('.vscode/tasks.json').tasks
 const launches: readonly { readonly preLaunchTask?: string; readonly args: readonly string[] }[] =
   readJson('.vscode/launch.json').configurations
 
-test('what is started before a launch is a task, and every task a script', () => {
+test('every preLaunchTask is a task, and every task is an npm script', () => {
   const labels = tasks.map(({ label }) => label)
   expect(launches.flatMap(({ preLaunchTask }) => preLaunchTask ?? []).filter(name => !labels.includes(name))).toEqual(
     [],
@@ -33,7 +34,7 @@ test('F5 runs this checkout on the samples', () => {
   expect(launches[0]!.args).toEqual(['--extensionDevelopmentPath=${workspaceFolder}', '${workspaceFolder}/samples'])
 })
 
-test('the watch prints what the editor waits for, and errors as it reads them', () => {
+test('the problem matcher recognizes the start, end and error lines of the watch task', () => {
   const { background, pattern } = tasks.find(({ label }) => label === 'watch')!.problemMatcher!
   const buildScript = readSource('tasks/build.mjs')
   for (const [expression, line] of [

@@ -1,6 +1,5 @@
 /**
- * The extension's manifest and what stands behind it: files exist, commands are registered, and the package holds what
- * the manifest names.
+ * Tests the extension manifest: the files that it refers to exist and are packaged, and its commands are registered.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,8 +12,8 @@ const clientSource = readdirSync(join(root, 'client/src'))
   .map(name => readFileSync(join(root, 'client/src', name), 'utf8'))
   .join('\n')
 
-describe('the manifest', () => {
-  test('names files that are there', () => {
+describe('extension manifest', () => {
+  test('refers only to files that exist', () => {
     const files = [
       manifest.icon,
       ...contributes.walkthroughs.flatMap(
@@ -28,12 +27,12 @@ describe('the manifest', () => {
     expect(files.filter(file => !existsSync(join(root, file)))).toEqual([])
   })
 
-  test('has every command that the client registers, and the client every command that it has', () => {
+  test('contributes exactly the commands that the client registers', () => {
     const registered = [...clientSource.matchAll(/command\('(foretell\.\w+)'/g)].map(match => match[1]).sort()
     expect(contributes.commands.map(({ command }: { command: string }) => command).sort()).toEqual(registered)
   })
 
-  test('speaks of commands in menus only that exist', () => {
+  test('uses only existing commands in menus', () => {
     const commands = new Set(contributes.commands.map(({ command }: { command: string }) => command))
     const menuItems = Object.values<{ command: string }[]>(contributes.menus).flat()
     expect(menuItems.filter(({ command }) => !commands.has(command))).toEqual([])
@@ -48,12 +47,12 @@ describe('the manifest', () => {
     }
   })
 
-  test('works without trust and without a disk', () => {
+  test('supports untrusted and virtual workspaces', () => {
     expect(manifest.capabilities.untrustedWorkspaces.supported).toBe(true)
     expect(manifest.capabilities.virtualWorkspaces).toBe(true)
   })
 
-  test('the package holds what it runs with, and nothing else', () => {
+  test('packages the runtime files, and no sources, tests or dependencies', () => {
     const packagedFiles = readFileSync(join(root, '.vscodeignore'), 'utf8')
       .split('\n')
       .filter(line => line.startsWith('!'))

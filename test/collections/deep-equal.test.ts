@@ -1,4 +1,4 @@
-/** Structural equality of plain data. */
+/** Tests structural equality of plain data. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isDeepEqual } from '../../server/src/core/collections/deep-equal.ts'

@@ -1,4 +1,4 @@
-/** Inventories with templates, and the nodes that ansible-core makes of them. */
+/** Tests Ansible inventories with templates against the nodes that ansible-core produces from them. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

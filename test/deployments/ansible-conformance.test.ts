@@ -1,6 +1,8 @@
 /**
- * Drawn inventories and templates, beside what ansible-core 2.19 made of them: every character, and everything that is
- * unknown. `UPDATE=1 npm run conformance:deployments -- ansible` asks it anew.
+ * Conformance test for random inventories and templates, against recorded output of ansible-core 2.19.
+ *
+ * Compares every character and checks which parts are unknown. `UPDATE=1 npm run conformance:deployments -- ansible`
+ * records the output again.
  */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
@@ -10,7 +12,7 @@ const recordings: Readonly<Record<string, RecordedSite>> = JSON.parse(
   readFileSync('test/conformance/deployments/ansible.json', 'utf8'),
 )
 
-test('templates come out as Ansible fills them in', () => {
+test('renders templates as Ansible does', () => {
   const comparisons = Object.entries(recordings).map(([seed, recorded]) => compareSite(Number(seed), recorded))
   expect(comparisons.flatMap(({ wrong }) => wrong)).toEqual([])
   expect(comparisons.reduce((total, { texts }) => total + texts, 0)).toBeGreaterThan(200)

@@ -1,4 +1,4 @@
-/** Inventories and templates that mean harm, or that are half written: always an answer, and soon. */
+/** Tests that analysis of malicious or incomplete Ansible inventories and templates always finishes, and quickly. */
 import { expect, test } from 'vitest'
 import { readDeployments } from './declared-case.ts'
 
@@ -46,7 +46,7 @@ test.each([
   expect(readNodes('x: {{ a }}{{ v0 }}{{ v1 }}', variables)).toHaveLength(2)
 })
 
-test('more hosts than anybody has', () => {
+test('limits the number of hosts that ranges expand to', () => {
   expect(readNodes('x: 1', '', '[cassandra]\nn[1:999999999]\nm[1:5000]\nk[a:z][a:z][a:z][a:z]\n').length).toBeLessThan(
     6000,
   )

@@ -1,9 +1,9 @@
-/** Lists that a template makes step by step, as ansible-core 2.19 fills them in. */
+/** Tests lists that a template builds incrementally, against the behavior of ansible-core 2.19. */
 import { expect, test } from 'vitest'
 import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
-/** The seeds of a node, from a template that gathers them in `seeds`. */
+/** Returns the seeds of a node whose template collects them in the variable `seeds`. */
 function renderSeeds(statements: string): string | undefined {
   const { nodes } = buildSnapshot(
     parseFixture(`#- hosts
@@ -34,9 +34,9 @@ test.each([
   ["{{ seeds.append(host) or '' }}", 'db1,db2,db3'],
   ['{% if seeds.append(host) %}{% endif %}', 'db1,db2,db3'],
   ['{% if loop.index < 3 %}{% set _ = seeds.append(host) %}{% endif %}', 'db1,db2'],
-  // What a name is set to in a loop is the loop's own.
+  // An assignment inside a loop is local to the loop.
   ['{% set seeds = seeds + [host] %}', ''],
-  // Not followed, and so not known.
+  // These changes are not tracked, so the list is unknown.
   ['{% set _ = seeds.insert(0, host) %}', undefined],
   ['{% if ansible_memtotal_mb > 8000 %}{% set _ = seeds.append(host) %}{% endif %}', undefined],
 ])('%s', (statement, expected) => expect(renderSeeds(loopOverHosts(statement))).toBe(expected))

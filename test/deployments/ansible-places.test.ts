@@ -1,4 +1,6 @@
-/** Where the texts of an inventory's nodes are written, and what an edit leaves as it was. */
+/**
+ * Tests the source maps of files rendered from an Ansible inventory, and the reuse of unaffected nodes after an edit.
+ */
 import { expect, test } from 'vitest'
 import { GenerationalCache } from '../../server/src/core/cache/generational-cache.ts'
 import { readAnsibleDeployments } from '../../server/src/core/deployments/ansible/ansible-deployments.ts'
@@ -40,7 +42,7 @@ function readNodes(files: readonly SourceFile[], cache = new GenerationalCache()
   return nodes
 }
 
-/** The places that lead to a word of a rendered file, as `path:line word`. */
+/** Returns the chain of origins of a word in a rendered file, each as `path:line word`. */
 function listOrigins(file: SourceFile | undefined, word: string): readonly string[] {
   const start = file!.text.indexOf(word)
   return getOriginChain(createSpan(file!, start, start + word.length)).map(
@@ -48,7 +50,7 @@ function listOrigins(file: SourceFile | undefined, word: string): readonly strin
   )
 }
 
-test('each value is written where its variable is, by way of the template', () => {
+test('traces each value through the template to its variable', () => {
   const [node] = readNodes(parseFixture(fixture).files)
   expect(listOrigins(node!.cassandraYaml, 'cluster_name')).toEqual(['templates/cassandra.yaml.j2:1 cluster_name'])
   expect(listOrigins(node!.cassandraYaml, 'orders')).toEqual([
@@ -62,7 +64,7 @@ test('each value is written where its variable is, by way of the template', () =
   expect(listOrigins(node!.cassandraYaml, 'SimpleSnitch').at(-1)).toBe('templates/cassandra.yaml.j2:4 SimpleSnitch')
 })
 
-test('an edit of a value is one of its variable, unless it is computed', () => {
+test('maps an edit of a value to its variable, unless the value is computed', () => {
   const [node] = readNodes(parseFixture(fixture).files)
   const mapEdit = (word: string) => {
     const start = node!.cassandraYaml!.text.indexOf(word)
@@ -72,7 +74,7 @@ test('an edit of a value is one of its variable, unless it is computed', () => {
   expect(mapEdit('16')).toBeUndefined()
 })
 
-test('a place of an inventory is found in the files that are made of it', () => {
+test('maps an offset in the inventory to the rendered file', () => {
   const { files } = parseFixture(fixture)
   const [node] = readNodes(files)
   const hosts = files.find(({ path }) => path === 'hosts')!
@@ -80,7 +82,7 @@ test('a place of an inventory is found in the files that are made of it', () => 
   expect(node!.cassandraYaml!.text.slice(offset)).toMatch(/^0\.0\.1\n/)
 })
 
-test('an edit leaves the nodes that it does not concern the same, at their new places', () => {
+test('reuses the nodes that an edit does not affect and updates their spans', () => {
   const { files } = parseFixture(fixture)
   const cache = new GenerationalCache()
   const before = readNodes(files, cache)
@@ -99,7 +101,7 @@ test('an edit leaves the nodes that it does not concern the same, at their new p
   expect(changed[1]!.rackdc!.text.trim()).toBe('dc=east\nrack=r3')
 })
 
-test('what is edited step by step is what is read at once', () => {
+test('incremental edits give the same findings as a fresh analysis', () => {
   const { files } = parseFixture(fixture)
   const workspace = createWorkspace()
   workspace.apply({ set: files })

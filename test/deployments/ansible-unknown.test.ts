@@ -1,4 +1,7 @@
-/** What only a machine, a key or another program's file knows: unknown, and nothing is concluded from it. */
+/**
+ * Tests Ansible values that depend on a host's facts, a vault key or another program's file. They are unknown, and no
+ * finding is based on them.
+ */
 import { expect, test } from 'vitest'
 import { knownValue } from '../../server/src/core/source/fact.ts'
 import { buildSnapshot, check } from '../check.ts'
@@ -22,7 +25,7 @@ allocate_tokens_for_local_replication_factor: 3
 endpoint_snitch: GossipingPropertyFileSnitch
 `
 
-test('a setting that depends on a fact is unknown, and either branch may be', () => {
+test('reports nothing for settings and branches that depend on an Ansible fact', () => {
   check(`${inventory}
 #- templates/cassandra.yaml.j2
 cluster_name: shop
@@ -39,7 +42,7 @@ seed_provider:
 ${otherSettings}`)
 })
 
-test('an encrypted value is unknown, the others of its file are not', () => {
+test('an encrypted value does not make the other values in its file unknown', () => {
   const { nodes } = buildSnapshot(
     parseFixture(`${inventory}
 #- group_vars/cassandra.yml
@@ -58,7 +61,7 @@ cassandra_configuration:
   expect(nodes.map(({ clusterName }) => knownValue(clusterName))).toEqual(['shop', 'shop', 'shop'])
 })
 
-test('a file that is encrypted as a whole may set any variable', () => {
+test('a fully encrypted file makes any variable unknown', () => {
   const { nodes } = buildSnapshot(
     parseFixture(`${inventory}
 #- group_vars/cassandra.yml

@@ -1,4 +1,4 @@
-/** Compose projects, and the nodes that the real programs make of them. */
+/** Tests Compose projects against the nodes that the real programs produce from them. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

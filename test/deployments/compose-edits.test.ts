@@ -1,4 +1,7 @@
-/** What an edit of a compose file leaves as it was, and that it comes to what is read at once. */
+/**
+ * Tests incremental analysis of a Compose file: an edit reuses unaffected nodes and gives the same results as a fresh
+ * analysis.
+ */
 import { expect, test } from 'vitest'
 import { getHover } from '../../server/src/core/editor/hover.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
@@ -41,7 +44,7 @@ function collectResults(workspace: ReturnType<typeof createWorkspace>) {
   ]
 }
 
-test('a line above, another value, a shared value: each as if read at once', () => {
+test('edits to lines, values and shared values give the same results as a fresh analysis', () => {
   const workspace = createWorkspace()
   workspace.apply({ set: [{ path, text }] })
   const [, , thirdNode] = workspace.snapshot().nodes
@@ -75,7 +78,7 @@ test('undoing an edit restores the positions of findings', () => {
   expect(collectResults(workspace)).toEqual(expected)
 })
 
-test('an edit of one service leaves the nodes of others the same', () => {
+test('reuses the nodes of other services when one service is edited', () => {
   const workspace = createWorkspace()
   workspace.apply({ set: [{ path, text }] })
   const before = workspace.snapshot().nodes.map(({ deployed }) => deployed)
@@ -84,7 +87,7 @@ test('an edit of one service leaves the nodes of others the same', () => {
   expect(after.map((deployed, i) => deployed === before[i])).toEqual([false, true, true])
 })
 
-test('what only the image has is shown where the node is declared, with a way to change it', () => {
+test('reports an image default at the service declaration and explains how to change it', () => {
   const service = (name: string, marker = '') => `  ${name}:
 ${marker}    image: cassandra:4.1
     ports: ["9042:9042"]

@@ -1,4 +1,4 @@
-/** Where services run, and from where their clients come. */
+/** Tests which machine a Compose service runs on and where its clients can connect from. */
 import { expect, test } from 'vitest'
 import { readDeployments } from './declared-case.ts'
 
@@ -8,7 +8,7 @@ function readExposure(lines: string, rest = '') {
   return [node?.machine, node?.clientScope]
 }
 
-test('ports that are published', () => {
+test('a client port is exposed only when it is published on a non-loopback address', () => {
   expect(readExposure('')).toEqual(['compose.yaml', 'machine'])
   for (const port of ['9042', '"9042:9042"', '19042:9042/tcp', '9000-9100:9000-9100', '{target: 9042, published: 1}'])
     expect(readExposure(`ports: [${port}]\n`), port).toEqual(['compose.yaml', 'network'])
@@ -17,7 +17,7 @@ test('ports that are published', () => {
   expect(readExposure('ports: ["$' + '{ADDRESS}:9042:9042"]\n')).toEqual(['compose.yaml', undefined])
 })
 
-test('what spreads services over hosts', () => {
+test('host networking, placement and overlay networks make the machine unknown', () => {
   expect(readExposure('network_mode: host\n')).toEqual([undefined, 'network'])
   expect(readExposure('deploy: {placement: {constraints: [node.role == worker]}}\n')).toEqual([undefined, 'machine'])
   expect(readExposure('networks: [ring]\n', 'networks: {ring: {driver: overlay}}\n')).toEqual([undefined, 'machine'])

@@ -1,4 +1,6 @@
-/** CQL in shell scripts is what cqlsh really gets to read, and each character of it knows its place. */
+/**
+ * Tests CQL extraction from shell scripts against what cqlsh really receives, and checks the origin of every character.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -11,7 +13,7 @@ import { cqlshScripts } from './shell/scripts.ts'
 const path = join(process.cwd(), 'test/deployments/shell/answers.json')
 const recordedInputs: Readonly<Record<string, readonly string[]>> = JSON.parse(readFileSync(path, 'utf8'))
 
-/** What is copied stands there character by character. */
+/** Asserts that each verbatim segment equals the text at its origin. */
 function expectOrigins({ text, segments }: MappedText): void {
   let start = 0
   for (const { end, kind, origins } of segments) {
@@ -20,17 +22,17 @@ function expectOrigins({ text, segments }: MappedText): void {
   }
 }
 
-describe('what cqlsh is given by', () => {
+describe('extracts the CQL that cqlsh receives from', () => {
   test.each(Object.entries(cqlshScripts))('%s', (name, script) => {
     const extracted = findCqlInShell(wholeFileText({ path: 'init.sh', text: script }))
-    // Blanks at the ends are nothing to cqlsh.
+    // cqlsh ignores leading and trailing whitespace.
     const normalize = (inputs: readonly string[]) => inputs.filter(looksLikeCql).map(text => text.trim())
     expect(normalize(extracted.map(({ text }) => text))).toEqual(normalize(recordedInputs[name]!))
     for (const text of extracted) expectOrigins(text)
   })
 })
 
-test('what the shell expands is unknown, the rest is there', () => {
+test('keeps an unknown shell variable as a placeholder in the extracted CQL', () => {
   const script =
     "cqlsh <<EOF\nCREATE KEYSPACE a WITH replication = {'class': 'SimpleStrategy', 'replication_factor': $RF};\nEOF\n"
   const [extracted] = findCqlInShell(wholeFileText({ path: 'init.sh', text: script }))

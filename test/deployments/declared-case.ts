@@ -1,6 +1,8 @@
 /**
- * Small repositories that declare clusters, with what the real programs make of them in `expected.json` beside the
- * files. Each declared node is compared field by field with the files that it is given here.
+ * Test harness for small repositories that declare clusters.
+ *
+ * Each repository has an `expected.json` with the nodes that the real programs produce. Every node is compared, field
+ * by field, with the files that Foretell renders for it.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -46,7 +48,7 @@ export function readDeployments(files: readonly SourceFile[]): readonly Deployme
   return deployments
 }
 
-/** What is declared otherwise than the real programs have it: one line for each difference. */
+/** Compares the nodes in a case folder with its `expected.json` and returns one line per difference. */
 export function diffDeploymentCase(folder: string): readonly string[] {
   const expected: ExpectedClusters = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'))
   const files = readFolder(folder).filter(({ path }) => path !== 'expected.json')
@@ -97,7 +99,9 @@ function isEquivalent(want: FieldValue, got: FieldValue): boolean {
   return String(want).toLowerCase() === String(got).toLowerCase() || toSimpleName(want) === toSimpleName(got)
 }
 
-/** Where Cassandra puts the node: its snitch decides whether the properties are read. */
+/**
+ * Returns the node's datacenter or rack as Cassandra would. The snitch determines whether the properties file is read.
+ */
 function readLocation(node: DeployedNode, yaml: ParsedCassandraYaml | undefined, key: 'dc' | 'rack'): FieldValue {
   const snitch = readSettingValue(yaml, node, 'endpoint_snitch')
   if (String(snitch).endsWith('SimpleSnitch')) return key === 'dc' ? 'datacenter1' : 'rack1'

@@ -1,7 +1,10 @@
-/** What the official image's entry point makes of 2,000 drawn environments: the real script's own answers. */
+/**
+ * Conformance test for the official image's entry point, against recorded output of the real script for 2,000 random
+ * environments.
+ */
 import { expect, test } from 'vitest'
 import { diffRecordedResults } from './entry-point/compare.ts'
 
-test('files are written as the real entry point writes them', () => {
+test('renders the same files as the real entry point', () => {
   expect(diffRecordedResults()).toEqual([])
 })

@@ -1,11 +1,11 @@
-/** What is wrong with a declaration itself, and what is not. */
+/** Tests which container declarations have faults of their own, and which do not. */
 import { expect, test } from 'vitest'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { checkOnly } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 import { readDeployments } from './declared-case.ts'
 
-/** Each fault of a service with an image and further lines, as `kind: the text that it is about`. */
+/** Lists the faults of a service with the given image and extra lines, each as `kind: source text`. */
 function listFaults(image: string, lines: string, otherFiles = ''): readonly string[] {
   const text = `#- compose.yaml\nservices:\n  db:\n    image: ${image}\n${lines.replace(/^(?=.)/gm, '    ')}${otherFiles}`
   const { files } = parseFixture(text)
@@ -16,7 +16,7 @@ function listFaults(image: string, lines: string, otherFiles = ''): readonly str
 
 const withClusterName = (name: string) => `environment:\n  CASSANDRA_CLUSTER_NAME: ${name}\n`
 
-test('a value that the official image writes without quotes', () => {
+test('reports a value that breaks because the official image does not quote it', () => {
   expect(listFaults('cassandra:4.1', withClusterName('"Prod #1"'))).toEqual(['value-mangled: Prod #1'])
   expect(listFaults('cassandra:4.1', withClusterName('R&D'))).toEqual(['value-mangled: R&D'])
   expect(listFaults('cassandra:4.1', withClusterName('Ring 9'))).toEqual([])
@@ -24,12 +24,12 @@ test('a value that the official image writes without quotes', () => {
   expect(listFaults('cassandra:4.1', withClusterName('$' + '{NAME}'))).toEqual([])
 })
 
-test('Bitnami quotes it', () => {
+test('accepts such a value for the Bitnami image, which quotes it', () => {
   expect(listFaults('bitnami/cassandra:4.1', withClusterName('"Prod #1"'))).toEqual([])
   expect(listFaults('bitnami/cassandra:4.1', '')).toEqual([])
 })
 
-test('a configuration that is mounted read-only', () => {
+test('reports a read-only mount that the entry point has to write to', () => {
   const yaml = '#- cassandra.yaml\ncluster_name: a\n#- rackdc\ndc=a\n'
   const mount = 'volumes:\n  - ./cassandra.yaml:/etc/cassandra/cassandra.yaml:ro\n'
   const rackdc = 'volumes:\n  - ./rackdc:/etc/cassandra/cassandra-rackdc.properties:ro\n'
@@ -37,12 +37,12 @@ test('a configuration that is mounted read-only', () => {
     'read-only-mount: ./cassandra.yaml:/etc/cassandra/cassandra.yaml:ro',
   ])
   expect(listFaults('cassandra:4.1', mount.replace(':ro', ''), yaml)).toEqual([])
-  // Nothing has to be written into it.
+  // The entry point has nothing to write to this file.
   expect(listFaults('cassandra:4.1', rackdc, yaml)).toEqual([])
   expect(listFaults('cassandra:4.1', `${rackdc}environment: [CASSANDRA_RACK=r1]\n`, yaml)).toHaveLength(1)
 })
 
-test('variables of another image', () => {
+test('reports a variable that only another image reads', () => {
   const dcEnv = 'environment:\n  - CASSANDRA_DATACENTER=north\n  - CASSANDRA_DC=north\n'
   expect(listFaults('cassandra:4.1', dcEnv)).toEqual([])
   expect(listFaults('cassandra:4.1', dcEnv.replace(/ {2}- CASSANDRA_DC.*\n/, ''))).toEqual([
@@ -51,11 +51,11 @@ test('variables of another image', () => {
   expect(listFaults('bitnami/cassandra:4.1', dcEnv.replace(/ {2}- CASSANDRA_DATA.*\n/, ''))).toEqual([
     'variable-without-effect: CASSANDRA_DC',
   ])
-  // An image of one's own may read anything.
+  // A custom image may read any variable.
   expect(listFaults('registry.example/team/cassandra:4.1', dcEnv.replace(/ {2}- CASSANDRA_DC.*\n/, ''))).toEqual([])
 })
 
-test('commands that go past the entry point', () => {
+test('reports a command that bypasses the entry point', () => {
   const env = 'environment: [CASSANDRA_SEEDS=db]\n'
   expect(listFaults('cassandra:4.1', `${env}command: bash -c "sleep 9 && cassandra -f"\n`)).toHaveLength(1)
   expect(listFaults('cassandra:4.1', `${env}entrypoint: cassandra\ncommand: -f\n`)).toHaveLength(1)
@@ -68,14 +68,14 @@ test('commands that go past the entry point', () => {
   ).toEqual([])
 })
 
-test('the path of the entry point that 3.x had', () => {
+test('reports the 3.x path of the entry point on a 4.1 image', () => {
   const command = 'command: sh -c "/docker-entrypoint.sh cassandra -f"\n'
   expect(listFaults('cassandra:4.1', command)).toEqual(['entry-point-bypassed: /docker-entrypoint.sh'])
   expect(listFaults('cassandra:3.11', command)).toEqual([])
   expect(listFaults('cassandra', command)).toEqual([])
 })
 
-test('a mounted file without the line that the entry point would fill in', () => {
+test('reports a mounted file that lacks a line the entry point would fill in', () => {
   checkOnly(
     'settings/startup-conflict',
     `#- compose.yaml

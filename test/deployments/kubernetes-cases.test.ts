@@ -1,4 +1,4 @@
-/** Manifests and operators' resources, and the nodes that the real programs make of them. */
+/** Tests Kubernetes manifests and operator resources against the nodes that the real programs produce from them. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

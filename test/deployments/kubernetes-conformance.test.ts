@@ -1,6 +1,8 @@
 /**
- * What k8ssandra-operator, cass-operator and the config builder made of drawn resources. `npm run
- * conformance:deployments -- kubernetes` asks them again, for as many as wanted.
+ * Conformance test for random resources, against recorded output of k8ssandra-operator, cass-operator and the config
+ * builder.
+ *
+ * `npm run conformance:deployments -- kubernetes` runs these programs again, on any number of resources.
  */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
@@ -10,7 +12,7 @@ const recordings: { readonly [seed: string]: RecordedResource } = JSON.parse(
   readFileSync('test/conformance/deployments/kubernetes.json', 'utf8'),
 )
 
-test('pods get the files that the operators give them', () => {
+test('renders the same pod files as the operators', () => {
   const seeds = Object.keys(recordings).map(Number)
   expect(seeds.flatMap(seed => compareResource(seed, restoreDefaults(seed, recordings[seed]!)))).toEqual([])
   expect(seeds.length).toBeGreaterThan(0)

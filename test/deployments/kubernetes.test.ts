@@ -1,4 +1,4 @@
-/** What readers of manifests make of variables, names, templates and copies, on small texts. */
+/** Tests how variables, names, templates and copies are read from small Kubernetes manifests. */
 import { describe, expect, test } from 'vitest'
 import type { DeployedNode } from '../../server/src/core/deployments/deployment.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
@@ -30,7 +30,7 @@ ${extraSpec}
 ${env}
 `
 
-describe('variables of a pod', () => {
+describe('pod environment variables', () => {
   const env = `          envFrom:
             - configMapRef: {name: common}
           env:
@@ -48,56 +48,56 @@ data:
   CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`
   const [node] = readNodes(statefulSet(env))
 
-  test('refer to those before them, to labels and to ConfigMaps', () => {
+  test('resolve references to earlier variables, labels and ConfigMaps', () => {
     expect(findSetting(node, 'cluster_name')).toBe('north-orders-$(SITE)-$(UNSET)')
     expect(findSetting(node, 'num_tokens')).toBe('8')
     expect(findSetting(node, 'endpoint_snitch')).toBe('GossipingPropertyFileSnitch')
   })
-  test('are unknown where a secret holds them', () => {
+  test('are unknown when they come from a Secret', () => {
     expect(findSetting(node, '      - seeds')).toMatch(/\$\{/)
   })
 })
 
 describe('pods', () => {
-  test('are numbered from where the set says', () => {
+  test('are numbered from the start ordinal of the StatefulSet', () => {
     expect(readNodeNames(statefulSet('', '  replicas: 2\n  ordinals: {start: 5}'))).toEqual(['db-5', 'db-6'])
   })
-  test('of a set that is scaled to nothing are none', () => {
+  test('do not exist when the StatefulSet has zero replicas', () => {
     expect(readNodeNames(statefulSet('', '  replicas: 0'))).toEqual([])
   })
-  test('have the names that seeds call them by, whatever the namespace', () => {
+  test('have the host names that seeds use, in any namespace', () => {
     const env = '          env: [{name: CASSANDRA_SEEDS, value: "db-0.db.prod.svc.cluster.local:7000"}]'
     expect(readNodes(statefulSet(env))[0]?.hostNames).toContain('db-0.db.prod.svc.cluster.local')
   })
-  test('of tasks and of other images are no nodes', () => {
+  test('are not nodes when they belong to a Job or run another image', () => {
     expect(readNodeNames(statefulSet('').replace('cassandra:4.1', 'thelastpickle/cassandra-reaper:3.6'))).toEqual([])
     const job = statefulSet('          command: [cqlsh, db, -e, "SELECT 1"]').replace('StatefulSet', 'Job')
     expect(readNodeNames(job)).toEqual([])
   })
 })
 
-describe('templates', () => {
+describe('templates and copies', () => {
   const cluster = `#- cluster.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
 metadata: {name: dc1}
 spec: {clusterName: orders, serverType: cassandra, serverVersion: 4.1.8, size: 1}
 `
-  test('of Helm declare nothing', () => {
+  test('a Helm template declares no nodes', () => {
     expect(readNodeNames(cluster.replace('orders', '{{ .Release.Name }}'))).toEqual([])
   })
-  test('that are data of a ConfigMap are no templates', () => {
+  test('template syntax in ConfigMap data does not make the file a template', () => {
     const configMap = '---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: rules}\ndata:\n  a: |\n    {{ $value }}\n'
     expect(readNodeNames(cluster + configMap)).toEqual(['orders-dc1-default-sts-0'])
   })
-  test('copies in folders of their own are environments', () => {
+  test('copies in separate folders are separate environments', () => {
     const copyInto = (folder: string) => cluster.replace('#- ', `#- ${folder}/`)
     const scopes = readFixture(copyInto('staging') + copyInto('production')).map(({ scope }) => scope)
     expect(new Set(scopes).size).toBe(2)
   })
 })
 
-describe('settings of operators', () => {
+describe('operator settings', () => {
   const k8ssandra = (config: string, datacenter = '') => `#- k8c.yaml
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster
@@ -113,7 +113,7 @@ ${config}
         size: 1
 ${datacenter}
 `
-  test('named by an alias arrive in full', () => {
+  test('expand YAML aliases and merge keys', () => {
     const [node] = readNodes(
       k8ssandra(`        client_encryption_options: &tls
           enabled: true
@@ -127,7 +127,7 @@ ${datacenter}
     )
     expect(node?.cassandraYaml?.text).toContain('  internode_encryption: all\n')
   })
-  test('of a block keep what the image has beside them', () => {
+  test('keep the image defaults for the other keys of a block', () => {
     const [node] = readNodes(k8ssandra('        audit_logging_options: {enabled: true}'))
     expect(node?.cassandraYaml?.text).toContain(
       'audit_logging_options:\n  enabled: true\n  logger:\n    - class_name: BinAuditLogger\n',
@@ -135,7 +135,7 @@ ${datacenter}
   })
 })
 
-describe('what operators refuse', () => {
+describe('operator validation', () => {
   const datacenter = (spec: string) => `#- dc.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -146,16 +146,16 @@ spec:
   serverVersion: 4.1.8
 ${spec}
 `
-  test('sections of other releases, and fewer nodes than racks', () => {
+  test('reports a section for another version, and fewer nodes than racks', () => {
     expect(
       listFaults(datacenter('  size: 2\n  racks: [{name: r1}, {name: r2}, {name: r3}]\n  config: {jvm-options: {}}')),
     ).toEqual(['section-refused: jvm-options', 'fewer-nodes-than-racks: 2'])
   })
-  test('what the builder sets by itself has no effect', () => {
+  test('reports a setting that the config builder overwrites', () => {
     const config = '  size: 1\n  config:\n    cassandra-yaml:\n      endpoint_snitch: Ec2Snitch\n      num_tokens: 4'
     expect(listFaults(datacenter(config))).toEqual(['setting-overwritten: endpoint_snitch'])
   })
-  test('two names that come to one', () => {
+  test('reports two cluster names that normalize to the same name', () => {
     const collidingDatacenter = datacenter('  size: 1').replace('dc.yaml', 'dc8.yaml').replace('Ring 9', 'Ring 8')
     expect(listFaults(datacenter('  size: 1') + collidingDatacenter.replace('dc1', 'dc2'))).toEqual([
       'names-collide: Ring 8',
@@ -163,11 +163,11 @@ ${spec}
   })
 })
 
-describe('who reaches the port for clients', () => {
+describe('client port exposure', () => {
   const readExposure = (text: string) => readNodes(text).map(({ clientScope }) => clientScope)
   const service = (type: string) =>
     `#- lb.yaml\napiVersion: v1\nkind: Service\nmetadata: {name: out}\nspec: {type: ${type}, selector: {app: db}}\n`
-  test('other pods, unless a service or the machine leads in from outside', () => {
+  test('is limited to other pods unless a load balancer or host port exposes it', () => {
     expect(readExposure(statefulSet(''))).toEqual(['network'])
     expect(readExposure(statefulSet('') + service('ClusterIP'))).toEqual(['network'])
     expect(readExposure(statefulSet('') + service('LoadBalancer'))).toEqual([undefined])
@@ -175,19 +175,19 @@ describe('who reaches the port for clients', () => {
   })
 })
 
-describe('CQL of manifests', () => {
+describe('CQL in manifests', () => {
   const readSchemas = (text: string) =>
     readFixture(text).flatMap(deployment => deployment.schemas.map(({ text: cql }) => cql.trim()))
   const keyspace = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};"
   const configMap = (name: string, text: string) =>
     `#- cm.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: schema}\ndata:\n  ${name}: |\n    ${text}\n`
 
-  test('stands in texts that are named or called so', () => {
+  test('is extracted from CQL files and cqlsh scripts in a ConfigMap', () => {
     expect(readSchemas(configMap('init.cql', keyspace))).toEqual([keyspace])
     expect(readSchemas(configMap('init.sh', `cqlsh db -e "${keyspace}"`))).toEqual([keyspace])
     expect(readSchemas(configMap('notes.txt', keyspace))).toEqual([])
   })
-  test('stands in commands of jobs and hooks', () => {
+  test('is extracted from the commands of Jobs and lifecycle hooks', () => {
     const job = `#- job.yaml
 apiVersion: batch/v1
 kind: Job
@@ -213,7 +213,7 @@ spec:
   })
 })
 
-test("Instaclustr's datacenters have their names beside the spec, and racks by the alphabet", () => {
+test('reads Instaclustr names from outside the spec and sorts racks alphabetically', () => {
   const nodes = readNodes(`#- dc.yaml
 apiVersion: cassandraoperator.instaclustr.com/v1alpha1
 kind: CassandraDataCenter
@@ -235,7 +235,7 @@ spec:
   expect(findSetting(nodes[0], 'authenticator')).toBe('PasswordAuthenticator')
 })
 
-test('several Kubernetes clusters share one of casskop', () => {
+test('reads a MultiCasskop cluster that spans several Kubernetes clusters', () => {
   const nodes = readNodes(`#- multi.yaml
 apiVersion: db.orange.com/v2
 kind: MultiCasskop

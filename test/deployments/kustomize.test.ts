@@ -1,4 +1,4 @@
-/** Kustomize: what a folder builds on is declared once for each that builds on it, with that one's changes. */
+/** Tests Kustomize support: a base is declared once for each overlay that uses it, with that overlay's changes. */
 import { expect, test } from 'vitest'
 import { parseFixture } from '../fixture.ts'
 import { readDeployments } from './declared-case.ts'
@@ -23,7 +23,7 @@ spec:
             - {name: CASSANDRA_ENDPOINT_SNITCH, value: GossipingPropertyFileSnitch}
 `
 
-/** `scope: node release cluster datacenter`. */
+/** Describes each node as `scope: node version cluster datacenter`. */
 const describeNodes = (text: string) =>
   readDeployments(parseFixture(text).files).flatMap(({ scope, nodes }) =>
     nodes.map(({ name, version, cassandraYaml, rackdc }) => {
@@ -33,11 +33,11 @@ const describeNodes = (text: string) =>
     }),
   )
 
-test('a base that nobody changes is declared once', () => {
+test('declares a base without overlays once', () => {
   expect(describeNodes(base)).toEqual([': db-0 4.1 orders dc1'])
 })
 
-test('each overlay has the base with its own patches, and the base alone is none', () => {
+test('declares the patched base once per overlay, but not the base itself', () => {
   const overlay = (name: string, replicas: number) => `#- overlays/${name}/kustomization.yaml
 resources: [../../base]
 namePrefix: ${name}-
@@ -64,7 +64,7 @@ spec:
   ])
 })
 
-test('overlays whose seeds are the other one are one cluster', () => {
+test('merges overlays that list each other as seeds into one cluster', () => {
   const overlay = (name: string) => `#- ${name}/kustomization.yaml
 resources: [../base]
 namePrefix: ${name}-
@@ -81,7 +81,7 @@ patches:
   ])
 })
 
-test('operations by paths change what they lead to', () => {
+test('applies JSON Patch operations', () => {
   const overlay = `#- prod/kustomization.yaml
 resources: [../base]
 patches:
@@ -94,7 +94,7 @@ patches:
   expect(describeNodes(base + overlay)).toEqual([": db-0 4.1 'Test Cluster' dc1", ": db-1 4.1 'Test Cluster' dc1"])
 })
 
-test('patches of an operator resource are no clusters', () => {
+test('does not treat a patch of an operator resource as a separate cluster', () => {
   const cluster = `#- base/kustomization.yaml
 resources: [k8c.yaml]
 #- base/k8c.yaml
@@ -122,7 +122,7 @@ spec:
   ])
 })
 
-test('files that a kustomization puts into a ConfigMap are what pods start with, and no nodes', () => {
+test('treats files of a generated ConfigMap as pod configuration, not as nodes', () => {
   const files = `#- k8s/kustomization.yaml
 resources: [db.yaml]
 configMapGenerator:

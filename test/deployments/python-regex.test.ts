@@ -1,4 +1,6 @@
-/** Regular expressions from playbooks behave as in Python, or are rejected, and finish on any input. */
+/**
+ * Tests that regular expressions from playbooks either behave as in Python or are rejected, and terminate on any input.
+ */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
@@ -25,7 +27,7 @@ test.each([
   ['{a}', '{a}', '<{a}>'],
   ['x*', 'axb', '<>a<x><>b<>'],
   ['.', '😀', '<😀>'],
-])('%j on %j', (pattern, subject, expected) => {
+])('matches %j against %j as Python does', (pattern, subject, expected) => {
   expect(bracketMatches(pattern, subject)).toBe(expected)
 })
 

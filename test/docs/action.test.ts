@@ -1,4 +1,4 @@
-/** The GitHub Action, step by step as a runner does it, with a `gh` that writes down what it is asked. */
+/** Tests the GitHub Action by running its steps as a runner would, with a fake `gh` that logs its arguments. */
 import { spawnSync } from 'node:child_process'
 import {
   chmodSync,
@@ -53,7 +53,7 @@ beforeEach(() => {
   git('init', '--quiet')
   git('add', '.')
   git('commit', '--quiet', '--message', 'first')
-  // The package is there from an earlier run.
+  // Simulate a package that is cached from an earlier run.
   mkdirSync(toPath('temp/foretell/node_modules/.bin'), { recursive: true })
   symlinkSync(join(root, 'dist/cli.cjs'), toPath('temp/foretell/node_modules/.bin/foretell'))
   write(
@@ -64,7 +64,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Runs the steps with `run` whose names are given; what stands in `${{ }}` must be known. */
+/** Runs the named `run` steps. Every `${{ }}` expression in their environment must have a known value. */
 function runSteps(names: readonly string[], inputs: Readonly<Record<string, string>> = {}) {
   const expressions = new Map<string, string>([
     ...Object.entries(action.inputs).map(([name, input]) => [`inputs.${name}`, inputs[name] ?? input.default] as const),
@@ -100,14 +100,14 @@ function runSteps(names: readonly string[], inputs: Readonly<Record<string, stri
   return results
 }
 
-test('a healthy repository passes, and its summary says so', () => {
+test('passes for a healthy repository and writes a job summary', () => {
   const results = runSteps(['Install', 'Check', 'Fail where something is wrong'])
   expect([...results.values()].map(({ status }) => status)).toEqual([0, 0, 0])
   expect(JSON.parse(readFileSync(toPath('repository/foretell.sarif'), 'utf8')).runs).toHaveLength(1)
   expect(readFileSync(toPath('summary'), 'utf8')).toContain('3 nodes')
 })
 
-test('a typo fails the job after everything is told', () => {
+test('reports a typo first and fails the job in the last step', () => {
   write('repository/dc1/db1/cassandra.yaml', 'cluster_name: shop\nnum_tokens: 16\nconcurrent_reeds: 32\n')
   const results = runSteps(['Install', 'Check', 'Fail where something is wrong'], { sarif: 'false' })
   expect(results.get('Check')!.stdout).toMatch(/^::error file=.*concurrent_reeds/m)
@@ -116,7 +116,7 @@ test('a typo fails the job after everything is told', () => {
 
 const commentSteps = ['Install', 'Say what the pull request changes']
 
-test('what a pull request changes is one comment, written again after every push', () => {
+test('posts the changes of a pull request as one comment and updates it after each push', () => {
   const [path] = [...healthyCluster(1, 3).keys()].filter(filePath => filePath.endsWith('cassandra.yaml'))
   const file = `repository/${path}`
   write(file, readFileSync(toPath(file), 'utf8').replace(/^cluster_name: .*$/m, 'cluster_name: another'))
@@ -129,7 +129,7 @@ test('what a pull request changes is one comment, written again after every push
   expect(readFileSync(toPath('asked'), 'utf8')).toContain('PATCH\nrepos/shop/configuration/issues/comments/42')
 })
 
-test('a pull request that changes nothing in the cluster gets no comment', () => {
+test('posts no comment if a pull request does not change the cluster', () => {
   expect(runSteps(commentSteps).get(commentSteps[1]!)).toMatchObject({ status: 0 })
   expect(readFileSync(toPath('asked'), 'utf8')).not.toContain('POST')
 })

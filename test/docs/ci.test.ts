@@ -1,4 +1,4 @@
-/** The configurations of docs/ci.md, as they stand there: their commands are run in a small repository. */
+/** Tests the CI configurations in docs/ci.md by running their commands unchanged in a small repository. */
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,7 +9,7 @@ import { healthyCluster } from '../fixture.ts'
 
 const root = join(import.meta.dirname, '../..')
 const page = readFileSync(join(root, 'docs/ci.md'), 'utf8')
-/** The YAML below the comment that names its file. */
+/** Parses the YAML block that starts with a comment naming the file. */
 const parseExample = (name: string) => parse(page.split(`# ${name}\n`)[1]!.split('```')[0]!)
 
 let folder = ''
@@ -33,7 +33,7 @@ const run = (command: string, ...extraArgs: readonly string[]) => {
   return spawnSync(program!, [...args, ...extraArgs], { cwd: folder, encoding: 'utf8', env: environment })
 }
 
-test('the hook is given the files that it asks for, and fails for the one with the typo', () => {
+test('the pre-commit hook matches every cluster file and fails only for the file with a typo', () => {
   const [hook] = parseExample('.pre-commit-config.yaml').repos[0].hooks
   const matchedPaths = [...files.keys()].filter(path => new RegExp(hook.files).test(path))
   expect(matchedPaths).toEqual([...files.keys()])
@@ -41,7 +41,7 @@ test('the hook is given the files that it asks for, and fails for the one with t
   expect(run(hook.entry, ...matchedPaths.filter(path => path !== invalidPath))).toMatchObject({ status: 0, stderr: '' })
 })
 
-test('the job of GitHub writes the report that it uploads', () => {
+test('the GitHub job writes the report that it uploads', () => {
   const { steps } = parseExample('.github/workflows/foretell.yml').jobs.foretell
   const command = steps.find((step: { run?: string }) => step.run).run
   const upload = steps.find((step: { uses?: string }) => step.uses?.includes('upload-sarif'))
@@ -50,7 +50,7 @@ test('the job of GitHub writes the report that it uploads', () => {
   expect(report.runs[0].results.some(({ level }: { level: string }) => level === 'error')).toBe(true)
 })
 
-test('the job of GitLab writes the report that it keeps', () => {
+test('the GitLab job writes the report that it saves as an artifact', () => {
   const { script, artifacts } = parseExample('.gitlab-ci.yml').foretell
   expect(run(script[0])).toMatchObject({ status: 1, stdout: '', stderr: '' })
   const path = join(folder, artifacts.reports.codequality)

@@ -1,6 +1,6 @@
 /**
- * Each lesson of samples/course shows what the tool answers now (UPDATE=1 rewrites it), has one mistake, and loses it
- * by what the lesson says to try.
+ * Tests the lessons in samples/course: each shows the CLI's current output (`UPDATE=1` rewrites it), and the change
+ * that a lesson suggests fixes its one mistake.
  */
 import { readdirSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
@@ -11,13 +11,13 @@ const lessons = readdirSync('samples/course').filter(name => /^\d/.test(name))
 const readLesson = (lesson: string) =>
   new Map(readFolder(`samples/course/${lesson}`).map(({ path, text }) => [path, text]))
 
-test('there are twelve', () => expect(lessons).toHaveLength(12))
+test('the course has twelve lessons', () => expect(lessons).toHaveLength(12))
 
 describe.each(lessons)('%s', lesson => {
   const files = readLesson(lesson)
   const page = files.get('README.md')!
 
-  test('shows the answers of now', async () => {
+  test('shows the current output', async () => {
     let updatedPage = page
     for (const [block, command] of page.matchAll(/^```console\n\$ foretell (.*)\n[\s\S]*?^```$/gm)) {
       const transcript = await captureTranscript(command!, files)
@@ -27,7 +27,7 @@ describe.each(lessons)('%s', lesson => {
     else expect(updatedPage).toBe(page)
   })
 
-  test('names commands and rules that there are', async () => {
+  test('mentions only commands and rules that exist', async () => {
     for (const [, command] of page.matchAll(/`foretell ([^`]+)`/g))
       expect(await runCommand(command!.split(' '), files), command).toMatchObject({ status: 0, errorOutput: '' })
   })
@@ -42,7 +42,7 @@ test.each<[string, (text: string, path: string) => string]>([
   ['10', text => text.replace('86400', '864000')],
   ['11', text => text.replace(/'SimpleStrategy'[^}]*/, "'NetworkTopologyStrategy', 'east': 3, 'west': 3")],
   ['12', text => text.replace('serial: SERIAL', 'serial: LOCAL_SERIAL')],
-])('lesson %s is without a warning once it is mended', async (number, applyFix) => {
+])('lesson %s has no warnings after the suggested fix', async (number, applyFix) => {
   const files = [...readLesson(lessons.find(name => name.startsWith(number))!)]
   const argv = ['check', '--fail-on', 'warning']
   expect(await runCommand(argv, files)).toMatchObject({ status: 1 })

@@ -1,4 +1,4 @@
-/** In a compose file: hovers, definitions and lenses of the nodes that it declares. */
+/** Tests hovers, definitions and code lenses for the nodes that a Compose file declares. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -15,12 +15,12 @@ const text = readFileSync(join(import.meta.dirname, '../../samples/compose-two-d
 const snapshot = buildSnapshot(parseFixture(`#- ${path}\n${text}`))
 const hover = (word: string) => getHover(snapshot, path, text.indexOf(word) + 1)?.markdown
 
-test('a variable is explained as the setting that it becomes', () => {
+test('hover on a variable documents the setting that it becomes', () => {
   expect(hover('GossipingPropertyFileSnitch')).toContain('**endpoint_snitch**')
   expect(hover('GossipingPropertyFileSnitch')).toContain('The 5 other nodes of shop agree.')
 })
 
-test('names are those of datacenters, nodes and keyspaces', () => {
+test('hover recognizes the names of datacenters, nodes and keyspaces', () => {
   expect(hover('amsterdam')).toBe(
     'Datacenter **amsterdam** of cluster **shop**: 3 nodes\n\n- rack **r1**: ams1\n- rack **r2**: ams2\n- rack **r3**: ams3\n\nSeeds: ams1, ams2',
   )
@@ -30,13 +30,13 @@ test('names are those of datacenters, nodes and keyspaces', () => {
   expect(hover('orders WITH')).toContain('**amsterdam** RF 3 on 3 nodes in 3 racks')
 })
 
-test('a seed leads to its service, and renames it', () => {
+test('a seed resolves to its service and can be renamed', () => {
   const seed = text.indexOf('ams1,ams2') + 1
   expect(findDefinition(snapshot, path, seed)?.targets.map(target => target.start)).toEqual([text.indexOf('ams1:')])
   expect(prepareRename(snapshot, path, seed)).toMatchObject({ value: { name: 'ams1' } })
 })
 
-test('each service and keyspace has its lenses', () => {
+test('shows code lenses on each service, datacenter and keyspace', () => {
   expect(getCodeLenses(snapshot, path).map(({ span, title }) => `${getSpanText(span)}: ${title}`)).toEqual([
     'ams1: Simulate outage of ams1…',
     'amsterdam: Simulate outage of datacenter amsterdam…',

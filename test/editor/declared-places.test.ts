@@ -1,4 +1,7 @@
-/** Where nodes are declared: what a variable comes to, what a group or a datacenter is, what may be written there. */
+/**
+ * Tests editor features in deployment files: the settings that a variable produces, hovers on groups and datacenters,
+ * and completion.
+ */
 import { describe, expect, test } from 'vitest'
 import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getCompletions } from '../../server/src/core/editor/completion.ts'
@@ -62,22 +65,22 @@ dc=East
 w1 dc=West
 w2 dc=West`
 
-describe('a variable is shown as what nodes start with', () => {
-  test('of a container', () =>
+describe('hover shows the settings produced by', () => {
+  test('a container variable', () =>
     expect(hover(composeFixture('      CASSANDRA_SE$0EDS: db1,db2'))).toBe(
       '`CASSANDRA_SEEDS` comes to\n\n- `seeds: "db1,db2"` on db1',
     ))
-  test('in a list', () =>
+  test('a container variable in list syntax', () =>
     expect(hover(composeFixture('      - CASSANDRA_CLUSTER_$0NAME=shop'))).toContain('`cluster_name: shop` on db1'))
-  test('that Ansible works out', () =>
+  test('a templated Ansible variable', () =>
     expect(hover(inventoryFixture(hosts).replace('seeds: "{{ g', 'se$0eds: "{{ g'))).toBe(
       '`seeds` comes to\n\n- `seeds: "e1,e2"` on all 5 nodes',
     ))
-  test('of a group', () =>
+  test('an Ansible group variable', () =>
     expect(hover(inventoryFixture(hosts.replace('dc=E', 'd$0c=E')))).toContain('`dc=East` on e1, e2 and e3'))
 })
 
-test('a group of hosts is a datacenter, where it is one', () => {
+test('shows a host group as a datacenter when it matches one', () => {
   expect(hover(inventoryFixture(hosts.replace('[west', '[we$0st')))).toContain(
     'Datacenter **West** of cluster **shop**: 2 nodes',
   )
@@ -93,17 +96,20 @@ test('a group of hosts is a datacenter, where it is one', () => {
   ])
 })
 
-describe('variables are completed by the image that reads them', () => {
-  test('in a block', () => expect(complete(composeFixture('      CASSANDRA_D$0'))).toContain('CASSANDRA_DC: '))
-  test('in a list', () => expect(complete(composeFixture('      - CASSANDRA_D$0'))).toContain('CASSANDRA_DC='))
-  test('of Bitnami', () =>
+describe('completion of image variables', () => {
+  test('works in mapping syntax', () =>
+    expect(complete(composeFixture('      CASSANDRA_D$0'))).toContain('CASSANDRA_DC: '))
+  test('works in list syntax', () =>
+    expect(complete(composeFixture('      - CASSANDRA_D$0'))).toContain('CASSANDRA_DC='))
+  test('offers the variables of the Bitnami image', () =>
     expect(complete(composeFixture('      CASSANDRA_D$0', 'bitnami/cassandra:4.1'))).toContain(
       'CASSANDRA_DATACENTER: ',
     ))
-  test('not twice', () =>
+  test('omits a variable that is already set', () =>
     expect(complete(composeFixture('      CASSANDRA_DC: a\n      $0'))).not.toContain('CASSANDRA_DC: '))
-  test('not of another program', () => expect(complete(composeFixture('      CASSANDRA_D$0', 'nginx'))).toEqual([]))
-  test('of a pod', () =>
+  test('offers nothing for the image of another program', () =>
+    expect(complete(composeFixture('      CASSANDRA_D$0', 'nginx'))).toEqual([]))
+  test('works in a pod', () =>
     expect(
       complete(`#- pod.yaml
 apiVersion: v1
@@ -118,7 +124,7 @@ spec:
           value: a
 `),
     ).toContain('CASSANDRA_SEEDS'))
-  test('with the names of datacenters', () =>
+  test('offers datacenter names as values', () =>
     expect(
       complete(`#- compose.yaml
 services:

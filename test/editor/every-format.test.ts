@@ -1,4 +1,7 @@
-/** What each format says and offers at the cursor, `$0`, in a cluster of two datacenters of three nodes. */
+/**
+ * Tests editor features across file formats, at the cursor (`$0`) in a cluster of two datacenters with three nodes
+ * each.
+ */
 import { expect, test } from 'vitest'
 import { getCompletions } from '../../server/src/core/editor/completion.ts'
 import { findDefinition, findReferences } from '../../server/src/core/editor/definition.ts'
@@ -97,7 +100,7 @@ test.each([
   for (const label of excluded) expect(labels).not.toContain(label)
 })
 
-test('a rack leads to its nodes from a topology file, and back', () => {
+test('finds the definition and references of a datacenter in a topology file', () => {
   const { snapshot, path, offset } = openFixture(
     '#- dc1/db1/cassandra.yaml\ncluster_name: prod\nendpoint_snitch: PropertyFileSnitch\nlisten_address: 10.20.1.11\n#- dc1/db1/cassandra-topology.properties\n10.20.1.11=dc$01:r1',
   )
@@ -105,7 +108,7 @@ test('a rack leads to its nodes from a topology file, and back', () => {
   expect(findReferences(snapshot, path, offset).map(getSpanText)).toContain('dc1')
 })
 
-test('an address of a topology file is that of the node', () => {
+test('resolves an address in a topology file to its node', () => {
   const { snapshot, path, offset } = openFixture('#- dc1/db1/cassandra-topology.properties\n10.20.1$0.12=dc1:r1')
   expect(getHover(snapshot, path, offset)?.markdown).toContain('Node **db2**')
   expect(findDefinition(snapshot, path, offset)?.targets.map(({ file }) => file.path)).toEqual([
@@ -113,7 +116,7 @@ test('an address of a topology file is that of the node', () => {
   ])
 })
 
-test('a table leads to its CREATE TABLE, in whichever schema it stands', () => {
+test('resolves a table to its CREATE TABLE in another file', () => {
   const { snapshot, path, offset } = openFixture(
     `${schema}#- change.cql\nUSE shop;\nALTER TABLE ord$0ers ADD note text;`,
   )
@@ -121,7 +124,7 @@ test('a table leads to its CREATE TABLE, in whichever schema it stands', () => {
   expect(findReferences(snapshot, path, offset).map(({ file }) => file.path)).toEqual(['change.cql', 'schema.cql'])
 })
 
-test('formatting changes what stands between a key and its value, and nothing that means something', () => {
+test('formatting normalizes key-value separators and preserves significant whitespace', () => {
   const format = (files: string) => {
     const { snapshot, file, path } = openFixture(files)
     return applyEdits(file, getFormattingEdits(snapshot, path))
@@ -135,7 +138,7 @@ test('formatting changes what stands between a key and its value, and nothing th
   expect(format('#- wg0.conf\n[Interface]\nTable  ')).toBe('[Interface]\nTable  \n\n')
 })
 
-test('a selection grows from the word to the file', () => {
+test('selection ranges expand from the word to the enclosing syntax', () => {
   const listSelections = (files: string) => {
     const { snapshot, path, offset } = openFixture(files)
     return getSelectionRanges(snapshot, path, offset).map(getSpanText)
@@ -162,7 +165,7 @@ test('a selection grows from the word to the file', () => {
   ])
 })
 
-test('comments, blocks and functions are folded', () => {
+test('comments, sections and shell blocks can be folded', () => {
   const listFolds = (files: string) => {
     const { snapshot, path } = openFixture(files)
     return getFoldingRanges(snapshot, path)!.map(({ span, kind }) => {
@@ -180,7 +183,7 @@ test('comments, blocks and functions are folded', () => {
   ])
 })
 
-test('rules and files that are named lead there', () => {
+test('rule ids and file paths are document links', () => {
   const { snapshot, path } = openFixture(
     `${schema}-- foretell: ignore seeds/too-few because\nSOURCE 'more/b.cql'\n#- more/b.cql\nUSE shop;`,
   )
@@ -191,7 +194,7 @@ test('rules and files that are named lead there', () => {
   expect(getDocumentLinks(snapshot, path)).toEqual([])
 })
 
-test('a column and its place in the key are one name', () => {
+test('linked editing connects a column with its use in the primary key', () => {
   const { snapshot, path, offset } = openFixture(schema.replace('day date', 'd$0ay date'))
   expect(getLinkedEditingRanges(snapshot, path, offset).map(getSpanText)).toEqual(['day', 'day'])
 })

@@ -1,15 +1,15 @@
-/** Pages of rules are for people: what only tests read is not on them. */
+/** Tests the documentation pages of rules, which must not show notation that is only meant for tests. */
 import { expect, test } from 'vitest'
 import { renderRuleExample } from '../../server/src/core/help/rule-example.ts'
 import { renderRulePage } from '../../server/src/core/help/rule-page.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 
-test('the notation of fixtures is on no page', () => {
+test('no page contains fixture notation', () => {
   const fixtureSyntaxPattern = /^\s*(?:#- |#\s*\^)|\$0|undefined|\(patch/m
   expect(allRules.filter(rule => fixtureSyntaxPattern.test(renderRulePage(rule))).map(({ id }) => id)).toEqual([])
 })
 
-test('an example tells what is given, then each file under its path', () => {
+test('an example describes the setup, then shows each file under its path', () => {
   const fixture = `#- cassandra: 4.1
 #- cluster: 2x3
 #- dc1/db1/wg0.conf

@@ -1,4 +1,4 @@
-/** Settings inside of operators' resources are settings: found, explained and completed where they stand. */
+/** Tests diagnostics, hover and completion for Cassandra settings that are embedded in operator resources. */
 import { describe, expect, test } from 'vitest'
 import { getCompletions } from '../../server/src/core/editor/completion.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
@@ -46,15 +46,15 @@ function complete(text: string) {
   return getCompletions(buildSnapshot(fixture), file.path, offset)
 }
 
-describe('what Cassandra refuses is marked where it is written', () => {
-  test('a value of the wrong kind', () => {
+describe('validation errors in the resource', () => {
+  test('reports a value of the wrong type', () => {
     checkOnly(
       'settings',
       k8ssandraFixture(`        concurrent_reads: many
 #                         ^^^^ error[settings/wrong-type]: concurrent_reads`),
     )
   })
-  test('a key that the release does not know', () => {
+  test('reports a key that the version does not have', () => {
     checkOnly(
       'settings',
       datacenterFixture(`      start_rpc: false
@@ -62,7 +62,7 @@ describe('what Cassandra refuses is marked where it is written', () => {
     )
     checkOnly('settings', datacenterFixture('      start_rpc: false', '3.11.17'))
   })
-  test('and its fix takes the line out of the resource', () => {
+  test('the fix removes the line from the resource', () => {
     checkFix(
       'settings/key-from-another-version',
       datacenterFixture('      start_rpc: false\n      num_tokens: 16'),
@@ -71,14 +71,14 @@ describe('what Cassandra refuses is marked where it is written', () => {
   })
 })
 
-test('a setting is explained', () => {
+test('hover documents a setting', () => {
   const fixture = parseFixture(k8ssandraFixture('        hinted_handoff_en$0abled: true'))
   const { file, offset } = fixture.cursor!
   const hover = getHover(buildSnapshot(fixture), file.path, offset)
   expect(JSON.stringify(hover)).toContain('hint')
 })
 
-describe('a word that is being typed is completed', () => {
+describe('completion of a partial key', () => {
   test.each([
     ['alone', k8ssandraFixture('        hinted_h$0')],
     ['before others', k8ssandraFixture('        hinted_h$0\n        num_tokens: 16')],
@@ -87,7 +87,7 @@ describe('a word that is being typed is completed', () => {
     const item = complete(text).find(({ label }) => label === 'hinted_handoff_enabled')
     expect(item && getSpanText(item.replace)).toBe('hinted_h')
   })
-  test('by the release of the resource', () => {
+  test('uses the version of the resource', () => {
     expect(complete(datacenterFixture('      start_r$0', '3.11.17')).map(({ label }) => label)).toContain('start_rpc')
   })
 })

@@ -1,6 +1,8 @@
 /**
- * No number that is foretold stands on a face for people without its relation: at least, about or exactly. What a file
- * declares or a setting says is no foretelling, and stands as it is written. And what is not declared is never filled in.
+ * Tests that every front end shows an estimate with its precision: at least, about or exactly.
+ *
+ * A value from a file or a setting is not an estimate and appears as written. A missing input is never replaced with a
+ * guess.
  */
 
 import { describe, expect, test } from 'vitest'
@@ -49,7 +51,7 @@ seed_provider:
 `
 const fullFixture = buildFixture(', writesPerSecond: 4000, readsPerSecond: 3000, meanWriteSize: 333B')
 
-/** Every face that tells a number, with the text that a person reads there. */
+/** Renders every output that shows an estimate, and returns the text that users see, by output name. */
 async function renderOutputs(text: string): Promise<ReadonlyMap<string, string>> {
   const fixture = parseFixture(text)
   const snapshot = buildSnapshot(fixture)
@@ -92,17 +94,20 @@ async function renderOutputs(text: string): Promise<ReadonlyMap<string, string>>
 
 const amountPattern =
   /(?:(at least|about|exactly) )?(?<![\w.])(\d+(?:\.\d+)?) (ms|s|min|h|d|bytes|KiB|MiB|GiB|kB|MB|GB|TB|%)(?:\/s)?(?!\w)/g
-/** As foretell.yaml, a setting, a default of the release or the length of the asked loss says it. */
+/**
+ * Values that are not estimates: they come from foretell.yaml, a setting, a default of the version or the requested
+ * outage duration.
+ */
 const inputValues = new Set(
   '83 ms,777 GB,59 min,58 min,9 d,2 h,7 MB,333 bytes,2 s,10 s,3 h,10 d,1 h,13.9 h,18 s,18.4 s,27.6 s,25 MB,1 MiB,24 MiB,64 MiB'.split(
     ',',
   ),
 )
 
-describe('with everything declared', async () => {
+describe('with all inputs in foretell.yaml', async () => {
   const outputs = await renderOutputs(fullFixture)
 
-  test.each([...outputs.keys()])('%s tells every number with its relation', name => {
+  test.each([...outputs.keys()])('%s shows every estimate with its precision', name => {
     const unqualified = [...outputs.get(name)!.matchAll(amountPattern)].filter(
       ([, precision, number, unit]) => precision === undefined && !inputValues.has(`${number} ${unit}`),
     )
@@ -111,17 +116,17 @@ describe('with everything declared', async () => {
     ).toEqual([])
   })
 
-  test('and never a zero', () => {
+  test('no estimate is zero', () => {
     for (const text of outputs.values()) expect(text).not.toMatch(/(?:at least|about|exactly) 0(?:\.0+)? /)
   })
 
-  test('they do tell numbers', () => {
+  test('every output contains an estimate', () => {
     const withEstimates = [...outputs].filter(([, text]) => /(?:at least|about) \d/.test(text)).map(([name]) => name)
     expect(withEstimates).toEqual([...outputs.keys()])
   })
 })
 
-test('without a mean write size nothing is said of hints', async () => {
+test('omits hint estimates when the mean write size is missing', async () => {
   const outputs = await renderOutputs(buildFixture(', writesPerSecond: 4000'))
   for (const [name, text] of outputs)
     expect(text, name).not.toMatch(/hint delivery (?:takes|after)|of hints are stored/i)

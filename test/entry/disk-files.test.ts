@@ -1,4 +1,4 @@
-/** Reading from the disk: what is met on the way, what is left alone, what git ignores. */
+/** Tests reading files from disk: directory traversal, skipped files and .gitignore patterns. */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -31,8 +31,8 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 const listPaths = (requestedPaths: readonly string[], exclude: (path: string) => boolean = () => false) =>
   readPaths(root, root, requestedPaths, exclude).files.map(file => file.path)
 
-describe('a folder', () => {
-  test('gives what may matter, without what is ignored, linked or excluded', () => {
+describe('reading a folder', () => {
+  test('returns candidate files, and skips ignored files, symbolic links and excluded paths', () => {
     expect(listPaths(['.'])).toEqual(['db1/cassandra.yaml', 'foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
     expect(listPaths(['.'], path => path === 'db1')).toEqual(['foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
     expect(listPaths(['sub'])).toEqual(['sub/wg0.conf', 'sub/x.cql'])
@@ -43,7 +43,7 @@ describe('a folder', () => {
       'sub/x.cql',
     ])
   })
-  test('tells what it skipped, and reads what WireGuard and Cassandra call so although git ignores it', () => {
+  test('reports skipped files, and reads standard WireGuard and Cassandra file names even if Git ignores them', () => {
     write('secret/.gitignore', '*.conf\n*.yaml\n')
     write('secret/wg0.conf', 'a')
     write('secret/nginx.conf', 'a')
@@ -57,7 +57,7 @@ describe('a folder', () => {
     ])
     rmSync(join(root, 'secret'), { recursive: true })
   })
-  test('a path that is named is read whatever it is', () => {
+  test('always reads an explicitly given path', () => {
     expect(listPaths(['db1/notes.txt', 'build/cassandra.yaml', 'sub/x.tmp.cql', 'build'])).toEqual([
       'db1/notes.txt',
       'build/cassandra.yaml',
@@ -65,17 +65,17 @@ describe('a folder', () => {
     ])
     expect(listPaths(['linked'])).toEqual(['linked/cassandra.yaml'])
   })
-  test('what is not there is told', () => {
+  test('reports a path that does not exist', () => {
     expect(readPaths(root, root, ['nowhere'], () => false).openErrors).toEqual([
       { path: 'nowhere', reason: 'no such file or folder' },
     ])
   })
-  test('bytes that are no text and a byte order mark are kept for the parsers', () => {
+  test('passes invalid bytes and a byte order mark on to the parsers', () => {
     const readText = (path: string) => readPaths(root, root, [path], () => false).files[0]!.text
     expect(readText('sub/x.cql')).toBe('\ufffd\u0000A')
     expect(readText('sub/wg0.conf')).toBe('\ufeff[Interface]')
   })
-  test('paths are relative to the root that is asked for', () => {
+  test('returns paths relative to the given root', () => {
     expect(readPaths(join(root, 'sub'), root, ['.'], () => false).files.map(file => file.path)).toEqual([
       'sub/wg0.conf',
       'sub/x.cql',
@@ -84,7 +84,7 @@ describe('a folder', () => {
       readPaths(join(root, 'sub'), join(root, 'sub'), ['../db1'], () => false).files.map(file => file.path),
     ).toEqual(['../db1/cassandra.yaml'])
   })
-  test('the foretell.yaml above is found as far as the repository reaches', () => {
+  test('finds foretell.yaml in a parent directory within the repository', () => {
     expect(findForetellFileAbove(join(root, 'sub'), '.')).toBe(join(root, 'foretell.yaml'))
     expect(findForetellFileAbove(join(root, 'sub'), '../db1/cassandra.yaml')).toBe(join(root, 'foretell.yaml'))
   })
@@ -110,14 +110,14 @@ describe('.gitignore', () => {
     ['# x', '# x', false],
     ['*.log\n!keep.log', 'keep.log', false],
     ['x ', 'x', true],
-  ])('%j and %s', (patterns, path, expected) => {
+  ])('pattern %j against %s', (patterns, path, expected) => {
     expect(matchesPatterns(patterns, path)).toBe(expected)
   })
-  test('a pattern with a final slash is for folders', () => {
+  test('a pattern with a trailing slash matches only folders', () => {
     expect(matchesPatterns('build/', 'build')).toBe(false)
     expect(matchesPatterns('build/', 'build', true)).toBe(true)
   })
-  test('the nearer file decides', () => {
+  test('the nearest .gitignore takes precedence', () => {
     const files = [parseIgnoreFile('', '*.cql'), parseIgnoreFile('sub', '!a.cql')]
     expect(isIgnored('sub/a.cql', false, files)).toBe(false)
     expect(isIgnored('sub/b.cql', false, files)).toBe(true)

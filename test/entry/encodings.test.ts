@@ -1,4 +1,7 @@
-/** Bytes as the real programs read them: SnakeYAML takes UTF-8, and UTF-16 with its mark; one wrong byte is refused. */
+/**
+ * Tests that files are decoded as the real programs decode them. SnakeYAML accepts UTF-8, and UTF-16 with a byte order
+ * mark, and rejects a file with a single invalid byte.
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -13,13 +16,13 @@ test.each([
   ['UTF-8 with a mark', Buffer.from(`\ufeff${yaml}`)],
   ['UTF-16, little endian', littleEndian],
   ['UTF-16, big endian', Buffer.from(littleEndian).swap16()],
-])('%s is read', async (_, bytes) => {
+])('reads %s', async (_, bytes) => {
   const { output } = await createTempFolder({ 'cassandra.yaml': bytes }).foretell(...checkArgv)
   expect(output).not.toContain('syntax/yaml-unreadable')
   expect(output).toContain('num_tokns')
 })
 
-test('a byte of Latin-1 is refused even in a comment', async () => {
+test('rejects a Latin-1 byte even in a comment', async () => {
   const folder = createTempFolder({ 'cassandra.yaml': Buffer.from(yaml, 'latin1') })
   expect((await folder.foretell(...checkArgv)).output).toMatch(
     /cassandra.yaml:4:6: error syntax\/yaml-unreadable .*not UTF-8/,
@@ -31,7 +34,7 @@ test('a byte of Latin-1 is refused even in a comment', async () => {
   expect((await folder.foretell(...checkArgv)).output).not.toContain('syntax/yaml-unreadable')
 })
 
-test('a fix keeps the encoding', async () => {
+test('--fix preserves the encoding', async () => {
   const unusedSuppression = '# foretell: ignore disk/failures-ignored it is set below\n'
   const text = `\ufeffcluster_name: prod\nnum_tokens: 16\n${unusedSuppression}disk_failure_policy: stop\n`
   const folder = createTempFolder({ 'cassandra.yaml': Buffer.from(text, 'utf16le') })

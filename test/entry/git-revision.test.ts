@@ -1,4 +1,6 @@
-/** `foretell diff` against a revision of a real Git repository: what it reads, what it leaves alone. */
+/**
+ * Tests `foretell diff` against a revision of a real Git repository: which files it reads, and that it changes nothing.
+ */
 import { execFileSync } from 'node:child_process'
 import { readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -23,7 +25,7 @@ function createRepository(
   return { ...folder, git }
 }
 
-test('the files as they are are compared with a branch, and nothing is touched', async () => {
+test('compares the working tree with a branch without changing any file', async () => {
   const { path, foretell, git } = createRepository()
   expect(await foretell('diff', '--base', 'main')).toEqual({ status: 0, output: 'No cluster notices this edit.\n' })
   writeFileSync(join(path, rackdcPath), 'dc=dc1\nrack=r9\n')
@@ -34,20 +36,20 @@ test('the files as they are are compared with a branch, and nothing is touched',
   expect(git('status', '--porcelain')).toBe(statusBefore)
 })
 
-test('a part of the repository is compared with the same part', async () => {
+test('compares a subdirectory with the same subdirectory of the revision', async () => {
   const { path, foretell } = createRepository()
   writeFileSync(join(path, rackdcPath), 'dc=dc1\nrack=r9\n')
   expect((await foretell('diff', '--base', 'HEAD', 'dc1/db1')).output).toBe('No cluster notices this edit.\n')
   expect((await foretell('diff', '--base', 'HEAD', 'dc1/db3')).output).toContain('rack r3')
 })
 
-test('what git ignores is no part of the edit', async () => {
+test('does not count files that Git ignores as changes', async () => {
   const { path, foretell } = createRepository({ '.gitignore': 'wg0.conf\n' })
   writeFileSync(join(path, 'dc1/db1/wg0.conf'), '[Interface]\nAddress = 10.20.1.11/24\nListenPort = 51820\n')
   expect((await foretell('diff', '--base', 'HEAD')).output).toBe('No cluster notices this edit.\n')
 })
 
-test('a file whose text is missing is unknown on both sides', async () => {
+test('treats a file whose blob is missing as unknown on both sides', async () => {
   const { path, foretell, git } = createRepository()
   const blobId = git('rev-parse', `HEAD:${rackdcPath}`).trim()
   rmSync(join(path, '.git/objects', blobId.slice(0, 2), blobId.slice(2)))
@@ -58,7 +60,7 @@ test('a file whose text is missing is unknown on both sides', async () => {
   expect(unknown).toContainEqual({ fact: rackdcPath, why: 'its text is not in this clone' })
 })
 
-test('nothing runs that the repository brings', async () => {
+test('runs no filters or commands that the repository configures', async () => {
   const { path, foretell, git } = createRepository({ '.gitattributes': '* filter=evil diff=evil\n' })
   const touchCommand = `touch ${JSON.stringify(join(path, 'touched'))}`
   for (const name of [
@@ -74,7 +76,7 @@ test('nothing runs that the repository brings', async () => {
   expect(readdirSync(path)).not.toContain('touched')
 })
 
-test('a name that is nothing is said', async () => {
+test('rejects an unknown revision', async () => {
   const { foretell } = createRepository()
   expect(await foretell('diff', '--base', 'nowhere')).toEqual({
     status: 2,

@@ -1,6 +1,7 @@
 /**
- * What foretell.yaml names is a plain file below it, or a finding at its place: a repository that is only looked at
- * leads nowhere else, neither to read nor to write.
+ * Tests that a path in foretell.yaml must refer to a regular file below its folder, and is reported otherwise.
+ *
+ * Checking an untrusted repository must not read or write any file outside it.
  */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,7 +16,7 @@ test.each([
   ['a file behind a linked folder', 'out/tokens.txt', 'a symbolic link leads there'],
   ['a folder', 'folder', 'it is no plain file'],
   ['nothing', 'nothing.txt', 'no such file or folder'],
-])('%s as tokens is a finding at its place', async (_, tokens, reason) => {
+])('reports a token path that refers to %s', async (_, tokens, reason) => {
   const outside = createTempFolder({ 'tokens.txt': '1\n' })
   const folder = createTempFolder({
     'db1/cassandra.yaml': yaml,
@@ -29,7 +30,7 @@ test.each([
 })
 
 test.each(['../x', '/dev/zero', String.raw`..\x`, String.raw`C:\x`, String.raw`\\server\x`, 'a/../../x'])(
-  'a path that leads out is no path: %s',
+  'rejects a path outside the workspace: %s',
   async path => {
     const folder = createTempFolder({
       'db1/cassandra.yaml': yaml,
@@ -42,7 +43,7 @@ test.each(['../x', '/dev/zero', String.raw`..\x`, String.raw`C:\x`, String.raw`\
   },
 )
 
-test('a baseline behind a link is neither read nor written', async () => {
+test('neither reads nor writes a baseline through a symbolic link', async () => {
   const outside = createTempFolder({ victim: 'precious' })
   const folder = createTempFolder({
     'db1/cassandra.yaml': yaml,
@@ -56,14 +57,14 @@ test('a baseline behind a link is neither read nor written', async () => {
   expect(readFileSync(join(outside.path, 'victim'), 'utf8')).toBe('precious')
 })
 
-test('a baseline that is yet to be written is no finding', async () => {
+test('does not report a baseline that does not exist yet', async () => {
   const folder = createTempFolder({ 'db1/cassandra.yaml': yaml, 'foretell.yaml': 'baseline: known.json\n' })
   expect((await folder.foretell(...checkArgv)).output).not.toContain('known.json')
   expect((await folder.foretell('check', '--update-baseline', '.')).status).toBe(0)
   expect(existsSync(join(folder.path, 'known.json'))).toBe(true)
 })
 
-test('a foretell.yaml behind a link is not read, and it is said', async () => {
+test('skips and reports a foretell.yaml that is a symbolic link', async () => {
   const outside = createTempFolder({ secret: 'top secret words\n' })
   const folder = createTempFolder({
     'db1/cassandra.yaml': yaml,
@@ -74,7 +75,7 @@ test('a foretell.yaml behind a link is not read, and it is said', async () => {
   expect(output).not.toContain('top secret')
 })
 
-test('what has no end is given up', async () => {
+test('stops reading an endless file', async () => {
   const folder = createTempFolder({ 'db1/cassandra.yaml': yaml })
   const { status, output } = await folder.foretell('check', '--config', '/dev/zero', '.')
   expect(status).toBe(2)

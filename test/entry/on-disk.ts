@@ -1,4 +1,4 @@
-/** The command line on a folder of the real disk, which is gone after the test. */
+/** Test helper that runs the CLI in a temporary folder on disk, which is removed after the test. */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -8,11 +8,11 @@ import { createNodeHost } from '../../server/src/entry/node-host.ts'
 
 export interface TempFolder {
   readonly path: string
-  /** Runs a command there; `all` is what it writes and complains of. */
+  /** Runs a command in the folder. Returns the exit status, and standard output and standard error combined. */
   foretell(...argv: string[]): Promise<{ readonly status: number; readonly output: string }>
 }
 
-/** Files by path: a text, bytes, or `{ to }` for a symbolic link. */
+/** Creates a temporary folder from entries by path: text, bytes, or `{ to }` for a symbolic link. */
 export function createTempFolder(
   files: Readonly<Record<string, string | Buffer | { readonly to: string }>>,
 ): TempFolder {

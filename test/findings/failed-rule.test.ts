@@ -1,4 +1,7 @@
-/** A rule that throws costs its own findings and nothing else, and everybody is told. */
+/**
+ * Tests error isolation: a rule, parser or fix that throws loses only its own results, and the CLI and the editor
+ * report the error.
+ */
 import { expect, test, vi } from 'vitest'
 import type { FileSubject } from '../../server/src/core/model/file-subject.ts'
 import type { AnyRule } from '../../server/src/core/rules/rule.ts'
@@ -53,7 +56,7 @@ const files = {
   'schema.cql': "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};\n",
 }
 
-test('check says it once for each rule, shows the rest and ends with 2', async () => {
+test('check reports each failed rule once, shows the other findings and exits with 2', async () => {
   const argv = ['check', '--format', 'concise', '--fail-on', 'never', '.']
   const { output, errorOutput, status } = await runCommand(argv, Object.entries(files))
   expect(output.match(/The rule broken\/\w+/g)?.sort()).toEqual(
@@ -66,14 +69,14 @@ test('check says it once for each rule, shows the rest and ends with 2', async (
   expect(status).toBe(2)
 })
 
-test('a selection that leaves it out does not hide it', async () => {
+test('--select does not hide a failed rule', async () => {
   const argv = ['check', '--select', 'settings', '--fail-on', 'never', '.']
   const { errorOutput, status } = await runCommand(argv, Object.entries(files))
   expect(errorOutput).toMatch(/internal\/rule-failed: .*rule broken\/file/)
   expect(status).toBe(2)
 })
 
-test('the editor gets all other findings', async () => {
+test('the editor receives all other findings', async () => {
   const editor = await startLspSession(files)
   const codes = [...editor.published.values()].flat().map(({ code }) => code)
   expect(codes).toContain('internal/rule-failed')
@@ -82,7 +85,7 @@ test('the editor gets all other findings', async () => {
   await editor.end()
 })
 
-test('a reader that throws costs its file', async () => {
+test('a parser that throws is reported for its file', async () => {
   const argv = ['check', '--format', 'concise', '--fail-on', 'never', '.']
   const { output, errorOutput, status } = await runCommand(argv, Object.entries(files))
   expect(output).toContain(
@@ -93,7 +96,7 @@ test('a reader that throws costs its file', async () => {
   expect(status).toBe(2)
 })
 
-test('a fix that throws while it is made costs itself, and is said once', async () => {
+test('a fix that throws is reported once, and its finding and other code actions remain', async () => {
   const argv = ['check', '--fail-on', 'never', '.']
   const { output, errorOutput } = await runCommand(argv, Object.entries(files))
   expect(output).toContain('This one cannot be fixed.')
@@ -112,7 +115,7 @@ test('a fix that throws while it is made costs itself, and is said once', async 
   await editor.end()
 })
 
-test.each(['nodes', 'resilience'])('%s says that a reader of deployments failed', async command => {
+test.each(['nodes', 'resilience'])('%s reports that a deployment reader failed', async command => {
   const { errorOutput, status } = await runCommand([command], Object.entries(files))
   expect(errorOutput).toContain('The reader of inventories failed')
   expect(status).toBe(2)

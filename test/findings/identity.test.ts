@@ -1,4 +1,4 @@
-/** Names of things and identities of findings: what baselines, suppressions and machines go by. */
+/** Tests entity names and finding ids, on which baselines, suppressions and other tools rely. */
 import { describe, expect, test } from 'vitest'
 import { applyBaseline, serializeBaseline } from '../../server/src/core/findings/baseline.ts'
 import { buildSnapshot } from '../check.ts'
@@ -10,7 +10,10 @@ const getRuleFindings = (rule: string, text: string) => getAllFindings(text).fil
 const getOccurrences = (rule: string, text: string) =>
   getRuleFindings(rule, text).flatMap(({ occurrences }) => occurrences)
 
-/** Two clusters of two nodes each, named alike but for the cluster. */
+/**
+ * Returns a fixture with two clusters of two nodes each. Only the cluster names differ; node, rack and datacenter names
+ * are the same.
+ */
 const twoClusters = (settings: Readonly<Record<string, string>>, extraFiles = '') =>
   Object.entries(settings)
     .map(([cluster, extraSettings], clusterIndex) =>
@@ -40,7 +43,7 @@ rack=r${n}
     .join('') + extraFiles
 
 describe('a finding', () => {
-  test('has the names of what it is about, the cluster first', () => {
+  test('has the names of its entities, each starting with the cluster', () => {
     const [first] = getRuleFindings(
       'settings/wrong-type',
       twoClusters({ prod: 'concurrent_reads: twenty', staging: '' }),
@@ -52,7 +55,7 @@ describe('a finding', () => {
     ])
   })
 
-  test('keeps its identity when lines move, words change and nodes come', () => {
+  test('keeps its id when lines move, the message changes and nodes are added', () => {
     const threeNodes = exampleCluster('1x3', { 'dc1/db2': { cluster_name: 'prdo' } })
     const fourNodes = exampleCluster('1x4', { 'dc1/db2': { cluster_name: 'prdo\n# moved\n' } })
     const getIds = (text: string) =>
@@ -61,7 +64,7 @@ describe('a finding', () => {
     expect(getIds(fourNodes)).toEqual(getIds(threeNodes))
   })
 
-  test('that says something else of the same thing is numbered', () => {
+  test('is numbered if another finding has the same rule and entity', () => {
     const select = (level: string) => `SELECT * FROM users USING CONSISTENCY ${level};\n`
     const text = `#- schema.cql\n${select('ONE')}${select('TWO')}`
     const ids = getRuleFindings('syntax/cql-consistency-clause', text).map(({ id }) => id)
@@ -71,7 +74,7 @@ describe('a finding', () => {
     ])
   })
 
-  test('in a file that several nodes share is named after the file', () => {
+  test('is named after the file if several nodes share the file', () => {
     const shared = `#- conf/cassandra.yaml
 cluster_name: prod
 concurrent_reads: twenty
@@ -94,7 +97,7 @@ rack=r2
 })
 
 describe('a baseline', () => {
-  test('does not wake up when a node is added', () => {
+  test('still hides known findings after a node is added', () => {
     const before = getAllFindings(exampleCluster('1x3', { 'dc1/db1': { authenticator: 'AllowAllAuthenticator' } }))
     const after = getAllFindings(exampleCluster('1x4', { 'dc1/db1': { authenticator: 'AllowAllAuthenticator' } }))
     const baseline = { path: 'b.json', text: serializeBaseline(before) }
@@ -116,10 +119,10 @@ describe('suppression by entity', () => {
   const nodeNames = ['prod/prod%2Fdb1', 'prod/prod%2Fdb2', 'staging/staging%2Fdb1', 'staging/staging%2Fdb2']
   const settings = nodeNames.map(node => `setting:${node}/concurrent_reads`)
 
-  test('takes a whole name', () => {
+  test('matches a fully qualified name', () => {
     expect(listUnsuppressed(settings[0]!)).toEqual(settings.slice(1))
   })
-  test('takes the last part where one thing has it, and says when several have', () => {
+  test('matches the last segment of a name if it is unique, and is reported if it is ambiguous', () => {
     const oneInvalidNode = twoClusters({ prod: '', staging: '' }).replace(
       '#- prod/db1/cassandra.yaml\n',
       '$&concurrent_reads: twenty\n',
@@ -127,7 +130,7 @@ describe('suppression by entity', () => {
     expect(listUnsuppressed('concurrent_reads', oneInvalidNode)).toEqual([])
     expect(listUnsuppressed('concurrent_reads').sort()).toEqual([...settings, 'suppressions/needless'].sort())
   })
-  test('of a cluster hides nothing of pairs that have its name', () => {
+  test("does not match a cluster's settings by the name of the cluster", () => {
     expect(listUnsuppressed('prod').sort()).toEqual([...settings, 'suppressions/needless'].sort())
   })
 })
@@ -138,14 +141,14 @@ rules: { settings/wrong-type: "off" }
 #- staging/foretell.yaml
 workloads: [{ keyspace: nothing, read: ONE, clients: [dc1] }]
 `
-  test('speaks of its own folder alone', () => {
+  test('applies only to its own folder', () => {
     const text = twoClusters({ prod: 'concurrent_reads: twenty', staging: 'concurrent_reads: many' }, projectConfigs)
     expect(getOccurrences('settings/wrong-type', text).map(({ span }) => span.file.path)).toEqual([
       'staging/db1/cassandra.yaml',
       'staging/db2/cassandra.yaml',
     ])
   })
-  test('may name what any of its clusters has', () => {
+  test('may refer to a keyspace of any of its clusters', () => {
     const schema = (cluster: string, keyspace: string) =>
       `#- ${cluster}/schema.cql\nCREATE KEYSPACE ${keyspace} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};\n`
     const workload = (keyspace: string) => `#- foretell.yaml\nworkloads: [{ keyspace: ${keyspace}, clients: [dc1] }]\n`

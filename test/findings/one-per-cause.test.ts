@@ -1,4 +1,7 @@
-/** One cause is one finding with all its places; merging loses none and brings nothing together that is not one fault. */
+/**
+ * Tests that one root cause yields one finding with all its occurrences. Grouping must not drop an occurrence or merge
+ * separate problems.
+ */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { getQuickFixes } from '../../server/src/core/editor/quick-fix.ts'
@@ -20,8 +23,8 @@ const nodes = ['dc1/db1', 'dc1/db2', 'dc1/db3', 'dc1/db4']
 
 const unknownRuleComment = '# foretell: ignore identity/none because\n'
 
-describe('one finding', () => {
-  test('of a typo that was rolled out, and its fix mends all hosts', () => {
+describe('grouping by cause', () => {
+  test('reports a typo on all nodes once, with a fix for all of them', () => {
     const typo = { concurrent_reeds: '32' }
     const snapshot = analyze(exampleCluster('1x4', Object.fromEntries(nodes.map(node => [node, typo]))))
     const typoFindings = snapshot.findings.filter(({ rule }) => rule === 'settings/unknown-key')
@@ -33,7 +36,7 @@ describe('one finding', () => {
     expect(fixedTexts).toHaveLength(4)
   })
 
-  test('is offered in the editor to be fixed at one place, and everywhere', () => {
+  test('offers quick fixes for one occurrence and for all occurrences', () => {
     const typo = { concurrent_reeds: '32' }
     const snapshot = analyze(exampleCluster('1x2', { 'dc1/db1': typo, 'dc1/db2': typo }))
     const fileFindings = snapshot
@@ -49,7 +52,7 @@ describe('one finding', () => {
     ])
   })
 
-  test('only within a file where files are judged alone', () => {
+  test('groups only within a file in isolated mode', () => {
     const files = ['a', 'b'].map(
       folder => `#- ${folder}/cassandra-rackdc.properties\n${unknownRuleComment}${unknownRuleComment}dc=dc1\n`,
     )
@@ -60,7 +63,7 @@ describe('one finding', () => {
     ).toEqual(['aa', 'bb'])
   })
 
-  test('of one host that no other has a path to', () => {
+  test('reports one finding for a host that no other host lists as a peer', () => {
     const otherHosts = { 2: {}, 3: {}, 4: {} }
     const text = exampleMesh(4, Object.fromEntries(Object.keys(otherHosts).map(n => [n, { peers: { 1: undefined } }])))
     const findings = analyze(text).findings.filter(({ rule }) => rule === 'mesh/one-sided-peer')
@@ -68,7 +71,7 @@ describe('one finding', () => {
     expect(findings[0]!.id).toMatch(/:(?:\w+\/)?db1$/)
   })
 
-  test('but two for two faults: other words, another cluster', () => {
+  test('keeps findings with different messages separate', () => {
     const differentValues = exampleCluster('1x4', {
       'dc1/db1': { concurrent_reads: 'many' },
       'dc1/db2': { concurrent_reads: 'some' },
@@ -76,7 +79,7 @@ describe('one finding', () => {
     expect(listOccurrencePaths(analyze(differentValues), 'settings/wrong-type')).toHaveLength(2)
   })
 
-  test('a comment covers its own line: the other hosts are still told', () => {
+  test('a suppression comment hides only its own occurrence', () => {
     const typo = { concurrent_reeds: '32' }
     const text = exampleCluster('1x2', { 'dc1/db1': typo, 'dc1/db2': typo })
     const comment = '# foretell: ignore settings/unknown-key it goes with the next release\n'
@@ -89,7 +92,7 @@ describe('one finding', () => {
   })
 })
 
-test('merging loses no place: together the files say what each of them says alone', () => {
+test('grouping drops no occurrence: files have the same findings together as alone', () => {
   const settings = ['concurrent_reeds: 32', 'concurrent_reads: many', 'commitlog_sync: never', 'num_tokenz: 16', '']
   const files = fc.array(fc.subarray(settings), { minLength: 1, maxLength: 5 })
   fc.assert(

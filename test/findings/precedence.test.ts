@@ -1,4 +1,4 @@
-/** One finding for each root cause, and only the ones that it explains give way. */
+/** Tests supersession: each root cause has one finding, which hides only the findings that it explains. */
 import { describe, expect, test } from 'vitest'
 import type { RawFinding } from '../../server/src/core/findings/finding.ts'
 import { removeSuperseded, sortBySupersession } from '../../server/src/core/findings/precedence.ts'
@@ -51,14 +51,14 @@ const [prod, staging] = snapshot.clusters
 const entityResolver = createEntityResolver(snapshot)
 const listRemaining = (...findings: RawFinding[]) => removeSuperseded(findings, entityResolver).map(({ rule }) => rule)
 
-describe('a finding gives way', () => {
-  test('only to one about the same thing, in the same cluster', () => {
+describe('a finding is superseded', () => {
+  test('only by a finding about the same entity in the same cluster', () => {
     const islands = createFinding('seeds/islands', [prod!])
     expect(listRemaining(islands, createFinding('seeds/lists-differ', [prod!]))).toEqual(['seeds/islands'])
     expect(listRemaining(islands, createFinding('seeds/lists-differ', [staging!]))).toHaveLength(2)
   })
 
-  test('of two things that must both be shared, not for one of them', () => {
+  test('only if all required entities are shared', () => {
     const [shop] = prod!.keyspaces
     const [dc1] = prod!.datacenters
     const exceeds = createFinding('replication/factor-exceeds-nodes', [shop!, dc1!])
@@ -74,7 +74,7 @@ describe('a finding gives way', () => {
     ).toHaveLength(2)
   })
 
-  test('for a remark about clients not, when it is about seeds', () => {
+  test('by a loopback warning, but not by a loopback note that only concerns clients', () => {
     const seeds = createFinding('seeds/lists-differ', [prod!.nodes[0]!])
     expect(listRemaining(createFinding('identity/loopback-in-cluster', [prod!.nodes[0]!], 'info'), seeds)).toHaveLength(
       2,
@@ -84,7 +84,7 @@ describe('a finding gives way', () => {
     ).toHaveLength(1)
   })
 
-  test('as drift, to a warning about the same setting of the same node', () => {
+  test('by a warning about the same setting of the same node, if it reports drift', () => {
     const [db1, db2] = prod!.nodes
     const settingEntities = (node: typeof db1, name: string) => [nodeSettingEntity(node!, name)]
     const drift = createFinding('drift/differs-in-datacenter', settingEntities(db1, 'num_tokens'), 'info')
@@ -102,7 +102,7 @@ describe('a finding gives way', () => {
     ).toHaveLength(2)
   })
 
-  test('to nothing that gives way itself', () => {
+  test('only by a finding that is not superseded itself', () => {
     const [db1] = prod!.nodes
     const seeds = createFinding('seeds/lists-differ', [db1!])
     const tooFew = createFinding('seeds/too-few', [prod!.datacenters[0]!], 'warning', [db1!])
@@ -114,7 +114,7 @@ describe('a finding gives way', () => {
   })
 })
 
-test('a misspelt datacenter is one finding, whatever counts its nodes', () => {
+test('a misspelled datacenter is one finding, although it affects rules that count nodes', () => {
   const problems = buildSnapshot(
     parseFixture(
       exampleCluster(
@@ -129,12 +129,12 @@ test('a misspelt datacenter is one finding, whatever counts its nodes', () => {
   ])
 })
 
-test('rules yield to rules and groups that exist', () => {
+test('rules are superseded only by rules and groups that exist', () => {
   const validPatterns = new Set(['*', ...allRules.flatMap(({ id }) => [id, `${id.slice(0, id.indexOf('/'))}/*`])])
   const supersedingRules = allRules.flatMap(({ supersededBy }) => (supersededBy ?? []).map(({ rule }) => rule))
   expect(supersedingRules.filter(id => !validPatterns.has(id))).toEqual([])
 })
 
-test('no rules yield to each other in a circle', () => {
+test('supersession between rules has no cycles', () => {
   expect(() => sortBySupersession(allRules)).not.toThrow()
 })

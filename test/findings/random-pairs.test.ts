@@ -1,7 +1,8 @@
 /**
- * Two workspaces in folders of one are the union of each alone: every two samples, and random pairs of samples, real
- * trees and rules' examples. `PAIRS=500 SEED=7 npx vitest run test/findings/random-pairs.test.ts` asks for more;
- * `.ci/run` does.
+ * Tests that two workspaces in sibling folders have the union of the findings that each has alone.
+ *
+ * Covers every pair of samples, and random pairs of samples, real configuration trees and rule examples. `PAIRS=500
+ * SEED=7 npx vitest run test/findings/random-pairs.test.ts` runs more pairs, as `.ci/run` does.
  */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -31,7 +32,10 @@ const trees = listCorpusFolders('multi-node').map(
   (name): NamedWorkspace => ({ name, files: readCorpus(`multi-node/${name}`) }),
 )
 const examples = allRules.map(({ id, invalid }): NamedWorkspace => ({ name: id, files: parseFixture(invalid).files }))
-/** A schema or a WireGuard file alone is for the cluster beside it, as it should be. */
+/**
+ * Only workspaces with a cluster qualify. A schema or WireGuard file without one is correctly assigned to the
+ * neighboring cluster.
+ */
 const workspacesWithCluster = [...samples, ...trees, ...examples].filter(
   ({ files }) => buildSnapshot(toFixture(files)).clusters.length > 0,
 )
@@ -40,7 +44,9 @@ function toFixture(files: readonly SourceFile[]): Fixture {
   return { files, marks: [], cursor: undefined, version: undefined, today: undefined, isolated: false }
 }
 
-/** Hosts with one private key are one host to WireGuard, whatever folder they lie in. */
+/**
+ * Checks for a shared key. WireGuard treats hosts with the same private key as one host, whichever folders they are in.
+ */
 function sharesKeys(first: NamedWorkspace, second: NamedWorkspace): boolean {
   const collectKeys = (files: readonly SourceFile[]) =>
     new Set(files.flatMap(({ text }) => text.match(/[A-Za-z0-9+/]{43}=/g) ?? []))
@@ -49,7 +55,8 @@ function sharesKeys(first: NamedWorkspace, second: NamedWorkspace): boolean {
 }
 
 /**
- * Of another name at other addresses: nodes of one name that share a seed are one cluster, wherever their files lie.
+ * Changes the cluster name and addresses. Nodes with the same cluster name and a shared seed form one cluster, wherever
+ * their files are.
  */
 function renameCluster(files: readonly SourceFile[]): readonly SourceFile[] {
   return files.map(({ path, text }) => ({
@@ -70,7 +77,7 @@ function expectUnion(first: NamedWorkspace, second: NamedWorkspace): void {
     )
 }
 
-describe('findings of two workspaces side by side are those of each alone', () => {
+describe('two workspaces side by side have the same findings as each alone', () => {
   for (const [i, first] of samples.entries())
     for (const second of samples.slice(i)) test(`${first.name} and ${second.name}`, () => expectUnion(first, second))
 

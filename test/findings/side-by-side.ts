@@ -1,4 +1,7 @@
-/** Workspaces put side by side in folders of one: what is found in each is compared with what is found in it alone. */
+/**
+ * Test helpers that put workspaces in sibling folders, to compare the findings of each with the findings that it has
+ * alone.
+ */
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { buildSnapshot } from '../check.ts'
 import type { Fixture } from '../fixture.ts'
@@ -8,8 +11,8 @@ export function moveIntoFolder(folder: string, files: readonly SourceFile[]): re
 }
 
 /**
- * Severity, rule and place of each finding in a folder, sorted. Words may differ: nodes of equal names are named by
- * their folders.
+ * Returns the severity, rule and span of each finding in a folder, sorted. Messages are omitted because they may
+ * differ: nodes with the same name are qualified by their folders.
  */
 export function listFindingsInFolder(folder: string, fixture: Fixture): readonly string[] {
   return buildSnapshot(fixture)

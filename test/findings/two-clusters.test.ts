@@ -1,7 +1,8 @@
 /**
- * What is found in one cluster can neither hide nor change what is found in another: every rule's example beside a
- * healthy cluster, and beside a broken one with equal names, gives what it gives alone. Many files in one `--isolated`
- * run give what each gives alone.
+ * Tests that the findings of one cluster neither hide nor change those of another.
+ *
+ * Every rule example must have the same findings alone, next to a healthy cluster, and next to a broken cluster with
+ * the same names. Likewise, many files in one `--isolated` run must have the findings that each has alone.
  */
 import { describe, expect, test } from 'vitest'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
@@ -10,13 +11,13 @@ import { buildSnapshot } from '../check.ts'
 import { type Fixture, healthyCluster, parseFixture } from '../fixture.ts'
 import { listFindingsInFolder, moveIntoFolder } from './side-by-side.ts'
 
-/** As `#- cluster: 1x3`, at other addresses and under another name. */
+/** The same as `#- cluster: 1x3`, with different addresses and names. */
 const healthy: readonly SourceFile[] = [...healthyCluster(1, 3)].map(([path, text]) => ({
   path: path.replace(/\bdb(\d)/, 'n$1'),
   text: text.replaceAll('10.20.', '10.99.').replaceAll('cluster_name: prod', 'cluster_name: staging'),
 }))
 
-/** Two nodes whose snitch ignores their rackdc files: a wrong cluster with the usual names. */
+/** A misconfigured cluster with commonly used names: two nodes whose snitch ignores their rackdc files. */
 const broken: readonly SourceFile[] = [1, 2].flatMap(n => [
   {
     path: `n${n}/cassandra.yaml`,
@@ -30,21 +31,24 @@ const schema: SourceFile = {
 }
 const neighbors = { 'a healthy cluster': healthy, 'a broken cluster with equal names': [...broken, schema] }
 
-describe.each(Object.entries(neighbors))('beside %s', (_name, neighbor) => {
-  test.each(allRules.map(rule => [rule.id, rule] as const))('%s is found as alone', (_id, { invalid }) => {
-    const fixture = parseFixture(invalid)
-    // A schema without a cluster of its own is taken as the neighbour's.
-    const hasOwnCluster = buildSnapshot(fixture).clusters.length > 0
-    const exampleFiles = hasOwnCluster ? fixture.files : fixture.files.filter(({ path }) => !path.endsWith('.cql'))
-    const alone = listFindingsInFolder('example', { ...fixture, files: moveIntoFolder('example', exampleFiles) })
-    for (const folder of ['a', 'z']) {
-      const files = [...moveIntoFolder('example', exampleFiles), ...moveIntoFolder(folder, neighbor)]
-      expect(listFindingsInFolder('example', { ...fixture, files }), `${folder} beside it`).toEqual(alone)
-    }
-  })
+describe.each(Object.entries(neighbors))('next to %s', (_name, neighbor) => {
+  test.each(allRules.map(rule => [rule.id, rule] as const))(
+    'the example of %s has the same findings as alone',
+    (_id, { invalid }) => {
+      const fixture = parseFixture(invalid)
+      // A schema without its own cluster would be assigned to the neighbor.
+      const hasOwnCluster = buildSnapshot(fixture).clusters.length > 0
+      const exampleFiles = hasOwnCluster ? fixture.files : fixture.files.filter(({ path }) => !path.endsWith('.cql'))
+      const alone = listFindingsInFolder('example', { ...fixture, files: moveIntoFolder('example', exampleFiles) })
+      for (const folder of ['a', 'z']) {
+        const files = [...moveIntoFolder('example', exampleFiles), ...moveIntoFolder(folder, neighbor)]
+        expect(listFindingsInFolder('example', { ...fixture, files }), `${folder} beside it`).toEqual(alone)
+      }
+    },
+  )
 })
 
-test('many files in one isolated run give what each gives alone', () => {
+test('many files in one isolated run have the same findings as each alone', () => {
   const fixtures = allRules.map(({ id, invalid }) => ({ id, fixture: parseFixture(invalid) }))
   const unversioned = fixtures.filter(({ fixture }) => !fixture.version)
   const files = unversioned.flatMap(({ id, fixture }) =>

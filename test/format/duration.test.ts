@@ -1,4 +1,4 @@
-/** The unit and rounding of durations at each precision. */
+/** Tests the unit and rounding of formatted durations at each precision. */
 import { expect, test } from 'vitest'
 import { formatDuration } from '../../server/src/core/format/duration.ts'
 

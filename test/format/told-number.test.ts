@@ -1,4 +1,7 @@
-/** Foretold amounts as people read them: a relation, two digits that count, and no bound past the truth. */
+/**
+ * Tests the formatting of estimates: a precision, two significant digits, and lower bounds that never exceed the true
+ * value.
+ */
 import { expect, test } from 'vitest'
 import { formatEstimate, formatEstimateAmount } from '../../server/src/core/format/told-number.ts'
 
@@ -19,7 +22,7 @@ test.each([
   expect(formatEstimate({ value, unit, relation })).toBe(expected)
 })
 
-test('a bound is never rounded up, and what is on a step stays there', () => {
+test('never rounds a lower bound up, and keeps a round value despite floating-point error', () => {
   expect(formatEstimateAmount(10.99 * 3600, 's', 'atLeast')).toBe('10 h')
   expect(formatEstimateAmount(0.07 * 100 * 3600, 's', 'atLeast')).toBe('7 h')
 })

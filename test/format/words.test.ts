@@ -10,7 +10,7 @@ import {
 
 const names = ['db1', 'db2', 'db3', 'db4', 'db5']
 
-test('a list names a few and counts the rest', () => {
+test('abbreviates a long list and counts the remaining items', () => {
   expect(formatList([])).toBe('none')
   expect(formatList(names.slice(0, 1))).toBe('db1')
   expect(formatList(names.slice(0, 2))).toBe('db1 and db2')
@@ -18,12 +18,12 @@ test('a list names a few and counts the rest', () => {
   expect(formatList(names)).toBe('db1, db2 and 3 more')
   expect(formatList(names, 5)).toBe('db1, db2, db3, db4 and db5')
 })
-test('the first of a list, and how many are left', () => {
+test('lists the first items and counts the rest', () => {
   expect(formatTruncatedList([], 3)).toBe('')
   expect(formatTruncatedList(names.slice(0, 3), 3)).toBe('db1, db2, db3')
   expect(formatTruncatedList(names, 3)).toBe('db1, db2, db3 and 2 more')
 })
-test('a number of things', () => {
+test('pluralizes a noun by its count', () => {
   expect([0, 1, 2].map(number => pluralize(number, 'node'))).toEqual(['0 nodes', '1 node', '2 nodes'])
   expect([1, 2].map(number => pluralize(number, 'copy', 'copies'))).toEqual(['1 copy', '2 copies'])
 })
@@ -33,9 +33,9 @@ test.each([
   [1536, '1.5 KiB'],
   [2 ** 20, '1 MiB'],
   [8 * 2 ** 30, '8 GiB'],
-])('%d bytes are %s', (bytes, expected) => {
+])('formats %d bytes as %s', (bytes, expected) => {
   expect(formatBytes(bytes)).toBe(expected)
 })
-test('at most one decimal', () => {
+test('rounds to at most one decimal place', () => {
   expect([1, 1.04, 1.05, 0.25, 12.34].map(formatDecimal)).toEqual(['1', '1', '1.1', '0.3', '12.3'])
 })

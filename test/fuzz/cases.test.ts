@@ -1,4 +1,6 @@
-/** Workspaces on which `npm run fuzz` found a fault once, each asked again: what must be true is true of them now. */
+/**
+ * Regression tests for the workspaces in which `npm run fuzz` has found a bug. Each must now satisfy all invariants.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

@@ -1,6 +1,6 @@
 /**
- * What must be true of every workspace, whatever stands in it. Each fault is a line: its kind, a colon, and what it was
- * seen on.
+ * Invariants that the fuzzer checks on every workspace, whatever its contents. A violation is called a fault, and is
+ * reported as one line: its kind, a colon and the details.
  */
 import { fileURLToPath } from 'node:url'
 import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
@@ -26,7 +26,7 @@ import { type FuzzInput, plantedKeys } from './inputs.ts'
 
 const today = '2026-06-01'
 
-/** Everything that people read of the findings, in order. */
+/** Serializes everything that users see of the findings, in order. */
 export function serializeFindings({ findings }: Snapshot): string {
   return findings
     .map(({ rule, severity, message, span, id, related, occurrences }) =>
@@ -52,11 +52,11 @@ function analyzeFromScratch(files: FuzzInput): Snapshot {
 
 interface ResultContents {
   readonly spans: Set<Span>
-  /** Without those of edits, which put back what stands in the file. */
+  /** Excludes the text of edits, which may copy text from the file. */
   readonly texts: string[]
 }
 
-/** Every place and every text in an answer, however deep. */
+/** Recursively collects every span and string in a result. */
 function collectContents(
   value: unknown,
   contents: ResultContents = { spans: new Set(), texts: [] },
@@ -75,6 +75,7 @@ function collectContents(
   return contents
 }
 
+/** Describes the first span that is outside its file or refers to an outdated version of the file. */
 function findInvalidSpan({ spans }: ResultContents, { parsed }: Snapshot): string | undefined {
   for (const { file, start, end } of spans) {
     if (start < 0 || end < start || end > file.text.length) return `${file.path} ${start}-${end} of ${file.text.length}`
@@ -91,7 +92,7 @@ function checkLeakedKeys(label: string, texts: readonly string[], faults: Faults
         if (text.includes(key)) faults.add(`${label} shows a key: ${text.split(key)[0]!.slice(-80)}`)
 }
 
-/** What an editor asks of one file, at one place. */
+/** Returns the editor requests for one offset in one file, by name. */
 function createEditorRequests(
   snapshot: Snapshot,
   file: SourceFile,
@@ -119,7 +120,7 @@ function createEditorRequests(
   }
 }
 
-/** Frames of the product, without its machine's paths. */
+/** Formats an error with its top stack frame, without machine-specific paths. */
 function formatError(error: unknown): string {
   const { name, message, stack = '' } = error instanceof Error ? error : new Error(String(error))
   const frame = /at (\S+)/.exec(stack.slice(stack.indexOf('\n')))?.[1]
@@ -137,7 +138,7 @@ function runGuarded<A>(label: string, faults: Faults, action: () => A): A | unde
   }
 }
 
-/** Milliseconds of this process: other processes do not count. */
+/** Returns the CPU time of `run` in milliseconds, so that other processes do not affect it. */
 function measureCpuTime(run: () => unknown): number {
   const startUsage = process.cpuUsage()
   run()
@@ -145,7 +146,10 @@ function measureCpuTime(run: () => unknown): number {
   return (user + system) / 1000
 }
 
-/** The least of three passes, as a collection of garbage may fall into one. */
+/**
+ * Reports an input as slow only if three runs all exceed the limit, because garbage collection may slow down any one
+ * run.
+ */
 function checkTime(files: FuzzInput, firstRunMs: number, faults: Faults): void {
   const size = files.reduce((sum, { text }) => sum + text.length, 0)
   const limitMs = 1000 * Math.max(1, size / 2 ** 20)
@@ -177,7 +181,10 @@ function checkFixes(files: FuzzInput, initialSnapshot: Snapshot, faults: Faults)
   faults.add(`fixes do not settle: ${[...new Set(rules)].join()}`)
 }
 
-/** The faults of a workspace; `last` is one that had other files before, and has to come to the same. */
+/**
+ * Checks all invariants on `files`. `reusedWorkspace` previously held other files, and must produce the same findings
+ * as a new workspace.
+ */
 export function checkInvariants(
   files: FuzzInput,
   reusedWorkspace: Workspace | undefined,
@@ -214,7 +221,7 @@ export function checkInvariants(
     const contents = collectContents(runGuarded(label, faults, request))
     const invalidSpan = findInvalidSpan(contents, snapshot)
     if (invalidSpan) faults.add(`${label} lies outside: ${invalidSpan}`)
-    // Edits put back what stands in the file.
+    // Edits may copy text from the file, including keys.
     if (!['formatting', 'actions', 'rename'].includes(label)) visibleTexts.set(label, contents.texts)
   }
   for (const rule of snapshot.failedFixes) faults.add(`a fix throws: ${rule}`)

@@ -1,7 +1,9 @@
 /**
- * `npm run fuzz -- --seconds 120 --seed 1`: workspaces of the corpus, moved about by chance and asked what must be true of
- * every one. With `--guided` what reaches lines that no input reached before is moved about further. Each kind of fault
- * is printed once, with the smallest workspace that still has it: put that into test/fuzz/cases.
+ * Mutation fuzzer: `npm run fuzz -- --seconds 120 --seed 1`.
+ *
+ * Mutates workspaces from the corpus at random and checks the invariants on each. With `--guided`, inputs that reach
+ * new code are mutated further. Each kind of fault is printed once, with a minimized workspace that reproduces it. Add
+ * that workspace to test/fuzz/cases.
  */
 import { Session } from 'node:inspector'
 import { parseArgs } from 'node:util'
@@ -13,16 +15,22 @@ const { values } = parseArgs({
   options: {
     seed: { type: 'string', default: '1' },
     seconds: { type: 'string', default: '60' },
-    /** Ends after so many inputs, too. */
+    /** The maximum number of inputs. The run ends at this limit or the time limit, whichever comes first. */
     count: { type: 'string', default: '1000000000' },
-    /** Follows what reaches new lines: for hours, as V8 takes several times as long while it counts. */
+    /**
+     * Enables coverage guidance. Meant for runs of several hours, because V8 is several times slower while it collects
+     * coverage.
+     */
     guided: { type: 'boolean', default: false },
   },
 })
 
 const getFaultKind = (fault: string) => fault.replace(/:(?! ?\w+ in ).*$/s, '').replace(/\d+/g, 'N')
 
-/** Whether something ran since the last time that had never run before. */
+/**
+ * Starts collecting coverage. The returned function checks whether any code has run for the first time since its last
+ * call.
+ */
 function trackCoverage(): () => boolean {
   const session = new Session()
   session.connect()
@@ -42,7 +50,7 @@ function trackCoverage(): () => boolean {
   }
 }
 
-/** Fewer files and fewer lines, as long as the same kind of fault is there. */
+/** Removes files and lines from an input for as long as the same kind of fault occurs. */
 function minimizeInput(input: FuzzInput, kind: string): FuzzInput {
   const deadline = performance.now() + 20_000
   const reproduces = (files: FuzzInput) =>
@@ -91,7 +99,8 @@ function run(): void {
     const input = mutateInput(random.oneOf(pool), pool, random)
     if (inputIndex % 100 === 0) reusedWorkspace = createFuzzWorkspace()
     if (inputIndex % 10_000 === 9999) console.log(`${inputIndex + 1} inputs in ${Math.round(process.uptime())} s`)
-    // A second pass takes as long as the first, and has a fault far less often.
+    // The incremental check takes as long as the first analysis and finds far fewer faults, so only every fourth input
+    // gets it.
     const faults = checkInvariants(input, inputIndex % 4 === 0 ? reusedWorkspace : undefined, random)
     if (hasNewCoverage() && pool.length < initialPoolSize + 3000) pool.push(input)
     for (const fault of faults) {

@@ -1,6 +1,6 @@
 /**
- * Inputs that nobody wrote: workspaces of the corpus whose lines, words and signs were moved about. They stay close to
- * what readers know, so that faults behind the first refusal are reached, too.
+ * Generates fuzzer inputs by mutating the lines, tokens and characters of workspaces from the corpus. The inputs stay
+ * close to valid syntax, so that they also reach the code behind the first validation error.
  */
 import { memoize } from '../../server/src/core/cache/memo.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
@@ -11,7 +11,7 @@ import { plantSecrets } from '../secrets/planted-secrets.ts'
 
 export type FuzzInput = readonly SourceFile[]
 
-/** Files of more characters are left out: what is slow on them is asked by size, not by chance. */
+/** Longer files are skipped. Slowness on large files is tested by size, not by random mutation. */
 const maxFileLength = 40_000
 const maxFiles = 12
 
@@ -35,7 +35,7 @@ CREATE TABLE shop.orders (id uuid, at timestamp, PRIMARY KEY ((id), at)) WITH gc
 CONSISTENCY LOCAL_QUORUM;
 `
 
-/** What the mutations begin with. */
+/** Returns the seed corpus: the workspaces that mutation starts from. */
 export function loadSeedInputs(): readonly FuzzInput[] {
   const limitFiles = (files: readonly SourceFile[]) =>
     files.filter(({ text }) => text.length <= maxFileLength).slice(0, maxFiles)
@@ -51,7 +51,7 @@ export function loadSeedInputs(): readonly FuzzInput[] {
   ].filter(files => files.length > 0)
 }
 
-/** Each folder that holds a workspace of its own. */
+/** Reads each workspace below a folder. */
 function readWorkspaces(folder: string): readonly (readonly SourceFile[])[] {
   const byWorkspace = new Map<string, SourceFile[]>()
   for (const { path, text } of readFolder(folder)) {
@@ -64,14 +64,17 @@ function readWorkspaces(folder: string): readonly (readonly SourceFile[])[] {
   return [...byWorkspace.values()]
 }
 
-/** Signs and words that mean something in some format. */
+/** The fuzzing dictionary: tokens that have a meaning in at least one of the formats. */
 const dictionary =
   `{{ }} {% %} {% if x %} {% endif %} <%= %> \${A} $( ) @@A@@ <name> : ; , ' " ''' $$ -- // /* */ # ! | > & * << [ ] { } ( ) = == \\ \\u0041
  - --- ... ? ~ null true 0 -1 1e9 9223372036854775808 0x10 10ms 3h 1GiB 0.0.0.0/0 ::/0 fe80::1%eth0 10.0.0.1,,10.0.0.2 [Interface] [Peer] AND WITH replication
  class SimpleStrategy org.apache.cassandra.locator.SimpleSeedProvider include: extends: &a *a !!str ENC[ sops: hosts: services: kind: foretell: %i ;`.split(
     /\s+/,
   )
-/** Whole keys are known wherever a mutation puts them; a password that lost its name is a word like others. */
+/**
+ * Secret keys that must never be shown. A complete key is recognizable wherever a mutation puts it, whereas a password
+ * without its setting name is an ordinary word.
+ */
 export const plantedKeys = plantSecrets().secrets.filter(secret => secret.length > 40)
 const specialCharacters = [
   ...'\t\r\n \u0000\u0007\u0085\u00a0\u2028\ufeff\ufffd\ud800é𝔸',
@@ -81,17 +84,20 @@ const specialCharacters = [
   '\u202e',
 ]
 
-/** Mostly once; now and then so often that whatever looks at each of them anew takes seconds. */
+/**
+ * Picks a repeat count. It is usually 1, but occasionally so large that code which redoes its work for each repetition
+ * takes seconds.
+ */
 function pickRepeatCount(random: SeededRandom, length: number): number {
   if (random.isTrue(0.85)) return 1
   const times = random.isTrue(0.8) ? random.between(2, 300) : random.between(3000, 50_000)
   return Math.min(times, Math.ceil(maxRepeatedLength / (length + 1)))
 }
 
-/** What is slow above it is no fault of one place. */
+/** Limits the length of repeated text. Slowness beyond this size does not indicate a bug in any one place. */
 const maxRepeatedLength = 1_000_000
 
-/** A long line: copies that differ of something between commas or brackets, or of the whole value. */
+/** Lengthens a line with distinct copies of an item between commas or brackets, or of the whole value. */
 function repeatItem(line: string, random: SeededRandom): string {
   const parts = line.split(/([,[\]{}()="])/)
   const itemIndex = 2 * random.between(0, parts.length >> 1)
@@ -103,7 +109,7 @@ function repeatItem(line: string, random: SeededRandom): string {
   return parts.with(itemIndex, [item, ...copies].join(',')).join('')
 }
 
-/** Another text of about the same kind; `other` is one to take pieces from. */
+/** Applies one random mutation to a text. Some mutations take lines from `donorText`. */
 function mutateText(text: string, donorText: string, random: SeededRandom): string {
   const lines = text.split('\n')
   const lineIndex = random.between(0, lines.length - 1)
@@ -143,7 +149,7 @@ function mutateText(text: string, donorText: string, random: SeededRandom): stri
       return match ? text.slice(0, offset) + pickToken() + text.slice(offset + match[0].length) : replaceRange(' ')
     }
     case 11: {
-      // Copies that differ: no answer for one of them serves the next.
+      // The copies differ, so that a cached result for one cannot be reused for the next.
       const [line, splitOffset] = [lines[lineIndex]!, random.between(0, lines[lineIndex]!.length)]
       const copies = Array.from(
         { length: pickRepeatCount(random, line.length) },
@@ -164,21 +170,27 @@ function mutateText(text: string, donorText: string, random: SeededRandom): stri
   }
 }
 
-/** A change in a comment asks little, and stock files are mostly comments. */
+/**
+ * Splits a file into top-level blocks without comments. Mutating a comment tests little, and stock files are mostly
+ * comments.
+ */
 const splitBlocks = memoize(({ text }: SourceFile) =>
   text.replace(/^[ \t]*(?:#(?!.*foretell).*)?\n/gm, '').split(/^(?=\S)/m),
 )
 
 const maxBlocks = 24
 
-/** Without comments, and of a long file its beginning and some other stretch. */
+/** Removes comments, and reduces a long file to its beginning and one random section. */
 function shortenFile(file: SourceFile, random: SeededRandom): SourceFile {
   const blocks = splitBlocks(file)
   const start = random.between(4, Math.max(4, blocks.length - maxBlocks))
   return { path: file.path, text: [...blocks.slice(0, 4), ...blocks.slice(start, start + maxBlocks)].join('') }
 }
 
-/** One in twenty is the whole workspace, three are a few of its files, the others one or two short ones. */
+/**
+ * Picks the files to mutate: the whole workspace in 1 of 20 cases, a few files in 3 of 20, and otherwise one or two
+ * shortened files.
+ */
 function pickFiles(input: FuzzInput, random: SeededRandom): SourceFile[] {
   const [start, size] = [random.between(0, input.length - 1), random.between(1, 20)]
   if (size === 1) return [...input]
@@ -186,7 +198,7 @@ function pickFiles(input: FuzzInput, random: SeededRandom): SourceFile[] {
   return input.slice(start, start + (size <= 8 ? 2 : 1)).map(file => shortenFile(file, random))
 }
 
-/** One to eight changes of a workspace. */
+/** Applies one to eight random mutations to a part of a workspace. */
 export function mutateInput(input: FuzzInput, pool: readonly FuzzInput[], random: SeededRandom): FuzzInput {
   const files = pickFiles(input, random)
   for (let remaining = random.between(1, 8); remaining > 0 && files.length > 0; remaining--) {
@@ -200,7 +212,7 @@ export function mutateInput(input: FuzzInput, pool: readonly FuzzInput[], random
       files[fileIndex] = { path: file.path, text: text.slice(0, 4 * maxFileLength) }
     }
   }
-  // A path has one text.
+  // Paths must be unique.
   const byPath = new Map(files.map(file => [file.path, file]))
   return files.length === 0 ? input : [...byPath.values()]
 }

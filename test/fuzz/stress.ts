@@ -1,7 +1,9 @@
 /**
- * `npm run stress -- --edits 10000 --seed 1`: a language server that is typed at, asked, cancelled, told nonsense and
- * shown folders and thousands of files that come and go. After each round it must say what a fresh look at the same files
- * says. Then it gets its first files back and is weighed: what it holds beyond them is what it has not let go.
+ * Stress test for the language server: `npm run stress -- --edits 10000 --seed 1`.
+ *
+ * Sends edits, requests, cancellations and malformed messages, and adds and removes folders and thousands of files.
+ * After each round, the diagnostics must match a fresh analysis of the same files. The original files are then restored
+ * and the heap is measured: any growth is memory that the server has not released.
  */
 import { parseArgs } from 'node:util'
 import { writeHeapSnapshot } from 'node:v8'
@@ -17,23 +19,26 @@ const { values } = parseArgs({
   options: {
     seed: { type: 'string', default: '1' },
     edits: { type: 'string', default: '10000' },
-    /** A file for the last heap, to see in a debugger who holds what. */
+    /** A path for the final heap snapshot, to inspect retainers in a debugger. */
     snapshot: { type: 'string' },
   },
 })
 const editCount = Number(values.edits)
 const seed = Number(values.seed)
 const rounds = 10
-/** MiB above the start, however many edits there are. Compiled code and full caches weigh 28 after 50,000. */
+/**
+ * The allowed heap growth in MiB, regardless of the number of edits. Compiled code and full caches take 28 MiB after
+ * 50,000 edits.
+ */
 const maxHeapGrowthMib = 35
-/** Files that come and go at once. */
+/** The number of files that are created or deleted at once. */
 const bulkFileCount = Math.min(2000, editCount)
 
 interface StressContext {
   readonly session: LspSession
   readonly random: SeededRandom
   readonly openDocuments: Map<string, string>
-  /** Answers that are awaited: of each only that there is one. */
+  /** Outstanding requests. Each must get a response, but its content is not checked. */
   readonly pending: Promise<unknown>[]
   version: number
 }
@@ -102,7 +107,7 @@ function changeFileOnDisk(context: StressContext, path: string): void {
   send(context, 'workspace/didChangeWatchedFiles', { changes: [{ uri: session.uri(path), type }] })
 }
 
-/** Thousands of files appear, or all of their folder goes. */
+/** Creates thousands of files, or deletes their whole folder. */
 function setBulkFiles({ session }: StressContext, shouldExist: boolean): void {
   const paths = Array.from({ length: bulkFileCount }, (_, i) => `many/n${i}/cassandra-rackdc.properties`)
   for (const path of paths)
@@ -113,7 +118,7 @@ function setBulkFiles({ session }: StressContext, shouldExist: boolean): void {
   void session.client.sendNotification('workspace/didChangeWatchedFiles', { changes })
 }
 
-/** As the editor shows them, and as a fresh look finds them. */
+/** Lists the differences between the published diagnostics and a fresh analysis of the same files. */
 function compareDiagnostics({ session, openDocuments }: StressContext): readonly string[] {
   const files = new Map([...session.disk, ...openDocuments])
   const workspace = createWorkspace({ today: '2026-06-01' })
@@ -141,7 +146,7 @@ function compareDiagnostics({ session, openDocuments }: StressContext): readonly
   ]
 }
 
-/** Everything that was sent is read and judged. */
+/** Waits until the server has read and analyzed everything that was sent. */
 async function waitForIdle(context: StressContext): Promise<void> {
   await Promise.all(context.pending.splice(0))
   for (const text of ['dc=a\nrack=b\n', 'dc=a\nrack=c\n'])
@@ -152,7 +157,7 @@ async function waitForIdle(context: StressContext): Promise<void> {
     })
 }
 
-/** MiB. */
+/** Returns the used heap in MiB, after garbage collection. */
 function measureHeap(): number {
   globalThis.gc?.()
   return Math.round(process.memoryUsage().heapUsed / 2 ** 20)
@@ -180,7 +185,7 @@ async function editAtRandom(context: StressContext, paths: readonly string[], co
     if (random.isTrue(0.002)) removeAndAddFolder(context)
     if (random.isTrue(0.01))
       send(context, random.oneOf(['no/such', '$/no', 'textDocument/didSave']), random.oneOf(malformedParams))
-    // As fast as it is read, not faster: else one pass would judge them all.
+    // Send no faster than the server reads. Otherwise, a single analysis would cover all the edits.
     if (editIndex % 20 === 19) await Promise.all(context.pending.splice(0))
   }
   await waitForIdle(context)
@@ -194,7 +199,7 @@ async function restoreFiles(context: StressContext, files: Readonly<Record<strin
   const changes = Object.keys(files).map(path => ({ uri: session.uri(path), type: 1 }))
   send(context, 'workspace/didChangeWatchedFiles', { changes })
   await waitForIdle(context)
-  // The editor's side lives in this process, too.
+  // The client runs in this process too, so its log would count as heap growth.
   session.log.length = 0
 }
 
@@ -224,7 +229,8 @@ async function run(): Promise<void> {
   console.log(`Seed ${seed}: ${editCount} edits; heap at first and after each round: ${heapSizes.join(' ')} MiB.`)
   console.log(`${mismatches.length} differences to a fresh look, ${errors.length} errors in the log.`)
   for (const problem of [...mismatches, ...new Set(errors)].slice(0, 30)) console.log(`  ${problem}`)
-  // The median of the last five: after a single round a huge file may still be among the last that were read.
+  // Use the median of the last five rounds, because after any one round a huge file may still be among the most
+  // recently read.
   const hasLeak = heapSizes.slice(-5).sort((a, b) => a - b)[2]! > heapSizes[0]! + maxHeapGrowthMib
   if (hasLeak) console.log('  the heap grows')
   await session.end()

@@ -1,4 +1,6 @@
-/** The two points in which the readers of literal addresses differ, and what neither of them takes. */
+/**
+ * Tests the parsing of IP address literals: the two differences between inet_pton and Java, and input that both reject.
+ */
 import { expect, test } from 'vitest'
 import { type IpDialect, parseIpv4, parseIpv6 } from '../../server/src/core/ip/ip-literal.ts'
 
@@ -7,19 +9,19 @@ const parseWithBoth = (parse: (text: string, reader: IpDialect) => bigint | unde
   parse(text, 'java'),
 ]
 
-test('a leading zero is refused by inet_pton and decimal to Java', () => {
+test('inet_pton rejects a leading zero, and Java reads it as decimal', () => {
   expect(parseWithBoth(parseIpv4, '10.0.0.1')).toEqual([0x0a000001n, 0x0a000001n])
   expect(parseWithBoth(parseIpv4, '010.0.0.001')).toEqual([undefined, 0x0a000001n])
   expect(parseWithBoth(parseIpv6, '::ffff:10.0.0.01')).toEqual([undefined, 0xffff_0a00_0001n])
 })
 
-test('an IPv4 address before the gap is refused by inet_pton alone', () => {
+test('only inet_pton rejects an IPv4 address before the double colon', () => {
   expect(parseWithBoth(parseIpv6, '1.2.3.4::')).toEqual([undefined, 0x0102_0304n << 96n])
   expect(parseWithBoth(parseIpv6, '1::2')).toEqual([(1n << 112n) | 2n, (1n << 112n) | 2n])
 })
 
 test.each(['', '1.2.3', '1.2.3.4.5', '1.2.3.256', '1.2.3.', '.1.2.3', '0001.2.3.4', '1.2.3.4 ', 'a.b.c.d'])(
-  'neither reads %j as IPv4',
+  'both reject %j as IPv4',
   text => {
     expect(parseWithBoth(parseIpv4, text)).toEqual([undefined, undefined])
   },
@@ -35,6 +37,6 @@ test.each([
   '12345::',
   '::g',
   '1.2.3.4',
-])('neither reads %j as IPv6', text => {
+])('both reject %j as IPv6', text => {
   expect(parseWithBoth(parseIpv6, text)).toEqual([undefined, undefined])
 })

@@ -1,4 +1,7 @@
-/** Real Cassandra nodes on loopback addresses: configuration, start, and end by their own process id. */
+/**
+ * Runs real Cassandra nodes on loopback addresses: writes their configuration, starts them, and stops them by process
+ * id.
+ */
 
 import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
@@ -49,7 +52,7 @@ const openedPackages = [
   'java.text',
 ]
 
-/** What these releases reach into, and later Java keeps closed. */
+/** Opens the JDK internals that these Cassandra versions use and that newer Java versions encapsulate. */
 const javaFlags = [
   ...exportedPackages.flatMap(name => ['--add-exports', `${name}=ALL-UNNAMED`]),
   ...openedPackages.flatMap(name => ['--add-opens', `java.base/${name}=ALL-UNNAMED`]),
@@ -57,7 +60,7 @@ const javaFlags = [
   'jdk.management/com.sun.management.internal=ALL-UNNAMED',
 ]
 
-/** Fetches a release's jars into .cache/ unless they are there; the folder. */
+/** Downloads the jars of a version into .cache/ unless they are already there, and returns their folder. */
 export function fetchJars(version: string): string {
   const folder = `${process.cwd()}/.cache/cassandra/${version}/lib`
   if (existsSync(folder)) return folder
@@ -79,25 +82,25 @@ export function fetchJars(version: string): string {
   return folder
 }
 
-/** How a node's Java is started. */
+/** Options for starting a node's JVM. */
 export interface LaunchOptions {
   readonly jmxPort: number
-  /** What a command is put behind, so that it runs in a namespace. */
+  /** A command prefix that runs the JVM in a network namespace. */
   readonly inside?: readonly string[]
   readonly javaOptions?: readonly string[]
 }
 
-/** Where a node runs, and what its settings have beside the usual. */
+/** Options for where a node runs, and its settings in addition to the lab's defaults. */
 export interface NodeOptions extends LaunchOptions {
   readonly seeds: readonly string[]
-  /** Where clients connect, if elsewhere than other nodes. */
+  /** The address for clients, if it differs from the address for other nodes. */
   readonly clientAddress?: string
   readonly settings?: readonly string[]
 }
 
 export const clientPort = 19042
 
-/** For labs that wait for other nodes themselves: a start is some eight seconds shorter. */
+/** JVM option for labs that wait for other nodes themselves. It shortens startup by about eight seconds. */
 export const skipGossipWaitOption = '-Dcassandra.skip_wait_for_gossip_to_settle=0'
 
 const startedProcesses: ChildProcess[] = []
@@ -115,7 +118,7 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
 }
 
-/** The files of a small node, by name. */
+/** Returns the configuration files of a small node, by file name. */
 export function createNodeFiles(
   version: string,
   node: LabNode,
@@ -147,7 +150,7 @@ ${settings.map(line => `${line}\n`).join('')}`
   return { 'cassandra.yaml': yaml, 'cassandra-rackdc.properties': `dc=${node.datacenter}\nrack=${node.rack}\n` }
 }
 
-/** Starts a node on the files and the data that lie in a folder. Its output goes to output.txt there. */
+/** Starts a node with the configuration and data in a folder. Its output goes to output.txt in that folder. */
 export function launchNode(
   version: string,
   folder: string,
@@ -189,7 +192,10 @@ export function launchNode(
 
 export const hasExited = (child: ChildProcess) => child.exitCode !== null || child.signalCode !== null
 
-/** The first answer that is neither false nor undefined; an error after five minutes, with what was last thrown. */
+/**
+ * Polls until the result is neither false nor undefined, and returns it. Throws after five minutes, with the last error
+ * as the cause.
+ */
 export async function waitUntil<T>(
   description: string,
   poll: () => T | false | undefined | Promise<T | false | undefined>,
@@ -205,7 +211,7 @@ export async function waitUntil<T>(
   throw new Error(`waited in vain until ${description}`, { cause })
 }
 
-/** Waits until a node serves clients; an error where it ends first. */
+/** Waits until a node accepts clients and returns a connection. Throws if the node exits first. */
 export async function connectWhenReady(address: string, child: ChildProcess): Promise<Connection> {
   const result = await waitUntil<Connection | 'ended'>(`${address} answers`, () =>
     hasExited(child) ? 'ended' : openConnection(address, clientPort, 60_000),
@@ -214,7 +220,7 @@ export async function connectWhenReady(address: string, child: ChildProcess): Pr
   return result
 }
 
-/** Asks a node over JMX, as an operator does; what it printed, or its complaint as an error. */
+/** Runs a nodetool command over JMX, as an operator would. Returns its output, or throws with its error message. */
 export async function runNodetool(
   version: string,
   { jmxPort, inside = [] }: LaunchOptions,
@@ -239,10 +245,13 @@ export async function runNodetool(
   return (await promisify(execFile)(argv[0]!, argv.slice(1), { timeout: 120_000 })).stdout
 }
 
-/** Ends a node at once, as a crash would; resolves when it is gone. */
+/** Kills a node immediately, like a crash. Resolves when the process has exited. */
 export const killNode = (child: ChildProcess) => terminate(child, 'SIGKILL')
 
-/** Lets a node flush and say goodbye, as a service manager would; resolves when it is gone. */
+/**
+ * Shuts a node down cleanly, as a service manager would, so that it flushes and announces its shutdown. Resolves when
+ * the process has exited.
+ */
 export async function stopNode(child: ChildProcess): Promise<void> {
   const killTimer = setTimeout(() => child.kill('SIGKILL'), 90_000)
   await terminate(child, 'SIGTERM')
@@ -257,7 +266,10 @@ function terminate(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   })
 }
 
-/** Does something with nodes, and ends all that were started: also when it fails, or the process is told to end. */
+/**
+ * Runs `work` and then kills all nodes that were started, even if `work` fails or this process receives SIGINT or
+ * SIGTERM.
+ */
 export async function withNodes<T>(work: () => Promise<T>): Promise<T> {
   const killAll = () => Promise.all(startedProcesses.splice(0).map(killNode))
   const stop = () => void killAll().then(() => process.exit(2))

@@ -1,7 +1,9 @@
 /**
- * `npm run lab:changes`: what `foretell diff` and `foretell plan` say, against real nodes that are edited and
- * restarted. `--small` takes every eighth edit, and plans on the first release alone; `--restarts` and `--plans` one
- * half. Needs Java 17 and Maven.
+ * Entry point of `npm run lab:changes`, which tests `foretell diff` and `foretell plan` against real nodes that are
+ * edited and restarted. Requires Java 17 and Maven.
+ *
+ * `--small` runs every eighth edit, and runs the plans only on the first version. `--restarts` and `--plans` each run
+ * only that half of the lab.
  */
 import { withNodes } from './cassandra-node.ts'
 import { runPlanLab } from './plan-lab.ts'

@@ -1,4 +1,4 @@
-/** A link with a delay where the kernel has none to offer: a relay that holds everything on its way to one host. */
+/** A TCP relay that delays all traffic to one host. It simulates a slow link on kernels that cannot add a delay. */
 import { connect, createServer, type Server, type Socket } from 'node:net'
 
 export interface DelayedLink {
@@ -6,9 +6,9 @@ export interface DelayedLink {
 }
 
 /**
- * Listens on `address` and passes on to `target`, each piece so many milliseconds later and in its order; what comes
- * back is not held. Nodes open a connection for each direction, so that a question and its answer take the delay
- * once, whoever asks.
+ * Listens on `address` and forwards each chunk to `target`, in order, after the given delay. Traffic in the other
+ * direction is not delayed. Nodes open one connection per direction, so a request and its response are delayed exactly
+ * once, whichever node sends the request.
  */
 export function startDelayedLink(
   address: string,

@@ -1,4 +1,4 @@
-/** What the arithmetic of hints says today of the outages that the lab measured (hint-experiments.ts). */
+/** Computes the current hint predictions for the outages that the lab measured (hint-experiments.ts). */
 import {
   computeHintBytes,
   estimateHintBacklog,
@@ -7,11 +7,11 @@ import {
 import { parseVersion } from '../../server/src/core/catalog/release.ts'
 import type { LabResults } from './lab-results.ts'
 
-/** An int key and a blob of 1000 bytes are a mutation of 1042. */
+/** The size of one hint. An int key and a blob of 1000 bytes make a mutation of 1042 bytes. */
 export const bytesPerHint = computeHintBytes(1042, 864_000)
 export const hintCapBytes = 4 * 2 ** 20
 export const hintWindowSeconds = 40
-/** Bytes a second: delivery outlasts the window. */
+/** A throttle in bytes per second, low enough that delivery takes longer than the hint window. */
 export const slowHintThrottle = 8 * 1024
 
 const defaultSettings: HintSettings = {

@@ -1,4 +1,7 @@
-/** What becomes of hints for a node behind a slow link: their bytes, their delivery, the cap, and a second outage. */
+/**
+ * Lab experiments on hints for a node behind a slow link: their size, their delivery time, the size cap, and a second
+ * outage.
+ */
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -8,11 +11,13 @@ import type { LabResults } from './lab-results.ts'
 import { countRows, executeCql } from './native-protocol.ts'
 import type { NodeName, SlowLinkCluster } from './slow-link-cluster.ts'
 
-/** Hints are counted on the disk, so they have to get there soon. */
+/** Hints are measured on disk, so they must be flushed quickly. */
 const fastFlushSetting = 'hints_flush_period: 500ms'
 const blob = 'ab'.repeat(1000)
 
-/** Writes rows with keys from `first` on; the bytes of hints that the coordinator has more afterwards. */
+/**
+ * Writes rows with consecutive keys from `firstKey`, and returns the growth of the coordinator's hint files in bytes.
+ */
 async function measureHintBytes(
   { getConnection, home }: SlowLinkCluster,
   name: NodeName,
@@ -36,7 +41,9 @@ export const getSingleOutageSettings = (name: NodeName) => [
   ...(name === 'near2' ? [`max_hints_size_per_host: ${hintCapBytes}B`] : []),
 ]
 
-/** near1 stores and delivers as shipped; near2 has a cap. */
+/**
+ * Measures hints in one outage. near1 stores and delivers hints with the default settings, and near2 has a size cap.
+ */
 export async function measureSingleOutage(cluster: SlowLinkCluster): Promise<Pick<LabResults, 'hints' | 'cap'>> {
   const [writes, furtherWrites] = [10_000, 1000]
   await cluster.stopFar()
@@ -61,12 +68,15 @@ export const getSecondOutageSettings = (name: NodeName) => [
   fastFlushSetting,
   `max_hint_window: ${hintWindowSeconds}s`,
   `hinted_handoff_throttle: ${slowHintThrottle / 1024}KiB`,
-  // The file that is being sent does not count: others have to wait behind it.
+  // The hint file that is being sent does not count, so other files must be queued behind it.
   'max_hints_file_size: 1MiB',
   `hint_window_persistent_enabled: ${name === 'near1'}`,
 ]
 
-/** The far node is lost again while hints older than the window wait for it. near2 is the control. */
+/**
+ * Stops the far node a second time while hints older than the hint window are still pending for it. near2 is the
+ * control.
+ */
 export async function measureSecondOutage(cluster: SlowLinkCluster): Promise<LabResults['secondOutage']> {
   const [firstWrites, writes] = [3000, 500]
   const nearNodes = ['near1', 'near2'] as const

@@ -1,6 +1,6 @@
-/** The measurements that the latency lab records for one Cassandra version. */
+/** Type of the measurements that the latency lab records for one Cassandra version. */
 
-/** Of one release; see latency-lab.ts. */
+/** The results for one Cassandra version, recorded by latency-lab.ts. */
 export interface LabResults {
   readonly version: string
   readonly delayMillis: number
@@ -10,6 +10,7 @@ export interface LabResults {
     readonly level: string
     readonly serial?: string
     readonly paxos?: string
+    /** The latency that Foretell predicted. */
     readonly foretoldMs: number
     readonly measuredMs: number
   }[]
@@ -24,7 +25,7 @@ export interface LabResults {
     readonly isPersistent: boolean
     readonly firstWrites: number
     readonly outageSeconds: number
-    /** From the beginning of the first outage. */
+    /** The start of the second outage, measured from the start of the first. */
     readonly afterSeconds: number
     readonly writes: number
     readonly hinted: number

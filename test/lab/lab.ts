@@ -1,12 +1,12 @@
 /**
- * The lab: six real nodes in two datacenters, uneven on purpose; nodes are killed one after another, and once the
- * survivors have noticed, every operation and level is asked of one coordinator in each datacenter and compared with
- * what we say it answers.
+ * The node failure lab. It starts six real nodes in two deliberately uneven datacenters and kills nodes one after
+ * another. Once the surviving nodes have detected a failure, it sends every operation at every consistency level to one
+ * coordinator in each datacenter and compares the responses with Foretell's predictions.
  *
  *     node test/lab/run.mjs 5.0.9 4.1.10
  *
- * Needs Java 11 or 17, Maven, the loopback addresses 127.0.0.11 to 16 and about 4 GB. Ends what it started, also when
- * it fails; gives up after twelve minutes a release.
+ * Requires Java 11 or 17, Maven, the loopback addresses 127.0.0.11 to 127.0.0.16, and about 4 GB. It stops the nodes
+ * that it started, even after an error, and times out after twelve minutes per version.
  */
 
 import type { ChildProcess } from 'node:child_process'
@@ -61,14 +61,14 @@ const keyspaces: { name: string; replication: RingReplication }[] = [
   { name: 'nts35', replication: createNtsReplication({ dc1: 3, dc2: 5 }) },
   { name: 'simple3', replication: { kind: 'simple', rf: { total: 3, transient: 0 } } },
 ]
-/** Lost one after another: what is lost stays lost. */
+/** The nodes to kill in each step. Killed nodes stay down. */
 const failureSteps = [[], ['node3'], ['node2'], ['node6']]
 /**
- * Keys to choose from: an LWT takes a key that none had before, for an unfinished round would be finished first; a
- * batch needs two partitions.
+ * The number of keys to choose from. Each LWT needs an unused key, because it would first complete any unfinished Paxos
+ * round. A batch needs two partitions.
  */
 const keyCount = 3000
-/** Replica sets of each keyspace that are asked for. */
+/** The number of replica sets that are queried per keyspace. */
 const maxReplicaSets = 6
 
 const checkDeadline = (start: number, minutes: number) => {
@@ -81,7 +81,8 @@ function formatReplicationMap(replication: RingReplication): string {
 }
 
 /**
- * Until each survivor sees exactly the survivors: a write at ALL with every node a replica names how many are alive.
+ * Waits until each surviving node sees exactly the survivors as up. When every node is a replica, a failed write at ALL
+ * reports how many are alive.
  */
 async function waitForFailureDetection(survivors: readonly Connection[], alive: number, start: number): Promise<void> {
   for (const connection of survivors) {
@@ -126,7 +127,7 @@ function formatReply(reply: Reply): string {
   return reply.code === 0x2200 ? 'refused' : `error ${reply.code.toString(16)} ${reply.message}`
 }
 
-/** Which of several short datacenters EACH_QUORUM names is arbitrary. */
+/** Lists all acceptable responses. When several datacenters lack replicas, EACH_QUORUM names an arbitrary one. */
 function listPossibleResponses(requirements: readonly Requirement[], view: CoordinatorView): ReadonlySet<string> {
   const responses = new Set([formatPrediction(evaluateRequirements(requirements, view))])
   for (const requirement of requirements) {
@@ -152,13 +153,13 @@ const statementBuilders: {
   read: (keyspace, key) => `SELECT v FROM ${keyspace}.t WHERE id = ${key}`,
   write: (keyspace, key) => `INSERT INTO ${keyspace}.t (id, v) VALUES (${key}, 1)`,
   counter: (keyspace, key) => `UPDATE ${keyspace}.c SET n = n + 1 WHERE id = ${key}`,
-  // A batch of one partition is an ordinary write: it needs no batchlog.
+  // A batch with only one partition is an ordinary write and needs no batchlog.
   batch: (keyspace, key, secondKey) =>
     `BEGIN BATCH INSERT INTO ${keyspace}.t (id, v) VALUES (${key}, 1) INSERT INTO ${keyspace}.t (id, v) VALUES (${secondKey}, 1) APPLY BATCH`,
   lwt: (keyspace, key) => `UPDATE ${keyspace}.l SET v = 1 WHERE id = ${key} IF v != 2`,
 }
 
-/** For each replica set of a keyspace, keys that have it. */
+/** Groups keys by their replica set in a keyspace. */
 function groupKeysByReplicaSet(
   replication: RingReplication,
 ): ReadonlyMap<string, { readonly replicas: readonly number[]; readonly unused: number[] }> {
@@ -210,7 +211,8 @@ async function compareResponses(
               return formatReply(await connection.query(cql, (commitLevel ?? level) as WireLevel, serial))
             }
             let actual = await send()
-            // A busy machine lets requests wait too long, or takes a node for dead; what is lost stays so.
+            // On a busy machine, requests time out or a live node is marked down. Retry, because a real failure
+            // persists.
             for (
               let retries = 4;
               retries > 0 && !predicted.has(actual) && /^(?:timeout|unavailable)/.test(actual);
@@ -243,7 +245,7 @@ async function runLab(version: string): Promise<number> {
   await withNodes(async () => {
     const connections = new Map<string, Connection>()
     for (const [i, node] of nodes.entries()) {
-      // One after another: nodes that start together may not see each other's tokens in time.
+      // Start the nodes one at a time. Nodes that start together may not see each other's tokens in time.
       children.set(
         node.name,
         startNode(version, home, node, { seeds: ['127.0.0.11', '127.0.0.14'], jmxPort: 17190 + i }),

@@ -1,7 +1,7 @@
 /**
- * How long requests really take over a link with a delay, and what really becomes of hints, beside what is foretold.
- * Fails where they disagree; with UPDATE=1 it writes test/conformance/time/lab/VERSION.json, which the documentation's
- * table and a test are made of. For releases from 4.1 on.
+ * The latency lab. It measures request latencies and hint behavior over a delayed link, and fails if they contradict
+ * the predictions. With UPDATE=1 it writes test/conformance/time/lab/VERSION.json, the input of a test and of the table
+ * in the documentation. Supports Cassandra 4.1 and later.
  *
  *     node test/lab/run.mjs --latency 5.0.9 4.1.10
  */
@@ -47,7 +47,9 @@ const paxosRequests: readonly LabRequest[] = (['SERIAL', 'LOCAL_SERIAL'] as cons
 ])
 
 let nextKey = 0
-/** A fresh key for each: an unfinished round of another would be finished first. */
+/**
+ * Creates a statement with an unused key, because a request would first complete any unfinished Paxos round on its key.
+ */
 function createStatement(operation: TimedOperation): string {
   const key = nextKey++
   switch (operation) {
@@ -67,7 +69,7 @@ function createStatement(operation: TimedOperation): string {
   }
 }
 
-/** The shortest of some: what a busy machine adds is not the link's. */
+/** Returns the fastest of several runs in milliseconds, to exclude delays that come from a busy machine. */
 async function measureMinLatency(connection: Connection, { operation, level, serial }: LabRequest): Promise<number> {
   let minMillis = Number.POSITIVE_INFINITY
   for (let round = 0; round < 12; round++) {
@@ -104,7 +106,9 @@ async function measureRequests(
   return rows
 }
 
-/** The dynamic snitch may send a read at ONE across the link for minutes: a floor is what happens where it does not. */
+/**
+ * The dynamic snitch may send reads at ONE across the link for minutes. The minimum latency assumes that it does not.
+ */
 const staticSnitchSetting = 'dynamic_snitch: false'
 
 async function runLab(version: string): Promise<LabResults> {

@@ -1,4 +1,4 @@
-/** docs/measured-times.md: what the lab measured beside what is foretold, made of the results that are committed. */
+/** Generates docs/measured-times.md, which compares the lab's committed measurements with the predictions. */
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -17,7 +17,10 @@ interface MeasurementComparison {
   readonly unit: string
   readonly predicted: number
   readonly measured: number
-  /** `above`: more than the margin over a floor, as on a busy machine. That refutes no floor. */
+  /**
+   * `above` means that the measurement exceeds a lower bound by more than the margin, as on a busy machine. That does
+   * not refute the bound.
+   */
   readonly verdict: 'agrees' | 'above' | 'refuted'
 }
 type Measurement = Omit<MeasurementComparison, 'verdict'>
@@ -29,7 +32,9 @@ const createMeasurement = (what: string, unit: string, predicted: number, measur
   measured,
 })
 
-/** Files of hints have a header each, which is not foretold. */
+/**
+ * Compares with an exact prediction. The small margin allows for the header of each hint file, which is not predicted.
+ */
 const compareExact = (measurement: Measurement): MeasurementComparison => ({
   ...measurement,
   verdict:

@@ -1,21 +1,23 @@
 /**
- * Hosts as network namespaces with the tunnels of their own WireGuard files, joined by one bridge that stands for the
- * network between them. Tunnels are cut where a real one is lost: out there, without a word to anybody.
+ * Sets up hosts as network namespaces, each with the tunnels of its own WireGuard file. One bridge connects them and
+ * acts as the underlay. A tunnel is cut the way a real one fails: in the underlay, with no notification to either end.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 export interface LabHosts {
-  /** What a command is put behind to run on the host. */
+  /** Returns the prefix that runs a command on the host. */
   getCommandPrefix(host: string): readonly string[]
   cutTunnel(a: string, b: string): void
   restoreTunnel(a: string, b: string): void
-  /** The whole host is off the network. */
+  /** Takes the whole host off the network. */
   disconnectHost(host: string): void
 }
 
-/** Namespaces are made by run.mjs, which also takes them away; this process runs in the first of them. */
+/**
+ * Returns the name of a namespace. run.mjs creates and deletes the namespaces, and this process runs in the first one.
+ */
 const getNamespaceName = (index: number) => `foretell-lab${index}`
 
 function run(argv: readonly string[]): void {
@@ -23,7 +25,10 @@ function run(argv: readonly string[]): void {
   if (status !== 0) throw new Error(`${argv.join(' ')}: ${stderr}`)
 }
 
-/** `files`: the text of each host's wg0.conf. `outside`: its address on the bridge. */
+/**
+ * Configures the hosts and brings up their tunnels. `files` has each host's wg0.conf, and `underlayAddresses` has its
+ * address on the bridge.
+ */
 export function setUpHosts(
   home: string,
   files: ReadonlyMap<string, string>,
@@ -46,12 +51,15 @@ export function setUpHosts(
   }
   mkdirSync(home, { recursive: true, mode: 0o700 })
   for (const [i, text] of [...files.values()].entries()) {
-    // All wireguard-go of a machine share a folder of sockets: each interface has a name of its own.
+    // All wireguard-go processes on a machine share one socket folder, so each interface needs a unique name.
     const file = join(home, `lab${1 + i}.conf`)
     writeFileSync(file, text, { mode: 0o600 })
     run([...getCommandPrefix(hosts[i]!), 'wg-quick', 'up', file])
   }
-  /** Packets for the other go to a card that nobody has: WireGuard sends past a route that forbids them. */
+  /**
+   * Changes the neighbor entries of two hosts for each other. A tunnel is cut by sending its packets to a nonexistent
+   * MAC address, because WireGuard bypasses a route that prohibits them.
+   */
   const changeNeighborEntries = (a: string, b: string, change: readonly string[]) => {
     for (const [from, to] of [
       [a, b],

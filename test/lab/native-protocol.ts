@@ -1,5 +1,6 @@
 /**
- * As much of CQL's native protocol (version 4) as the lab needs: one connection, one request at a time, errors in full.
+ * A minimal client for version 4 of the CQL native protocol, for the lab: one connection, one request at a time, and
+ * detailed errors.
  */
 import { connect, type Socket } from 'node:net'
 
@@ -44,8 +45,8 @@ export interface Login {
 }
 
 /**
- * Connects and starts up; fails when the node does not answer within the time, or refuses the login. As with drivers,
- * a login is sent only to a node that asks for one.
+ * Connects to a node and completes the handshake. Throws if the node does not respond in time or rejects the login.
+ * Like a driver, it sends credentials only if the node requests them.
  */
 export async function openConnection(
   host: string,
@@ -55,7 +56,7 @@ export async function openConnection(
 ): Promise<Connection> {
   const socket = await new Promise<Socket>((resolve, reject) => {
     const opening = connect({ host, port, timeout: timeoutMillis }, () => {
-      // Silence counts only while a reply is awaited.
+      // The timeout applies only while a reply is pending.
       opening.setTimeout(0)
       resolve(opening)
     })
@@ -118,14 +119,14 @@ function encodeLongString(text: string): Buffer {
   return Buffer.concat([length, Buffer.from(text)])
 }
 
-/** The body of the answer; what the node refuses is an error. */
+/** Executes a statement and returns the body of the reply. Throws if the node returns an error. */
 export async function executeCql(connection: Connection, cql: string, level: WireLevel = 'ONE'): Promise<Buffer> {
   const reply = await connection.query(cql, level)
   if (reply.kind === 'error') throw new Error(`${cql}: ${reply.message}`)
   return reply.body
 }
 
-/** How many rows there are of `TABLE WHERE …`: the answer ends with its only value. */
+/** Counts the rows selected by `from`, which has the form `TABLE WHERE …`. The count is the last value in the reply. */
 export async function countRows(connection: Connection, from: string, level: WireLevel): Promise<number> {
   const body = await executeCql(connection, `SELECT count(*) FROM ${from}`, level)
   return Number(body.readBigInt64BE(body.length - 8))

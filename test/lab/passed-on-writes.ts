@@ -1,9 +1,13 @@
 /**
- * What servers may answer where they choose. A read that is not confined to a datacenter goes to whoever answered
- * quickest, and a joining datacenter answers that there is nothing. Writes are passed on by others. A write to another datacenter goes to one of its copies, which hands it to the others
- * there; a counter is led by one copy of the coordinator's own datacenter. Which one is chance, and a lost tunnel is no
- * reason against it: gossip goes round by others, so that both ends count as alive. Such an answer may be either.
- * Measured by this lab; sources: StorageProxy.sendToHintedReplicas, StorageProxy.findSuitableReplica.
+ * Computes the possible results of requests for which Cassandra makes a nondeterministic choice.
+ *
+ * A read that is not restricted to one datacenter goes to the replicas that responded fastest, and a joining datacenter
+ * responds with no data. A write to a remote datacenter goes to one replica, which forwards it to the others there. A
+ * counter write is led by one replica in the coordinator's datacenter. That replica is chosen at random, even if its
+ * tunnel is down: gossip travels through other nodes, so both ends still count as up. Such a request may succeed or
+ * fail.
+ *
+ * Measured by this lab. Sources: StorageProxy.sendToHintedReplicas, StorageProxy.findSuitableReplica.
  */
 import type { KeyspaceSpec, Request } from '../model-check/described-cluster.ts'
 import {
@@ -22,7 +26,7 @@ export interface RequestDuringFailure {
   readonly failure: ModelFailure
 }
 
-/** Whether the request is served, for every choice that the servers have: true, false, or both. */
+/** Returns whether the request succeeds, over all choices that the servers can make: true, false or both. */
 export function listPossibleResults(
   context: RequestDuringFailure,
   coordinator: string,
@@ -47,14 +51,17 @@ export function listPossibleResults(
   )
 }
 
-/** Whoever news of comes, over however many others. */
+/** Finds the nodes that a node considers up: all whose gossip reaches it, directly or through other nodes. */
 function findNodesConsideredUp({ model, failure }: RequestDuringFailure, from: string): ReadonlySet<string> {
   const visited = new Set([from])
   for (const name of visited) for (const next of getReachableNodes(model, failure, name)) visited.add(next)
   return visited
 }
 
-/** For each choice of who passes the write on in the other datacenters: the copies that take it and can say so. */
+/**
+ * Lists, for each choice of forwarders in the remote datacenters, the replicas that receive the write and can
+ * acknowledge it.
+ */
 function listDeliveries(
   context: RequestDuringFailure,
   from: string,

@@ -1,6 +1,7 @@
 /**
- * Plans of `foretell plan` followed on real nodes, with writes and reads after every restart and step: TLS between
- * two nodes, a datacenter with a third one, then logins. What a plan says of steps out of order is tried, too.
+ * Carries out plans from `foretell plan` on real nodes, with writes and reads after every restart and step. It enables
+ * TLS between two nodes, adds a datacenter with a third node, and then enables authentication. It also verifies what a
+ * plan says about steps that are done out of order.
  */
 
 import { join } from 'node:path'
@@ -23,15 +24,15 @@ import {
 } from './planned-cluster.ts'
 import { type ExperimentReporter, readNodeOutput } from './restart-lab.ts'
 
-/** What the operator adds to a step. */
+/** The actions that an operator adds to a step. */
 interface StepHooks {
-  /** Nodes that the step says clients cannot use yet. */
+  /** A node that clients cannot use yet, according to the step. */
   readonly without?: string
   readonly before?: () => Promise<void>
   readonly after?: () => Promise<void>
 }
 
-/** `byHand` goes by the first words of steps; one that no step has is an error. */
+/** Carries out a plan. `hooks` is keyed by the first words of a step, and a key that matches no step is an error. */
 async function executePlan(
   cluster: PlanCluster,
   plan: Plan,
@@ -61,7 +62,10 @@ async function executePlan(
   }
 }
 
-/** What is wrong where a statement is not refused with these words. */
+/**
+ * Runs a statement that must be rejected with a matching message. Returns what happened instead, or undefined if it
+ * was.
+ */
 async function checkRejected(messagePattern: RegExp, cql: string, login?: Login): Promise<string | undefined> {
   const reply = await waitUntil('db1 answers', () =>
     withClientConnection('db1', login, connection => connection.query(cql, 'ONE')),

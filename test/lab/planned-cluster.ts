@@ -1,6 +1,6 @@
 /**
- * Real nodes that run on the files of a workspace, and an operator who does to them what a plan says: writes its
- * files, runs its statements and commands, restarts its batches. On the loopback addresses 127.0.0.41 to 43.
+ * Runs real nodes on the files of a workspace and acts as the operator of a plan: writes its files, runs its statements
+ * and commands, and restarts its batches. Uses the loopback addresses 127.0.0.41 to 127.0.0.43.
  */
 
 import type { ChildProcess } from 'node:child_process'
@@ -26,15 +26,18 @@ export interface PlanCluster {
   readonly version: string
   readonly home: string
   readonly running: Map<string, ChildProcess>
-  /** What a node finds at its next start. */
+  /** The files that a node reads at its next start. */
   files: ClusterState
-  /** What clients send where they are asked. */
+  /** The credentials that clients send when a node requests them. */
   login: Login | undefined
-  /** Rows that were acknowledged. */
+  /** The number of rows whose writes were acknowledged. */
   rowCount: number
 }
 
-/** Of db1, db2 and db3, as the workspace has it: nodes on loopback would be taken for a cluster each. */
+/**
+ * Returns the address of db1, db2 or db3 in the workspace. It is not a loopback address, because Foretell would treat
+ * each loopback node as a separate cluster.
+ */
 export const getWorkspaceAddress = (name: string) => `10.20.0.4${name.at(-1)}`
 const mapToLoopback = (text: string) => text.replaceAll('10.20.0.', '127.0.0.')
 const getLaunchOptions = (name: string) => ({
@@ -50,7 +53,7 @@ const schema = [
   ),
 ]
 
-/** Two nodes of dc1 that serve, each with a copy of everything. */
+/** Starts two nodes in dc1, each a replica of all data, and waits until they serve requests. */
 export async function startPlanCluster(version: string): Promise<PlanCluster> {
   const names = ['db1', 'db2']
   const nodeFiles = names.flatMap((name, index) => {
@@ -78,7 +81,7 @@ export async function startPlanCluster(version: string): Promise<PlanCluster> {
   return cluster
 }
 
-/** Stops a node where it runs, and starts it on these files; whether it comes up. */
+/** Stops a node if it is running and starts it with the given files. Returns whether it starts. */
 export async function tryRestartNode(
   { version, home, running }: PlanCluster,
   name: string,
@@ -117,7 +120,10 @@ export async function withClientConnection<T>(
 
 export const allRows = 'shop.t WHERE bucket = 0'
 
-/** Each of these nodes takes a write at ALL, so it reaches every replica, and finds all rows at LOCAL_QUORUM. */
+/**
+ * Asserts that each node can write at ALL, which shows that it reaches every replica, and reads all rows at
+ * LOCAL_QUORUM.
+ */
 export async function assertNodesServe(
   cluster: PlanCluster,
   names: Iterable<string> = cluster.running.keys(),
@@ -134,7 +140,10 @@ export async function assertNodesServe(
   }
 }
 
-/** What an action says in words alone is left to the caller. `meanwhile` is asked after each batch. */
+/**
+ * Executes a plan action and calls `afterBatch` after each restart batch. Instructions that are only prose are left to
+ * the caller.
+ */
 export async function executeAction(
   cluster: PlanCluster,
   action: StepAction,
@@ -154,7 +163,10 @@ export async function executeAction(
     }
 }
 
-/** `each node of dc2` are those of the datacenter; where none is named, all. */
+/**
+ * Resolves a target such as `each node of dc2` to the nodes of that datacenter, or to all nodes if it names no
+ * datacenter.
+ */
 function resolveTargetNodes({ files: { cluster } }: PlanCluster, target: string): readonly string[] {
   const named = cluster.nodes.filter(({ location }) => target.includes(knownValue(location.datacenter)!))
   return (named.length > 0 ? named : cluster.nodes).map(({ name }) => name)

@@ -1,6 +1,6 @@
 /**
- * The committed edits (test/conformance/changes/restarts.json) done again: a node with data is stopped, edited and
- * started, and whether it refuses is compared with `foretell diff` and with the words that were recorded.
+ * Replays the recorded edits in test/conformance/changes/restarts.json. For each edit, a node with data is stopped,
+ * edited and restarted. Whether it starts is compared with `foretell diff`, and its error with the recorded message.
  */
 import type { ChildProcess } from 'node:child_process'
 import { execFileSync } from 'node:child_process'
@@ -18,12 +18,15 @@ import {
 } from './cassandra-node.ts'
 import { executeCql, openConnection } from './native-protocol.ts'
 
-/** What one experiment was to show, and what went otherwise. */
+/** Reports an experiment: what it was meant to show and, if it failed, what happened instead. */
 export type ExperimentReporter = (description: string, mismatch?: string) => void
 
 export const storePassword = 'cassandra'
 
-/** A store with one key pair, which is its own authority: keystore and truststore of every node. */
+/**
+ * Returns the path of a store with one self-signed key pair, and creates it if needed. Every node uses it as keystore
+ * and truststore.
+ */
 export function ensureKeystore(): string {
   const path = `${process.cwd()}/.cache/lab/keystore.jks`
   if (existsSync(path)) return path
@@ -37,7 +40,7 @@ export function ensureKeystore(): string {
 
 export const readNodeOutput = (folder: string) => readFileSync(join(folder, 'output.txt'), 'utf8')
 
-/** Whether a node comes to serve clients, or ends first. */
+/** Waits until a node either serves clients (true) or exits (false). */
 export async function waitForStartup(child: ChildProcess, folder: string): Promise<boolean> {
   await waitUntil(
     `the node in ${folder} starts or ends`,
@@ -46,7 +49,10 @@ export async function waitForStartup(child: ChildProcess, folder: string): Promi
   return !hasExited(child)
 }
 
-/** The recorded files name the folders of a package: here they lie in the node's own. */
+/**
+ * Starts a node with recorded files. Their paths refer to a package installation, and are redirected to the node's
+ * folder.
+ */
 function launchWithRecordedFiles(version: string, folder: string, textIds: RecordedRestart['after']): ChildProcess {
   const files = Object.entries(textIds).map(([name, id]) => {
     const text = textsById[id]!.replaceAll('/var/lib/cassandra', folder).replace(
@@ -63,7 +69,10 @@ function launchWithRecordedFiles(version: string, folder: string, textIds: Recor
   })
 }
 
-/** Runs a new node on the files before an edit, gives it a row, and stops it as the edit asks. */
+/**
+ * Starts a new node with the files from before an edit, writes a row, and stops or kills the node as the edit
+ * specifies.
+ */
 async function createNodeData({ release: version, before, name }: RecordedRestart, folder: string): Promise<void> {
   const child = launchWithRecordedFiles(version, folder, before)
   if (!(await waitForStartup(child, folder))) throw new Error(`the node does not start before the edit: see ${folder}`)
@@ -82,12 +91,12 @@ function describeMismatch(edit: RecordedRestart, hasStarted: boolean, output: st
   const [predictedError] = predictStartupErrors(edit)
   if (hasStarted) return predictedError && `it starts, and foretold was: ${predictedError}`
   if (!predictedError) return `it refuses, and that was not foretold: ${output.slice(-600)}`
-  // Paths of sstables differ from run to run.
+  // SSTable paths differ from run to run.
   const expectedText = edit.message?.split(/[/…]/)[0] ?? ''
   return output.includes(expectedText) ? undefined : `it refuses, but not with "${expectedText}": ${output.slice(-600)}`
 }
 
-/** `every`: 1 for all edits of the release, 8 for every eighth. */
+/** Replays the recorded edits of a version. `stride` is 1 for all edits, or 8 for every eighth. */
 export async function runRestartLab(version: string, stride: number, observe: ExperimentReporter): Promise<void> {
   const home = `${process.cwd()}/.cache/lab/restarts-${version}`
   const folder = join(home, 'node')

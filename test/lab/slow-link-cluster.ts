@@ -1,4 +1,7 @@
-/** Two nodes in dc1 and one behind a slow link in dc2, on the loopback addresses 127.0.0.21 to 23 and 33. */
+/**
+ * A lab cluster with two nodes in dc1 and one node behind a slow link in dc2. Uses the loopback addresses 127.0.0.21 to
+ * 127.0.0.23, and 127.0.0.33.
+ */
 import type { ChildProcess } from 'node:child_process'
 import { join } from 'node:path'
 import {
@@ -16,7 +19,7 @@ import { startDelayedLink } from './delayed-link.ts'
 import { type Connection, executeCql } from './native-protocol.ts'
 
 export const delayMillis = 80
-/** Every node of a datacenter has everything: whoever coordinates is a replica. */
+/** Every node is a replica of all data, so the coordinator is always a replica. */
 export const replicationFactors = { dc1: 2, dc2: 1 }
 
 const relayAddress = '127.0.0.33'
@@ -32,7 +35,7 @@ export interface SlowLinkCluster {
   readonly home: string
   readonly getConnection: (name: NodeName) => Connection
   readonly nodetool: (name: NodeName, ...command: string[]) => Promise<string>
-  /** Both resolve once the near nodes have noticed. */
+  /** `stopFar` and `startFar` resolve once the near nodes have detected the change. */
   readonly stopFar: () => Promise<void>
   readonly startFar: () => Promise<void>
 }
@@ -50,7 +53,7 @@ const getLaunchOptions = (name: NodeName) => ({
   javaOptions: [skipGossipWaitOption],
 })
 
-/** Starts empty nodes with further lines of cassandra.yaml, and ends them when the work is done. */
+/** Starts empty nodes with additional cassandra.yaml lines, runs `work`, and kills the nodes. */
 export async function withSlowLinkCluster<T>(
   version: string,
   getSettings: (name: NodeName) => readonly string[],

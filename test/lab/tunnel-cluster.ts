@@ -1,4 +1,6 @@
-/** The cluster of the tunnel lab: three nodes and two, each datacenter behind a gateway that runs no Cassandra. */
+/**
+ * The cluster of the tunnel lab: datacenters of three and two nodes, each behind a gateway that does not run Cassandra.
+ */
 import type { ClusterSpec, NodeSpec } from '../model-check/described-cluster.ts'
 import { createGatewayMesh } from '../model-check/random-mesh.ts'
 

@@ -1,10 +1,12 @@
 /**
- * Five real nodes in two datacenters, each in a network namespace of its own behind real WireGuard tunnels and two
- * gateways, configured by the very files that are foretold from. A datacenter joins and is read from before and after
- * `nodetool rebuild`, a tunnel is lost, a gateway is lost, and hints are looked for: what the servers answer is compared
- * with the model of test/model-check and with the product.
+ * The tunnel lab. It runs five real nodes in two datacenters, each in its own network namespace, behind real WireGuard
+ * tunnels and two gateways. The hosts are configured by the same files that Foretell analyzes.
  *
- * Started by run.mjs within the namespace that stands for the network; skipped where there are no namespaces.
+ * A datacenter joins and is read before and after `nodetool rebuild`. Then a tunnel fails, a gateway fails, and the
+ * hints are inspected. The servers' responses are compared with the reference model in test/model-check and with
+ * Foretell.
+ *
+ * run.mjs starts this lab in the namespace that acts as the underlay, and skips it if namespaces are unavailable.
  */
 import type { ChildProcess } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
@@ -28,7 +30,7 @@ const version = process.argv[2] ?? '5.0.9'
 const home = `${process.cwd()}/.cache/lab/tunnels-${version}`
 const start = performance.now()
 const formatElapsed = () => `${((performance.now() - start) / 1000).toFixed(0)} s`
-/** The whole of it; a server that hangs does not hold the lab up. */
+/** The time limit for the whole lab, so that a hung server cannot block it. */
 const maxMinutes = 12
 
 const cluster = tunnelCluster
@@ -49,7 +51,7 @@ function getNodeOptions(hosts: LabHosts, name: string): NodeOptions {
     settings: [
       'hinted_handoff_disabled_datacenters: [dc2]',
       'hints_flush_period: 1s',
-      // Whom a lost tunnel hides is not noticed by gossip, which goes round by others: requests wait for their time.
+      // Gossip travels through other nodes and does not detect a failed tunnel, so requests wait until they time out.
       ...['read', 'write', 'counter_write', 'cas_contention', 'range']
         .map(kind => `${kind}_request_timeout: 1500ms`)
         .map(line => line.replace('cas_contention_request_timeout', 'cas_contention_timeout')),
@@ -78,14 +80,14 @@ async function execute(cql: string, level: WireLevel = 'ONE', coordinator = 'd1n
   if (reply.kind === 'error') throw new Error(`${cql}: ${reply.message}`)
 }
 
-/** Until every node has the same schema: one that lacks a table answers for it with an error. */
+/** Waits until all nodes have the same schema. A node that lacks a table returns an error for it. */
 async function waitForSchemaAgreement(): Promise<void> {
   for (;;) {
     checkDeadline()
     const versions = new Set<string>()
     for (const connection of connections.values()) {
       const reply = await connection.query('SELECT schema_version FROM system.local', 'ONE')
-      // The row's only value ends the answer.
+      // The only value of the row is at the end of the reply.
       if (reply.kind === 'ok') versions.add(reply.body.subarray(-16).toString('hex'))
     }
     if (versions.size === 1) return
@@ -93,12 +95,12 @@ async function waitForSchemaAgreement(): Promise<void> {
   }
 }
 
-/** Rows that are written before anything is asked. */
+/** The number of rows that are written before the first query. */
 const keyCount = 2000
-/** Replica sets of a keyspace that are asked for. */
+/** The number of replica sets that are queried per keyspace. */
 const maxReplicaSets = 3
 
-/** Keys with the same replicas, by the model's own placement. */
+/** Keys that have the same replicas, according to the reference model's placement. */
 interface KeyPool {
   readonly replicas: readonly Replica[]
   readonly keys: number[]
@@ -121,7 +123,8 @@ function createKeyPools(keyspace: KeyspaceSpec): readonly KeyPool[] {
 const pools = new Map(cluster.keyspaces.map(keyspace => [keyspace.name, createKeyPools(keyspace)]))
 
 /**
- * Each request takes another key: a read may repair what it read, and a transaction finishes what another left undone.
+ * Returns a different key for each request, because a read may repair the row that it reads, and a transaction
+ * completes an unfinished earlier one.
  */
 function takeNextKey({ keys }: KeyPool): number {
   const key = keys.shift()!
@@ -143,11 +146,11 @@ let retryCount = 0
 
 interface ObservedResult {
   readonly succeeded: boolean
-  /** Another choice of the servers would have answered otherwise. */
+  /** Whether a different choice by the servers would have given a different result. */
   readonly isNondeterministic: boolean
 }
 
-/** One key of each replica set, asked of one coordinator. */
+/** Sends a request to one coordinator for one key of each replica set. */
 async function queryCoordinator(
   context: RequestDuringFailure,
   coordinator: string,
@@ -161,7 +164,7 @@ async function queryCoordinator(
     const isSuccess = (response: Reply) =>
       response.kind === 'ok' && (operation !== 'read' || response.body.includes('written'))
     let reply = await send()
-    // A busy machine lets requests wait too long, or takes a node for dead; what is cut off stays so.
+    // On a busy machine, requests time out or a live node is marked down. Retry, because a real failure persists.
     for (let retries = 4; retries > 0 && reply.kind === 'error' && !possible.has(false); retries--) {
       retryCount++
       await pause(1000)
@@ -169,7 +172,7 @@ async function queryCoordinator(
     }
     const succeeded = isSuccess(reply)
     results.push({ succeeded, isNondeterministic: possible.size > 1 })
-    // Every copy was written here: where one may have missed the write, a server may find it all the same.
+    // The lab wrote to every replica, so a server may find the row even where the model allows for a missed write.
     if (possible.has(succeeded) || (succeeded && model.cluster.joiningDatacenter)) continue
     mismatchCount++
     const replyText =
@@ -180,10 +183,10 @@ async function queryCoordinator(
   return results
 }
 
-/** What was found on the way through one situation. */
+/** The counters for one scenario. */
 interface Tally {
   responses: number
-  /** Requests whose answer depends on a choice of the servers. */
+  /** The number of requests whose result depends on a choice by the servers. */
   nondeterministic: number
 }
 
@@ -214,11 +217,14 @@ async function compareScenario(
   )
 }
 
-/** Chance is an excuse only where the product says so, too. */
+/** A nondeterministic result is acceptable only if Foretell also reports it as uncertain. */
 const isReportedAsUncertain = ({ verdict, assuming }: ReportedOutcome) =>
   verdict === 'unknown' || assuming.some(text => text.endsWith('Cassandra may choose another one'))
 
-/** Asked of every coordinator of the clients' datacenter: all at once, but one request after another of each. */
+/**
+ * Sends a request to every coordinator in the clients' datacenter and compares the results. Coordinators are queried in
+ * parallel, each with one request at a time.
+ */
 async function compareRequest(
   context: RequestDuringFailure,
   predicted: ReportedOutcome | undefined,
@@ -239,7 +245,7 @@ async function compareRequest(
   }
   const available = responses[0]!.map((_, i) => responses.some(results => results[i]!.succeeded))
   const verdict = available.every(Boolean) ? 'survives' : available.some(Boolean) ? 'partial' : 'fails'
-  // What may have missed a write is foretold to fail, and found all the same: every copy was written here.
+  // A read that may miss a write is predicted to fail, but succeeds here because the lab wrote to every replica.
   if (predicted?.verdict === verdict || (model.cluster.joiningDatacenter && predicted?.verdict === 'fails')) return
   mismatchCount++
   console.log(`  ${keyspace.name} ${formatRequest(request)}: servers ${verdict}, foretold ${predicted?.verdict}`)
@@ -250,7 +256,7 @@ const sendRequest = (coordinator: string, { level, commitLevel }: Request, cql: 
     .get(coordinator)!
     .query(cql, (commitLevel ?? level) as WireLevel, commitLevel ? (level as WireLevel) : undefined)
 
-/** Until a node no longer waits for those that are gone. */
+/** Waits until a node has marked the failed nodes as down. */
 async function waitForFailureDetection(from: string, keyspace: string): Promise<void> {
   for (;;) {
     checkDeadline()
@@ -260,7 +266,7 @@ async function waitForFailureDetection(from: string, keyspace: string): Promise<
   }
 }
 
-/** Hints that a node keeps for others; their files begin with the other's host id. */
+/** Lists the hint files that a node stores for other nodes. Each file name starts with the host id of the target. */
 function listHintFiles(name: string): readonly string[] {
   const folder = join(home, name, 'data/hints')
   return existsSync(folder) ? readdirSync(folder).filter(file => file.endsWith('.hints')) : []
@@ -316,7 +322,10 @@ async function runLab(): Promise<void> {
   await compareHints(priorHintFiles)
 }
 
-/** None for the datacenter for which they are switched off; some for a node of the other. */
+/**
+ * Checks that no hints are stored for the datacenter where they are disabled, and that some are stored for a node of
+ * the other datacenter.
+ */
 async function compareHints(priorHintFiles: number): Promise<void> {
   await pause(3000)
   const remoteHintFiles = listHintFiles('d1n1').length - priorHintFiles

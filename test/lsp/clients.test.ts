@@ -1,6 +1,6 @@
 /**
- * Clients differ: what one can do, another is not asked for. And what goes wrong on the server's side is answered with
- * nothing and logged without a word of a file.
+ * Tests that the server uses only the capabilities that a client has, and that an internal error gives an empty
+ * response and a log entry without file contents.
  */
 import { afterEach, describe, expect, test } from 'vitest'
 import { getPosition, type LspSession, type LspSessionOptions, startLspSession } from './conversation.ts'
@@ -17,7 +17,7 @@ afterEach(async () => {
 })
 
 const listMethods = (lsp: LspSession) => lsp.serverRequests.map(({ method }) => method)
-/** Globs of every watch that the client was asked for, in order. */
+/** Lists the glob patterns of all file watchers that the server registered, in order. */
 const listWatchedGlobs = (lsp: LspSession) =>
   lsp.serverRequests.flatMap(({ method, params }) => {
     if (method !== 'client/registerCapability') return []
@@ -33,26 +33,26 @@ const locate = (lsp: LspSession, path: string, word: string) => ({
   position: getPosition(lsp.disk.get(path)!, word, 1),
 })
 
-describe('folders', () => {
-  test('are those of the beginning where a client does not answer', async () => {
+describe('workspace folders', () => {
+  test("fall back to the folders from initialize if the client's request handler fails", async () => {
     const capabilities = { workspace: { workspaceFolders: true } }
     const lsp = await connect(createTwoDcFiles(), { capabilities, rejectsFolderRequests: true })
     expect(lsp.errors).toEqual([])
     expect((await lsp.open('schema.cql')).nodes).toBe(6)
   })
 
-  test('are said by rootUri where a client knows no workspace folders', async () => {
+  test('come from rootUri if the client does not support workspace folders', async () => {
     const lsp = await connect(createTwoDcFiles(), { rootUri: 'file:///workspace' })
     expect((await lsp.open('dc1/db11/cassandra.yaml')).nodes).toBe(6)
     expect(listMethods(lsp)).not.toContain('workspace/workspaceFolders')
   })
-  test('are none where nobody says any: what is open is judged alone', async () => {
+  test('can be absent, and an open file is then checked in isolation', async () => {
     const lsp = await connect(createTwoDcFiles(), { folders: [] })
     const status = await lsp.open('dc1/db11/cassandra.yaml', createNodeYaml(1, 1).replace('num_tokens', 'num_tokenz'))
     expect(status.nodes).toBe(0)
     expect(lsp.published.get('dc1/db11/cassandra.yaml')!.map(({ code }) => code)).toContain('settings/unknown-key')
   })
-  test('are asked for, and again when they change', async () => {
+  test('are requested at startup and again when they change', async () => {
     const lsp = await connect(createTwoDcFiles(), { capabilities: { workspace: { workspaceFolders: true } } })
     expect(listMethods(lsp).filter(method => method === 'workspace/workspaceFolders')).toHaveLength(1)
     const event = { added: [], removed: [] }
@@ -64,11 +64,11 @@ describe('folders', () => {
   })
 })
 
-describe('watching', () => {
+describe('file watching', () => {
   const capabilities = { workspace: { didChangeWatchedFiles: { dynamicRegistration: true } } }
   const createConfig = (name: string) => `version: 1\nnodes:\n  db11: { tokens: "${name}" }\n`
 
-  test('is asked for where the client can, folders that go included', async () => {
+  test('is registered if the client supports it, and covers deleted folders', async () => {
     const lsp = await connect(createTwoDcFiles(), { capabilities })
     expect(listWatchedGlobs(lsp)).toEqual([
       expect.stringContaining('*cassandra*'),
@@ -76,7 +76,7 @@ describe('watching', () => {
       '**/*',
     ])
   })
-  test('follows what foretell.yaml names, whatever its name means in a glob', async () => {
+  test('follows the files that foretell.yaml references, even with glob characters in their names', async () => {
     const files = { ...createTwoDcFiles(), 'ring[1].log': '', 'foretell.yaml': createConfig('ring[1].log') }
     const lsp = await connect(files, { capabilities })
     expect(listWatchedGlobs(lsp)).toContain('**/ring?1?.log')
@@ -84,17 +84,17 @@ describe('watching', () => {
     await lsp.edit('foretell.yaml', 'version: 1\n')
     expect(listMethods(lsp)).toContain('client/unregisterCapability')
   })
-  test('is done without where the client refuses after all', async () => {
+  test('is skipped if the client rejects the registration', async () => {
     const lsp = await connect(createTwoDcFiles(), { capabilities, rejectsRegistrations: true })
     expect((await lsp.open('dc1/db11/cassandra.yaml')).nodes).toBe(6)
   })
-  test('is not asked for where the client cannot', async () => {
+  test('is not registered if the client does not support it', async () => {
     const lsp = await connect({ ...createTwoDcFiles(), 'ring.log': '', 'foretell.yaml': createConfig('ring.log') })
     expect(listMethods(lsp)).not.toContain('client/registerCapability')
   })
 })
 
-describe('lenses and hints', () => {
+describe('code lenses and inlay hints', () => {
   const refreshSupport = true
   const getAvailability = async (lsp: LspSession) => {
     const range = { start: { line: 0, character: 0 }, end: { line: 99, character: 0 } }
@@ -104,11 +104,11 @@ describe('lenses and hints', () => {
     return { lenses: lenses.length > 0, hints: hints.length > 0 }
   }
 
-  test('are called stale after a pass where the client can ask for them again', async () => {
+  test('are refreshed after an analysis pass if the client supports refresh requests', async () => {
     const lsp = await connect(createTwoDcFiles(), {
       capabilities: { workspace: { codeLens: { refreshSupport }, inlayHint: { refreshSupport } } },
     })
-    // What the server asked before it answered this has been asked.
+    // Once this response arrives, the client has received all earlier server requests.
     await lsp.request('foretell/losableThings', {})
     expect(listMethods(lsp)).toEqual(
       expect.arrayContaining(['workspace/codeLens/refresh', 'workspace/inlayHint/refresh']),
@@ -117,7 +117,7 @@ describe('lenses and hints', () => {
     await basicLsp.request('foretell/losableThings', {})
     expect(listMethods(basicLsp)).toEqual([])
   })
-  test('are left out by settings that the client sends', async () => {
+  test('can be disabled by settings that the client pushes', async () => {
     const lsp = await connect(createTwoDcFiles())
     expect(await getAvailability(lsp)).toEqual({ lenses: true, hints: true })
     const settings = { foretell: { codeLenses: false, inlayHints: { enabled: false } } }
@@ -126,7 +126,7 @@ describe('lenses and hints', () => {
     await lsp.runAndWait(() => lsp.client.sendNotification('workspace/didChangeConfiguration', { settings: null }))
     expect(await getAvailability(lsp), 'without settings, as by default').toEqual({ lenses: true, hints: true })
   })
-  test('are left out by settings that the client is asked for', async () => {
+  test('can be disabled by settings that the server pulls', async () => {
     let codeLenses = true
     const lsp = await connect(createTwoDcFiles(), {
       capabilities: { workspace: { configuration: true } },
@@ -140,7 +140,7 @@ describe('lenses and hints', () => {
 })
 
 describe('edits', () => {
-  test('a snippet is one only for clients with snippets', async () => {
+  test('completions contain snippets only if the client supports them', async () => {
     const snippetSupport = true
     const getCompletionText = async (options: LspSessionOptions) => {
       const lsp = await connect(createTwoDcFiles(), options)
@@ -156,7 +156,7 @@ describe('edits', () => {
     const capabilities = { textDocument: { completion: { completionItem: { snippetSupport } } } }
     expect(await getCompletionText({ capabilities })).toBe('USE ${1:name};$0')
   })
-  test('a name that no file could hold is refused, and what is no name has none', async () => {
+  test('rename rejects an invalid new name, and a position without a renamable name', async () => {
     const lsp = await connect(createTwoDcFiles())
     const params = locate(lsp, 'schema.cql', 'dc2')
     expect(await lsp.request('textDocument/prepareRename', params)).toMatchObject({ placeholder: 'dc2' })
@@ -172,7 +172,7 @@ describe('edits', () => {
     expect(await lsp.request<unknown[]>('textDocument/references', params)).toHaveLength(4)
     expect(await lsp.request<unknown[]>('textDocument/documentHighlight', params)).toHaveLength(1)
   })
-  test('all safe fixes are one action, offered when it is asked for by name', async () => {
+  test('all safe fixes are one code action, offered when source.fixAll is requested', async () => {
     const outdatedYaml = `${createNodeYaml(1, 1)}max_hint_window_in_ms: 10800000\n`
     const lsp = await connect({ 'foretell.yaml': 'cassandra: "5.0"\n', 'db1/cassandra.yaml': outdatedYaml })
     const requestActions = (only: string[]) =>
@@ -188,14 +188,14 @@ describe('edits', () => {
   })
 })
 
-describe('commands of the server, for clients without ours', () => {
+describe('server commands for editors without the extension', () => {
   const execute = (lsp: LspSession, name: string, ...args: unknown[]) =>
     lsp.request<{ markdown?: string; problem?: string } | null>('workspace/executeCommand', {
       command: `foretell.${name}`,
       arguments: args,
     })
 
-  test('explain a rule, and say so when they do not know it', async () => {
+  test('explain a rule and report an unknown rule', async () => {
     const lsp = await connect(createTwoDcFiles(), { initializationOptions: {} })
     expect((await execute(lsp, 'explainRule', 'seeds/too-few'))!.markdown).toMatch(/^# seeds\/too-few/)
     for (const argument of ['no/such', { rule: 'seeds/too-few' }, undefined])
@@ -203,7 +203,7 @@ describe('commands of the server, for clients without ours', () => {
     expect(await execute(lsp, 'showClusterMap')).toBeNull()
     expect((await execute(lsp, 'simulate', 'rack r1'))!.markdown, 'nothing is lost').toContain('all nodes are up')
   })
-  test('show their page as a document, or as a message where the editor opens none', async () => {
+  test('show their result as a document, or as a message if the editor cannot open documents', async () => {
     const savedPages: string[] = []
     const savePage = async (name: string, text: string) => {
       savedPages.push(text)
@@ -229,7 +229,7 @@ describe('commands of the server, for clients without ours', () => {
     await execute(basicLsp, 'planRollingRestart')
     expect(messages).toEqual([expect.stringContaining('db11')])
   })
-  test('say so when the client does not apply what they change', async () => {
+  test('report when the client does not apply their edit', async () => {
     const files = { 'db1/cassandra.yaml': `${createNodeYaml(1, 1)}max_hint_window_in_ms: 10800000\n` }
     const lsp = await connect(files, { initializationOptions: {}, appliesEdits: false })
     expect((await execute(lsp, 'migrateToRelease', '5.0'))!.problem).toBe('The editor did not apply the changes.')
@@ -237,8 +237,8 @@ describe('commands of the server, for clients without ours', () => {
   })
 })
 
-describe('what goes wrong', () => {
-  test('in a feature is logged by its name and place, answered with nothing, and over with the next request', async () => {
+describe('error handling', () => {
+  test('a failing handler logs the error type and location, returns an empty result, and recovers', async () => {
     let isBroken = false
     const today = () => {
       if (isBroken) throw new RangeError('keystore_password: hunter2')
@@ -261,13 +261,13 @@ describe('what goes wrong', () => {
     ])
     expect(lsp.errors.join()).not.toContain('hunter2')
   })
-  test('while files are read leaves the open ones judged', async () => {
+  test('open files are still checked if listing the files fails', async () => {
     const listFiles = () => Promise.reject('no such thing')
     const lsp = await connect(createTwoDcFiles(), { host: { listFiles } })
     expect(lsp.errors).toEqual(['reading files: unknown error'])
     expect((await lsp.open('dc1/db11/cassandra.yaml')).nodes).toBe(1)
   })
-  test('a file that is not judged is answered with nothing', async () => {
+  test('a request for an unsupported file returns null', async () => {
     const lsp = await connect({ ...createTwoDcFiles(), 'notes.txt': 'shop' })
     expect(await lsp.request('textDocument/hover', locate(lsp, 'notes.txt', 'shop'))).toBeNull()
     expect(lsp.errors).toEqual([])

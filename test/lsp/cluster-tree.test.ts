@@ -1,4 +1,4 @@
-/** The tree of clusters: what is in what, what each says of itself, where it stands and what losing it is called. */
+/** Tests the cluster tree: its hierarchy, and the description, location and failure target id of each item. */
 import { afterEach, describe, expect, test } from 'vitest'
 import {
   type ClusterTreeNode,
@@ -19,7 +19,7 @@ async function requestTree(files: Readonly<Record<string, string>>): Promise<rea
   return (await lsp.request<ClusterTreeResponse>(clusterTreeRequest, {})).clusters
 }
 
-/** `kind name · detail`, indented by depth; files by their name alone. */
+/** Renders each item as `kind name · detail`, indented by depth. Files have no detail. */
 function renderTree(nodes: readonly ClusterTreeNode[], indent = ''): string[] {
   return nodes.flatMap(({ kind, name, detail, children }) => [
     `${indent}${kind} ${name}${kind === 'file' ? '' : ` · ${detail}`}`,
@@ -27,12 +27,12 @@ function renderTree(nodes: readonly ClusterTreeNode[], indent = ''): string[] {
   ])
 }
 
-/** Every node below these, themselves included. */
+/** Lists the given tree nodes and all their descendants. */
 const flattenTree = (nodes: readonly ClusterTreeNode[]): readonly ClusterTreeNode[] =>
   nodes.flatMap(node => [node, ...flattenTree(node.children)])
 
-describe('two datacenters', () => {
-  test('are drawn with racks, nodes, files and keyspaces', async () => {
+describe('tree of two datacenters', () => {
+  test('has racks, nodes, files and keyspaces', async () => {
     const lines = renderTree(await requestTree(createTwoDcFiles()))
     expect(lines.slice(0, 7)).toEqual([
       'cluster prod · Cassandra 5.0 (taken from its keys) · 6 nodes',
@@ -46,7 +46,7 @@ describe('two datacenters', () => {
     expect(lines.at(-1)).toBe('  keyspace shop · LOCAL_QUORUM tolerates one node, rack or remote datacenter down')
     expect(lines.filter(line => line.startsWith('  datacenter'))).toHaveLength(2)
   })
-  test('each say where they stand, and what losing them is called', async () => {
+  test('gives each item its location and failure target id', async () => {
     const nodes = flattenTree(await requestTree(createTwoDcFiles()))
     const getNode = (kind: ClusterTreeNode['kind'], name: string) =>
       nodes.find(node => node.kind === kind && node.name === name)!
@@ -69,13 +69,13 @@ describe('two datacenters', () => {
     const treeIds = nodes.flatMap(({ loseId }) => loseId ?? [])
     expect(treeIds.filter(id => !targetIds.includes(id))).toEqual([])
   })
-  test('a stated release is said as it is', async () => {
+  test('shows a configured version without an inference note', async () => {
     const [cluster] = await requestTree({ ...createTwoDcFiles(), 'foretell.yaml': 'cassandra: "4.1"\n' })
     expect(cluster!.detail).toBe('Cassandra 4.1 · 6 nodes')
   })
 })
 
-test('nodes without a rack stand in their datacenter, nodes without a datacenter in the cluster', async () => {
+test('lists a node without a rack under its datacenter, and one without a datacenter under the cluster', async () => {
   const ec2Yaml = createNodeYaml(1, 2).replace('GossipingPropertyFileSnitch', 'Ec2Snitch')
   const files = {
     'db1/cassandra.yaml': createNodeYaml(1, 1),
@@ -89,7 +89,7 @@ test('nodes without a rack stand in their datacenter, nodes without a datacenter
     '  node db2 · datacenter unknown · 10.20.1.2',
   ])
 })
-test('a keyspace of which nothing is known says nothing, and those of Cassandra itself are left out', async () => {
+test('shows no detail for a keyspace with an unknown strategy, and omits system keyspaces', async () => {
   const files = {
     ...createTwoDcFiles(),
     'schema.cql':
@@ -97,6 +97,6 @@ test('a keyspace of which nothing is known says nothing, and those of Cassandra 
   }
   expect(renderTree(await requestTree(files)).filter(line => line.includes('keyspace'))).toEqual(['  keyspace own · '])
 })
-test('where nothing is described there is no cluster', async () => {
+test('has no clusters if there are no nodes', async () => {
   expect(await requestTree({ 'schema.cql': 'USE shop;\n' })).toEqual([])
 })

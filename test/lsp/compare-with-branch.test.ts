@@ -1,4 +1,7 @@
-/** Compare with Branch: what the edits since a revision do, beside the problems of the files as they are. */
+/**
+ * Tests Compare with Branch, which reports the effects of the edits since a revision separately from the regular
+ * diagnostics.
+ */
 
 import { afterEach, expect, test } from 'vitest'
 import { err, ok } from '../../server/src/core/control-flow/result.ts'
@@ -25,7 +28,7 @@ const filesAt = async (folder: string, revision: string) =>
     ? ok(Object.entries(baseFiles).map(([path, text]) => ({ uri: `${folder}/${path}`, text })))
     : err('no such folder or revision')
 
-test('an edit that is still being typed is compared, too', async () => {
+test('compares unsaved edits', async () => {
   lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt } })
   const unchanged = await lsp.request<CompareResponse>(compareRequest, { base: 'main' })
   expect(unchanged).toEqual({
@@ -52,18 +55,18 @@ test('an edit that is still being typed is compared, too', async () => {
   )
 })
 
-test('why there is nothing to compare with is said', async () => {
+test('reports why the base cannot be read', async () => {
   lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt } })
   const { problem } = await lsp.request<CompareResponse>(compareRequest, { base: 'nowhere' })
   expect(problem).toBe('nowhere: no such folder or revision')
 })
 
-test('without a disk there are no revisions', async () => {
+test('reports that revisions are unavailable without a file system', async () => {
   lsp = await startLspSession(baseFiles)
   expect((await lsp.request<CompareResponse>(compareRequest, { base: 'main' })).problem).toContain('not in the browser')
 })
 
-test('a refused edit is in the tree, and has a lens that restores it', async () => {
+test('lists a rejected change in the tree and offers a code lens that reverts it', async () => {
   lsp = await startLspSession({ ...baseFiles, [rackdcPath]: 'dc=dc1\nrack=r9\n' }, { host: { readRevision: filesAt } })
   const { groups, lenses } = await lsp.request<CompareResponse>(compareRequest, { base: 'main' })
   const range = { start: { line: 1, character: 5 }, end: { line: 1, character: 7 } }
@@ -79,7 +82,7 @@ test('a refused edit is in the tree, and has a lens that restores it', async () 
   ])
 })
 
-test('the matrix tells what the same loss does on the base, until the comparison ends', async () => {
+test('simulations include the verdict on the base until the comparison ends', async () => {
   const schemaPath = Object.keys(baseFiles).find(path => path.endsWith('.cql'))!
   lsp = await startLspSession(
     { ...baseFiles, [schemaPath]: baseFiles[schemaPath]!.replace("'dc1': 3", "'dc1': 1") },
@@ -101,7 +104,7 @@ test('the matrix tells what the same loss does on the base, until the comparison
   expect(await getChangedOutcomes()).toEqual([])
 })
 
-test('typing does not read the base again', async () => {
+test('does not read the base again for a refresh', async () => {
   let readCount = 0
   const countingReader: typeof filesAt = (...args) => {
     readCount++

@@ -1,6 +1,8 @@
 /**
- * A conversation with the language server over an in-memory stream: a folder of files, an editor that talks, and what
- * the server said. Nothing sleeps: a pass of the server ends with its status, and that is awaited.
+ * Test harness that connects a fake editor to the language server over in-memory streams, with in-memory files.
+ *
+ * The harness records what the server sends. It never sleeps: each analysis pass ends with a status notification, and
+ * the harness waits for that.
  */
 import { PassThrough } from 'node:stream'
 import {
@@ -29,23 +31,23 @@ import { dropCancelledRequests } from '../../server/src/lsp/undispatched.ts'
 export interface LspSession {
   readonly client: ProtocolConnection
   readonly initialized: InitializeResult
-  /** What was published last, by path; a path that was never spoken of is missing. */
+  /** The latest published diagnostics by path. A path has no entry until diagnostics are published for it. */
   readonly published: ReadonlyMap<string, readonly Diagnostic[]>
-  /** Every publication in order, as `path: rules`. */
+  /** Every `publishDiagnostics` notification in order, as `path: rule ids`. */
   readonly log: string[]
   readonly errors: string[]
-  /** Every request of the server in order: its method, and what it asks for. */
+  /** Every request from the server to the client, in order. */
   readonly serverRequests: { readonly method: string; readonly params: unknown }[]
-  /** Changes the disk without telling anybody. */
+  /** The in-memory file system. Changing it does not notify the server. */
   readonly disk: Map<string, string>
   uri(path: string): string
-  /** Runs `act`, then waits until the server has judged the result. */
+  /** Runs `action`, then waits until the server finishes its next analysis pass. */
   runAndWait(action: () => unknown): Promise<WorkspaceStatus>
   open(path: string, text?: string, languageId?: string): Promise<WorkspaceStatus>
   /** Replaces the whole text. */
   edit(path: string, text: string): Promise<WorkspaceStatus>
   close(path: string): Promise<WorkspaceStatus>
-  /** Position of `$0` in a text given with it, or of a word in the open text. */
+  /** Sends a request to the server and returns the response. */
   request<A>(method: string, params: object): Promise<A>
   end(): Promise<void>
 }
@@ -54,23 +56,24 @@ export interface LspSessionOptions {
   readonly folders?: readonly string[]
   readonly capabilities?: ClientCapabilities
   readonly initializationOptions?: object
-  /** Of a folder, or of all where none is asked about. */
+  /** Returns the settings of a folder, or the global settings if no folder is given. */
   readonly settings?: (folder?: string) => unknown
   readonly today?: string
-  /** As clients before workspace folders say where they are; then there are no folders. */
+  /** Sent instead of workspace folders, as older clients do. */
   readonly rootUri?: string
-  /** Parts of the machine that behave otherwise. */
+  /** Overrides for parts of the server's host. */
   readonly host?: Partial<ServerHost>
-  /** The client says that it can register, and then does not. */
+  /** Makes the client fail registration requests, although it announces support for them. */
   readonly rejectsRegistrations?: boolean
-  /** The client says that it tells its folders when it is asked, and then does not. */
+  /** Makes the client fail `workspace/workspaceFolders` requests, although it announces support for them. */
   readonly rejectsFolderRequests?: boolean
-  /** Whether the client applies edits of the server; it does when this is left out. */
+  /** Whether the client applies edits from the server. Defaults to true. */
   readonly appliesEdits?: boolean
 }
 
 const rootUri = 'file:///workspace'
 
+/** Starts and initializes a server for the given files, and waits for its first analysis pass. */
 export async function startLspSession(
   files: Readonly<Record<string, string>>,
   options: LspSessionOptions = {},
@@ -204,7 +207,7 @@ export async function startLspSession(
   }
 }
 
-/** The position of a word in a text: its first letter, or so many letters on. */
+/** Returns the position of the first occurrence of `word` in `text`, moved right by `offset` characters. */
 export function getPosition(
   text: string,
   word: string,

@@ -1,4 +1,4 @@
-/** A simulation can be given up, tells how far it is, and leaves the server free to answer others. */
+/** Tests that a simulation can be canceled, reports its progress, and does not block other requests. */
 
 import { afterEach, describe, expect, test } from 'vitest'
 import { CancellationTokenSource } from 'vscode-languageserver'
@@ -11,7 +11,7 @@ afterEach(async () => {
   lsp = undefined
 })
 
-/** Keyspaces that are placed differently: a slice each. */
+/** Keyspaces with different replication factors, so that each takes its own time slice. */
 const schema = Array.from(
   { length: 6 },
   (_, i) =>
@@ -21,7 +21,7 @@ const files = { ...createTwoDcFiles(), 'schema.cql': schema }
 const failure = { lose: ['node:db11'] }
 
 describe('foretell/simulate', () => {
-  test('ends with the code of a cancellation, and the next one is answered', async () => {
+  test('fails with RequestCancelled when canceled, and handles the next request', async () => {
     lsp = await startLspSession(files)
     const source = new CancellationTokenSource()
     const response = lsp.client.sendRequest('foretell/simulate', failure, source.token)
@@ -30,7 +30,7 @@ describe('foretell/simulate', () => {
     expect(lsp.errors).toEqual([])
     expect(await lsp.request('foretell/simulate', failure)).toMatchObject({ report: { version: 1 } })
   })
-  test('tells its progress to a client that asks for it', async () => {
+  test('reports progress if the client sends a progress token', async () => {
     lsp = await startLspSession(files)
     const progress: { token: string; value: { kind: string; message?: string; cancellable?: boolean } }[] = []
     lsp.client.onNotification('$/progress', message => void progress.push(message as (typeof progress)[number]))
@@ -43,7 +43,7 @@ describe('foretell/simulate', () => {
       'k0 from dc1',
     )
   })
-  test('others are answered before it ends', async () => {
+  test('lets other requests finish while it runs', async () => {
     lsp = await startLspSession(files)
     const order: string[] = []
     const slowRequest = lsp.request('foretell/simulate', failure).then(() => order.push('simulation'))

@@ -1,6 +1,6 @@
 /**
- * Migrate to Release: one edit of all files, after which the release finds nothing that is safe to fix, and a word on
- * what is left.
+ * Tests migration to another Cassandra version: one workspace edit applies every safe fix, and the response lists the
+ * remaining findings.
  */
 import { afterEach, expect, test } from 'vitest'
 import type { WorkspaceEdit } from 'vscode-languageserver'
@@ -16,7 +16,10 @@ afterEach(async () => {
   await lsp.end()
 })
 
-/** As 4.0 has it: 5.0 renames two settings and knows one no more. */
+/**
+ * Creates a 4.0 cassandra.yaml with two settings that 5.0 renames. One file below adds a setting that 5.0 does not
+ * have.
+ */
 const createOldYaml = (datacenter: number, rack: number) =>
   `${createNodeYaml(datacenter, rack).replace('commitlog_sync_period: 10s', 'commitlog_sync_period_in_ms: 10000')}read_request_timeout_in_ms: 5000\n`
 const files = {
@@ -25,7 +28,7 @@ const files = {
   'dc2/db21/cassandra.yaml': `# foretell: cassandra 4.0\n${createOldYaml(2, 1)}enable_dropped_thing: maybe\n`,
 }
 
-/** Texts after a WorkspaceEdit, by path. */
+/** Applies a WorkspaceEdit and returns the new text of each changed file, by path. */
 function applyWorkspaceEdit(edit: WorkspaceEdit): Record<string, string> {
   const texts: Record<string, string> = {}
   for (const [path, text] of lsp.disk) {
@@ -40,7 +43,7 @@ function applyWorkspaceEdit(edit: WorkspaceEdit): Record<string, string> {
   return texts
 }
 
-test('everything that is safe goes in one edit; asking changes nothing; what stays is named', async () => {
+test('returns all safe fixes as one edit, lists the remaining findings, and is idempotent', async () => {
   lsp = await startLspSession(files)
   const result = await lsp.request<MigrateResponse>(migrateRequest, { release: '5.0' })
   expect(result.problem).toBeUndefined()
@@ -64,7 +67,7 @@ test('everything that is safe goes in one edit; asking changes nothing; what sta
   expect(secondResult).toMatchObject({ settled: 0, files: 0, left: { count: result.left.count } })
 })
 
-test('back to an older release, the older names are said; a release that is none is a problem', async () => {
+test('suggests the old setting names for an older version, and rejects an unsupported version', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const result = await lsp.request<MigrateResponse>(migrateRequest, { release: '4.0' })
   const texts = [...Object.values(applyWorkspaceEdit(result.edit ?? {})), ...result.left.first]
@@ -76,7 +79,7 @@ test('back to an older release, the older names are said; a release that is none
   })
 })
 
-test('an editor without our commands has the server apply it', async () => {
+test('the server applies the edit for an editor without the extension', async () => {
   lsp = await startLspSession(files, { initializationOptions: {}, capabilities: { workspace: { applyEdit: true } } })
   expect(lsp.initialized.capabilities.executeCommandProvider?.commands).toContain('foretell.migrateToRelease')
   const applied: WorkspaceEdit[] = []

@@ -1,4 +1,4 @@
-/** Plan a Change: procedures are listed, one is planned, and the files of its next step come as one edit. */
+/** Tests Plan a Change: listing procedures, generating a plan, and returning the files of its next step as one edit. */
 import { afterEach, expect, test } from 'vitest'
 import type { TextDocumentEdit, TextEdit } from 'vscode-languageserver'
 import { type PlanResponse, planRequest } from '../../server/src/lsp/custom-requests.ts'
@@ -13,7 +13,7 @@ afterEach(async () => {
 
 const requestPlan = (params: object) => lsp.request<PlanResponse>(planRequest, params)
 
-test('lists procedures, says what is missing, and edits the files of the next step', async () => {
+test('lists procedures, reports missing options, and edits the files of the next step', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const { procedures, clusters, next } = await requestPlan({})
   expect(procedures.find(({ name }) => name === 'internode-encryption')?.usage).toContain('--to')
@@ -33,7 +33,7 @@ test('lists procedures, says what is missing, and edits the files of the next st
   }
 })
 
-test('new files are created before they are written', async () => {
+test('creates new files before it edits them', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const hostOptions = [1, 2].map(index => `--new db3${index}=10.20.3.1${index},r${index}`).join(' ')
   const { next, problem } = await requestPlan({ name: 'add-datacenter', options: `--dc dc3 ${hostOptions}` })

@@ -1,4 +1,4 @@
-/** What the protocol asks of a server before it is initialized, after it is shut down, and of input that is none. */
+/** Tests the behavior that LSP requires before initialization, after shutdown and on malformed input. */
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
@@ -16,7 +16,7 @@ import { startLspSession } from './conversation.ts'
 
 const hoverParams = { textDocument: { uri: 'file:///workspace/a.cql' }, position: { line: 0, character: 0 } }
 
-test('requests before initialize are refused', async () => {
+test('rejects requests before initialize', async () => {
   const [toServer, toClient] = [new PassThrough(), new PassThrough()]
   serve(
     createConnection(new StreamMessageReader(toServer), new StreamMessageWriter(toClient)),
@@ -30,7 +30,7 @@ test('requests before initialize are refused', async () => {
   client.dispose()
 })
 
-test('a second initialize and requests after shutdown are refused', async () => {
+test('rejects a second initialize and requests after shutdown', async () => {
   const { client } = await startLspSession({ 'a.cql': 'USE a;\n' })
   const secondInitialize = client.sendRequest('initialize', { processId: null, rootUri: null, capabilities: {} })
   await expect(secondInitialize).rejects.toMatchObject({ code: ErrorCodes.InvalidRequest })
@@ -47,7 +47,7 @@ test.each([
   'hello\n\n',
   'x'.repeat(9000),
   'A: 1\r\n\r\n',
-])('the built server ends on input that is no message: %j', async input => {
+])('the built server exits on a malformed message: %j', async input => {
   const child = spawn(process.execPath, [join(import.meta.dirname, '../../dist/server.cjs'), '--stdio'])
   let stderr = ''
   child.stderr.on('data', text => {

@@ -1,4 +1,4 @@
-/** Renames over the protocol: an edit of every file, or an error that a person can read. */
+/** Tests renames over LSP: the response is an edit of every affected file, or a readable error. */
 import { expect, test } from 'vitest'
 import { LSPErrorCodes, type WorkspaceEdit } from 'vscode-languageserver'
 import { TextDocument } from 'vscode-languageserver-textdocument'
@@ -12,7 +12,7 @@ function rename({ request, uri }: LspSession, word: string, newName: string): Pr
   return request('textDocument/rename', { ...params, newName })
 }
 
-test('a datacenter gets its name everywhere', async () => {
+test('renames a datacenter in every file', async () => {
   const lsp = await startLspSession(createTwoDcFiles())
   const { changes } = await rename(lsp, 'dc1', 'east')
   const files = Object.keys(changes!).map(uri => uri.slice(lsp.uri('').length))
@@ -25,7 +25,7 @@ test('a datacenter gets its name everywhere', async () => {
   await lsp.end()
 })
 
-test('a client with previews shows first what nodes that run would mind', async () => {
+test('warns about running nodes and asks for confirmation if the client supports change annotations', async () => {
   const workspaceEdit = { documentChanges: true, changeAnnotationSupport: {} }
   const lsp = await startLspSession(createTwoDcFiles(), { capabilities: { workspace: { workspaceEdit } } })
   const messages: string[] = []
@@ -51,13 +51,13 @@ test.each([
   ['shop', 'my-store', 'Cassandra refuses the name: a keyspace has at most 48 letters, digits and _.'],
   ['shop', 'system_auth', 'system_auth is a keyspace of Cassandra itself.'],
   ['CREATE', 'x', 'Nothing here has a name that can be changed.'],
-])('%s → %s is refused with the reason', async (word, newName, message) => {
+])('rejects %s → %s with a reason', async (word, newName, message) => {
   const lsp = await startLspSession(createTwoDcFiles())
   await expect(rename(lsp, word, newName)).rejects.toMatchObject({ code: LSPErrorCodes.RequestFailed, message })
   await lsp.end()
 })
 
-test('what has a fixed name says so before anybody types another', async () => {
+test('prepareRename rejects a system keyspace', async () => {
   const text = 'USE system_auth;\n'
   const lsp = await startLspSession({ ...createTwoDcFiles(), 'schema.cql': text })
   const response = lsp.request('textDocument/prepareRename', {
@@ -70,7 +70,7 @@ test('what has a fixed name says so before anybody types another', async () => {
   await lsp.end()
 })
 
-test('a host folder that gets another name stays the node that foretell.yaml speaks of', async () => {
+test("updates foretell.yaml when a node's folder is renamed", async () => {
   const config = `nodes:
   db11: { memory: 64GiB, tokens: dc1/db11/ring.txt }
 exclude: [dc1/db11/old/**]

@@ -1,4 +1,4 @@
-/** Conversations: what an editor says and what the server answers, from the first scan to the last edit. */
+/** Tests complete editor sessions with the language server, from the first workspace scan to the last edit. */
 import { afterEach, describe, expect, test } from 'vitest'
 import { getPosition, type LspSession, type LspSessionOptions, startLspSession } from './conversation.ts'
 import { createNodeYaml, createTwoDcFiles } from './two-datacenters.ts'
@@ -20,7 +20,7 @@ const listRules = (lsp: LspSession, path: string) => (lsp.published.get(path) ??
 const typoYaml = createNodeYaml(1, 1).replace('num_tokens: 16', 'num_tokens: 16\nnum_tokenz: 16')
 
 describe('diagnostics', () => {
-  test('speak of files that nobody opened', async () => {
+  test('are published for files that are not open', async () => {
     const lsp = await connect({ ...createTwoDcFiles(), 'dc1/db11/cassandra.yaml': typoYaml })
     expect(listRules(lsp, 'dc1/db11/cassandra.yaml')).toContain('settings/unknown-key')
     const [first] = lsp.published.get('dc1/db11/cassandra.yaml')!.filter(({ code }) => code === 'settings/unknown-key')
@@ -32,7 +32,7 @@ describe('diagnostics', () => {
     expect(first!.codeDescription!.href).toMatch(/^https:.*rules\.md#/)
   })
 
-  test('follow an edit, are sent only where they changed, and vanish when the file is clean', async () => {
+  test('follow edits, are published only when they change, and are cleared after a fix', async () => {
     const lsp = await connect({
       ...createTwoDcFiles(),
       'dc1/db11/cassandra.yaml': typoYaml,
@@ -48,7 +48,7 @@ describe('diagnostics', () => {
     expect(lsp.log).toEqual([])
   })
 
-  test('of one fault in several files stand in each of them, and lead to the others', async () => {
+  test('appear in every file that has the problem, with links to the other files', async () => {
     const otherYaml = createNodeYaml(2, 1).replace('num_tokens', 'num_tokenz')
     const typoFiles = { 'dc1/db11/cassandra.yaml': typoYaml, 'dc2/db21/cassandra.yaml': otherYaml }
     const lsp = await connect({ ...createTwoDcFiles(), ...typoFiles })
@@ -59,7 +59,7 @@ describe('diagnostics', () => {
     expect(related).toEqual([['dc2/db21/cassandra.yaml'], ['dc1/db11/cassandra.yaml']])
   })
 
-  test('an edit of one file changes what is said of another', async () => {
+  test('of one file are updated when another file is edited', async () => {
     const lsp = await connect(createTwoDcFiles())
     await lsp.open('schema.cql')
     await lsp.edit(
@@ -75,7 +75,7 @@ describe('diagnostics', () => {
     expect(listRules(lsp, 'schema.cql')).not.toContain('replication/unknown-datacenter')
   })
 
-  test('closing a tab shows the disk again, and keeps its findings', async () => {
+  test('revert to those of the file on disk when its document is closed', async () => {
     const lsp = await connect({ ...createTwoDcFiles(), 'dc1/db11/cassandra.yaml': typoYaml })
     await lsp.open('dc1/db11/cassandra.yaml')
     await lsp.edit('dc1/db11/cassandra.yaml', createNodeYaml(1, 1))
@@ -84,7 +84,7 @@ describe('diagnostics', () => {
     expect(listRules(lsp, 'dc1/db11/cassandra.yaml')).toContain('settings/unknown-key')
   })
 
-  test('edits come as pieces, and columns count as the protocol counts them', async () => {
+  test('follow incremental edits, with columns in UTF-16 code units', async () => {
     const lsp = await connect(createTwoDcFiles())
     const text =
       "/* 😀 */ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n"
@@ -104,7 +104,7 @@ describe('diagnostics', () => {
     expect(finding.message).toContain('dc9')
   })
 
-  test('files that come, change and go on disk count, folders too', async () => {
+  test('follow files and folders that are created, changed or deleted on disk', async () => {
     const lsp = await connect(createTwoDcFiles())
     const notify = (path: string, type: number) =>
       lsp.runAndWait(() =>
@@ -121,7 +121,7 @@ describe('diagnostics', () => {
     expect(listRules(lsp, 'dc3/db31/cassandra.yaml')).toEqual([])
   })
 
-  test('a file outside the folders is judged alone', async () => {
+  test('are computed in isolation for a file outside the workspace folders', async () => {
     const lsp = await connect(createTwoDcFiles())
     const outsideUri = 'file:///etc/cassandra/cassandra.yaml'
     await lsp.open(outsideUri, typoYaml, 'yaml')
@@ -130,7 +130,7 @@ describe('diagnostics', () => {
     expect(listRules(lsp, outsideUri)).toEqual([])
   })
 
-  test('a statement in a document that was never saved is judged', async () => {
+  test('are published for an untitled document', async () => {
     const lsp = await connect({}, { folders: [] })
     await lsp.open(
       'untitled:Untitled-1',
@@ -140,7 +140,7 @@ describe('diagnostics', () => {
     expect(listRules(lsp, 'untitled:Untitled-1').length).toBeGreaterThan(0)
   })
 
-  test('several folders are one workspace, and their files keep their addresses', async () => {
+  test("treat several folders as one workspace and keep each file's URI", async () => {
     const files = createTwoDcFiles()
     files['dc1/db11/cassandra.yaml'] = typoYaml
     const lsp = await connect(files, { folders: ['dc1', 'dc2'] })
@@ -149,8 +149,8 @@ describe('diagnostics', () => {
   })
 })
 
-describe('answers', () => {
-  test('hover over a keyspace shows the arithmetic of this cluster', async () => {
+describe('requests', () => {
+  test('hover on a keyspace shows the replica counts for this cluster', async () => {
     const lsp = await connect(createTwoDcFiles())
     const text = lsp.disk.get('schema.cql')!
     const hover = await lsp.request<{ contents: { value: string } } | null>('textDocument/hover', {
@@ -161,7 +161,7 @@ describe('answers', () => {
     expect(hover?.contents.value).toContain('**dc1** RF 3 on 3 nodes in 3 racks')
   })
 
-  test('a setting says what it is for and what the other nodes have, and what is missing is offered', async () => {
+  test('hover on a setting shows its values on other nodes, and completion offers unset keys', async () => {
     const files = createTwoDcFiles()
     files['dc1/db12/cassandra.yaml'] = createNodeYaml(1, 2).replace('num_tokens: 16', 'num_tokens: 8')
     const lsp = await connect(files)
@@ -183,7 +183,7 @@ describe('answers', () => {
     expect(items.map(({ label }) => label)).not.toContain('num_tokens')
   })
 
-  test('lenses stand on keyspaces, racks and nodes, and name what they lose', async () => {
+  test('code lenses on keyspaces, racks and nodes name what they simulate', async () => {
     const lsp = await connect(createTwoDcFiles())
     const listLenses = async (path: string) =>
       (
@@ -206,7 +206,7 @@ describe('answers', () => {
     )
   })
 
-  test('things to lose are those of the workspace, and losing them is foretold', async () => {
+  test('lists the failure targets of the workspace and simulates their failure', async () => {
     const lsp = await connect(createTwoDcFiles())
     const targets = await lsp.request<{ id: string }[]>('foretell/losableThings', {})
     expect(targets.map(({ id }) => id)).toEqual(expect.arrayContaining(['dc:dc1', 'rack:dc2/r3', 'node:db11']))
@@ -219,7 +219,7 @@ describe('answers', () => {
     expect(invalid.problem).toContain('nobody')
   })
 
-  test('fixes, suppressions and a page are offered at a finding; all safe fixes at once', async () => {
+  test('code actions on a finding explain the rule and add a working suppression', async () => {
     const lsp = await connect({
       ...createTwoDcFiles(),
       'dc1/db11/cassandra.yaml': createNodeYaml(1, 1).replace('num_tokens', 'num_tokenz'),
@@ -246,7 +246,7 @@ describe('answers', () => {
     expect(listRules(lsp, 'dc1/db11/cassandra.yaml')).not.toContain('settings/unknown-key')
   })
 
-  test('a datacenter is found from a keyspace, and renamed in every file', async () => {
+  test('goes to the definition of a datacenter from a keyspace, and renames it in every file', async () => {
     const lsp = await connect(createTwoDcFiles())
     const params = {
       textDocument: { uri: lsp.uri('schema.cql') },
@@ -263,7 +263,7 @@ describe('answers', () => {
     expect(Object.keys(edit.changes).sort()).toEqual([...locations.map(({ uri }) => uri), lsp.uri('schema.cql')].sort())
   })
 
-  test('the outline of a file holds its names and no values', async () => {
+  test('document symbols contain setting names but no secret values', async () => {
     const lsp = await connect({
       'db1/cassandra.yaml': `${createNodeYaml(1, 1)}client_encryption_options:\n  enabled: true\n  keystore_password: hunter2\n`,
     })
@@ -274,7 +274,7 @@ describe('answers', () => {
     expect(JSON.stringify(symbols)).not.toContain('hunter2')
   })
 
-  test('a rule explains itself; an unknown one is answered with nothing', async () => {
+  test('explains a rule, and returns an empty page for an unknown rule', async () => {
     const lsp = await connect({})
     const page = await lsp.request<{ markdown: string; rules: { id: string }[] }>('foretell/explainRule', {
       rule: 'settings/unknown-key',
@@ -283,7 +283,7 @@ describe('answers', () => {
     expect((await lsp.request<{ markdown: string }>('foretell/explainRule', { rule: 'no/such' })).markdown).toBe('')
   })
 
-  test('colours, folds, formats and explains a replication map while it is written', async () => {
+  test('provides tokens, folding, formatting, signature help and completion for a replication map', async () => {
     const lsp = await connect(createTwoDcFiles())
     const text = "create keyspace  logs WITH replication = {\n  'class':'NetworkTopologyStrategy',\n  'dc1': 3 };\n"
     await lsp.open('logs.cql', text)
@@ -313,7 +313,7 @@ describe('answers', () => {
     expect(items.map(({ label }) => label)).toContain('dc2')
   })
 
-  test('a rolling restart takes a rack at a time, and a keyspace says what breaks it first', async () => {
+  test('plans a rolling restart in batches, and shows the failures that a keyspace tolerates', async () => {
     const lsp = await connect(createTwoDcFiles())
     const { markdown } = await lsp.request<{ markdown: string }>('foretell/restartPlan', {})
     const batches = markdown.split('\n').filter(line => /^\| \d/.test(line))
@@ -325,20 +325,20 @@ describe('answers', () => {
     expect(page.markdown).toMatch(/LOCAL_QUORUM.*\| 1 \| 1 \| ok \|/)
   })
 
-  test('things of the workspace are found by their letters', async () => {
+  test('finds workspace symbols by fuzzy match', async () => {
     const lsp = await connect(createTwoDcFiles())
     const symbols = await lsp.request<{ name: string }[]>('workspace/symbol', { query: 'D21' })
     expect(symbols.map(({ name }) => name)).toEqual(['db21'])
   })
 
-  test('an old revision of a file is no file', async () => {
+  test('ignores a document that shows an old Git revision', async () => {
     const lsp = await connect(createTwoDcFiles())
     const gitUri = 'git:/workspace/dc1/db11/cassandra.yaml?%7B%7D'
     expect((await lsp.open(gitUri, typoYaml, 'yaml')).nodes).toBe(6)
     expect(lsp.published.get(gitUri)).toBeUndefined()
   })
 
-  test('an editor without our commands gets them from the server', async () => {
+  test('provides server commands to an editor without the extension', async () => {
     const lsp = await connect(createTwoDcFiles(), { initializationOptions: {} })
     expect(lsp.initialized.capabilities.executeCommandProvider?.commands).toContain('foretell.simulate')
     const result = await lsp.request<{ markdown: string }>('workspace/executeCommand', {
@@ -349,14 +349,14 @@ describe('answers', () => {
   })
 })
 
-describe('bad input', () => {
+describe('malformed input', () => {
   test.each([
     ['nothing', ''],
     ['bytes', '\u0000\u0001\ufffd\ud800\u0000'],
     ['half a file', createNodeYaml(1, 1).slice(0, 171)],
     ['a conflict', '<<<<<<< ours\nnum_tokens: 1\n=======\nnum_tokens: 2\n>>>>>>> theirs\n'],
     ['a long line', `seeds: "${'1,'.repeat(200_000)}"`],
-  ])('%s is answered, wherever the cursor is', async (_, text) => {
+  ])('handles %s at any cursor position', async (_, text) => {
     const lsp = await connect(createTwoDcFiles())
     for (const path of [
       'dc1/db11/cassandra.yaml',

@@ -1,4 +1,4 @@
-/** Settings of the editor: read for each folder, and taken up when they change. */
+/** Tests that editor settings are read per folder and applied when they change. */
 import { afterEach, expect, test } from 'vitest'
 import { type LspSession, type LspSessionOptions, startLspSession } from './conversation.ts'
 import { createNodeYaml, createTwoDcFiles } from './two-datacenters.ts'
@@ -13,7 +13,7 @@ afterEach(async () => {
   await activeSession?.end()
 })
 
-test('each folder has the release of its own settings', async () => {
+test('each folder uses the Cassandra version from its own settings', async () => {
   const files = { 'old/cassandra.yaml': createNodeYaml(1, 1), 'new/cassandra.yaml': createNodeYaml(1, 2) }
   const lsp = await connect(files, {
     folders: ['old', 'new'],
@@ -24,7 +24,7 @@ test('each folder has the release of its own settings', async () => {
   expect([hasErrors('old/cassandra.yaml'), hasErrors('new/cassandra.yaml')]).toEqual([true, false])
 })
 
-test('changes of settings are asked for where the client says nothing without', async () => {
+test('registers for configuration changes if the client supports dynamic registration', async () => {
   const didChangeConfiguration = { dynamicRegistration: true }
   const lsp = await connect(createTwoDcFiles(), { capabilities: { workspace: { didChangeConfiguration } } })
   expect(lsp.serverRequests).toContainEqual({
@@ -33,7 +33,7 @@ test('changes of settings are asked for where the client says nothing without', 
   })
 })
 
-test('the release of the settings decides, and changes at once', async () => {
+test('a change of the Cassandra version setting takes effect immediately', async () => {
   let version = '5.0'
   const lsp = await connect(
     { 'db1/cassandra.yaml': createNodeYaml(1, 1) },

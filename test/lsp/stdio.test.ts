@@ -1,6 +1,6 @@
 /**
- * The built server as any editor starts it: a process, standard input and output, files on a disk. `npm run build`
- * makes it.
+ * Tests the built server as an editor starts it: a process with standard input and output, and files on disk. Requires
+ * `npm run build`.
  */
 import { spawn } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -19,7 +19,7 @@ test.each([
   ['server.cjs', []],
   ['cli.cjs', ['lsp', '--stdio']],
 ])(
-  '%s %s reads the folder from disk, without what git ignores, follows no links, and stops when it is told to',
+  '%s %s reads the folder from disk, skips ignored files and symbolic links, and exits on request',
   async (file, args) => {
     const folder = mkdtempSync(join(tmpdir(), 'foretell '))
     const write = (path: string, text: string) => {

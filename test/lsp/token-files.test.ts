@@ -1,6 +1,6 @@
 /**
- * Token files in the editor: read though their names promise nothing, watched, and let go when foretell.yaml no longer
- * names them.
+ * Tests that the language server reads and watches the token files that foretell.yaml references, whatever their names
+ * are.
  */
 import { afterEach, expect, test } from 'vitest'
 import { type SimulateResponse, simulateRequest } from '../../server/src/lsp/custom-requests.ts'
@@ -28,7 +28,7 @@ async function getSimulationBasis(): Promise<string> {
   return [...new Set(clusters[0]!.outcomes.map(outcome => outcome.ring.basis))].join()
 }
 
-test('are read with the folders, and follow the disk', async () => {
+test('reads token files at startup and follows their changes on disk', async () => {
   const schema = "CREATE KEYSPACE half WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 2};\n"
   lsp = await startLspSession({
     ...createTwoDcFiles(),
@@ -52,7 +52,7 @@ test('are read with the folders, and follow the disk', async () => {
   expect(await getSimulationBasis()).not.toBe('exact')
 })
 
-test('are read when foretell.yaml comes to name them', async () => {
+test('reads a token file when an edit of foretell.yaml references it', async () => {
   const schema = "CREATE KEYSPACE half WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 2};\n"
   lsp = await startLspSession({
     ...createTwoDcFiles(),

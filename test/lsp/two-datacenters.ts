@@ -1,6 +1,6 @@
 /**
- * A small cluster for conversations: two datacenters of three racks with a node each, a keyspace on both, nothing
- * wrong.
+ * Fixture for language server tests: a healthy cluster of two datacenters, each with three racks of one node, and a
+ * keyspace replicated to both.
  */
 
 export function createTwoDcFiles(): Record<string, string> {
@@ -17,6 +17,7 @@ export function createTwoDcFiles(): Record<string, string> {
   return files
 }
 
+/** Creates the cassandra.yaml of the node in the given datacenter and rack. */
 export function createNodeYaml(datacenter: number, rack: number): string {
   return `cluster_name: prod
 num_tokens: 16

@@ -1,4 +1,4 @@
-/** What the what-if page asks for: the map, the fewest nodes that break a request, and advice by the length of a loss. */
+/** Tests the requests of the what-if panel: the cluster map, minimal cut sets, and advice by outage duration. */
 import { afterEach, expect, test } from 'vitest'
 import type {
   ClusterMapsResponse,
@@ -11,7 +11,7 @@ import { createTwoDcFiles } from './two-datacenters.ts'
 let lsp: LspSession
 afterEach(() => lsp.end())
 
-test('the map has racks in the order of their numbers, and no tunnels where there are none', async () => {
+test('the map lists racks in order, and has no links without tunnels', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const { clusters } = await lsp.request<ClusterMapsResponse>('foretell/clusterMaps', {})
   expect(clusters).toHaveLength(1)
@@ -26,7 +26,7 @@ test('the map has racks in the order of their numbers, and no tunnels where ther
   expect(keyspaces).toEqual(['shop'])
 })
 
-test('the smallest loss is one that breaks the request, or says why there is none', async () => {
+test('a smallest failing set breaks the request, and an unknown consistency level has none', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const requestCutSets = (level: string) =>
     lsp.request<SmallestFailureResponse>('foretell/smallestLoss', {
@@ -44,7 +44,7 @@ test('the smallest loss is one that breaks the request, or says why there is non
   expect((await requestCutSets('SIX')).sets).toEqual([])
 })
 
-test('advice changes with the length of a loss', async () => {
+test('advice depends on the duration of the outage', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const { advice } = await lsp.request<SimulateResponse>('foretell/simulate', { lose: ['node:db11'], cluster: 'prod' })
   expect(advice!.map(({ after, says }) => [after, says[0]])).toEqual([

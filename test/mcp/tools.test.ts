@@ -1,4 +1,4 @@
-/** Every tool, asked by the SDK's own client, of the server as it is shipped. */
+/** Tests every MCP tool of the built server, using the MCP SDK's client. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -21,14 +21,14 @@ async function callTool(client: Client, name: string, args: Record<string, unkno
   return { text: firstContent!.text, isError: isError === true }
 }
 
-describe('on a sample', () => {
+describe('MCP tools on a sample', () => {
   let client: Client
   beforeAll(async () => {
     client = await connect(join(root, 'samples/failover'))
   })
   afterAll(() => client.close())
 
-  test('every tool says what it is for, and that it only reads', async () => {
+  test('every tool has a description and is marked read-only', async () => {
     const { tools } = await client.listTools()
     expect(tools.map(({ name }) => name).sort()).toEqual(Object.keys(toolCases).sort())
     for (const { description, annotations, inputSchema } of tools) {
@@ -45,11 +45,11 @@ describe('on a sample', () => {
     resilience: [{ level: 'LOCAL_QUORUM' }, /failures tolerated/],
     explain: [{ rule: 'seeds/too-few' }, /seeds\/too-few/],
   }
-  test.each(Object.entries(toolCases))('%s answers as the command line does', async (name, [args, expected]) => {
+  test.each(Object.entries(toolCases))('%s returns the output of its CLI command', async (name, [args, expected]) => {
     expect(await callTool(client, name, args)).toEqual({ isError: false, text: expect.stringMatching(expected) })
   })
 
-  test('json is that of the command line', async () => {
+  test("returns the CLI's JSON when the format is json", async () => {
     const { text } = await callTool(client, 'nodes', { format: 'json' })
     expect(JSON.parse(text)).toMatchObject({ version: 1, clusters: [{ nodes: { length: 6 } }] })
   })
@@ -59,13 +59,13 @@ describe('on a sample', () => {
     expect({ text, isError }).toEqual({ isError: true, text: expect.stringContaining('us-east') })
   })
 
-  test('words that look like options are names', async () => {
+  test('treats an argument that looks like an option as a path', async () => {
     const { text, isError } = await callTool(client, 'check', { paths: ['--fix'] })
     expect({ text, isError }).toEqual({ isError: true, text: expect.stringContaining('--fix') })
   })
 })
 
-test('the page for agents names every tool, and its setups start the server', async () => {
+test('docs/agents.md lists every tool, and its configurations start the server', async () => {
   const page = readFileSync(join(root, 'docs/agents.md'), 'utf8')
   const folder = join(root, 'samples/single-seed')
   const setups = [...page.matchAll(/"command": ("\w+"), "args": (\[.*?\])/g)].map(([, ...groups]) => groups.join())
@@ -80,7 +80,7 @@ test('the page for agents names every tool, and its setups start the server', as
   }
 })
 
-test('nothing outside of its folder is read', async () => {
+test("reads no files outside the server's folder", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-test-'))
   const inside = join(folder, 'inside')
   mkdirSync(inside)
@@ -97,7 +97,7 @@ test('nothing outside of its folder is read', async () => {
     }
     const { text } = await callTool(client, 'nodes', { format: 'json' })
     expect(JSON.parse(text).clusters.map(({ cluster }: { cluster: string }) => cluster)).toEqual(['inside'])
-    // The foretell.yaml above does not speak here.
+    // The foretell.yaml in the parent directory must not apply.
     expect(JSON.parse(text).clusters[0].release).toMatchObject({ stated: false })
   } finally {
     await client.close()

@@ -1,6 +1,6 @@
 /**
- * The product's answers about written files: its snapshot, and the functions that its commands and hovers call. Nobody
- * else here knows its names.
+ * Queries Foretell about generated files, through its snapshot and the functions behind its commands and hovers. No
+ * other file of the model check depends on Foretell's API.
  */
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
@@ -20,19 +20,19 @@ export function createSnapshot(files: readonly SpecFile[]): Snapshot {
 
 const formatFailureTarget = ({ unit, name }: FailedUnit) => `${unit === 'datacenter' ? 'dc' : unit}:${name}`
 
-/** The outcomes of `foretell simulate`; a text: why it refuses to answer. */
+/** Returns the outcomes of `foretell simulate`, or a string with the reason why it rejects the query. */
 export function querySimulation(snapshot: Snapshot, failedUnits: readonly FailedUnit[], operation: Operation) {
   const result = buildFailureReport(snapshot, { lose: failedUnits.map(formatFailureTarget), operation })
   return result.ok ? (result.value.report.clusters[0]?.outcomes ?? 'no cluster is described') : result.error
 }
 
-/** The cluster's part of `foretell resilience`. */
+/** Returns the cluster's part of the `foretell resilience` report, or a string with the reason why there is none. */
 export function queryResilience(snapshot: Snapshot, operation?: Operation) {
   const result = buildResilienceReport(snapshot, operation === undefined ? {} : { operation })
   return result.ok ? (result.value.report.clusters[0] ?? 'no cluster is described') : result.error
 }
 
-/** The table of a keyspace's hover. */
+/** Returns the table in a keyspace's hover, or a string with the reason why there is none. */
 export function queryHoverTable(snapshot: Snapshot, name: string) {
   const keyspace = snapshot.keyspaces.find(candidate => candidate.name === name)
   const survival = keyspace && computeKeyspaceSurvival(keyspace)
@@ -41,7 +41,7 @@ export function queryHoverTable(snapshot: Snapshot, name: string) {
 
 export type AssertionStatus = 'kept' | 'failed' | 'undecidable'
 
-/** What the findings say of a promise of foretell.yaml. */
+/** Returns the status of an assertion in foretell.yaml, according to the findings. */
 export function queryAssertion(snapshot: Snapshot, text: string): AssertionStatus {
   const findings = snapshot.findings.filter(
     ({ rule, occurrences }) =>

@@ -1,17 +1,17 @@
-/** Chance from a seed: the same seed gives the same workspace on every machine. */
+/** A seeded random number generator. The same seed generates the same workspace on every machine. */
 
 export interface SeededRandom {
-  /** From 0 up to, but not including, 1. */
+  /** Returns a number from 0 (inclusive) to 1 (exclusive). */
   fraction(): number
-  /** Both ends included. */
+  /** Returns an integer from `min` to `max`, both inclusive. */
   between(min: number, max: number): number
   isTrue(probability: number): boolean
   oneOf<T>(choices: readonly T[]): T
-  /** Any 64 bits. */
+  /** Returns 64 random bits. */
   bits(): bigint
 }
 
-/** SplitMix64, as published by Steele, Lea and Flood. */
+/** Creates a SplitMix64 generator, as published by Steele, Lea and Flood. */
 export function createSeededRandom(seed: number): SeededRandom {
   let state = BigInt.asUintN(64, BigInt(seed) * 0x9e3779b97f4a7c15n + 0x1234567n)
   const bits = () => {

@@ -1,4 +1,4 @@
-/** A described cluster on a few lines, for a person who looks for a mistake in it. */
+/** Formats a cluster spec as a few lines of text, for debugging a difference. */
 import type { ClusterSpec, InterfaceSpec } from './described-cluster.ts'
 import { formatAssertion } from './written-files.ts'
 

@@ -1,4 +1,7 @@
-/** Promises of foretell.yaml against every loss that they speak of. */
+/**
+ * Compares Foretell's results for assertions with the reference model, which tries every failure that an assertion
+ * covers.
+ */
 import type { AssertionStatus } from './ask-product.ts'
 import { type ComparisonContext, hasEmptyReplicas } from './compare-simulation.ts'
 import type { AssertionSpec, ClusterSpec, Request } from './described-cluster.ts'
@@ -7,7 +10,7 @@ import { computeOutcome, type FailedUnit, type ReferenceModel, resolveFailure } 
 import { generateSubsets } from './model-resilience.ts'
 import { formatAssertion } from './written-files.ts'
 
-/** Who asks what, and where they go when their datacenter is lost. */
+/** The requests that clients send, and the datacenters they fail over to when their own is down. */
 interface ClientUsage {
   readonly requests: readonly Request[]
   readonly failover: readonly string[]
@@ -39,8 +42,8 @@ function listClientUsages(
 }
 
 /**
- * Clients whose datacenter is lost go on from their failover; without one the promise is broken. `lucky`: where chance
- * decides who answers, it is one that holds the data.
+ * Checks whether an assertion holds in the model. Clients whose datacenter is down use their failover, and without one
+ * the assertion fails. `isOptimistic` assumes that a nondeterministic choice picks a replica that has the data.
  */
 function holdsInModel(model: ReferenceModel, assertion: AssertionSpec, isOptimistic: boolean): boolean {
   const { cluster } = model
@@ -68,7 +71,7 @@ function holdsInModel(model: ReferenceModel, assertion: AssertionSpec, isOptimis
   return true
 }
 
-/** Nothing, and every choice of so many things of each kind. */
+/** Lists the empty failure, and every combination with the asserted number of units of each kind. */
 function listCoveredFailures(
   { units }: ReferenceModel,
   { unitCounts }: AssertionSpec,
@@ -89,10 +92,10 @@ export function compareAssertion(
   assertion: AssertionSpec,
 ): readonly Difference[] {
   const keyspace = cluster.keyspaces.find(({ name }) => name === assertion.keyspace)!
-  // Neither batches nor transactions are taken for transient replicas.
+  // Cassandra rejects both batches and transactions on transient replicas.
   if (assertion.operation && Object.values(keyspace.options).some(text => text.includes('/'))) return []
   if (reported === 'undecidable') {
-    // Only missing tokens and chance may leave it open.
+    // Only unknown tokens or a nondeterministic choice may leave an assertion undecided.
     const dependsOnChoice = models.some(
       model => holdsInModel(model, assertion, true) && !holdsInModel(model, assertion, false),
     )

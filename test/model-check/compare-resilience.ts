@@ -1,4 +1,6 @@
-/** `foretell resilience`, its restart batches, and the hover's table against sets of losses that are all tried. */
+/**
+ * Compares `foretell resilience`, its restart batches and the hover table with the reference model's exhaustive search.
+ */
 import type { queryHoverTable, queryResilience } from './ask-product.ts'
 import { type ComparisonContext, formatRequest } from './compare-simulation.ts'
 import type { FailureUnit, KeyspaceSpec, Operation, Request } from './described-cluster.ts'
@@ -21,7 +23,10 @@ const units = Object.keys(unitKeys) as FailureUnit[]
 
 const isTransient = (keyspace: KeyspaceSpec) => Object.values(keyspace.options).some(text => text.includes('/'))
 
-/** One keyspace and one client datacenter of each workspace: every set is tried, and that takes its time. */
+/**
+ * Compares the minimal cut sets. The exhaustive search is slow, so only one keyspace and one client datacenter per
+ * workspace are compared.
+ */
 export function compareResilience(
   { cluster, models }: ComparisonContext,
   reported: ReturnType<typeof queryResilience>,
@@ -90,7 +95,7 @@ function findCutSetMismatch(
       return 'told atLeast, less breaks it'
     return undefined
   }
-  // Some rings are broken by so many, none by fewer.
+  // A failure of this size breaks some rings, and no smaller failure breaks any.
   if (cutSets.size !== null && cutSets.basis !== 'exact')
     return expected.size !== undefined && expected.size < cutSets.size ? 'less breaks it' : undefined
   if (cutSets.size === null) return expected.size === undefined ? undefined : 'told that nothing breaks it'
@@ -101,12 +106,14 @@ function findCutSetMismatch(
   const getSetKey = (set: readonly string[]) => [...set].sort().join(' ')
   const expectedKeys = new Set(expected.sets.map(getSetKey))
   if (!cutSets.sets.every(set => expectedKeys.has(getSetKey(set)))) return 'a set that breaks nothing'
-  // Where many tunnels add up, their number is told, and neither how many sets there are nor which.
+  // When a cut set consists of many tunnels, Foretell reports only its size, and neither counts nor lists the sets.
   if (cutSets.count === null && cutSets.sets.length === 0) return undefined
   return cutSets.sets.length === Math.min(10, expected.sets.length) ? undefined : 'number of sets shown'
 }
 
-/** What clients do, as declared; else LOCAL_QUORUM and QUORUM from everywhere. */
+/**
+ * Lists the consistency levels of the configured workloads. Defaults to LOCAL_QUORUM and QUORUM from every datacenter.
+ */
 function listLevelsInUse(
   { cluster, units }: ReferenceModel,
   { name }: KeyspaceSpec,
@@ -119,7 +126,10 @@ function listLevelsInUse(
   )
 }
 
-/** Reads and writes that neither nothing nor any single node breaks: no batch may. */
+/**
+ * Lists the reads and writes that succeed with all nodes up and with any single node down. No restart batch may break
+ * them.
+ */
 function listProtectedRequests(model: ReferenceModel): readonly { keyspace: KeyspaceSpec; request: Request }[] {
   const { cluster, units } = model
   const succeeds = (keyspace: KeyspaceSpec, request: Request, nodes: readonly string[]) =>
@@ -161,7 +171,10 @@ export function compareRestartBatches(
   return []
 }
 
-/** The table says "survives" where any one node, rack, other datacenter may be lost. */
+/**
+ * Compares the hover table, which must show "survives" exactly when any one node, rack or remote datacenter can be
+ * down.
+ */
 export function compareHover(
   { cluster, models }: ComparisonContext,
   reported: ReturnType<typeof queryHoverTable>,

@@ -1,4 +1,7 @@
-/** `foretell simulate` against the model: verdicts, shares of the ring, what is required, who can coordinate. */
+/**
+ * Compares `foretell simulate` with the reference model: verdicts, fractions of the ring, requirements, and dependence
+ * on the coordinator.
+ */
 import type { querySimulation } from './ask-product.ts'
 import type { ClusterSpec, KeyspaceSpec, Operation, Request } from './described-cluster.ts'
 import type { Difference } from './difference.ts'
@@ -15,7 +18,10 @@ import { createRequestContext, listRequests, listRequirements } from './model-re
 type Outcomes = Exclude<ReturnType<typeof querySimulation>, string>
 export type ReportedOutcome = Outcomes[number]
 
-/** The cluster as it is; or, where the files do not say the tokens, as it may be: several rings drawn by chance. */
+/**
+ * A cluster with its reference models. There is one model if the tokens are known, and otherwise one for each of
+ * several sampled rings.
+ */
 export interface ComparisonContext {
   readonly cluster: ClusterSpec
   readonly models: readonly ReferenceModel[]
@@ -77,18 +83,24 @@ export function compareSimulation(
   return differences
 }
 
-/** A request that fails must be short of a coordinator or of replicas, and one that succeeds must not. */
+/**
+ * Checks for an inconsistent outcome. A request that fails must lack a coordinator or replicas, and one that succeeds
+ * must not.
+ */
 const contradictsItself = ({ verdict, required, because }: ReportedOutcome) =>
   verdict !== 'unknown' &&
   !because.startsWith('no node is up') &&
   required.some(({ needed, alive }) => alive < needed) === (verdict === 'survives')
 
-/** Transactions on transient replicas are refused, so that there is nothing to foretell. */
+/** Cassandra rejects transactions on transient replicas, so there is nothing to predict. */
 const isUnsupported = (keyspace: KeyspaceSpec, { operation, level }: Request) =>
   Object.values(keyspace.options).some(text => text.includes('/')) &&
   (operation === 'lwt' || operation === 'counter' || operation === 'batch' || level.endsWith('SERIAL'))
 
-/** SimpleStrategy puts copies of some keys into a datacenter that is joining: what reads find is not told. */
+/**
+ * Checks whether SimpleStrategy places some replicas in a joining datacenter. Foretell does not predict what reads find
+ * there.
+ */
 export const hasEmptyReplicas = ({ joiningDatacenter }: ClusterSpec, { strategy }: KeyspaceSpec): boolean =>
   joiningDatacenter !== undefined && strategy === 'SimpleStrategy'
 
@@ -114,13 +126,16 @@ function compareWithTokens(outcome: ReportedOutcome, expected: ModelOutcome): Di
   return undefined
 }
 
-/** How much lies between two tokens of bytes depends on the keys, which nobody knows. */
+/**
+ * Reports a fraction given for ByteOrderedPartitioner. The amount of data between two such tokens depends on the keys,
+ * which are unknown.
+ */
 const checkByteOrderedFraction = (outcome: ReportedOutcome, { partitioner }: ClusterSpec): Difference | undefined =>
   partitioner === 'ByteOrderedPartitioner' && outcome.verdict === 'partial' && outcome.ring.fraction !== null
     ? { kind: 'a share of a ring of bytes', detail: formatReported(outcome) }
     : undefined
 
-/** What is said without tokens must hold for each ring that may be. */
+/** Compares an outcome computed without tokens, which must hold for every possible ring. */
 function compareWithoutTokens(outcome: ReportedOutcome, expectations: readonly ModelOutcome[]): Difference | undefined {
   const { verdict, ring } = outcome
   const findCounterexample = (holds: (expected: ModelOutcome) => boolean) =>
@@ -161,7 +176,10 @@ interface SimulationQuery {
   readonly failedUnits: readonly FailedUnit[]
 }
 
-/** What the level needs, by datacenter; and, with known tokens, how many more than that answer in the worst range. */
+/**
+ * Compares the replicas that the consistency level needs per datacenter and, with known tokens, the number of spare
+ * replicas in the worst range.
+ */
 function findRequirementMismatch(
   { required, verdict }: ReportedOutcome,
   { cluster, models }: ComparisonContext,
@@ -177,13 +195,13 @@ function findRequirementMismatch(
       .sort()
       .join(', ')
   const requirements = listRequirements(createRequestContext(cluster, keyspace, request), request.level)
-  // That one copy must be a full one is told beside.
+  // The requirement for one full replica is reported as a separate entry.
   const replicaCounts = required.filter(({ full }) => !full)
-  // A read that is answered by empty copies names their datacenter.
+  // For a read that empty replicas respond to, the requirement names their datacenter.
   if (cluster.joiningDatacenter && request.operation === 'read') return undefined
   if (verdict !== 'unknown' && formatRequirements(replicaCounts) !== formatRequirements(requirements))
     return `told ${formatRequirements(replicaCounts)}, model ${formatRequirements(requirements)}`
-  // Where a full copy is missing, that range is shown, and others may have fewer alive.
+  // If a range lacks a full replica, that range is reported, although others may have fewer live replicas.
   if (!cluster.tokensKnown || replicaCounts.length < required.length) return undefined
   const reportedSpare = Math.min(...replicaCounts.map(({ needed, alive }) => alive - needed))
   return reportedSpare === spare ? undefined : `told ${JSON.stringify(required)}, model spares ${spare}`

@@ -1,4 +1,6 @@
-/** Asks the product and the model the same questions about one described cluster. */
+/**
+ * Runs the same queries against Foretell and the reference model for one cluster spec, and collects the differences.
+ */
 import { createSnapshot, queryAssertion, queryHoverTable, queryResilience, querySimulation } from './ask-product.ts'
 import { createSeededRandom } from './chance.ts'
 import { compareAssertion } from './compare-promises.ts'
@@ -10,7 +12,7 @@ import { buildReferenceModel, type FailedUnit } from './model-failure.ts'
 import { generateTokens } from './random-cluster.ts'
 import { formatAssertion, renderClusterFiles } from './written-files.ts'
 
-/** What is asked of a workspace; each part costs its time. */
+/** The queries to run on a workspace. Each part adds to the run time. */
 export interface Queries {
   readonly failures: readonly (readonly FailedUnit[])[]
   readonly operations: readonly Operation[]
@@ -18,7 +20,7 @@ export interface Queries {
   readonly checksAssertions: boolean
 }
 
-/** Rings against which every claim about unknown tokens is held. */
+/** The number of sampled rings against which every result for unknown tokens is checked. */
 const sampledRingCount = 12
 
 function createComparisonContext(cluster: ClusterSpec): ComparisonContext {

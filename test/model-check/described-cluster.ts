@@ -1,6 +1,7 @@
 /**
- * A cluster as the model knows it: what a generator draws, what is written into files for the product, and what the
- * model computes from. Plain data, so that a difference can be made smaller by leaving things out.
+ * Types that specify a cluster for the model check. A generator creates a spec, files for Foretell are rendered from
+ * it, and the reference model computes its results from it. Specs are plain data, so a failing case can be shrunk by
+ * removing parts.
  */
 
 export type VersionSeries = '3.11' | '4.0' | '4.1' | '5.0' | '6.0'
@@ -14,21 +15,21 @@ export interface NodeSpec {
   readonly state?: 'new'
 }
 
-/** A keyspace as its statement has it: `{ dc1: '3', replication_factor: '2' }`. */
+/** A keyspace, with its options as in the CQL statement: `{ dc1: '3', replication_factor: '2' }`. */
 export interface KeyspaceSpec {
   readonly name: string
   readonly strategy: 'NetworkTopologyStrategy' | 'SimpleStrategy'
   readonly options: Readonly<Record<string, string>>
 }
 
-/** What a WireGuard file says of one peer. */
+/** A peer section of a WireGuard file. */
 export interface PeerSpec {
   readonly host: string
   readonly allowedIps: readonly string[]
   readonly hasEndpoint: boolean
 }
 
-/** One WireGuard file: of a node, by its name, or of a gateway that runs no Cassandra. */
+/** A WireGuard file. `host` is the name of a node, or of a gateway that does not run Cassandra. */
 export interface InterfaceSpec {
   readonly host: string
   readonly address: string
@@ -38,25 +39,25 @@ export interface InterfaceSpec {
   readonly peers: readonly PeerSpec[]
 }
 
-/** Tokens of the last are bytes, and nobody knows how much lies between two of them. */
+/** ByteOrderedPartitioner tokens are bytes, so the amount of data between two of them is unknown. */
 export type Partitioner = 'Murmur3Partitioner' | 'RandomPartitioner' | 'ByteOrderedPartitioner'
 
 export interface ClusterSpec {
   readonly version: VersionSeries
   readonly partitioner: Partitioner
   readonly paxos: 'v1' | 'v2'
-  /** Whether the files say which tokens the nodes have; else only how many. */
+  /** Whether the files contain the tokens of the nodes. Otherwise they contain only the number of tokens. */
   readonly tokensKnown: boolean
   readonly joiningDatacenter?: string
   readonly nodes: readonly NodeSpec[]
   readonly keyspaces: readonly KeyspaceSpec[]
-  /** Empty: no WireGuard file anywhere. */
+  /** Empty if the workspace has no WireGuard files. */
   readonly interfaces: readonly InterfaceSpec[]
   readonly workloads: readonly WorkloadSpec[]
   readonly assertions: readonly AssertionSpec[]
 }
 
-/** Reads and writes at one level, and where clients go when their datacenter is lost. */
+/** Reads and writes at one consistency level, and the datacenters that clients fail over to when their own is down. */
 export interface WorkloadSpec {
   readonly keyspace: string
   readonly level: Level
@@ -66,12 +67,15 @@ export interface WorkloadSpec {
 
 export type FailureUnit = 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
 
-/** `shop QUORUM from dc1 survives any 2 racks and any 1 gateway`; `shop survives any 1 node`: as declared. */
+/**
+ * An assertion such as `shop QUORUM from dc1 survives any 2 racks and any 1 gateway`. Without `client`, as in `shop
+ * survives any 1 node`, it applies to the configured workloads.
+ */
 export interface AssertionSpec {
   readonly keyspace: string
   readonly operation?: 'lwt' | 'batch'
   readonly client?: { readonly level: Level; readonly clientDatacenter: string }
-  /** All of them together. */
+  /** The units that are all down at the same time. */
   readonly unitCounts: readonly { readonly count: number; readonly unit: FailureUnit }[]
 }
 
@@ -94,7 +98,7 @@ export type Operation = 'read' | 'write' | 'lwt' | 'counter' | 'batch' | 'scan'
 export interface Request {
   readonly operation: Operation
   readonly level: Level
-  /** Of a lightweight transaction. */
+  /** The commit consistency level of a lightweight transaction. */
   readonly commitLevel?: Level
   readonly clientDatacenter: string
 }

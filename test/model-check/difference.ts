@@ -1,7 +1,7 @@
-/** One answer of the product that the model does not share. */
+/** A result on which Foretell and the reference model disagree. */
 export interface Difference {
-  /** What kind of mistake it is: each is told once. */
+  /** The category of the difference. The fuzzer reports each category once. */
   readonly kind: string
-  /** What was asked, and both answers. */
+  /** The query and both results. */
   readonly detail: string
 }

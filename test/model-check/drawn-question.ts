@@ -1,10 +1,13 @@
-/** A seed's workspace and what is asked of it: not everything of each, but all of it over a few seeds. */
+/**
+ * Generates the cluster and the queries for a seed. Each seed runs only some of the queries, and a few consecutive
+ * seeds cover all of them.
+ */
 import type { Queries } from './compare.ts'
 import type { ClusterSpec, Operation } from './described-cluster.ts'
 import { generateClusterSpec, generateFailures } from './random-cluster.ts'
 
 const operations: readonly Operation[] = ['read', 'write', 'lwt', 'counter', 'batch', 'scan']
-/** Trying every set of a larger cluster takes too long. */
+/** The exhaustive search takes too long on larger clusters. */
 const maxNodesForCutSets = 7
 
 export function generateTestCase(seed: number): { readonly cluster: ClusterSpec; readonly queries: Queries } {

@@ -1,6 +1,8 @@
 /**
- * Thousands of drawn workspaces, each asked of the product and of the model: `npm run fuzz:simulation -- --seed N
- * --count N`. Prints each kind of difference once, with the smallest workspace that still shows it.
+ * Fuzzer that compares Foretell with the reference model on thousands of generated workspaces. It prints each kind of
+ * difference once, with the smallest workspace that reproduces it.
+ *
+ *     npm run fuzz:simulation -- --seed N --count N
  */
 import { parseArgs } from 'node:util'
 import { describeCluster } from './clusters-in-words.ts'
@@ -13,11 +15,11 @@ const { values } = parseArgs({
   options: {
     seed: { type: 'string', default: '1' },
     count: { type: 'string', default: '300' },
-    /** Shows the files, too. */
+    /** Also prints the generated files. */
     files: { type: 'boolean', default: false },
-    /** Only kinds that hold this word are told. */
+    /** Reports only the kinds of difference that contain this text. */
     kind: { type: 'string', default: '' },
-    /** A regular expression: workspaces whose description it fits are left out. */
+    /** Skips the workspaces whose description matches this regular expression. */
     without: { type: 'string' },
   },
 })

@@ -1,6 +1,6 @@
 /**
- * The product answers as a model of its own that tries everything: a few drawn workspaces here, thousands with `npm run
- * fuzz:simulation`.
+ * Tests Foretell against an independent brute-force reference model on a few generated workspaces. `npm run
+ * fuzz:simulation` runs thousands.
  */
 import { expect, test } from 'vitest'
 import { describeCluster } from './clusters-in-words.ts'
@@ -9,7 +9,7 @@ import { generateTestCase } from './drawn-question.ts'
 
 const seeds = Array.from({ length: 8 }, (_, i) => i + 1)
 
-test.each(seeds)('seed %i', seed => {
+test.each(seeds)('agrees with the reference model for seed %i', seed => {
   const { cluster, queries } = generateTestCase(seed)
   const differences = findDifferences(cluster, queries).map(({ kind, detail }) => `${kind}: ${detail}`)
   expect(differences, describeCluster(cluster).join('\n')).toEqual([])

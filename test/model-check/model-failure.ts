@@ -1,4 +1,7 @@
-/** What a loss leaves of a request: every range asked of every coordinator that lives. */
+/**
+ * Reference model: computes the outcome of a request during a failure by evaluating every range from every live
+ * coordinator.
+ */
 import type { ClusterSpec, FailureUnit, KeyspaceSpec, Request } from './described-cluster.ts'
 import { computeRoutes, formatTunnelName, listGateways, listUsedTunnels, type RouteLookup } from './model-mesh.ts'
 import { computeRanges, type Replica } from './model-replicas.ts'
@@ -13,19 +16,19 @@ import {
   type RequestContext,
 } from './model-requests.ts'
 
-/** `node` and a node's name, `rack` and `dc1/r1`, `tunnel` and `a/b` … */
+/** A unit that is down, such as `node` with a node name, `rack` with `dc1/r1`, or `tunnel` with `a/b`. */
 export interface FailedUnit {
   readonly unit: FailureUnit
   readonly name: string
 }
 
-/** A replica set, and the share of the ring that has it. */
+/** A replica set and the fraction of the ring that it stores. */
 interface ReplicaSet {
   readonly replicas: readonly Replica[]
   share: number
 }
 
-/** All that does not depend on a loss. */
+/** The parts of the reference model that do not depend on a failure. */
 export interface ReferenceModel {
   readonly cluster: ClusterSpec
   readonly getRoute: RouteLookup
@@ -64,7 +67,7 @@ function listReplicaSets(cluster: ClusterSpec, keyspace: KeyspaceSpec): readonly
   return [...sets.values()]
 }
 
-/** What is gone: hosts, whatever took them, and tunnels. */
+/** The hosts and tunnels that are down, regardless of which failed unit they belong to. */
 export interface ModelFailure {
   readonly hosts: ReadonlySet<string>
   readonly tunnels: ReadonlySet<string>
@@ -86,8 +89,8 @@ export function resolveFailure({ cluster }: ReferenceModel, failedUnits: readonl
 const viewCache = new WeakMap<ModelFailure, Map<string, readonly ReadonlySet<string>[]>>()
 
 /**
- * For each living coordinator of a datacenter the nodes that it still reaches, itself among them. Those that reach the
- * same nodes answer alike and stand once.
+ * Lists, for each live coordinator of a datacenter, the nodes that it reaches, including itself. Coordinators that
+ * reach the same nodes behave identically and are listed once.
  */
 function listCoordinatorViews(
   model: ReferenceModel,
@@ -118,9 +121,9 @@ function canReach({ getRoute }: ReferenceModel, failure: ModelFailure, from: str
 }
 
 /**
- * Those of the reached nodes that get the request. A write goes to one replica in each other datacenter, which hands it
- * to the others there (StorageProxy.sendToHintedReplicas); whom that one does not reach gets nothing. The server takes
- * any; the model takes the one that serves most.
+ * Returns the reachable nodes that receive the request. A write goes to one replica in each remote datacenter, which
+ * forwards it to the others there (StorageProxy.sendToHintedReplicas). Replicas that the forwarder cannot reach miss
+ * the write. The server picks any forwarder, and the model picks the one that reaches the most replicas.
  */
 function getReceivers(
   { model, failure, request }: { model: ReferenceModel; failure: ModelFailure; request: Request },
@@ -152,9 +155,10 @@ interface Evaluation {
 }
 
 /**
- * Whether a coordinator that reaches these nodes gets its answer. A counter is written by one living replica of its
- * datacenter first, and what that one reaches decides (StorageProxy.findSuitableReplica): the model takes the best.
- * Where none lives there, some other leads, which is taken to reach what the coordinator does.
+ * Checks whether a request succeeds from a coordinator that reaches the given nodes. A counter write goes first to one
+ * live replica in the coordinator's datacenter, and that leader's reachability decides
+ * (StorageProxy.findSuitableReplica). The model picks the best leader. If no local replica is up, a remote one leads
+ * and is assumed to reach the same nodes as the coordinator.
  */
 function succeedsFromCoordinator(
   evaluation: Evaluation,
@@ -174,10 +178,13 @@ function succeedsFromCoordinator(
 
 export interface ModelOutcome {
   readonly verdict: 'survives' | 'partial' | 'fails'
-  /** Share of the ring that is served. */
+  /** The fraction of the ring that is available. */
   readonly fraction: number
   readonly dependsOnCoordinator: boolean
-  /** Who answers is chance, and some of those hold nothing: the verdict is that of the others. */
+  /**
+   * Whether the responding replicas are chosen nondeterministically and some have no data. The verdict then applies to
+   * the others.
+   */
   readonly isNondeterministic: boolean
 }
 
@@ -193,7 +200,7 @@ export function computeOutcome(
   const availability = listCoordinatorViews(model, failure, request.clientDatacenter).map(reached =>
     sets.map(({ replicas }) => succeedsFromCoordinator(evaluation, replicas, reached)),
   )
-  // A scan goes through the whole ring from one coordinator.
+  // A scan reads the whole ring through one coordinator.
   const rows = request.operation === 'scan' ? availability.map(row => row.map(() => row.every(Boolean))) : availability
   const isAvailable = sets.map((_, i) => rows.some(row => row[i]))
   const outcome = {
@@ -209,8 +216,8 @@ export function computeOutcome(
 }
 
 /**
- * What a datacenter's clients would have left where every coordinator of theirs is gone: the copies that live, by the
- * ways that the lost coordinators had.
+ * Checks whether all ranges would be available to the clients of a datacenter whose coordinators are all down. Counts
+ * the live replicas over the routes that those coordinators had.
  */
 export function isAvailableWithoutCoordinator(
   model: ReferenceModel,
@@ -229,18 +236,20 @@ export function isAvailableWithoutCoordinator(
     )
 }
 
-/** Names of the nodes that one node reaches, its own among them. */
+/** Returns the names of the nodes that a node reaches, including itself. */
 export const getReachableNodes = (model: ReferenceModel, failure: ModelFailure, from: string): ReadonlySet<string> =>
   new Set(model.units.node.filter(to => canReach(model, failure, from, to)))
 
-/** Whether a coordinator that reaches these nodes can answer for a range with these replicas. */
+/**
+ * Checks whether a request for a range with these replicas succeeds from a coordinator that reaches the given nodes.
+ */
 export const succeedsWithReachable = (
   { model, keyspace, request }: { model: ReferenceModel; keyspace: KeyspaceSpec; request: Request },
   replicas: readonly Replica[],
   reached: ReadonlySet<string>,
 ): boolean => isRangeAvailable(createRequestContext(model.cluster, keyspace, request), replicas, reached)
 
-/** Whether the copies that answer such a coordinator may all be empty. */
+/** Checks whether all replicas that respond to a coordinator that reaches the given nodes may be empty. */
 export const mayReadEmptyWithReachable = (
   { model, keyspace, request }: { model: ReferenceModel; keyspace: KeyspaceSpec; request: Request },
   replicas: readonly Replica[],
@@ -266,8 +275,8 @@ function isRangeAvailable(
 }
 
 /**
- * How many more replicas answer than a read or write needs, in the worst range; negative: so many are missing.
- * Undefined: nobody is there to ask.
+ * Counts how many more replicas respond than a read or write needs, in the worst range. A negative result is the number
+ * of missing replicas. Returns undefined if no coordinator is up.
  */
 export function countSpareReplicas(
   model: ReferenceModel,
@@ -286,7 +295,7 @@ export function countSpareReplicas(
     const countAlive = (name: string | null) =>
       alive.filter(({ node }) => name === null || node.datacenter === name).length
     const spare = Math.min(...requirements.map(({ datacenter, needed }) => countAlive(datacenter) - needed))
-    // Without a full replica a read finds nothing, however many answer.
+    // Without a full replica a read finds no data, however many replicas respond.
     const scope = isLocalLevel(request.level) ? request.clientDatacenter : null
     const hasFullReplica = alive.some(({ node, full }) => full && (scope === null || node.datacenter === scope))
     return isRead(request.operation) && !hasFullReplica ? Math.min(spare, -1) : spare

@@ -1,6 +1,6 @@
 /**
- * Who can send to whom, by following a packet from host to host as wg-quick routes it and WireGuard lets it in. The way
- * is fixed by the files: a loss takes ways away and never makes another.
+ * Reference model: computes reachability by tracing a packet from host to host, as wg-quick routes it and WireGuard
+ * filters it. The files fix each route, so a failure can remove routes but never creates one.
  */
 import type { ClusterSpec, InterfaceSpec, NodeSpec } from './described-cluster.ts'
 
@@ -11,7 +11,7 @@ interface Prefix {
 
 const binaryCache = new Map<string, string>()
 
-/** An address as a text of binary digits, so that a prefix is a prefix. */
+/** Converts an address to a string of binary digits, so that a network prefix is a string prefix. */
 function toBinary(address: string): string {
   const digits = binaryCache.get(address) ?? computeBinary(address)
   binaryCache.set(address, digits)
@@ -42,7 +42,10 @@ function parsePrefix(text: string): Prefix {
 const covers = (prefix: string, address: string) =>
   prefix.includes(':') === address.includes(':') && toBinary(address).startsWith(parsePrefix(prefix).network)
 
-/** The peer whose AllowedIPs hold the address: the longest prefix, and of equal ones the last in the file. */
+/**
+ * Finds the peer whose AllowedIPs contain the address. The longest prefix wins, and among equal prefixes the last one
+ * in the file.
+ */
 function findPeerForAddress(iface: InterfaceSpec, address: string): string | undefined {
   let best: { readonly host: string; readonly bits: number } | undefined
   for (const { host, allowedIps } of iface.peers)
@@ -52,12 +55,15 @@ function findPeerForAddress(iface: InterfaceSpec, address: string): string | und
   return best?.host
 }
 
-/** Whether packets to the address enter the tunnel at all: the interface's own network, and what wg-quick adds. */
+/**
+ * Checks whether packets to the address are routed to the interface, by its own network or by a route that wg-quick
+ * adds.
+ */
 const isRouted = (iface: InterfaceSpec, address: string) =>
   covers(`${iface.address}/${iface.prefixLength}`, address) ||
   (!iface.tableOff && iface.peers.some(({ allowedIps }) => allowedIps.some(prefix => covers(prefix, address))))
 
-/** Both list each other, and one of them knows where to send the first packet. */
+/** Checks that both interfaces list each other and that at least one has an endpoint for the first packet. */
 function hasTunnel(a: InterfaceSpec, b: InterfaceSpec): boolean {
   const toB = a.peers.find(peer => peer.host === b.host)
   const toA = b.peers.find(peer => peer.host === a.host)
@@ -65,15 +71,16 @@ function hasTunnel(a: InterfaceSpec, b: InterfaceSpec): boolean {
 }
 
 interface PacketPath {
-  /** The hosts that a packet passes, both ends included. */
+  /** The hosts that a packet passes through, including the source and the destination. */
   readonly hosts: readonly string[]
   readonly tunnels: readonly string[]
 }
 
 /**
- * Follows a packet; undefined: it does not arrive. What a host without a WireGuard file does is not known, and it counts
- * as reachable. But the files of the others decide about their own packets: what enters an interface of theirs, by its
- * own network too, and belongs to no peer there is dropped, whoever it was for.
+ * Traces a packet, and returns undefined if it does not arrive. The behavior of a host without a WireGuard file is
+ * unknown, so it counts as reachable. The files of the other hosts still apply to their own packets: a packet that is
+ * routed to an interface, even by the interface's own network, and matches no peer is dropped, whatever its
+ * destination.
  */
 function tracePacket(
   interfaces: ReadonlyMap<string, InterfaceSpec>,
@@ -86,7 +93,7 @@ function tracePacket(
     const current = interfaces.get(hosts.at(-1)!)
     const arrived = { hosts: [...hosts, to.name], tunnels }
     if (!current) return arrived
-    // Beside the tunnels nobody finds an address that a tunnel's interface carries.
+    // The address of a tunnel interface is not reachable outside the tunnels.
     if (!isRouted(current, to.address)) return interfaces.has(to.name) ? undefined : arrived
     const peerHost = findPeerForAddress(current, to.address)
     if (peerHost === to.name && !interfaces.has(peerHost)) return arrived
@@ -101,13 +108,16 @@ function tracePacket(
 
 export const formatTunnelName = (a: string, b: string): string => [a, b].sort().join('/')
 
-/** What must live for two nodes to talk. */
+/** The hosts and tunnels that must be up for two nodes to communicate. */
 export interface ModelRoute {
   readonly hosts: ReadonlySet<string>
   readonly tunnels: ReadonlySet<string>
 }
 
-/** Both ways together, by the names of both nodes; undefined: they never talk. */
+/**
+ * Returns the union of the paths in both directions between two named nodes, or undefined if they can never
+ * communicate.
+ */
 export type RouteLookup = (from: string, to: string) => ModelRoute | undefined
 
 export function computeRoutes(cluster: ClusterSpec): RouteLookup {
@@ -126,13 +136,13 @@ export function computeRoutes(cluster: ClusterSpec): RouteLookup {
   return (from, to) => routes.get(`${from} ${to}`)
 }
 
-/** Tunnels that some pair of nodes needs. */
+/** Lists the tunnels that some pair of nodes needs. */
 export function listUsedTunnels(cluster: ClusterSpec, getRoute: RouteLookup): readonly string[] {
   const tunnels = cluster.nodes.flatMap(a => cluster.nodes.flatMap(b => [...(getRoute(a.name, b.name)?.tunnels ?? [])]))
   return [...new Set(tunnels)].sort()
 }
 
-/** Hosts that forward between two others, be it in one direction only. */
+/** Lists the hosts that forward packets between two nodes in at least one direction. */
 export function listGateways({ interfaces: tunnelEnds, nodes }: ClusterSpec): readonly string[] {
   const interfaces = new Map(tunnelEnds.map(iface => [iface.host, iface]))
   const intermediateHosts = nodes.flatMap(a =>

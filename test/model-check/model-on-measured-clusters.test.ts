@@ -1,10 +1,16 @@
-/** The model itself against what clients of real clusters got while nodes were down: all keys, some, none. */
+/**
+ * Conformance tests for the reference model itself against recorded clusters with nodes down, where requests succeeded
+ * for all, some or no keys.
+ */
 import { expect, test } from 'vitest'
 import { readRecording, recordedCluster } from '../conformance/cluster/measured-cluster.ts'
 import type { ClusterSpec, Level, Operation, VersionSeries } from './described-cluster.ts'
 import { buildReferenceModel, computeOutcome, resolveFailure } from './model-failure.ts'
 
-/** Scenario, coordinator's datacenter, keyspace, operation, level (of a transaction: serial/commit). */
+/**
+ * Indexed by scenario, coordinator's datacenter, keyspace, operation and consistency level (`serial/commit` for a
+ * transaction).
+ */
 type RecordedOutcomes = Record<string, Record<string, Record<string, Record<string, Record<string, number>>>>>
 
 const operations: Readonly<Record<string, Operation>> = {
@@ -40,7 +46,10 @@ function createClusterSpec(series: VersionSeries, paxos: 'v1' | 'v2'): ClusterSp
   }
 }
 
-/** What every key got, some keys, or none; undefined: the request itself is refused. */
+/**
+ * Converts a recorded result to a verdict: all, some or no keys succeeded. Returns undefined if the server rejected the
+ * request itself.
+ */
 function parseRecordedVerdict(result: string): 'survives' | 'partial' | 'fails' | undefined {
   const groups = result.split(' ; ')
   if (groups.some(text => text.startsWith('error'))) return undefined

@@ -1,10 +1,10 @@
 /**
- * Where each range of the ring has its replicas: the walk around the ring as Cassandra describes it, done again for
- * every range.
+ * Reference model: computes replica placement by walking the ring as Cassandra documents it, separately for every
+ * range.
  */
 import { type ClusterSpec, type KeyspaceSpec, listDatacenters, type NodeSpec } from './described-cluster.ts'
 
-/** `3` or, with transient replicas, `3/1`. */
+/** A replication factor, such as `3` or, with transient replicas, `3/1`. */
 export interface ReplicationFactor {
   readonly all: number
   readonly transient: number
@@ -12,15 +12,15 @@ export interface ReplicationFactor {
 
 export interface Replica {
   readonly node: NodeSpec
-  /** A transient replica is none: reads need at least one full one. */
+  /** False for a transient replica. A read needs at least one full replica. */
   readonly full: boolean
 }
 
 export interface ModelRange {
   readonly replicas: readonly Replica[]
-  /** Its share of the ring. */
+  /** The range's fraction of the ring. */
   readonly share: number
-  /** Its last token. */
+  /** The last token of the range. */
   readonly upTo: bigint
 }
 
@@ -29,13 +29,16 @@ const parseFactor = (text: string): ReplicationFactor => {
   return { all: Number(all), transient: Number(transient ?? 0) }
 }
 
-/** The factor of SimpleStrategy. */
+/** Returns the replication factor of a SimpleStrategy keyspace. */
 export const getSimpleStrategyFactor = (keyspace: KeyspaceSpec): ReplicationFactor =>
   parseFactor(keyspace.options.replication_factor!)
 
 const factorCache = new WeakMap<ClusterSpec, Map<string, ReadonlyMap<string, ReplicationFactor>>>()
 
-/** Since 4.0 `replication_factor` stands for every datacenter that is not named, and a factor of 0 is dropped. */
+/**
+ * Returns the replication factor of each datacenter. Since 4.0, `replication_factor` applies to every datacenter that
+ * is not named, and a factor of 0 is dropped.
+ */
 export function getFactorsByDatacenter(
   cluster: ClusterSpec,
   keyspace: KeyspaceSpec,
@@ -62,11 +65,11 @@ interface RingEntry {
   readonly node: NodeSpec
 }
 
-/** The ring is as wide as the partitioner's tokens. */
+/** The size of each partitioner's token space. */
 const ringWidth = { Murmur3Partitioner: 2n ** 64n, RandomPartitioner: 2n ** 127n, ByteOrderedPartitioner: 2n ** 64n }
 
 export function computeRanges(cluster: ClusterSpec, keyspace: KeyspaceSpec): readonly ModelRange[] {
-  // A new node has no place in the ring yet.
+  // A new node is not part of the ring yet.
   const ring: RingEntry[] = cluster.nodes
     .filter(node => node.state !== 'new')
     .flatMap(node => node.tokens.map(token => ({ token, node })))
@@ -109,7 +112,7 @@ function placeNetworkTopology(
       seenRacks.add(node.rack)
       chosen.push(node)
     }
-    // With fewer nodes than copies there are fewer transient ones.
+    // When there are fewer nodes than replicas, the number of transient replicas is reduced.
     const transientCount = Math.max(0, transient - (all - replicaCount))
     return chosen.map((node, i) => ({ node, full: i < replicaCount - transientCount }))
   })

@@ -1,6 +1,6 @@
 /**
- * Whether one coordinator can answer one request for one range, from the replicas that it reaches: what each operation
- * and consistency level requires, and what counts towards it.
+ * Reference model: decides whether one request for one range succeeds, given the replicas that its coordinator reaches.
+ * Defines what each operation and consistency level requires, and which replicas count.
  */
 import type { ClusterSpec, KeyspaceSpec, Level, Operation, Request } from './described-cluster.ts'
 import {
@@ -10,7 +10,7 @@ import {
   type ReplicationFactor,
 } from './model-replicas.ts'
 
-/** What a request is asked under. */
+/** A request with the cluster and keyspace that it is sent to. */
 export interface RequestContext {
   readonly cluster: ClusterSpec
   readonly keyspace: KeyspaceSpec
@@ -29,7 +29,7 @@ export const createRequestContext = (
   request,
 })
 
-/** One condition: so many replicas of a datacenter, or of all (null), must answer. */
+/** The number of replicas that must respond in one datacenter, or in the whole cluster if `datacenter` is null. */
 export interface ModelRequirement {
   readonly datacenter: string | null
   readonly needed: number
@@ -44,8 +44,9 @@ function getTotalFactor({ keyspace, factors }: RequestContext): number {
 }
 
 /**
- * What a level requires by the configured factor, whether or not there are as many replicas. Of a keyspace without any
- * copy ALL and EACH_QUORUM require nothing, and yet nobody answers: as if one were missing.
+ * Lists what a consistency level requires, based on the configured RF even if fewer replicas exist. For a keyspace
+ * without replicas, ALL and EACH_QUORUM require nothing but still get no response, which is modeled as one missing
+ * replica.
  */
 export function listRequirements(context: RequestContext, level: Level): readonly ModelRequirement[] {
   const requiresNothing = getTotalFactor(context) === 0 && (level === 'ALL' || level === 'EACH_QUORUM')
@@ -89,27 +90,28 @@ function listConfiguredRequirements(context: RequestContext, level: Level): read
 
 interface RangeState {
   readonly replicas: readonly Replica[]
-  /** Of them. */
+  /** The subset of `replicas` that is up and reachable. */
   readonly alive: readonly Replica[]
 }
 
 const filterByDatacenter = (replicas: readonly Replica[], datacenter: string | null) =>
   replicas.filter(({ node }) => datacenter === null || node.datacenter === datacenter)
 
-/** A write counts every replica that is alive. */
+/** A write counts every live replica. */
 const canWrite = (context: RequestContext, level: Level, alive: readonly Replica[]) =>
   listRequirements(context, level).every(
     ({ datacenter, needed }) => filterByDatacenter(alive, datacenter).length >= needed,
   )
 
-/** A read counts those that hold the data, and one of them must be a full replica. */
+/** A read counts only the replicas that have the data, and one of them must be a full replica. */
 function canRead(context: RequestContext, level: Level, { replicas, alive }: RangeState): boolean {
   const withData = alive.filter(({ node }) => node.datacenter !== context.cluster.joiningDatacenter)
   const localDatacenter = context.request.clientDatacenter
   if (!canWrite(context, level, withData)) return false
   if (!filterByDatacenter(withData, isLocalLevel(level) ? localDatacenter : null).some(({ full }) => full)) return false
-  // The nearest copies are asked first: where those are empty, and enough for the level, nothing is found (measured).
-  // Those that are lost or cut off count, too: whoever reaches them is told that there is nothing.
+  // The nearest replicas are queried first. If they are empty and satisfy the consistency level, the read finds nothing
+  // (measured). Replicas that are down or unreachable count too, because any coordinator that reaches them gets an
+  // empty result.
   const needed = Math.max(...listRequirements(context, level).map(requirement => requirement.needed))
   return (
     localDatacenter !== context.cluster.joiningDatacenter ||
@@ -118,8 +120,8 @@ function canRead(context: RequestContext, level: Level, { replicas, alive }: Ran
 }
 
 /**
- * Whether empty copies alone may answer. A read that is not confined to the clients' datacenter goes to whoever answered
- * quickest, and to whom nobody asked yet (DynamicEndpointSnitch).
+ * Checks whether only empty replicas may respond. A read that is not restricted to the clients' datacenter goes to the
+ * replicas that responded fastest or have not been queried yet (DynamicEndpointSnitch).
  */
 export function mayReadEmpty(context: RequestContext, alive: readonly Replica[]): boolean {
   const { cluster, request } = context
@@ -130,7 +132,7 @@ export function mayReadEmpty(context: RequestContext, alive: readonly Replica[])
   return requirements.every(({ needed }) => needed <= filterByDatacenter(alive, joining).length)
 }
 
-/** The round of Paxos asks a majority of the replicas that there are. */
+/** Checks whether a Paxos round succeeds. It needs a majority of the replicas that actually exist. */
 function hasPaxosQuorum({ request }: RequestContext, replicas: readonly Replica[], alive: readonly Replica[]): boolean {
   const electorate = request.level === 'LOCAL_SERIAL' ? request.clientDatacenter : null
   return filterByDatacenter(alive, electorate).length >= getQuorum(filterByDatacenter(replicas, electorate).length)
@@ -138,7 +140,9 @@ function hasPaxosQuorum({ request }: RequestContext, replicas: readonly Replica[
 
 const toNonSerialLevel = (serial: Level): Level => (serial === 'LOCAL_SERIAL' ? 'LOCAL_QUORUM' : 'QUORUM')
 
-/** `alive`: of the range's replicas those that live and that the coordinator reaches. */
+/**
+ * Checks whether a request succeeds for a range. `alive` has the replicas that are up and that the coordinator reaches.
+ */
 export function canSatisfyRequest(
   context: RequestContext,
   replicas: readonly Replica[],
@@ -150,7 +154,7 @@ export function canSatisfyRequest(
   const range = { replicas, alive }
   if (!isSerial) return isRead(request.operation) ? canRead(context, level, range) : canWrite(context, level, alive)
   const withData = alive.filter(({ node }) => node.datacenter !== cluster.joiningDatacenter)
-  // The second variant reads within its round.
+  // Paxos v2 reads as part of its round.
   const isRoundComplete =
     cluster.paxos === 'v2'
       ? hasPaxosQuorum(context, replicas, withData)
@@ -161,7 +165,7 @@ export function canSatisfyRequest(
     : canWrite(context, commitLevel, alive)
 }
 
-/** The second variant counts the sum of EACH_QUORUM, wherever the answers come from. */
+/** Checks the commit of Paxos v2. For EACH_QUORUM it counts only the total of the quorums, from any datacenters. */
 function canCommit(context: RequestContext, level: Level, alive: readonly Replica[]): boolean {
   if (level !== 'EACH_QUORUM') return canWrite(context, level, alive)
   return alive.length >= listRequirements(context, level).reduce((sum, { needed }) => sum + needed, 0)
@@ -170,8 +174,8 @@ function canCommit(context: RequestContext, level: Level, alive: readonly Replic
 export const isRead = (operation: Operation): boolean => operation === 'read' || operation === 'scan'
 
 /**
- * A logged batch is first written to two nodes of the coordinator's datacenter, unless it is alone there. `reached`
- * counts the coordinator.
+ * Checks whether the batchlog can be written. A logged batch first goes to two nodes in the coordinator's datacenter,
+ * unless the coordinator is the only node there. `reachableCount` includes the coordinator.
  */
 export function canWriteBatchlog({ cluster, request }: RequestContext, reachableCount: number): boolean {
   const localNodeCount = cluster.nodes.filter(
@@ -181,7 +185,10 @@ export function canWriteBatchlog({ cluster, request }: RequestContext, reachable
   return reachableCount >= 2 || localNodeCount === 1 || (request.level === 'ANY' && isAnyExempt)
 }
 
-/** Levels that the server takes for an operation, with the commit levels that are shown. */
+/**
+ * Lists one request for each consistency level that the server accepts for an operation, with the commit levels that
+ * Foretell shows.
+ */
 export function listRequests(operation: Operation, clientDatacenter: string): readonly Request[] {
   const plainLevels: readonly Level[] = [
     'ONE',

@@ -1,4 +1,4 @@
-/** The smallest losses that break a request, found by trying every set of things, the small ones first. */
+/** Reference model: finds minimal cut sets by trying every set of failure units, smallest first. */
 import type { FailureUnit, KeyspaceSpec, Request } from './described-cluster.ts'
 import {
   computeOutcome,
@@ -9,15 +9,15 @@ import {
 } from './model-failure.ts'
 
 export interface ModelCutSets {
-  /** Undefined: none was found. */
+  /** The size of the minimal cut sets, or undefined if none was found. */
   readonly size: number | undefined
-  /** Sets of that size. */
+  /** All cut sets of that size. */
   readonly sets: readonly (readonly string[])[]
-  /** No smaller set than this breaks it; Infinity: every set was tried. */
+  /** No smaller set breaks the request. Infinity means that every set was tried. */
   readonly lowerBound: number
 }
 
-/** Sets that are tried before the model gives up. */
+/** The number of sets to try before the search stops. */
 const maxSetsToTry = 700
 
 export function* generateSubsets<T>(items: readonly T[], size: number): Generator<readonly T[]> {
@@ -34,8 +34,8 @@ export function countSubsets(itemCount: number, size: number): number {
 }
 
 /**
- * Whether some range is unserved. Where every coordinator of the clients is gone, the copies that are left decide: that
- * nobody is there to ask is another matter.
+ * Checks whether some range is unavailable. If all of the clients' coordinators are down, only the remaining replicas
+ * decide, because the lack of a coordinator is a separate problem.
  */
 export function hasUnavailableRange(
   model: ReferenceModel,

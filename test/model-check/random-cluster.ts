@@ -1,4 +1,4 @@
-/** Draws a cluster from a seed: releases, datacenters, racks, tokens, keyspaces, promises, and a mesh. */
+/** Generates a cluster spec from a seed: version, datacenters, racks, tokens, keyspaces, assertions and a mesh. */
 import { createSeededRandom, type SeededRandom } from './chance.ts'
 import {
   type AssertionSpec,
@@ -15,7 +15,7 @@ import type { FailedUnit } from './model-failure.ts'
 import { buildReferenceModel } from './model-failure.ts'
 import { generateMesh } from './random-mesh.ts'
 
-/** Nodes are few enough for every set of them to be tried. */
+/** Small enough that every set of nodes can be tried. */
 const maxNodes = 10
 
 export function generateClusterSpec(seed: number): ClusterSpec {
@@ -105,11 +105,13 @@ function generateKeyspace(random: SeededRandom, keyspaceOptions: KeyspaceOptions
   for (const datacenter of datacenters)
     if (random.isTrue(usesShorthand ? 0.3 : 0.85)) options[datacenter] = random.isTrue(0.08) ? '0' : nextFactor()
   const hasReplicas = usesShorthand || Object.values(options).some(text => text !== '0')
-  // A keyspace without any copy is no question of resilience.
+  // Resilience is meaningless for a keyspace without replicas.
   return { name, strategy: 'NetworkTopologyStrategy', options: hasReplicas ? options : { [datacenters[0]!]: '3' } }
 }
 
-/** Of the first keyspace; what is asked of the other is assumed or said by promises. */
+/**
+ * Generates a workload for the first keyspace. Requests to the other keyspace are assumed, or specified by assertions.
+ */
 function generateWorkload(random: SeededRandom, datacenters: readonly string[]): WorkloadSpec {
   const clients = datacenters.filter(() => random.isTrue(0.5))
   return {
@@ -131,7 +133,7 @@ function generateAssertions(random: SeededRandom, cluster: ClusterSpec): readonl
     const keyspace = random.oneOf(cluster.keyspaces).name
     const first = nextUnitCount()
     const second = nextUnitCount()
-    // Two of a kind are one number.
+    // Two counts of the same kind of unit would be equivalent to one count.
     const unitCounts = random.isTrue(0.2) && second.unit !== first.unit ? [first, { ...second, count: 1 }] : [first]
     if (cluster.workloads.some(workload => workload.keyspace === keyspace)) return { keyspace, unitCounts }
     const operation = random.oneOf(['lwt', 'batch', undefined, undefined, undefined] as const)
@@ -144,7 +146,7 @@ function generateAssertions(random: SeededRandom, cluster: ClusterSpec): readonl
   })
 }
 
-/** Nothing, one thing, and several things together. */
+/** Generates three failures: none, one unit, and several units at once. */
 export function generateFailures(seed: number, cluster: ClusterSpec): readonly (readonly FailedUnit[])[] {
   const random = createSeededRandom(seed + 0x10000000)
   const { units } = buildReferenceModel(cluster)

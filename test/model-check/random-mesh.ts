@@ -1,4 +1,7 @@
-/** Draws WireGuard files for the nodes of a cluster: whole meshes, hubs and gateways, and the mistakes people make. */
+/**
+ * Generates WireGuard interfaces for the nodes of a cluster: full meshes, hubs and gateways, optionally with common
+ * mistakes.
+ */
 import type { SeededRandom } from './chance.ts'
 import type { InterfaceSpec, NodeSpec, PeerSpec } from './described-cluster.ts'
 
@@ -40,7 +43,7 @@ const createFullMesh = (nodes: readonly NodeSpec[]) =>
     createInterface(node.name, node.address, nodes.filter(other => other !== node).map(createDirectPeer)),
   )
 
-/** Everybody knows the first node alone. */
+/** Creates a hub-and-spoke mesh in which every other node has only the first node as a peer. */
 function createHubMesh(nodes: readonly NodeSpec[]) {
   const [center, ...spokes] = nodes
   const centerPeer = { host: center!.name, allowedIps: [getClusterPrefix(center!.address)], hasEndpoint: true }
@@ -50,7 +53,10 @@ function createHubMesh(nodes: readonly NodeSpec[]) {
   ]
 }
 
-/** Each datacenter has a host that runs no Cassandra and knows the way to the others. */
+/**
+ * Creates a mesh in which each datacenter has a gateway that does not run Cassandra and routes to the other
+ * datacenters.
+ */
 export function createGatewayMesh(nodes: readonly NodeSpec[]) {
   const datacenters = [...new Set(nodes.map(node => node.datacenter))]
   const listNodes = (datacenter: string) => nodes.filter(node => node.datacenter === datacenter)
@@ -82,7 +88,10 @@ export function createGatewayMesh(nodes: readonly NodeSpec[]) {
   ]
 }
 
-/** One to three of: a peer forgotten on one side, no endpoint on either, Table = off, a wrong address, no file at all. */
+/**
+ * Adds one to three mistakes: a peer missing on one side, no endpoint on either side, `Table = off`, a wrong address,
+ * or a missing file.
+ */
 function addMistakes(
   random: SeededRandom,
   interfaces: readonly InterfaceSpec[],
@@ -110,7 +119,8 @@ function addMistakes(
     }
     if (mistake === 3) updateInterface(iface.host, current => ({ ...current, tableOff: true }))
     if (mistake === 4) updatePeer(iface.host, peer.host, { allowedIps: [toHostPrefix(random.oneOf(nodes).address)] })
-    // Where a gateway announces its network, a node without a file stands behind it: only plain meshes lose files.
+    // Remove files only from plain meshes. If a gateway announces a network, a node without a file counts as being
+    // behind it.
     const isPlainMesh = changed.every(current =>
       current.peers.every(({ allowedIps }) => allowedIps.every(isHostPrefix)),
     )

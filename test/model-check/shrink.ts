@@ -1,4 +1,4 @@
-/** Makes a workspace smaller while it still shows a difference of the same kind. */
+/** Shrinks a failing test case for as long as it still shows a difference of the same kind. */
 import { findDifferences, type Queries } from './compare.ts'
 import type { ClusterSpec, NodeSpec } from './described-cluster.ts'
 import type { Difference } from './difference.ts'
@@ -14,7 +14,7 @@ export function shrinkTestCase(kind: string, cluster: ClusterSpec, queries: Quer
     try {
       return findDifferences(candidate, candidateQueries).filter(difference => difference.kind === kind)
     } catch {
-      // The generator never makes it: no answer about it counts.
+      // The generator never produces such a cluster, so results for it do not count.
       return []
     }
   }
@@ -38,7 +38,7 @@ export function shrinkTestCase(kind: string, cluster: ClusterSpec, queries: Quer
   return smallest
 }
 
-/** Only what can show the kind is asked again. */
+/** Keeps only the queries that can produce this kind of difference. */
 function narrowQueries(kind: string, queries: Queries): Queries {
   const none: Queries = { failures: [], operations: [], resilienceOperations: [], checksAssertions: false }
   const operation = queries.operations.find(candidate => kind.startsWith(`simulate ${candidate}:`))
@@ -51,7 +51,7 @@ function narrowQueries(kind: string, queries: Queries): Queries {
   return { ...none, resilienceOperations: [resilienceOperation ?? 'read'] }
 }
 
-/** What was lost must still be there, and a new node or a joining datacenter is so beside others. */
+/** Checks that the failed units still exist, and that a new node or a joining datacenter is not the only one. */
 function isValidTestCase(cluster: ClusterSpec, { failures }: Queries): boolean {
   const { units } = buildReferenceModel(cluster)
   if (cluster.joiningDatacenter && units.datacenter.length < 2) return false

@@ -1,4 +1,4 @@
-/** The files that an operator would have for a described cluster: what the product reads. */
+/** Renders a cluster spec as the configuration files that an operator would have. These files are Foretell's input. */
 import { createHash, createPrivateKey, createPublicKey } from 'node:crypto'
 import type { AssertionSpec, ClusterSpec, InterfaceSpec, NodeSpec, Partitioner } from './described-cluster.ts'
 
@@ -91,7 +91,7 @@ interface KeyPair {
 
 const keyPairCache = new Map<string, KeyPair>()
 
-/** The host's name makes its key, so that no key is kept anywhere. */
+/** Returns a key pair derived from the host's name, so that no key needs to be stored. */
 function getKeyPair(host: string): KeyPair {
   const keys = keyPairCache.get(host) ?? deriveKeyPair(host)
   keyPairCache.set(host, keys)
@@ -106,7 +106,7 @@ function deriveKeyPair(host: string): KeyPair {
   return { privateKey: secret.toString('base64'), publicKey: publicKey.toString('base64') }
 }
 
-/** Addresses on the network that the tunnels cross, by host. */
+/** Assigns each host an address on the underlay. */
 export function assignUnderlayAddresses(interfaces: readonly InterfaceSpec[]): ReadonlyMap<string, string> {
   const hosts = [...new Set(interfaces.flatMap(({ host, peers }) => [host, ...peers.map(peer => peer.host)]))].sort()
   return new Map(hosts.map((host, i) => [host, `203.0.113.${1 + i}`]))

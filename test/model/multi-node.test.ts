@@ -1,6 +1,6 @@
 /**
- * What a person reads in the fifteen real trees: nodes, datacenters, keyspaces. Written down by hand after looking at
- * each.
+ * Tests the nodes, datacenters and keyspaces found in fifteen real repositories. The expected values are
+ * model-labelled, from reading each repository.
  */
 import { describe, expect, test } from 'vitest'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
@@ -15,15 +15,15 @@ interface RepositorySummary {
 const empty: RepositorySummary = { nodes: [], datacenters: [], keyspaces: [] }
 
 const expectedSummaries: Readonly<Record<string, RepositorySummary>> = {
-  // Five hosts under GossipingPropertyFileSnitch, but no rackdc file: their datacenters are not in the tree.
+  // Five hosts use GossipingPropertyFileSnitch, but there is no rackdc file, so their datacenters are unknown.
   DoNguyenDung93__TransactionSystem: {
     nodes: ['node1', 'node2', 'node3', 'node4', 'node5'],
     datacenters: [],
     keyspaces: [],
   },
-  // Two loopback nodes of one machine; the first has no telling folder.
+  // Two loopback nodes on one machine. The folder of the first one does not provide a name.
   'HidemotoNakada__cassandra-udf': { nodes: ['127.0.0.1', 'conf1'], datacenters: ['datacenter1'], keyspaces: [] },
-  // Six services of a compose file, without a cassandra.yaml.
+  // Six Compose services without a cassandra.yaml.
   'Sharofiddin__cassandra-leaderless-experiment': {
     nodes: [
       'cassandra-dc1-node2',
@@ -38,7 +38,7 @@ const expectedSummaries: Readonly<Record<string, RepositorySummary>> = {
   },
   'adambubenicek__arch-config': empty,
   ajayreddyyeruva__cassandra: { nodes: ['node', 'seed'], datacenters: ['datacenter1'], keyspaces: [] },
-  // Two compose files with services of the same names; a cassandra.yaml beside one of them is mounted nowhere.
+  // Two Compose files with the same service names. The cassandra.yaml next to one of them is not mounted anywhere.
   'codewithz__apache-cassandra-cisco-july-2025': {
     nodes: ['5.0/n1', '5.0/n2', '5.0/n3', 'multi-dc/n1', 'multi-dc/n2', 'multi-dc/n3', 'n4'],
     datacenters: ['DC1', 'DC2'],
@@ -72,10 +72,10 @@ const expectedSummaries: Readonly<Record<string, RepositorySummary>> = {
   'hcartiaux__dn42-as4242420263': empty,
   hyangrunning__wg: empty,
   iuxt__nebula: empty,
-  // An Ansible template: nodes of unknown number.
+  // An Ansible template for an unknown number of nodes.
   'joeljacobson__cassandra-multi-dc': empty,
   'phanletrunghieu__cassandra-cluster': { nodes: ['node1', 'node2'], datacenters: ['dc1', 'dc2'], keyspaces: [] },
-  // `<PRIVATE_IP>` in the address: a template.
+  // The address contains `<PRIVATE_IP>`, so the file is a template.
   'swapnilbansod__cassandra-multi-dc-project': empty,
   'tzach__scylladb-multi-dc-docker-compose': empty,
 }
@@ -93,16 +93,16 @@ function summarizeRepository(repository: string): RepositorySummary {
   }
 }
 
-describe('real trees', () => {
+describe('real repositories', () => {
   test.each(Object.entries(expectedSummaries))('%s', (repository, expected) => {
     expect(summarizeRepository(repository)).toEqual(expected)
   })
 
-  test('every tree of the corpus has its reading', () => {
+  test('every repository in the corpus has an expected summary', () => {
     expect(listCorpusFolders('multi-node').filter(repository => !(repository in expectedSummaries))).toEqual([])
   })
 
-  test('the five nodes that name each other as seeds are one cluster', () => {
+  test('five nodes that list each other as seeds are one cluster', () => {
     const workspace = createWorkspace()
     workspace.apply({ set: readCorpus('multi-node/DoNguyenDung93__TransactionSystem') })
     expect(workspace.snapshot().clusters.map(({ name, nodes }) => [name, nodes.length])).toEqual([['cs4424h', 5]])

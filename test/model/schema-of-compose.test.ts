@@ -1,6 +1,6 @@
 /**
- * Repositories side by side: a schema beside a compose file is for what that file runs, not for a stranger's cluster
- * with the same datacenters.
+ * Tests schema assignment when several repositories share a workspace. A schema next to a Compose file belongs to that
+ * file's cluster, not to an unrelated cluster with the same datacenter names.
  */
 import { expect, test } from 'vitest'
 import { buildSnapshot } from '../check.ts'
@@ -24,18 +24,18 @@ const compose = '#- app/compose.yaml\nservices:\n  db:\n    image: cassandra:5.0
 const listKeyspaceClusters = (text: string) =>
   buildSnapshot(parseFixture(text)).keyspaces.map(({ cluster }) => cluster?.name)
 
-test('beside a compose file that runs Cassandra', () => {
+test('assigns a schema to the cluster of the Compose file next to it', () => {
   expect(listKeyspaceClusters(`${clusters}${compose}#- app/schema.cql\n${schema}`)).toEqual(['Test Cluster'])
 })
 
-test('without one, and beside one of another program', () => {
+test('assigns a schema by datacenter when no Compose file next to it runs Cassandra', () => {
   expect(listKeyspaceClusters(`${clusters}#- app/schema.cql\n${schema}`)).toEqual(['one'])
   expect(
     listKeyspaceClusters(`${clusters}${compose.replace('cassandra:5.0', 'nginx')}#- app/schema.cql\n${schema}`),
   ).toEqual(['one'])
 })
 
-test('beside one of an only other cluster', () => {
+test('prefers the Compose cluster even when there is only one other cluster', () => {
   const text = `${createNode('one', 'dc1', '10.0.0.1')}${compose}#- app/schema.cql\n${schema}`
   expect(listKeyspaceClusters(text)).toEqual(['Test Cluster'])
 })

@@ -1,4 +1,7 @@
-/** The npm package, packed and installed in an empty folder: its command, its library, its types, its size. */
+/**
+ * Tests the npm package after packing it and installing it in an empty folder: its CLI, library, type declarations and
+ * size.
+ */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -19,7 +22,7 @@ beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'foretell-package-'))
   writeFileSync(join(folder, 'package.json'), '{"private":true,"type":"module"}')
   expect(run(root, process.execPath, 'tasks/declarations.mjs')).toMatchObject({ status: 0 })
-  // The bundles are there, and other tests run them.
+  // Skip the build scripts, because the bundles already exist and other tests are running them.
   const pack = run(root, 'npm', 'pack', '--ignore-scripts', '--pack-destination', folder)
   expect(pack).toMatchObject({ status: 0 })
   const install = run(
@@ -36,18 +39,18 @@ beforeAll(() => {
 }, 300_000)
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-test('is below 3 MB, and brings no other package', () => {
+test('is smaller than 3 MB and has no dependencies', () => {
   expect(statSync(getTarballPath()).size).toBeLessThan(3_000_000)
   expect(readdirSync(join(folder, 'node_modules')).filter(name => !name.startsWith('.'))).toEqual(['foretell'])
 })
 
-test('its command judges the samples that come with it', () => {
+test('the installed CLI checks a bundled sample', () => {
   const sample = join(getInstallPath(), 'samples/single-seed')
   const { status, stdout } = run(folder, 'npx', '--no', 'foretell', 'check', sample)
   expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringContaining('seeds/') })
 })
 
-test('the library answers as its page shows, and compiles against its types, strictly', () => {
+test('the example in docs/library.md compiles in strict mode and prints the expected output', () => {
   const page = readFileSync(join(root, 'docs/library.md'), 'utf8')
   writeFileSync(join(folder, 'stranger.ts'), page.split('```ts\n')[1]!.split('```')[0]!)
   const options = ['--strict', '--noUncheckedIndexedAccess', '--target', 'es2023', '--module', 'nodenext']
@@ -60,7 +63,7 @@ test('the library answers as its page shows, and compiles against its types, str
   expect(stdout).toMatch(/^read LOCAL_QUORUM stops$/m)
 })
 
-test('every file of the package is wanted: no source, no test', () => {
+test('contains only the files that package.json lists', () => {
   const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { files: readonly string[] }
   const topLevelEntries = readdirSync(getInstallPath()).sort()
   const declaredEntries = files.map(file => file.split('/')[0]!)

@@ -1,4 +1,4 @@
-/** Plans for the sample of two datacenters, as tests ask for them. */
+/** Test helpers that load the samples and generate plans for them. */
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -24,7 +24,10 @@ export function createClusterState(files: readonly SourceFile[]): ClusterState {
   return { snapshot, cluster: snapshot.clusters[0]! }
 }
 
-/** The sample, with words of its files replaced: of all cassandra.yaml, and the release that foretell.yaml states. */
+/**
+ * Loads the two-datacenter sample, with text replacements in every cassandra.yaml and the given version in
+ * foretell.yaml.
+ */
 export const loadTwoDatacenters = (version = '5.0', replacements: readonly (readonly [string, string])[] = []) =>
   createClusterState(
     readSampleFiles('two-datacenters').map(({ path, text }) => ({
@@ -45,7 +48,7 @@ export function requestPlan(
   return generatePlan(procedure, { hosts: [], ...request }, start)
 }
 
-/** A plan, or an error with the reason why there is none. */
+/** Generates a plan, or throws an error with the reason why the request was rejected. */
 export function requirePlan(name: string, request: Partial<PlanRequest>, start: ClusterState): Plan {
   return unwrap(requestPlan(name, request, start))
 }

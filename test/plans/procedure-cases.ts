@@ -1,4 +1,4 @@
-/** Each procedure with what it is asked for, on the sample of two datacenters or a cluster made from it. */
+/** Test cases for every procedure: a request, run on the two-datacenter sample or on a cluster derived from it. */
 import type { VersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
 import type { ClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
 import { createClusterState, loadTwoDatacenters, requirePlan } from './plan-of.ts'
@@ -7,11 +7,11 @@ export interface ProcedureCase {
   readonly name: string
   readonly request: Partial<PlanRequest>
   readonly version?: VersionSeries
-  /** Else the sample as it is. */
+  /** Creates the initial state. The default is the unmodified sample. */
   readonly createStart?: () => ClusterState
-  /** It ends where it began. */
+  /** Whether the procedure ends in the state that it started from. */
   readonly isRoundTrip?: boolean
-  /** What `foretell check` may warn of when all is done, and why that is right. */
+  /** Ids of the rules that `foretell check` correctly still reports after the last step. */
   readonly remainingRules?: readonly string[]
 }
 

@@ -1,6 +1,8 @@
 /**
- * Every procedure, carried out on the sample of two datacenters: after each step the simulator says what the step
- * promises, no file has a new fault, and who plans again half way is led on from there.
+ * Runs every procedure on the two-datacenter sample.
+ *
+ * After each step, the simulator confirms the step's availability guarantee and no file has a new error. Planning again
+ * halfway through continues from that point.
  */
 import { describe, expect, test } from 'vitest'
 import type { VersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
@@ -11,24 +13,24 @@ import nodetoolCommands from '../conformance/nodetool/commands.json' with { type
 import { loadTwoDatacenters, requestPlan, requirePlan } from './plan-of.ts'
 import { procedureCases } from './procedure-cases.ts'
 
-test('every procedure is carried out here', () => {
+test('every procedure has a test case', () => {
   expect(new Set(procedureCases.map(({ name }) => name))).toEqual(new Set(allProcedures.map(({ name }) => name)))
 })
 
 describe.each(procedureCases)(
-  '$name $request.to $release',
+  '$name $request.to $version',
   ({ name, request, version, remainingRules = [], isRoundTrip = false, createStart }) => {
     const start = createStart?.() ?? loadTwoDatacenters(version)
     const plan = requirePlan(name, request, start)
 
-    test('each step keeps what it promises, by the word of the simulator', () => {
+    test('the simulator confirms the guarantee of each step', () => {
       for (const step of plan.steps) {
         expect({ step: step.title, ...step.result.guarantee }).toEqual({ step: step.title, isMet: true, reasons: [] })
         expect(step.result.rows.length, 'requests that are judged').toBeGreaterThan(0)
       }
     })
 
-    test('no step leaves a fault in the files, and the last one no warning', () => {
+    test('no step causes an error, and the last step leaves only the expected findings', () => {
       for (const step of plan.steps)
         expect(
           step.result.findings.filter(({ severity }) => severity === 'error').map(({ message }) => message),
@@ -36,7 +38,7 @@ describe.each(procedureCases)(
       expect(plan.steps.at(-1)!.result.findings.map(({ rule }) => rule)).toEqual(remainingRules)
     })
 
-    test.skipIf(isRoundTrip)('who plans again after a step finds it done, and the next ones as they were', () => {
+    test.skipIf(isRoundTrip)('planning again after a step gives the remaining steps', () => {
       for (const [index, step] of plan.steps.entries()) {
         const replanned = requestPlan(name, request, step.after)
         if (!replanned.ok) {
@@ -56,7 +58,7 @@ describe.each(procedureCases)(
       }
     })
 
-    test("prints only commands and options that its release's nodetool has", () => {
+    test('uses only commands and options that nodetool has in this version', () => {
       const series = start.cluster.version.series
       const targetSeries = name === 'upgrade' ? (request.to as VersionSeries) : series
       const commands = plan.steps.flatMap(({ actions, preconditions }) => [
@@ -72,7 +74,7 @@ describe.each(procedureCases)(
   },
 )
 
-test('what clients lose is said first, and no step is called good that takes it', () => {
+test('the summary reports a step that reduces availability, and is never positive about it', () => {
   const plan = requirePlan(
     'change-factor',
     { keyspace: 'shop', datacenter: 'amsterdam', to: '2' },
@@ -84,7 +86,7 @@ test('what clients lose is said first, and no step is called good that takes it'
   expect(summary.map(({ kind }) => kind)).not.toContain('good')
 })
 
-test('a private key that a hook sets outlives the new file', () => {
+test('wg syncconf keeps a private key that a hook sets', () => {
   const { steps } = requirePlan('rotate-key', { node: 'db3' }, loadTwoDatacenters())
   const commands = steps.flatMap(({ actions }) =>
     actions.flatMap(action => (action.kind === 'run' ? [action.command] : [])),
@@ -93,12 +95,15 @@ test('a private key that a hook sets outlives the new file', () => {
     expect(command).toContain('PrivateKey = %s')
 })
 
-test('names out of files are single words in commands', () => {
+test('shell-quotes names from files in commands', () => {
   expect(nodetool.rebuildFrom("a';reboot;'")).toBe("nodetool rebuild -- 'a'\\'';reboot;'\\'''")
   expect(nodetool.repair('shop')).toBe('nodetool repair -full shop')
 })
 
-/** Its name may be of two words; options stand before `--`. */
+/**
+ * Checks whether nodetool of a version series has a command and its options. A command name may have two words, and
+ * options come before `--`.
+ */
 function isNodetoolCommand(series: VersionSeries, command: string): boolean {
   const args = command.split(' ').slice(1)
   const optionsByCommand: { readonly [name: string]: readonly string[] } = nodetoolCommands[series]

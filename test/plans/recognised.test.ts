@@ -1,6 +1,6 @@
 /**
- * What `foretell diff` says of an edit that is a step of a procedure, and of one that leaves a step out: every
- * procedure, each of its steps skipped in turn.
+ * Tests how `foretell diff` recognizes an edit that is a step of a procedure, and an edit that skips a step. Each step
+ * of every procedure is skipped in turn.
  */
 
 import { describe, expect, test } from 'vitest'
@@ -14,15 +14,15 @@ import { procedureCases } from './procedure-cases.ts'
 const diffStates = (before: ClusterState, after: ClusterState) =>
   buildChangeReport(before.snapshot, after.snapshot, '2026-06-01')
 
-/** Steps that leave a trace in the files: the others cannot be told from them. */
-describe.each(procedureCases.filter(({ isRoundTrip }) => !isRoundTrip))('$name $request.to $release', testCase => {
+/** Only steps that change files are tested, because other steps cannot be detected from the files. */
+describe.each(procedureCases.filter(({ isRoundTrip }) => !isRoundTrip))('$name $request.to $version', testCase => {
   const { name, request, version } = testCase
   const start = testCase.createStart?.() ?? loadTwoDatacenters(version)
   const plan = requirePlan(name, request, start)
   const states = [start, ...plan.steps.map(({ after }) => after)]
   const editingSteps = plan.steps.flatMap(({ files }, index) => (files.length > 0 ? [index] : []))
 
-  test('a step in its place is no step out of order', () => {
+  test('does not report a step in the right order as out of order', () => {
     for (const index of editingSteps) {
       const { procedures } = diffStates(states[index]!, states[index + 1]!)
       const matches = procedures.filter(match => match.name === name)
@@ -33,18 +33,19 @@ describe.each(procedureCases.filter(({ isRoundTrip }) => !isRoundTrip))('$name $
     }
   })
 
-  test('a step that is left out is caught', () => {
+  test('detects a skipped step', () => {
     const definition = allProcedures.find(candidate => candidate.name === name)!
     const procedure = unwrap(definition.plan({ hosts: [], ...request }, start))
     for (const [index, skipped] of editingSteps.slice(0, -1).entries()) {
       const before = states[skipped]!
       const next = editingSteps[index + 1]!
-      // Parts of one change may come in any order.
+      // The parts of one change may be applied in any order.
       if (procedure.steps[skipped]!.isCombinable && procedure.steps[next]!.isCombinable) continue
       const snapshot = before.snapshot.withTexts(procedure.steps[next]!.edit!(before))
       const cluster = snapshot.clusters.find(candidate => candidate.name === before.cluster.name)!
       const report = diffStates(before, { snapshot, cluster })
-      // Without its middle, a way there may be the last step of the way back: then that is what is said.
+      // With an intermediate step skipped, an edit may look like the last step of the reverse procedure, and is then
+      // reported as that.
       const isDetected = report.procedures.some(match => match.isOutOfOrder || match.title !== procedure.title)
       const problems = report.added.filter(({ severity }) => severity === 'error' || severity === 'warning')
       expect(isDetected || problems.length > 0, `without: ${plan.steps[skipped]!.title}`).toBe(true)

@@ -1,6 +1,8 @@
 /**
- * Samples whose folders are the commits of a procedure: the first one is written by hand, the others are what its plan
- * leaves. `UPDATE=1 npx vitest run test/plans/samples-of-plans.test.ts` writes them anew.
+ * Tests the samples whose folders are the successive commits of a procedure. The first folder is the input, and the
+ * plan generates the others.
+ *
+ * `UPDATE=1 npx vitest run test/plans/plan-samples.test.ts` regenerates them.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -14,7 +16,7 @@ interface PlanSample {
   readonly initialFolder: string
   readonly name: string
   readonly request: Partial<PlanRequest>
-  /** The number of the step whose files a folder has, from 1. */
+  /** For each folder, the 1-based number of the step whose resulting files it contains. */
   readonly stepByFolder: Readonly<Record<string, number>>
 }
 
@@ -40,7 +42,7 @@ const samples: readonly PlanSample[] = [
 const indexByPath = (files: readonly SourceFile[]) => Object.fromEntries(files.map(({ path, text }) => [path, text]))
 
 test.each(samples)(
-  'samples/$sample is what its plan writes',
+  'samples/$sample matches the output of its plan',
   ({ sample, initialFolder, name, request, stepByFolder }) => {
     const files = readSampleFiles(sample)
     const readSubfolder = (folder: string) =>

@@ -1,4 +1,4 @@
-/** Values written into YAML texts, and taken away: what stands around them stays. */
+/** Tests setting and removing values in YAML text without changing the surrounding text. */
 import { expect, test } from 'vitest'
 import { formatYamlScalar, removeYamlKey, setYamlValue } from '../../server/src/core/plans/yaml-edits.ts'
 
@@ -31,7 +31,7 @@ test.each([
   expect(setYamlValue(edited, keys, value)).toBe(edited)
 })
 
-test('takes away what it wrote, with the blocks that hold nothing else', () => {
+test('removes a key and any block that becomes empty', () => {
   for (const keys of [
     ['nodes', 'db1', 'state'],
     ['server_encryption_options', 'optional'],
@@ -42,13 +42,13 @@ test('takes away what it wrote, with the blocks that hold nothing else', () => {
   expect(removeYamlKey(yaml, ['nobody'])).toBe(yaml)
 })
 
-test('keeps the line breaks of Windows and begins an empty file', () => {
+test('preserves Windows line endings and handles an empty file', () => {
   expect(setYamlValue('a: 1\r\nb:\r\n  c: 1\r\n', ['b', 'd'], '2')).toBe('a: 1\r\nb:\r\n  c: 1\r\n  d: 2\r\n')
   expect(setYamlValue('', ['datacenters', 'ams'], '{ state: joining }')).toBe(
     'datacenters:\n  ams: { state: joining }\n',
   )
 })
 
-test('quotes what another reader would take for a number or a truth', () => {
+test('quotes strings that a YAML parser could read as numbers or booleans', () => {
   expect(['ams', '5.0', 'yes', 'a"b'].map(formatYamlScalar)).toEqual(['ams', '"5.0"', '"yes"', '"a\\"b"'])
 })

@@ -1,12 +1,12 @@
 /**
- * tokens/allocation-order against the allocation itself: it speaks exactly where some order of joining is refused, and
- * the order that it names is not.
+ * Tests tokens/allocation-order against the token allocator. The rule must report exactly when some join order is
+ * rejected, and the order that it recommends must be accepted.
  */
 import { expect, test } from 'vitest'
 import { allocateTokens, type JoiningNode } from '../../server/src/core/analysis/ring/token-allocation.ts'
 import { getFindings } from '../check.ts'
 
-/** A rack: nodes in the ring, and nodes that will join. */
+/** A rack, as the number of nodes already in the ring and the number that will join. */
 type Rack = readonly [old: number, fresh: number]
 
 const rackKinds: readonly Rack[] = [
@@ -73,7 +73,7 @@ const isRejected = (ring: readonly JoiningNode[], node: JoiningNode, rf: number)
   return plan.nodes[0]!.kind === 'refused'
 }
 
-/** Whether some order leads to a refusal; nodes of one rack are alike. */
+/** Checks whether any join order leads to a rejection. Nodes in the same rack are interchangeable. */
 function someOrderFails(ring: readonly JoiningNode[], waiting: readonly JoiningNode[], rf: number): boolean {
   const candidates = waiting.filter((node, i) => waiting.findIndex(({ rack }) => rack === node.rack) === i)
   return candidates.some(
@@ -91,7 +91,7 @@ test.each([
   { racks: 3, factor: 3 },
   { racks: 4, factor: 3 },
   { racks: 4, factor: 4 },
-])('$racks racks, factor $factor', ({ racks, factor }) => {
+])('agrees with the allocator for $racks racks and RF $factor', ({ racks, factor }) => {
   for (const layout of enumerateLayouts(racks)) {
     const nodes = createNodes(layout)
     const [existing, joining] = [nodes.filter(({ isNew }) => !isNew), nodes.filter(({ isNew }) => isNew)]

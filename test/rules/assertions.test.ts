@@ -1,4 +1,7 @@
-/** Promises and names of foretell.yaml as findings; the counterexample or the missing fact is named. */
+/**
+ * Tests the findings for assertions and names in foretell.yaml. A finding names the counterexample or the missing
+ * information.
+ */
 import { describe, expect, test } from 'vitest'
 import { checkFix, getFindings } from '../check.ts'
 import { exampleInterface, examplePeer } from '../example-mesh.ts'
@@ -11,8 +14,8 @@ const assertions = (...texts: readonly string[]) =>
 const listMessages = (text: string, group = 'assertions') =>
   getFindings(group, text).map(({ rule, severity, message }) => `${severity}[${rule}] ${message}`)
 
-describe('kept and broken', () => {
-  test('kept promises are silent', () => {
+describe('passed and failed assertions', () => {
+  test('reports nothing for assertions that pass', () => {
     expect(
       listMessages(
         `${twoDatacenters}${assertions(
@@ -29,34 +32,34 @@ describe('kept and broken', () => {
     ).toEqual([])
   })
 
-  test('the smallest counterexample is named', () => {
+  test('names the smallest counterexample', () => {
     expect(listMessages(`${twoDatacenters}${assertions('shop survives any 3 racks')}`)).toEqual([
       'error[assertions/failed] "shop survives any 3 racks" is not kept: without rack dc1/r1 and rack dc1/r2, reads of shop at LOCAL_QUORUM from dc1 fail: 2 copies in dc1 must answer, and only 1 is left.',
     ])
   })
 
-  test('declared workloads say what is meant', () => {
+  test('takes consistency levels and clients from the declared workloads', () => {
     const workload =
       'workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc2], failover: [dc1] }\n'
     const messages = listMessages(`${twoDatacenters}${assertions('shop survives any 1 datacenter')}${workload}`)
     expect(messages).toEqual([expect.stringMatching(/without dc1, writes of shop at EACH_QUORUM from dc2 fail/)])
   })
 
-  test('a level that fails as it is fails every promise', () => {
+  test('fails an assertion whose consistency level is unavailable with every node up', () => {
     const messages = listMessages(
       `#- cluster: 2x3\n${schema("'dc1': 3")}${assertions('shop LOCAL_QUORUM from dc2 survives any 1 node')}`,
     )
     expect(messages).toEqual([expect.stringMatching(/with nothing lost, .* from dc2 fail: no copy in dc2 is left/)])
   })
 
-  test('the failure that a promise is about is not said twice', () => {
+  test('does not report a failure again if an assertion covers it', () => {
     const text = `${twoDatacenters}${assertions('shop survives any 1 datacenter')}workloads:\n  - { keyspace: shop, read: QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n`
     expect(listMessages(text)).toHaveLength(1)
     expect(listMessages(text, 'failure')).toEqual([])
   })
 })
 
-test('a promise about more than one thing leaves the failures of one thing to be told', () => {
+test('an assertion about several failures does not hide single points of failure', () => {
   const text = `#- cluster: 2x3\n${schema("'dc1': 2, 'dc2': 3")}${assertions('shop from dc2 survives any 2 nodes')}workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_ONE, clients: [dc1, dc2] }\n`
   expect(listMessages(text)).toEqual([
     expect.stringMatching(/without 2 nodes that hold copies of the same data, .* from dc2 fail/),
@@ -66,24 +69,24 @@ test('a promise about more than one thing leaves the failures of one thing to be
   ])
 })
 
-describe("the clients' own datacenter is one of any", () => {
+describe('"any datacenter" includes the clients\' own datacenter', () => {
   const workload = (clientFields: string) => `workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, ${clientFields} }\n`
   const anyDatacenter = assertions('shop survives any 1 datacenter')
 
-  test('without a failover they have nowhere to go', () => {
+  test('fails without a failover', () => {
     expect(listMessages(`${twoDatacenters}${anyDatacenter}${workload('clients: [dc1]')}`)).toEqual([
       'error[assertions/failed] "shop survives any 1 datacenter" is not kept: without dc1, reads of shop at LOCAL_QUORUM from dc1 fail: no node of dc1 is left, and no failover is declared for its clients.',
     ])
   })
-  test('with one that stays, the promise is kept', () => {
+  test('passes with a failover to another datacenter', () => {
     expect(listMessages(`${twoDatacenters}${anyDatacenter}${workload('clients: [dc1], failover: [dc2]')}`)).toEqual([])
   })
-  test('a failover to themselves is none', () => {
+  test('fails if clients fail over to their own datacenter', () => {
     expect(
       listMessages(`${twoDatacenters}${anyDatacenter}${workload('clients: [dc1, dc2], failover: [dc2]')}`),
     ).toEqual([expect.stringMatching(/without dc2, .* from dc2 fail: no node of dc2 is left, and no failover/)])
   })
-  test('nor does it help when everything is lost', () => {
+  test('fails when all datacenters are down', () => {
     const anyTwoDatacenters = assertions('shop survives any 2 datacenters')
     expect(listMessages(`${twoDatacenters}${anyTwoDatacenters}`)).toEqual([
       expect.stringMatching(/no node of dc1 is left, nor of dc2/),
@@ -91,21 +94,21 @@ describe("the clients' own datacenter is one of any", () => {
   })
 })
 
-describe('losses together, and how long they last', () => {
+describe('combined failures and outage durations', () => {
   const cluster = `#- cluster: 2x3\n${schema("'dc1': 3, 'dc2': 3")}`
-  test('each alone is survived, both are not', () => {
+  test('fails for a combination of failures that are each tolerated alone', () => {
     const messages = listMessages(
       `${cluster}${assertions('shop survives any 1 rack', 'shop survives any 1 rack and any 1 node')}`,
     )
     expect(messages).toEqual([expect.stringMatching(/without rack dc1\/r\d and db\d, .*only 1 is left/)])
   })
-  test('six hours are longer than hints are stored', () => {
+  test('fails for an outage that is longer than the hint window', () => {
     const messages = listMessages(
       `${cluster}${assertions('shop survives any 1 node for 2h', 'shop survives any 1 node for 6h')}`,
     )
     expect(messages).toEqual([expect.stringMatching(/a repair of shop is owed: hints are stored for 3 h only/)])
   })
-  test('operations', () => {
+  test('evaluates the named operation, such as a logged batch', () => {
     const batches = `#- cluster: 2x2\n${schema("'dc1': 2, 'dc2': 2")}${assertions('shop batch ONE from dc1 survives any 1 node')}`
     expect(listMessages(batches)).toEqual([
       expect.stringMatching(/logged batches of shop at ONE from dc1 fail: .*batchlog/),
@@ -113,12 +116,12 @@ describe('losses together, and how long they last', () => {
   })
 })
 
-describe('over the mesh', () => {
+describe('assertions about the mesh', () => {
   const gateways = `#- gw1/wg0.conf
 ${exampleInterface(1, { Address: '10.99.0.1/24' })}${examplePeer(2, { AllowedIPs: '10.99.0.2/32, 10.20.2.0/24' })}#- gw2/wg0.conf
 ${exampleInterface(2, { Address: '10.99.0.2/24' })}${examplePeer(1, { AllowedIPs: '10.99.0.1/32, 10.20.1.0/24' })}`
 
-  test('one gateway for a datacenter', () => {
+  test('fails if a datacenter depends on one gateway', () => {
     const messages = listMessages(
       `${twoDatacenters}${gateways}${assertions('every datacenter reaches every other', 'every datacenter reaches every other without any 1 gateway')}`,
     )
@@ -127,7 +130,7 @@ ${exampleInterface(2, { Address: '10.99.0.2/24' })}${examplePeer(1, { AllowedIPs
     ])
   })
 
-  test('one tunnel between the datacenters', () => {
+  test('fails if the datacenters depend on one tunnel', () => {
     const messages = listMessages(
       `${twoDatacenters}${gateways}${assertions('shop EACH_QUORUM from dc1 survives any 1 tunnel', 'shop LOCAL_QUORUM survives any 1 tunnel', 'node db1 reaches datacenter dc2 without tunnel gw1/gw2')}`,
     )
@@ -136,15 +139,15 @@ ${exampleInterface(2, { Address: '10.99.0.2/24' })}${examplePeer(1, { AllowedIPs
     expect(messages[1]).toMatch(/db1 in dc1 does not reach db4 in dc2/)
   })
 
-  test('without WireGuard files nobody can tell', () => {
+  test('is undecided without WireGuard files', () => {
     expect(listMessages(`${twoDatacenters}${assertions('shop survives any 1 gateway')}`)).toEqual([
       'info[assertions/undecidable] Cannot tell whether "shop survives any 1 gateway" is kept: no WireGuard file of the cluster is here.',
     ])
   })
 })
 
-describe('undecidable', () => {
-  test('tokens', () => {
+describe('undecided assertions', () => {
+  test('names the nodes whose tokens are unknown', () => {
     const racks = ['db1', 'db2', 'db3', 'db4']
       .map((node, i) => `#- dc1/${node}/cassandra-rackdc.properties\ndc=dc1\nrack=r${(i % 2) + 1}\n`)
       .join('')
@@ -157,13 +160,13 @@ describe('undecidable', () => {
     ])
   })
 
-  test('no schema at all', () => {
+  test('names the keyspace if there is no schema', () => {
     expect(listMessages(`#- cluster: 1x3\n${assertions('shop survives any 1 node')}`)).toEqual([
       'info[assertions/undecidable] Cannot tell whether "shop survives any 1 node" is kept: no keyspace "shop" is in these files.',
     ])
   })
 
-  test('a workload that does not say where its clients are, in two datacenters', () => {
+  test('reports a workload without clients only if there are several datacenters', () => {
     const workload = '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: LOCAL_QUORUM }\n'
     expect(listMessages(`${twoDatacenters}${workload}`)).toEqual([
       expect.stringContaining('the workload does not say where its clients are'),
@@ -172,7 +175,7 @@ describe('undecidable', () => {
   })
 })
 
-test('a slip in the language is corrected', () => {
+test('fixes a syntax error in an assertion', () => {
   checkFix(
     'syntax/foretell-unreadable',
     `${twoDatacenters}${assertions('shop form dc1 survives any 1 rack')}`,
@@ -185,8 +188,8 @@ test('a slip in the language is corrected', () => {
   )
 })
 
-describe('names', () => {
-  test('of promises, workloads, links, windows and datacenters', () => {
+describe('unknown names', () => {
+  test('reports them in assertions, workloads, links, repair windows and datacenters', () => {
     const projectConfig = `#- foretell.yaml
 datacenters: { dc9: { role: analytics }, dc4: { state: new } }
 network: { links: [{ between: [dc1, dc7], roundTrip: 5ms }] }
@@ -208,13 +211,13 @@ assertions:
     ])
   })
 
-  test('system keyspaces are there without a statement', () => {
+  test('does not report a system keyspace that has no statement as unknown', () => {
     expect(listMessages(`${twoDatacenters}${assertions('system_auth survives any 1 node')}`)).toEqual([
       expect.stringMatching(/^info.*no keyspace "system_auth" is in these files/),
     ])
   })
 
-  test('another number is another name, not a slip', () => {
+  test('does not treat a name with a different number as a typo', () => {
     const [finding] = getFindings(
       'assertions/names-nothing',
       `${twoDatacenters}${assertions('shop from dc3 survives any 1 node')}`,
@@ -223,7 +226,7 @@ assertions:
     expect(finding!.fixes()).toEqual([])
   })
 
-  test('a slip is corrected', () => {
+  test('fixes a typo', () => {
     checkFix(
       'assertions/names-nothing',
       `${twoDatacenters}${assertions('shpo survives any 1 node')}`,
@@ -231,7 +234,7 @@ assertions:
     )
   })
 
-  test('with another cluster that may have it, nobody can tell', () => {
+  test('is undecided if another cluster may have the keyspace', () => {
     const otherCluster = `#- other/n1/cassandra.yaml\ncluster_name: other\nendpoint_snitch: SimpleSnitch\nlisten_address: 10.77.0.1\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.77.0.1"\n`
     expect(listMessages(`${twoDatacenters}${otherCluster}${assertions('shpo survives any 1 node')}`)).toEqual([
       expect.stringMatching(/^info.*no keyspace "shpo" is in these files/),
@@ -239,13 +242,13 @@ assertions:
   })
 })
 
-describe('contradictions', () => {
+describe('contradictions between foretell.yaml and node files', () => {
   const withNodeConfig = (text: string) => `#- cluster: 1x3\n#- foretell.yaml\nnodes:\n  db3: { ${text} }\n`
-  test('datacenter, rack and address', () => {
+  test('reports a different datacenter, rack and address', () => {
     expect(listMessages(withNodeConfig('datacenter: dc2, rack: r9, address: 10.9.9.9'))).toHaveLength(3)
     expect(listMessages(withNodeConfig('datacenter: dc1, rack: r3, address: 10.20.1.13'))).toEqual([])
   })
-  test('what no file says is no contradiction', () => {
+  test("does not report a value that the node's files do not set", () => {
     expect(listMessages(`${withNodeConfig('rack: r9')}#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\n`)).toEqual([])
   })
 })

@@ -1,10 +1,10 @@
-/** What the fixes of rules about clusters write, beyond that they remove their finding. */
+/** Tests the exact edits of the fixes for cluster rules, beyond the check that each fix removes its finding. */
 import { expect, test } from 'vitest'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { getFindings } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
 
-/** `file: old → new` of the first fix of the only finding. */
+/** Formats the edits of the only finding's first fix as `file: old → new`. */
 function formatFirstFix(rule: string, fixture: string): string[] {
   const findings = getFindings(rule, fixture)
   expect(findings.map(finding => finding.rule)).toEqual([rule])
@@ -15,7 +15,7 @@ function formatFirstFix(rule: string, fixture: string): string[] {
     )
 }
 
-test('a second seed comes from another rack, on every list', () => {
+test('adds a second seed from another rack to every seed list', () => {
   const singleSeed = { seeds: '"10.20.1.11"' }
   expect(
     formatFirstFix(
@@ -29,7 +29,7 @@ test('a second seed comes from another rack, on every list', () => {
   ])
 })
 
-test('a datacenter without seeds gets two, from two racks', () => {
+test('adds two seeds from different racks for a datacenter without seeds', () => {
   const remoteSeed = { seeds: '"10.20.1.11"' }
   const nodes = Object.fromEntries(['dc1/db1', 'dc1/db2', 'dc2/db3', 'dc2/db4'].map(path => [path, remoteSeed]))
   expect(formatFirstFix('seeds/datacenter-without-seed', exampleCluster('2x2', nodes))[0]).toBe(
@@ -37,13 +37,13 @@ test('a datacenter without seeds gets two, from two racks', () => {
   )
 })
 
-test('only the list that differs is written anew', () => {
+test('rewrites only the seed list that differs', () => {
   expect(formatFirstFix('seeds/lists-differ', exampleCluster('1x3', { 'dc1/db3': { seeds: '"10.20.1.11"' } }))).toEqual(
     ['dc1/db3/cassandra.yaml: "\\"10.20.1.11\\"" → "\\"10.20.1.11,10.20.1.12\\""'],
   )
 })
 
-test('a loopback address becomes the one in the mesh', () => {
+test("replaces a loopback address with the node's mesh address", () => {
   const tunnel =
     '#- dc1/db3/wg0.conf\n[Interface]\nAddress = 10.99.0.3/24\nPostUp = wg set %i private-key /etc/wireguard/key\n'
   expect(
@@ -54,7 +54,7 @@ test('a loopback address becomes the one in the mesh', () => {
   ).toEqual(['dc1/db3/cassandra.yaml: "localhost" → "10.99.0.3"'])
 })
 
-test('a missing rack is inserted, a wrong case corrected', () => {
+test('inserts a missing rack and corrects the case of its key', () => {
   const rackdc = (text: string) => exampleCluster('1x1', {}, `#- dc1/db1/cassandra-rackdc.properties\n${text}`)
   expect(formatFirstFix('snitch/missing-dc-or-rack', rackdc('dc=dc1\n'))).toEqual([
     'dc1/db1/cassandra-rackdc.properties: "" → "rack=rack1\\n"',
@@ -64,7 +64,7 @@ test('a missing rack is inserted, a wrong case corrected', () => {
   ])
 })
 
-test('a comment behind a value moves above it', () => {
+test('moves a trailing comment above its value', () => {
   const fixture = exampleCluster('1x1', {}, '#- dc1/db1/cassandra-rackdc.properties\ndc=dc1 # Berlin\nrack=r1\n')
   expect(formatFirstFix('syntax/properties-trailing-comment', fixture)).toEqual([
     'dc1/db1/cassandra-rackdc.properties: "" → "# Berlin\\n"',

@@ -1,12 +1,12 @@
 /**
- * Cases of the rules about identity, seeds, snitches, topology and tokens beyond their examples: what is unknown stays
- * unsaid, and who is the odd one out.
+ * Tests edge cases of the identity, seed, snitch, topology and token rules: unknown values are not reported, and a
+ * difference is reported on the outlier node.
  */
 import { describe, expect, test } from 'vitest'
 import { getFindings } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
 
-/** `severity[rule] path` of the findings of a rule or group. */
+/** Lists the findings of a rule or group as `severity[rule] path`. */
 function listFindings(ruleOrGroup: string, fixture: string): string[] {
   return getFindings(ruleOrGroup, fixture).map(({ severity, rule, span }) => `${severity}[${rule}] ${span.file.path}`)
 }
@@ -17,33 +17,33 @@ const keyspace = (factors: string) =>
   `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
 
 describe('identity', () => {
-  test('the odd name out is reported, not the majority', () => {
+  test('reports the node with a different cluster name, not the majority', () => {
     const fixture = exampleCluster('1x3', { 'dc1/db1': { cluster_name: 'Other' } })
     expect(listFindings('identity/cluster-name-differs', fixture)).toEqual([
       'error[identity/cluster-name-differs] dc1/db1/cassandra.yaml',
     ])
   })
 
-  test('a placeholder is no name', () => {
+  test('does not compare a placeholder', () => {
     expect(
       listFindings('identity', exampleCluster('1x3', { 'dc1/db1': { partitioner: "'{{ partitioner }}'" } })),
     ).toEqual([])
   })
 
-  test('a partitioner by its short or full name is the same', () => {
+  test('treats the short and fully qualified partitioner names as equal', () => {
     expect(
       listFindings('identity', exampleCluster('1x3', { 'dc1/db1': { partitioner: 'Murmur3Partitioner' } })),
     ).toEqual([])
   })
 
-  test('from 4.0 one address with two ports is two nodes, in 3.11 it is not', () => {
+  test('allows two nodes on one address with different ports from 4.0 on, but not in 3.11', () => {
     const duplicateAddress = (version: string, overrides: object) =>
       `#- cassandra: ${version}\n${exampleCluster('1x3', { 'dc1/db3': { listen_address: '10.20.1.12', storage_port: '7010', ...overrides } })}`
     expect(listFindings('identity/duplicate-address', duplicateAddress('4.1', {}))).toEqual([])
     expect(listFindings('identity/duplicate-address', duplicateAddress('3.11', {}))).toHaveLength(1)
   })
 
-  test('a test cluster on one host has a loopback address for each node', () => {
+  test('allows a single-host test cluster with one loopback address per node', () => {
     const loopbackSettings = (n: number) => ({
       listen_address: `127.0.0.${n}`,
       rpc_address: `127.0.0.${n}`,
@@ -57,7 +57,7 @@ describe('identity', () => {
     expect(listFindings('identity', fixture)).toEqual([])
   })
 
-  test('copies of one file with localhost are said once', () => {
+  test('reports localhost once if all nodes have it', () => {
     const local = { listen_address: 'localhost', broadcast_address: undefined, rpc_address: 'localhost' }
     const fixture = exampleCluster('1x3', { 'dc1/db1': local, 'dc1/db2': local, 'dc1/db3': local })
     expect(listFindings('identity/loopback-in-cluster', fixture)).toEqual([
@@ -65,7 +65,7 @@ describe('identity', () => {
     ])
   })
 
-  test('under a compose file that runs Cassandra the addresses are rewritten', () => {
+  test('ignores a loopback address that a Compose container rewrites', () => {
     const compose =
       '#- docker-compose.yml\nservices:\n  db3:\n    image: cassandra:4.1\n    volumes: [./dc1/db3/cassandra.yaml:/etc/cassandra/cassandra.yaml]\n'
     const local = { 'dc1/db3': { listen_address: 'localhost' } }
@@ -80,11 +80,11 @@ describe('identity', () => {
     [{ native_transport_port: '7000', rpc_address: '0.0.0.0', broadcast_rpc_address: '10.20.1.11' }, 1],
     [{ native_transport_port: '7000', start_native_transport: 'false' }, 0],
     [{ native_transport_port: '${PORT}' }, 0],
-  ])('ports %j', (settings, count) => {
+  ])('checks port collisions with %j', (settings, count) => {
     expect(listFindings('identity/port-collision', exampleCluster('1x1', { 'dc1/db1': settings }))).toHaveLength(count)
   })
 
-  test('JMX on the loopback address is beside a private one', () => {
+  test('reports a JMX port collision only if JMX is not limited to loopback', () => {
     const env = (extraLines: string) => `#- dc1/db1/cassandra-env.sh\nJMX_PORT=9042\n${extraLines}`
     expect(listFindings('identity/port-collision', exampleCluster('1x1', {}, env('')))).toEqual([])
     expect(
@@ -97,12 +97,12 @@ describe('identity', () => {
 })
 
 describe('seeds', () => {
-  test('order, blanks and the usual port do not make lists differ', () => {
+  test('ignores order, spaces and the default port when comparing seed lists', () => {
     const fixture = exampleCluster('1x3', { 'dc1/db3': { seeds: '" 10.20.1.12:7000 ,10.20.1.11"' } })
     expect(listFindings('seeds/lists-differ', fixture)).toEqual([])
   })
 
-  test('a node that is joining may list other seeds', () => {
+  test('allows a joining node to list different seeds', () => {
     const fixture = exampleCluster(
       '1x3',
       { 'dc1/db3': { seeds: '"10.20.1.11"' } },
@@ -111,7 +111,7 @@ describe('seeds', () => {
     expect(listFindings('seeds/lists-differ', fixture)).toEqual([])
   })
 
-  test('islands stand over lists that differ', () => {
+  test('islands supersede differing seed lists', () => {
     const localSeeds = (datacenter: number) => ({ seeds: `"10.20.${datacenter}.11"` })
     const fixture = exampleCluster('2x2', {
       'dc1/db1': localSeeds(1),
@@ -122,7 +122,7 @@ describe('seeds', () => {
     expect(listFindings('seeds', fixture)).toEqual(['error[seeds/islands] dc2/db3/cassandra.yaml'])
   })
 
-  test('a host name among the seeds leaves islands unknown', () => {
+  test('does not report islands if a seed is a host name', () => {
     const localSeeds = (datacenter: number) => ({ seeds: `"10.20.${datacenter}.11,seed.example"` })
     const fixture = exampleCluster('2x2', {
       'dc1/db1': localSeeds(1),
@@ -133,19 +133,19 @@ describe('seeds', () => {
     expect(listFindings('seeds/islands', fixture)).toEqual([])
   })
 
-  test('of a lone node nobody knows where the other seeds are', () => {
+  test("does not report unknown seeds if only one node's files are present", () => {
     expect(listFindings('seeds', exampleCluster('1x1', { 'dc1/db1': { seeds: '"10.20.1.11,10.20.1.12"' } }))).toEqual(
       [],
     )
   })
 
-  test('several strangers are said once', () => {
+  test('reports several unknown seeds once', () => {
     const unknownSeeds = { seeds: '"10.20.1.11,10.20.7.7,10.20.7.8"' }
     const fixture = exampleCluster('1x3', { 'dc1/db1': unknownSeeds, 'dc1/db2': unknownSeeds, 'dc1/db3': unknownSeeds })
     expect(listFindings('seeds', fixture)).toEqual(['warning[seeds/seed-is-no-node] dc1/db1/cassandra.yaml'])
   })
 
-  test('a node that foretell.yaml declares is no stranger', () => {
+  test('accepts a seed that foretell.yaml declares as a node', () => {
     const unknownSeeds = { seeds: '"10.20.1.11,10.20.1.12,10.20.7.7"' }
     const fixture = exampleCluster(
       '1x3',
@@ -155,7 +155,7 @@ describe('seeds', () => {
     expect(listFindings('seeds/seed-is-no-node', fixture)).toEqual([])
   })
 
-  test('an empty entry: a second seed in 3.x, untidy from 4.0, unsaid between', () => {
+  test('reports an empty entry as a warning in 3.11, where it is a seed, and as a hint from 4.0 on', () => {
     const trailing = exampleCluster('1x3', { 'dc1/db3': { seeds: '"10.20.1.11,10.20.1.12,"' } })
     expect(listFindings('seeds/empty-entry', `#- cassandra: 3.11\n${trailing}`)).toEqual([
       'warning[seeds/empty-entry] dc1/db3/cassandra.yaml',
@@ -165,7 +165,7 @@ describe('seeds', () => {
     ])
   })
 
-  test('auto_bootstrap is for seeds and for datacenters that are being built', () => {
+  test('allows auto_bootstrap: false on seeds and in joining datacenters', () => {
     const off = { auto_bootstrap: 'false' }
     expect(listFindings('seeds/auto-bootstrap-off', exampleCluster('1x3', { 'dc1/db1': off }))).toEqual([])
     expect(listFindings('seeds/auto-bootstrap-off', exampleCluster('1x3', { 'dc1/db3': off }))).toHaveLength(1)
@@ -177,7 +177,7 @@ describe('seeds', () => {
 describe('snitch', () => {
   const simple = { endpoint_snitch: 'SimpleSnitch' }
 
-  test('one datacenter in a keyspace is enough, the shipped rackdc file is not', () => {
+  test('reports SimpleSnitch if a keyspace names another datacenter, but not for the default rackdc file', () => {
     const nodes = { 'dc1/db1': simple, 'dc1/db2': simple }
     const defaultRackdc = rackdc('dc1/db1', 'dc1', 'rack1') + rackdc('dc1/db2', 'dc1', 'rack1')
     expect(listFindings('snitch', exampleCluster('1x2', nodes, defaultRackdc))).toEqual([])
@@ -189,7 +189,7 @@ describe('snitch', () => {
     )
   })
 
-  test('what SimpleSnitch explains is not said again', () => {
+  test('does not report the consequences of SimpleSnitch separately', () => {
     const nodes = { 'dc1/db1': simple, 'dc2/db2': simple }
     const fixture = exampleCluster('2x1', nodes, keyspace("'dc1': 1, 'dc2': 1"))
     const findings = ['snitch', 'topology', 'replication', 'consistency', 'failure']
@@ -198,7 +198,7 @@ describe('snitch', () => {
     expect(findings).toEqual(['error[snitch/simple-in-multi-datacenter] dc1/db1/cassandra.yaml'])
   })
 
-  test('a stale topology file beside GossipingPropertyFileSnitch, until 5.0', () => {
+  test('reports a stale topology file with GossipingPropertyFileSnitch in 4.0, but not in 6.0', () => {
     const stale = '#- dc1/db1/cassandra-topology.properties\n10.20.1.12=dc9:r9\ndefault=DC1:r1\n'
     expect(listFindings('snitch/file-ignored', `#- cassandra: 4.0\n${exampleCluster('1x3', {}, stale)}`)).toEqual([
       'warning[snitch/file-ignored] dc1/db1/cassandra-topology.properties',
@@ -212,14 +212,14 @@ describe('snitch', () => {
     ).toEqual([])
   })
 
-  test('a byte order mark hides the first key', () => {
+  test('reports the first key as missing after a byte order mark', () => {
     const fixture = exampleCluster('1x1', {}, '#- dc1/db1/cassandra-rackdc.properties\n\ufeffdc=dc1\nrack=r1\n')
     expect(listFindings('snitch', fixture)).toEqual([
       'error[snitch/missing-dc-or-rack] dc1/db1/cassandra-rackdc.properties',
     ])
   })
 
-  test('a template may bring the keys', () => {
+  test('does not report keys that a template may provide', () => {
     expect(
       listFindings('snitch', exampleCluster('1x1', {}, '#- dc1/db1/cassandra-rackdc.properties\n{{ rackdc }}\n')),
     ).toEqual([])
@@ -247,7 +247,7 @@ describe('snitch', () => {
     ).toHaveLength(count)
   })
 
-  test('PropertyFileSnitch finds itself by its address or the default', () => {
+  test('PropertyFileSnitch finds the local node by its address or the default entry', () => {
     const fixture = (text: string) =>
       exampleCluster(
         '1x1',
@@ -261,7 +261,7 @@ describe('snitch', () => {
 })
 
 describe('topology', () => {
-  test('numbers in names are not run together', () => {
+  test('ignores case and separators in similar names, but keeps numbers apart', () => {
     const withDatacenterNames = (a: string, b: string) =>
       exampleCluster('2x1', {}, rackdc('dc1/db1', a, 'r1') + rackdc('dc2/db2', b, 'r1'))
     expect(listFindings('topology/names-nearly-equal', withDatacenterNames('dc1-1', 'dc11'))).toEqual([])
@@ -269,21 +269,21 @@ describe('topology', () => {
     expect(listFindings('topology/names-nearly-equal', withDatacenterNames('eu west', 'eu-west'))).toHaveLength(1)
   })
 
-  test('a seed that is nowhere leaves the number of racks unknown', () => {
+  test('does not count racks if a seed matches no known node', () => {
     const twoRacks = rackdc('dc1/db3', 'dc1', 'r2') + keyspace("'dc1': 3")
     expect(listFindings('topology/racks-fewer-than-factor', exampleCluster('1x3', {}, twoRacks))).toHaveLength(1)
     const externalSeed = { seeds: '"10.20.1.11,seed.example"' }
     expect(listFindings('topology', exampleCluster('1x3', { 'dc1/db1': externalSeed }, twoRacks))).toEqual([])
   })
 
-  test('one rack only is another matter than too few', () => {
+  test('reports a single rack with its own rule, not as too few racks', () => {
     const singleRack = [1, 2, 3].map(n => rackdc(`dc1/db${n}`, 'dc1', 'r1')).join('')
     expect(listFindings('topology', exampleCluster('1x3', {}, singleRack + keyspace("'dc1': 3")))).toEqual([
       'info[topology/single-rack] dc1/db1/cassandra-rackdc.properties',
     ])
   })
 
-  test('racks may be uneven where every node holds everything', () => {
+  test('allows uneven racks if every node stores all data', () => {
     const uneven = rackdc('dc1/db3', 'dc1', 'r2')
     expect(listFindings('topology/uneven-racks', exampleCluster('1x3', {}, uneven + keyspace("'dc1': 3")))).toEqual([])
     expect(
@@ -291,12 +291,12 @@ describe('topology', () => {
     ).toHaveLength(1)
   })
 
-  test('one node more in racks of many is not worth a word', () => {
+  test('does not report large racks that differ by one node', () => {
     const racks = Array.from({ length: 61 }, (_, i) => rackdc(`dc1/db${i + 1}`, 'dc1', `r${i % 2}`)).join('')
     expect(listFindings('topology/uneven-racks', exampleCluster('1x61', {}, racks + keyspace("'dc1': 2")))).toEqual([])
   })
 
-  test('names that a properties file does not mean', () => {
+  test('reports names with quotes, non-ASCII characters or a colon', () => {
     const checkName = (name: string) =>
       listFindings('topology/unusable-name', exampleCluster('1x1', {}, rackdc('dc1/db1', name, 'r1')))
     expect(checkName('"dc1"')).toHaveLength(1)
@@ -307,7 +307,7 @@ describe('topology', () => {
 })
 
 describe('tokens', () => {
-  test('with a new node in an old rack the allocation is refused at once', () => {
+  test('reports that token allocation rejects a new node in an existing rack', () => {
     const allocate = { allocate_tokens_for_local_replication_factor: '3' }
     const fixture = exampleCluster(
       '1x3',
@@ -319,13 +319,13 @@ describe('tokens', () => {
     ])
   })
 
-  test('a placeholder is no number of tokens', () => {
+  test('does not compare a placeholder with num_tokens', () => {
     expect(
       listFindings('tokens/count-differs', exampleCluster('1x3', { 'dc1/db3': { num_tokens: '{{ tokens }}' } })),
     ).toEqual([])
   })
 
-  test('many tokens are said from 4.0 on', () => {
+  test('reports a high token count from 4.0 on', () => {
     const manyTokens = exampleCluster('1x3', {
       'dc1/db1': { num_tokens: '256' },
       'dc1/db2': { num_tokens: '256' },
@@ -336,7 +336,7 @@ describe('tokens', () => {
   })
 })
 
-test('two clusters with one name and equal addresses are two', () => {
+test('keeps two clusters with the same name and addresses separate', () => {
   const yaml = (folder: string) =>
     node(
       `${folder}/db1`,

@@ -1,4 +1,7 @@
-/** Levels of workloads: what can never be met, what is refused, what may miss writes or wait far away. */
+/**
+ * Tests the rules for the consistency levels of workloads: levels that can never be met, are rejected, may miss writes,
+ * or wait for a remote datacenter.
+ */
 import { describe, expect, test } from 'vitest'
 import { checkFix, getFindings } from '../check.ts'
 
@@ -11,7 +14,7 @@ const listMessages = (rule: string, text: string) =>
   getFindings(`consistency/${rule}`, text).map(({ severity, message }) => `${severity} ${message}`)
 
 describe('level-never-met', () => {
-  test('a failover datacenter without copies', () => {
+  test('reports a failover datacenter without replicas', () => {
     const messages = listMessages(
       'level-never-met',
       `#- cluster: 2x3\n${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: LOCAL_ONE, clients: [dc1], failover: [dc2]')}`,
@@ -22,7 +25,7 @@ describe('level-never-met', () => {
     )
   })
 
-  test('THREE of two copies', () => {
+  test('reports THREE with two replicas', () => {
     expect(
       listMessages(
         'level-never-met',
@@ -31,14 +34,14 @@ describe('level-never-met', () => {
     ).toEqual([expect.stringContaining('3 replicas must respond, and there are only 2')])
   })
 
-  test('a zero factor: EACH_QUORUM never works in 3.11, and the entry is dropped from 4.0', () => {
+  test('reports EACH_QUORUM with RF 0 in 3.11, but not in later versions, which drop the entry', () => {
     const text = (version: string) =>
       `#- cassandra: ${version}\n#- cluster: 2x3\n${schema("'dc1': 3, 'dc2': 0")}${workload('read: ONE, write: EACH_QUORUM, clients: [dc1]')}`
     expect(listMessages('level-never-met', text('3.11'))).toHaveLength(1)
     expect(listMessages('level-never-met', text('5.0'))).toEqual([])
   })
 
-  test('conditional updates need the majority of what is placed, and a read of the configured factor', () => {
+  test('lightweight transactions need a majority of the actual replicas and a read quorum of the configured RF', () => {
     expect(
       listMessages(
         'level-never-met',
@@ -53,7 +56,7 @@ describe('level-never-met', () => {
     ).toEqual([])
   })
 
-  test('a datacenter that does not exist is no client', () => {
+  test('ignores clients in a datacenter that does not exist', () => {
     expect(
       listMessages(
         'level-never-met',
@@ -69,18 +72,18 @@ describe('level-refused', () => {
       'level-refused',
       `#- cassandra: ${version}\n#- cluster: 1x3\n${files}${schema("'dc1': 3")}${workload(`${text}, clients: [dc1]`)}`,
     )
-  test('ANY for reads, serial levels for plain writes', () => {
+  test('reports ANY for reads and serial levels for plain writes', () => {
     expect(listRejections('read: ANY, write: SERIAL')).toHaveLength(2)
     expect(listRejections('read: SERIAL, write: ANY, serial: SERIAL')).toEqual([])
   })
-  test('NODE_LOCAL: unknown to 3.11; later it depends on a flag that is not here', () => {
+  test("reports NODE_LOCAL in 3.11, and later only if a node's JVM options lack the flag", () => {
     expect(listRejections('read: NODE_LOCAL', '3.11')).toHaveLength(1)
     expect(listRejections('read: NODE_LOCAL', '5.0')).toEqual([])
     expect(listRejections('read: NODE_LOCAL', '5.0', '#- dc1/db2/jvm-server.options\n-Xms4G\n-Xmx4G\n')).toEqual([
       expect.stringContaining('db2 starts without'),
     ])
   })
-  test('a guardrail of a node that clients talk to', () => {
+  test('reports a level that a guardrail on a coordinator disallows', () => {
     const yaml = `#- dc1/db2/cassandra.yaml
 cluster_name: prod
 num_tokens: 16
@@ -101,13 +104,13 @@ seed_provider:
 describe('read-may-miss-write', () => {
   const listStaleReads = (text: string, factors = "'dc1': 3, 'dc2': 3") =>
     listMessages('read-may-miss-write', `#- cluster: 2x3\n${schema(factors)}${workload(text)}`)
-  test('overlapping levels are silent', () => {
+  test('does not report levels whose replicas overlap', () => {
     expect(listStaleReads('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')).toEqual([])
     expect(listStaleReads('read: ONE, write: ALL, clients: [dc1]')).toEqual([])
     expect(listStaleReads('read: LOCAL_QUORUM, write: EACH_QUORUM, strong: true, clients: [dc1, dc2]')).toEqual([])
     expect(listStaleReads('read: QUORUM, write: QUORUM, strong: true, clients: [dc1, dc2]')).toEqual([])
   })
-  test('within a datacenter, and across two', () => {
+  test('reports stale reads within a datacenter and across datacenters', () => {
     expect(listStaleReads('read: LOCAL_ONE, write: LOCAL_QUORUM, clients: [dc1]')).toEqual([
       expect.stringContaining(
         'info Writes of shop at LOCAL_QUORUM, reads at LOCAL_ONE: 2 + 1 is not more than the 3 copies in dc1',
@@ -117,12 +120,12 @@ describe('read-may-miss-write', () => {
       expect.stringMatching(/^error Clients in dc1 .* what clients in dc2 just wrote/),
     ])
   })
-  test('a write at ANY may be a hint', () => {
+  test('reports writes at ANY, which may be stored only as a hint', () => {
     expect(listStaleReads('read: ALL, write: ANY, clients: [dc1]')).toHaveLength(1)
   })
 })
 
-test('levels that may wait elsewhere: analytics is told apart', () => {
+test('reports an analytics datacenter with its own rule, and ignores non-local levels without remote replicas', () => {
   const analytics = workload(
     'read: QUORUM, write: LOCAL_QUORUM, clients: [dc1]',
     'datacenters: { dc2: { role: analytics } }\n',
@@ -137,7 +140,7 @@ test('levels that may wait elsewhere: analytics is told apart', () => {
   ).toEqual([])
 })
 
-test('a fix writes the local level for reads and writes alike', () => {
+test('the fix sets the local level for both reads and writes', () => {
   const before = `#- cluster: 2x3\n${twoDatacenterSchema}${workload('read: ONE, write: ONE, clients: [dc1]')}`
   checkFix(
     'consistency/non-local-level',
@@ -146,7 +149,7 @@ test('a fix writes the local level for reads and writes alike', () => {
   )
 })
 
-test('LOCAL_SERIAL of two workloads in two datacenters', () => {
+test('reports LOCAL_SERIAL in workloads from two datacenters', () => {
   const workloads = `#- foretell.yaml\nworkloads:\n  - { keyspace: shop, serial: LOCAL_SERIAL, clients: [dc1] }\n  - { keyspace: shop, serial: LOCAL_SERIAL, clients: [dc2] }\n`
   const checkCluster = (cluster: string) =>
     getFindings('consistency/local-serial-in-two-datacenters', `${cluster}${workloads}`)
@@ -154,10 +157,10 @@ test('LOCAL_SERIAL of two workloads in two datacenters', () => {
   expect(findings).toHaveLength(1)
   expect(findings[0]!.related).toHaveLength(1)
   expect(findings[0]!.fixes()[0]!.edits).toHaveLength(2)
-  // Of two datacenters SERIAL needs both: whoever wants that writes it.
+  // With two datacenters, SERIAL needs both, so that choice is left to the user.
   expect(checkCluster(`#- cluster: 2x3\n${twoDatacenterSchema}`)[0]!.fixes()).toEqual([])
 })
 
-test('without foretell.yaml nothing is said of levels', () => {
+test('reports no consistency levels without foretell.yaml', () => {
   expect(getFindings('consistency', `#- cluster: 2x3\n${twoDatacenterSchema}`)).toEqual([])
 })

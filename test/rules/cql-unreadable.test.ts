@@ -1,4 +1,4 @@
-/** Statements that are hard to see as such, and that the server refuses. */
+/** Tests syntax/cql-unreadable on statements that the server rejects but that are hard to recognize as CQL. */
 import { expect, test } from 'vitest'
 import { checkOnly, getFindings } from '../check.ts'
 
@@ -8,13 +8,13 @@ const listRuleIds = (statement: string) =>
     ({ rule }) => rule,
   )
 
-test('blanks of other scripts are none to the server, wherever they stand', () => {
+test('reports non-ASCII whitespace at any position', () => {
   for (const space of ['\u0085', '\u00a0', '\u2003', '\u2028', '\u200b', '\u3000'])
     for (const statement of [`${space}USE shop;`, `USE${space} shop;`, `DROP ${space}TABLE shop.t;`])
       expect(listRuleIds(statement), JSON.stringify(statement)).toEqual(['syntax/cql-unreadable'])
 })
 
-test('slips before and in the first words are found', () => {
+test('reports mistakes before and in the first keywords of a statement', () => {
   checkOnly(
     'syntax',
     `#- isolated
@@ -32,7 +32,7 @@ CREATE our own words, and leave prose alone;
   )
 })
 
-test('types in quotes are classes of Cassandra or of somebody else', () => {
+test('reports a misspelled Cassandra class as a quoted type, but accepts third-party classes', () => {
   expect(listRuleIds("ALTER TABLE shop.t ADD v 'org.apache.cassandra.db.marshall.Int32Type';")).toEqual([
     'syntax/cql-unreadable',
   ])
@@ -40,7 +40,7 @@ test('types in quotes are classes of Cassandra or of somebody else', () => {
   expect(listRuleIds("ALTER TABLE shop.t ADD v 'com.example.PointType';")).toEqual([])
 })
 
-test('NOT NULL stands behind a type in CREATE TABLE from 6.0 on', () => {
+test('6.0 accepts NOT NULL after a type in CREATE TABLE, but not in ALTER TABLE', () => {
   expect(listRuleIds('CREATE TABLE shop.t (id int PRIMARY KEY, v int NOT NULL, w int NOT NULL CHECK w > 5);')).toEqual(
     [],
   )

@@ -1,4 +1,7 @@
-/** Settings that differ between nodes: effective values, who is the odd one, and what is never compared. */
+/**
+ * Tests the drift rules, which compare settings between nodes: effective values, outlier detection, and settings that
+ * are never compared.
+ */
 import { describe, expect, test } from 'vitest'
 import { checkFix, getFindings } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
@@ -9,14 +12,14 @@ type Settings = Readonly<Record<string, string | undefined>>
 const threeNodes = (db1: Settings, db2: Settings, db3: Settings, files = '') =>
   exampleCluster('1x3', { 'dc1/db1': db1, 'dc1/db2': db2, 'dc1/db3': db3 }, files)
 
-describe('in the cluster', () => {
-  test('a guardrail that one node lacks', () => {
+describe('drift in a cluster', () => {
+  test('reports a guardrail that one node lacks', () => {
     const guardrail = { tables_fail_threshold: '150' }
     expect(listMessages(`#- cassandra: 5.0\n${threeNodes(guardrail, guardrail, {})}`)).toEqual([
       'warning[drift/differs-in-cluster] tables_fail_threshold is -1 (the default) on db3, but 150 on db1 and db2. What a client may do depends on the node it talks to. Use one value.',
     ])
   })
-  test('the default, written out, is the same', () => {
+  test('treats an explicit default as equal to an omitted setting', () => {
     expect(
       listMessages(
         `#- cassandra: 5.0\n${threeNodes({ tables_fail_threshold: '-1', hinted_handoff_enabled: 'true' }, {}, {})}`,
@@ -32,7 +35,7 @@ describe('in the cluster', () => {
       ),
     ).toEqual([])
   })
-  test('old and new names are one setting', () => {
+  test('treats the old and new name as the same setting', () => {
     expect(
       listMessages(
         `#- cassandra: 4.1\n${threeNodes({ enable_materialized_views: 'true' }, { materialized_views_enabled: 'true' }, { materialized_views_enabled: 'true' })}`,
@@ -44,7 +47,7 @@ describe('in the cluster', () => {
       ),
     ).toHaveLength(1)
   })
-  test('encryption for clients, never its passwords', () => {
+  test('reports client encryption without showing its passwords', () => {
     const encrypted = { client_encryption_options: '{ enabled: true, keystore_password: one }' }
     const [message] = listMessages(
       `#- cassandra: 4.1\n${threeNodes(encrypted, encrypted, { client_encryption_options: '{ enabled: false, keystore_password: two }' })}`,
@@ -53,7 +56,7 @@ describe('in the cluster', () => {
     expect(message).toContain('client_encryption_options.enabled is false on db3, but true on db1 and db2')
     expect(message).not.toContain('two')
   })
-  test('a fix writes the value of the others', () => {
+  test('the fix sets the value of the other nodes', () => {
     const paxosV2 = { paxos_variant: 'v2' }
     checkFix(
       'drift/differs-in-cluster',
@@ -63,22 +66,22 @@ describe('in the cluster', () => {
   })
 })
 
-describe('in the datacenter', () => {
+describe('drift in a datacenter', () => {
   const phi = (value: string) => ({ phi_convict_threshold: value })
-  test('equal amounts in other units are equal', () => {
+  test('treats equal amounts in different units as equal', () => {
     expect(
       listMessages(
         `#- cassandra: 4.1\n${threeNodes({ read_request_timeout: '10s' }, { read_request_timeout: '10000ms' }, { read_request_timeout_in_ms: '10000' })}`,
       ),
     ).toEqual([])
   })
-  test('without a majority nobody is odd', () => {
+  test('reports nothing without a majority', () => {
     expect(listMessages(threeNodes(phi('8'), phi('10'), phi('12')))).toEqual([])
   })
-  test('two nodes are too few', () => {
+  test('reports nothing for two nodes', () => {
     expect(listMessages(exampleCluster('1x2', { 'dc1/db1': phi('12'), 'dc1/db2': phi('8') }))).toEqual([])
   })
-  test('addresses, tokens and folders are never compared', () => {
+  test('never compares addresses, tokens or directories', () => {
     expect(
       listMessages(
         threeNodes(
@@ -89,18 +92,18 @@ describe('in the datacenter', () => {
       ),
     ).toEqual([])
   })
-  test('a file with a refused line does not mean its defaults', () => {
+  test('does not assume defaults for a file with a rejected line', () => {
     const period = { commitlog_sync_period: '5s' }
     const misspelled = { commitlog_sync_period: undefined, commitlog_sync_perido: '5s' }
     expect(listMessages(`#- cassandra: 4.1\n${threeNodes(period, period, misspelled)}`)).toEqual([])
   })
-  test('what the machine decides is not known, so it differs from nothing', () => {
+  test('does not compare a default that depends on the machine', () => {
     expect(listMessages(threeNodes({ concurrent_compactors: '4' }, { concurrent_compactors: '4' }, {}))).toEqual([])
   })
-  test('a placeholder is no value', () => {
+  test('does not compare a placeholder', () => {
     expect(listMessages(threeNodes(phi('12'), phi('12'), phi('"{{ phi }}"')))).toEqual([])
   })
-  test('the heap of one node', () => {
+  test('reports a node with a different heap size', () => {
     const heap = (node: string, size: string) => `#- dc1/${node}/jvm-server.options\n-Xms${size}\n-Xmx${size}\n`
     const messages = listMessages(
       `#- cassandra: 4.1\n${threeNodes({}, {}, {}, `${heap('db1', '8G')}${heap('db2', '8G')}${heap('db3', '4G')}`)}`,
@@ -111,7 +114,7 @@ describe('in the datacenter', () => {
   })
 })
 
-describe('a file that the others have', () => {
+describe('a file that only one node lacks', () => {
   const withoutRackdc = (extra = '') => `#- cluster: 1x3\n#- dc1/db4/cassandra.yaml
 cluster_name: prod
 num_tokens: 16
@@ -122,12 +125,12 @@ seed_provider:
     parameters:
       - seeds: "10.20.1.11,10.20.1.12"
 ${extra}`
-  test('one node without', () => {
+  test('is reported', () => {
     expect(listMessages(withoutRackdc(), 'drift/file-missing')).toEqual([
       'warning[drift/file-missing] db4 has no cassandra-rackdc.properties here, and the 3 other nodes have one. Add the file of that host, or say in foretell.yaml where it stands.',
     ])
   })
-  test('foretell.yaml says it', () => {
+  test('is not reported if foretell.yaml provides its values', () => {
     expect(
       listMessages(
         withoutRackdc('#- foretell.yaml\nnodes: { db4: { datacenter: dc1, rack: r4 } }\n'),

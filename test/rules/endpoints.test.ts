@@ -1,4 +1,6 @@
-/** Unreachable private endpoints, and fixes that add an Endpoint without causing another problem. */
+/**
+ * Tests the detection of unreachable private endpoints, and that fixes which add an Endpoint cause no other problem.
+ */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
@@ -33,7 +35,7 @@ const listNetworkProblems = (findings: readonly Finding[]) =>
   listProblems(findings).filter(problem => !/committed-key|every-node-a-seed/.test(problem))
 const getProblems = (workspace: string) => listNetworkProblems(findAll(workspace))
 
-/** Returns the title of the fix. */
+/** Asserts that the rule's first fix removes its finding and changes no other, and returns the title of the fix. */
 function expectCleanFix(rule: string, workspace: string): string {
   const before = getProblems(workspace)
   const [fixed] = applyEachFix(rule, workspace)
@@ -76,7 +78,7 @@ describe('mesh/endpoint-out-of-reach', () => {
         '3>2': endpoint('192.168.6.2'),
       },
     ],
-  ])('is silent when %s', (_, peers) => expect(getProblems(mesh(peers))).not.toContain(`warning ${rule}`))
+  ])('is not reported when %s', (_, peers) => expect(getProblems(mesh(peers))).not.toContain(`warning ${rule}`))
 })
 
 describe('the fix of mesh/endpoint-on-neither-side', () => {

@@ -1,4 +1,7 @@
-/** Losses of racks, datacenters, tunnels and gateways: which is reported, where, for whom, and when nothing is. */
+/**
+ * Tests the rules about node, rack and datacenter failures: which failure is reported, where, for which clients, and
+ * when none is.
+ */
 import { describe, expect, test } from 'vitest'
 import { checkOnly, getFindings } from '../check.ts'
 
@@ -10,7 +13,7 @@ const twoDatacenterSchema = schema("'dc1': 3, 'dc2': 3")
 const workload = (text: string) => `#- foretell.yaml\nworkloads:\n  - { keyspace: shop, ${text} }\n`
 const rack = (node: string, name: string, datacenter = 'dc1') =>
   `#- ${datacenter}/${node}/cassandra-rackdc.properties\ndc=${datacenter}\nrack=${name}\n`
-/** A node's yaml with tokens of its own. */
+/** Returns a node's cassandra.yaml with explicit tokens. */
 const nodeWithTokens = (node: string, nodeNumber: number, tokenList: string) => `#- dc1/${node}/cassandra.yaml
 cluster_name: prod
 num_tokens: ${tokenList.split(',').length}
@@ -29,8 +32,8 @@ seed_provider:
 const listMessages = (text: string) =>
   getFindings('failure', text).map(({ rule, severity, message }) => `${severity}[${rule}] ${message}`)
 
-describe('one rack', () => {
-  test('five copies in two racks: some rack holds three, whatever the tokens', () => {
+describe('failure of one rack', () => {
+  test('five replicas in two racks put three in one rack, whatever the tokens', () => {
     const racks =
       ['db1', 'db2', 'db3'].map(node => rack(node, 'r1')).join('') +
       ['db4', 'db5', 'db6'].map(node => rack(node, 'r2')).join('')
@@ -42,7 +45,7 @@ describe('one rack', () => {
     ])
   })
 
-  test('an uneven rack that must hold two copies is named', () => {
+  test('names the larger rack that must hold two replicas', () => {
     const racks = `${rack('db1', 'r1')}${rack('db2', 'r1')}${rack('db3', 'r2')}${rack('db4', 'r1')}`
     const messages = listMessages(
       `#- cluster: 1x4\n${racks}${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: ONE, clients: [dc1]')}`,
@@ -51,8 +54,8 @@ describe('one rack', () => {
     expect(messages[0]).toContain('rack r1 of dc1 is down. At least 2 of 3 copies are in one rack')
   })
 
-  test('known tokens: only the rack that really holds two copies, and how much of the data', () => {
-    // Clockwise db1 (r1), db2 (r1), db3 (r2), db4 (r2), db5 (r3): three racks, four copies.
+  test('with known tokens, names only a rack that holds two replicas, and the affected share of the data', () => {
+    // Clockwise: db1 (r1), db2 (r1), db3 (r2), db4 (r2), db5 (r3). That is three racks for four replicas.
     const racks = rack('db1', 'r1') + rack('db2', 'r1') + rack('db3', 'r2') + rack('db4', 'r2') + rack('db5', 'r3')
     const yamls = [0, 1, 2, 3, 4].map(i => nodeWithTokens(`db${i + 1}`, i + 1, String(BigInt(i) * 2n ** 61n))).join('')
     const messages = listMessages(
@@ -65,7 +68,7 @@ describe('one rack', () => {
     ])
   })
 
-  test('as many racks as copies: nothing', () => {
+  test('reports nothing if there are as many racks as replicas', () => {
     expect(
       listMessages(
         `#- cluster: 2x3\n${twoDatacenterSchema}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2]')}`,
@@ -73,7 +76,7 @@ describe('one rack', () => {
     ).toEqual([])
   })
 
-  test('a node that is fatal is the smaller loss', () => {
+  test('reports only the node failure if one node is enough to fail requests', () => {
     const racks = `${rack('db3', 'r2')}`
     const messages = listMessages(
       `#- cluster: 1x3\n${racks}${schema("'dc1': 2")}${workload('read: LOCAL_QUORUM, write: ONE, clients: [dc1]')}`,
@@ -81,27 +84,27 @@ describe('one rack', () => {
     expect(messages.map(text => text.split(' ')[0])).toEqual(['warning[failure/lost-with-one-node]'])
   })
 
-  test('racks that are not known are not judged', () => {
+  test('does not check unknown racks', () => {
     const text = `#- cluster: 1x3\n#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\n${schema("'dc1': 3")}${workload('read: ALL, write: ONE, clients: [dc1]')}`
     expect(listMessages(text).filter(line => line.includes('one-rack'))).toEqual([])
   })
 })
 
-describe('one node', () => {
-  test('SimpleStrategy in one datacenter: every copy is local', () => {
+describe('failure of one node', () => {
+  test('treats every SimpleStrategy replica as local in a single datacenter', () => {
     expect(listMessages(`#- cluster: 1x3\n${simpleSchema(2)}`)).toEqual([
       expect.stringMatching(/^info\[failure\/lost-with-one-node\] .*2 copies in dc1 must answer, and only 1 is left/),
     ])
     expect(listMessages(`#- cluster: 1x3\n${simpleSchema(3)}`)).toEqual([])
   })
 
-  test('SimpleStrategy over two datacenters: it depends on the key', () => {
+  test('does not report SimpleStrategy across two datacenters, where the result depends on the key', () => {
     expect(listMessages(`#- cluster: 2x3\n${simpleSchema(2)}`)).toEqual([])
   })
 })
 
-describe('one datacenter', () => {
-  test('QUORUM over two; each client misses the other', () => {
+describe('failure of one datacenter', () => {
+  test('QUORUM across two datacenters fails for each client when the other datacenter is down', () => {
     const messages = listMessages(
       `#- cluster: 2x3\n${twoDatacenterSchema}${workload('read: QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2]')}`,
     )
@@ -110,7 +113,7 @@ describe('one datacenter', () => {
     ])
   })
 
-  test('QUORUM over three survives one of them', () => {
+  test('QUORUM across three datacenters survives the failure of one', () => {
     expect(
       listMessages(
         `#- cluster: 3x3\n${schema("'dc1': 3, 'dc2': 3, 'dc3': 3")}${workload('read: QUORUM, write: QUORUM, clients: [dc1]')}`,
@@ -118,11 +121,11 @@ describe('one datacenter', () => {
     ).toEqual([])
   })
 
-  test('without a workload LOCAL_QUORUM is assumed, and needs nobody else', () => {
+  test('assumes LOCAL_QUORUM without a workload, which needs no other datacenter', () => {
     expect(listMessages(`#- cluster: 2x3\n${twoDatacenterSchema}`)).toEqual([])
   })
 
-  test('the own datacenter counts only when the failover fails, too', () => {
+  test("reports the clients' own datacenter only if the failover also fails", () => {
     const failing = workload('read: EACH_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2]')
     expect(listMessages(`#- cluster: 2x3\n${twoDatacenterSchema}${failing}`)).toHaveLength(1)
     const surviving = workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2]')
@@ -133,8 +136,8 @@ describe('one datacenter', () => {
   })
 })
 
-describe('all copies in one rack', () => {
-  test('a keyspace that one datacenter of one rack keeps alone', () => {
+describe('all replicas in one rack', () => {
+  test('reports a keyspace that is stored only in a single-rack datacenter', () => {
     const racks = ['db1', 'db2', 'db3'].map(node => rack(node, 'r1')).join('')
     checkOnly(
       'failure/data-in-one-rack',
@@ -145,29 +148,29 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     )
   })
 
-  test('the only rack of the only datacenter is another rule’s', () => {
+  test('leaves the only rack of the only datacenter to another rule', () => {
     const racks = ['db1', 'db2', 'db3'].map(node => rack(node, 'r1')).join('')
     expect(getFindings('failure/data-in-one-rack', `#- cluster: 1x3\n${racks}${schema("'dc1': 3")}`)).toEqual([])
   })
 
-  test('SimpleStrategy without tokens: possible, so information', () => {
+  test('reports SimpleStrategy with unknown tokens as info, because it is only possible', () => {
     const racks =
       ['db1', 'db2'].map(node => rack(node, 'r1')).join('') + ['db3', 'db4'].map(node => rack(node, 'r2')).join('')
     const findings = getFindings('failure/data-in-one-rack', `#- cluster: 1x4\n${racks}${simpleSchema(2)}`)
     expect(findings.map(({ severity }) => severity)).toEqual(['info'])
   })
 
-  test('SimpleStrategy where no rack has so many nodes', () => {
+  test('does not report SimpleStrategy if no rack has enough nodes for all replicas', () => {
     expect(getFindings('failure/data-in-one-rack', `#- cluster: 2x3\n${simpleSchema(2)}`)).toEqual([])
   })
 })
 
-test('a level that fails with nothing lost is not a matter of losses', () => {
+test('does not report failures for a level that is unavailable with every node up', () => {
   const text = `#- cluster: 2x3\n${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc2]')}`
   expect(listMessages(text)).toEqual([])
 })
 
-test('nodes that may be elsewhere: only what holds for the whole factor', () => {
+test('if nodes may be missing from the files, reports only what holds for the full replication factor', () => {
   const nodeWithUnknownSeed = `#- dc1/db1/cassandra.yaml
 cluster_name: prod
 num_tokens: 16

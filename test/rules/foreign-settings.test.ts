@@ -1,11 +1,11 @@
 /**
- * Of files of other products only what holds for them too is said: their settings are not judged, as the finding about
- * them promises.
+ * Tests files from unsupported distributions. Only findings that also apply to them are reported: their settings are
+ * not checked, as the migration/unsupported-distribution finding states.
  */
 import { test } from 'vitest'
 import { check } from '../check.ts'
 
-test('settings of Cassandra 1.1 are not judged', () => {
+test('does not check the settings of Cassandra 1.1', () => {
   check(`
 #- cassandra.yaml
 cluster_name: prod
@@ -18,7 +18,7 @@ num_tokens: 256
 `)
 })
 
-test('they are when the release is stated', () => {
+test('checks the same settings if a supported version is specified', () => {
   check(`
 #- cassandra: 4.1
 #- cassandra.yaml

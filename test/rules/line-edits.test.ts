@@ -1,4 +1,4 @@
-/** What is left when a key is removed, as another reader of YAML sees it. */
+/** Tests the removal of a YAML key by reading the result with an independent YAML parser. */
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { deleteYamlEntry } from '../../server/src/core/rules/line-edits.ts'
@@ -11,7 +11,7 @@ const stockFiles = listCorpusFolders('stock').flatMap(name =>
   readCorpus(`stock/${name}`).flatMap(({ path, text }) => (path === 'cassandra.yaml' ? { path: name, text } : [])),
 )
 
-test.each(stockFiles)('each block of the shipped file of $path goes, and all other settings stay', file => {
+test.each(stockFiles)('removes each block of the default file of $path and keeps all other settings', file => {
   const { entries } = parseYamlDocument(file).root as YamlMapping
   const blocks = entries.filter(({ value }) => value && value.kind !== 'scalar')
   const before = parse(file.text)

@@ -27,13 +27,13 @@ const alter = (rf: number) =>
 const userSchema =
   "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
 
-/** All findings about system_auth, of whichever rule. */
+/** Lists all findings about system_auth, from any rule. */
 const listAuthMessages = (workspace: string) =>
   findAll(workspace)
     .filter(({ message }) => message.includes('system_auth'))
     .map(({ severity, message }) => `${severity}: ${message}`)
 
-describe('stated replication', () => {
+describe('explicit replication', () => {
   test.each(['4.1', '5.0', '6.0'])('RF 2 blocks logins on %s', version => {
     expect(listAuthMessages(cluster(alter(2), { version }))).toEqual([
       expect.stringMatching(/^warning: .*RF 2 in dc1, and logins read it at LOCAL_QUORUM.* to 3.*level to LOCAL_ONE/),
@@ -89,14 +89,14 @@ describe('stated replication', () => {
     expect(applyEachFix(rule, workspace)).toEqual([])
   })
 
-  test('a declared workload for system_auth does not double the finding', () => {
+  test('a declared workload for system_auth does not duplicate the finding', () => {
     const workload = '#- foretell.yaml\nworkloads:\n  - { keyspace: system_auth, read: LOCAL_QUORUM, clients: [dc1] }\n'
     expect(listAuthMessages(cluster(alter(2) + workload, { version: '5.0' }))).toHaveLength(1)
   })
 })
 
 describe('default replication', () => {
-  test('is a note that says what is assumed, because the statement is often run by hand', () => {
+  test('is a note that states the assumption, because the statement is often run manually', () => {
     const workspace = cluster(userSchema, { version: '5.0' })
     expect(listAuthMessages(workspace)).toEqual([expect.stringMatching(/^info: .*RF 1 by default/)])
     expect(applyEachFix(rule, workspace)[0]!.findings.map(finding => finding.rule)).not.toContain(rule)

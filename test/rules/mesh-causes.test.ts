@@ -1,6 +1,6 @@
 /**
- * One cause, one finding, and fixes that keep what the operator wrote: cases of rules about WireGuard files, meshes and
- * seeds beyond their examples.
+ * Tests edge cases of the WireGuard, mesh and seed rules: one root cause yields one finding, and fixes preserve what
+ * the operator wrote.
  */
 import { describe, expect, test } from 'vitest'
 import { buildSnapshot, getFindings } from '../check.ts'
@@ -18,7 +18,7 @@ import { parseFixture } from '../fixture.ts'
 const listFindings = (group: string, text: string) =>
   getFindings(group, text).map(({ rule, severity }) => `${severity} ${rule}`)
 
-/** Errors and warnings but those of other matters than the network. */
+/** Lists the rule ids of all errors and warnings, except those of security rules. */
 const listProblemRules = (text: string) =>
   buildSnapshot(parseFixture(text))
     .findings.filter(({ severity, rule }) => /error|warning/.test(severity) && !rule.startsWith('security/'))
@@ -30,7 +30,7 @@ const listFixTitles = (rule: string, text: string) =>
     .map(({ title, safe }) => `${safe ? 'safe: ' : ''}${title}`)
 
 describe('host bits in AllowedIPs', () => {
-  test('that make one network of several peers are one finding', () => {
+  test('reports one finding if they give several peers the same network', () => {
     const text = exampleFile(
       exampleInterface(1),
       examplePeer(2, { AllowedIPs: '10.20.1.12/24' }),
@@ -41,17 +41,17 @@ describe('host bits in AllowedIPs', () => {
     expect(listFixTitles('wireguard/stolen-prefix', text)).toEqual(['Write one address for each peer'])
   })
 
-  test('of a host in the tunnel network: its address is offered first, and nothing is safe', () => {
+  test('offers the host address first, and no safe fix, for a host in the tunnel network', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { AllowedIPs: '10.20.1.12/24' }), examplePeer(3))
     expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Write 10.20.1.12/32', 'Write 10.20.1.0/24'])
   })
 
-  test('of the only peer, a hub: its address alone would cut off the others', () => {
+  test('offers only the network for a sole peer, because it is a hub for the other hosts', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { AllowedIPs: '10.20.1.12/24' }))
     expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Write 10.20.1.0/24'])
   })
 
-  test('of a network elsewhere: the network is what is read, so that writing it is safe', () => {
+  test('offers the network as a safe fix outside the tunnel network, because WireGuard reads it that way', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { AllowedIPs: '192.168.5.7/24' }))
     expect(listFixTitles('wireguard/misread-value', text)).toEqual([
       'safe: Write 192.168.5.0/24',
@@ -60,34 +60,34 @@ describe('host bits in AllowedIPs', () => {
   })
 })
 
-test('octal numbers are read as such, and the decimal ones are meant', () => {
+test('offers the decimal address first for an address that is read as octal', () => {
   const text = exampleFile(exampleInterface(1), examplePeer(2, { Endpoint: '192.000.002.010:51820' }))
   expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Write 192.0.2.10', 'Write 192.0.2.8'])
 })
 
-describe('values still to be filled in', () => {
+describe('unfilled values', () => {
   test.each([
     { PublicKey: 'SERVER_PUBLIC_KEY', Endpoint: 'hostname:port', AllowedIPs: 'x.x.x.x/32' },
     { PublicKey: '', Endpoint: 'SERVER_IP:PORT' },
-  ])('%j is one finding', overrides => {
+  ])('reports %j as one finding', overrides => {
     expect(listFindings('wireguard', exampleFile(exampleInterface(1), examplePeer(2, overrides)))).toEqual([
       'error wireguard/unfilled-values',
     ])
   })
 
-  test('a key that was kept out of the file can be set by a hook', () => {
+  test('offers a hook for a private key that was left out of the file', () => {
     const text = exampleFile(exampleInterface(1, { PrivateKey: '' }), examplePeer(2))
     expect(listFindings('wireguard', text)).toEqual(['error wireguard/unfilled-values'])
     expect(listFixTitles('wireguard/unfilled-values', text)).toEqual(['Let a hook set the key'])
   })
 
-  test('a mistyped value is a mistake of its own', () => {
+  test('reports a mistyped value with a different rule', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { Endpoint: '192.0.2.2:51820x' }))
     expect(listFindings('wireguard', text)).toEqual(['error wireguard/refused-value'])
   })
 })
 
-describe('where nodes are dialled', () => {
+describe('listen and broadcast addresses', () => {
   const onLan = (n: number, extraSettings = {}) => ({
     listen_address: `172.16.1.1${n}`,
     broadcast_address: `10.20.1.1${n}`,
@@ -101,12 +101,12 @@ describe('where nodes are dialled', () => {
   const cluster = (extraSettings = {}, hook?: string) =>
     exampleCluster('1x2', { 'dc1/db1': onLan(1, extraSettings), 'dc1/db2': onLan(2, extraSettings) }, files(hook))
 
-  test('nobody listens on the broadcast address: one finding for all nodes', () => {
+  test('reports one finding for all nodes that do not listen on their broadcast address', () => {
     expect(listFindings('reach', cluster())).toEqual(['error reach/nobody-listens'])
     expect(listFindings('reach', cluster({ listen_on_broadcast_address: 'true' }))).toEqual([])
   })
 
-  test('a hook may hand the packets on', () => {
+  test('does not report nodes whose hook may forward the packets', () => {
     const hook = 'iptables -t nat -A PREROUTING -i %i -p tcp --dport 7000 -j DNAT --to-destination 172.16.1.11'
     expect(listFindings('reach/nobody-listens', cluster({}, hook))).toEqual([])
   })
@@ -118,42 +118,42 @@ describe('endpoints', () => {
       .replace(/#- db([34])/g, '#- dc2/db$1')
       .replace(/#- db/g, '#- dc1/db')}`
 
-  test('of another datacenter’s private network are out of reach', () => {
+  test("reports an address in another datacenter's private network as unreachable", () => {
     const text = acrossDatacenters({ 1: { peers: { 4: { Endpoint: '172.19.0.1:51822' } } } })
     expect(listFindings('mesh', text)).toEqual(['warning mesh/endpoint-out-of-reach'])
     expect(listFixTitles('mesh/endpoint-out-of-reach', text)).toEqual(['Set Endpoint = 192.0.2.4:51820'])
   })
 
-  test('of a container bridge lead to the caller itself, whoever writes them', () => {
+  test('reports a container bridge address, even if several hosts use it', () => {
     const bridge = { peers: { 4: { Endpoint: '172.19.0.1:51822' } } }
     const findings = listFindings('mesh', acrossDatacenters({ 1: bridge, 2: bridge }))
     expect([...new Set(findings)]).toEqual(['warning mesh/endpoint-out-of-reach'])
   })
 
-  test('may be private where the two datacenters have a private network in common', () => {
+  test('allows private addresses if the datacenters share a private network', () => {
     const peered = { 3: { Endpoint: '192.168.5.3:51820' }, 4: { Endpoint: '192.168.5.4:51820' } }
     expect(listFindings('mesh/endpoint-out-of-reach', acrossDatacenters({ 1: { peers: peered } }))).toEqual([])
   })
 })
 
-test('a copied tunnel address is one finding, at the host whose cassandra.yaml has another', () => {
+test('reports a duplicate tunnel address once, on the host whose cassandra.yaml has another address', () => {
   const text = exampleMesh(3, { 2: { interface: { Address: '10.20.1.13/24' } } }, true)
   expect(listProblemRules(text)).toEqual(['mesh/duplicate-address'])
   expect(listFixTitles('mesh/duplicate-address', text)).toEqual(['Write 10.20.1.12/24'])
   expect(getFindings('mesh/duplicate-address', text)[0]!.span.file.path).toBe('dc1/db2/wg0.conf')
 })
 
-test('a rackdc file of comments lacks both keys, and its comments say what is meant', () => {
+test('the fix for a commented-out rackdc file takes both values from the comments', () => {
   const text = exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\n#dc=dc1\n#rack=r3\n')
   expect(listFindings('snitch', text)).toEqual(['error snitch/missing-dc-or-rack'])
   expect(listFixTitles('snitch/missing-dc-or-rack', text)).toEqual(['Insert dc=dc1 and rack=r3'])
 })
 
-describe('a container that is told its datacenter', () => {
+describe('a container with CASSANDRA_DC', () => {
   const service = (environment: string, extraFields = '') =>
     `#- docker-compose.yml\nservices:\n  db1:\n    image: cassandra:4.1\n${extraFields}    environment:\n${environment}`
 
-  test('ignores it with SimpleSnitch', () => {
+  test('is reported if SimpleSnitch ignores the variable', () => {
     expect(listFindings('snitch', service('      CASSANDRA_DC: fra\n'))).toEqual(['warning snitch/file-ignored'])
   })
 
@@ -163,13 +163,13 @@ describe('a container that is told its datacenter', () => {
     ['      CASSANDRA_DC: fra\n', '    env_file: cassandra.env\n'],
     ['      CASSANDRA_DC: datacenter1\n', ''],
     ['      CASSANDRA_DC: fra\n', '    volumes: [./cassandra.yaml:/etc/cassandra/cassandra.yaml]\n'],
-  ])('%j is no mistake, or nobody knows', (environment, extraFields) => {
+  ])('is not reported with %j if the result is correct or unknown', (environment, extraFields) => {
     expect(listFindings('snitch', service(environment, extraFields))).toEqual([])
   })
 })
 
 describe('seeds', () => {
-  test('nodes that list themselves beside the common seed are one finding', () => {
+  test('reports one finding for nodes that list themselves next to the common seed', () => {
     const seedsWithSelf = (n: number) => ({ seeds: `"10.20.1.11,10.20.1.1${n}"` })
     const text = exampleCluster('1x5', {
       'dc1/db1': { seeds: '"10.20.1.11"' },
@@ -181,7 +181,7 @@ describe('seeds', () => {
     expect(listFindings('seeds', text)).toEqual(['warning seeds/lists-differ'])
   })
 
-  test('a new node in a datacenter with data needs its data most of all', () => {
+  test('reports auto_bootstrap: false on a new node in a datacenter that has data', () => {
     const text = exampleCluster(
       '1x3',
       { 'dc1/db3': { auto_bootstrap: 'false' } },
@@ -191,7 +191,7 @@ describe('seeds', () => {
   })
 })
 
-test('hosts whose folders stand at the root are told apart by address where a hook sets the key', () => {
+test('matches hosts in top-level folders by address if a hook sets the key', () => {
   const keyFromHook = { PrivateKey: undefined, PostUp: setKeyHook }
   const mesh = exampleMesh(2, { 2: { interface: keyFromHook, peers: { 1: undefined } } })
   expect(listFindings('mesh', mesh)).toEqual(['warning mesh/one-sided-peer'])
@@ -199,7 +199,7 @@ test('hosts whose folders stand at the root are told apart by address where a ho
   expect(listFindings('mesh', unrelatedFolders)).toEqual([])
 })
 
-test('hooks take the place of every secret key of a file', () => {
+test('the fix replaces every secret key of a file with a hook', () => {
   const mesh = exampleMesh(2, { 1: { peers: { 2: { PresharedKey: 'foretellExampleKeyOfDb4///////////////////A=' } } } })
   const [fix] = getFindings('security/committed-key', mesh)[0]!.fixes()
   expect(fix!.edits.map(({ newText }) => newText)).toEqual([

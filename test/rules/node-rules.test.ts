@@ -1,4 +1,4 @@
-/** Cases of the rules about the JVM, security, disks and detection beyond their examples. */
+/** Tests edge cases of the JVM, security and failure detection rules. */
 import { describe, expect, test } from 'vitest'
 import { getFindings } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
@@ -148,7 +148,7 @@ describe('security', () => {
     expect(listFindings('security/plain-password', withServerEncryption(lines))).toHaveLength(count)
   })
 
-  test('no message holds a password', () => {
+  test('no message contains a password', () => {
     const secret = 'sEcReT-pa55'
     const fixture = exampleCluster(
       '1x1',
@@ -165,7 +165,7 @@ describe('security', () => {
     ).toEqual([])
   })
 
-  test('none beside all is refused, dc beside all only within the datacenter', () => {
+  test('internode encryption "all" conflicts with "none", but not with "dc" in another datacenter', () => {
     const mode = (value: string, extraLines = '') => ({
       server_encryption_options: `\n  internode_encryption: ${value}${extraLines}`,
     })
@@ -180,7 +180,7 @@ describe('security', () => {
     expect(compareModes(mode('all'), mode('all'))).toEqual([])
   })
 
-  test('a mesh covers plain traffic between datacenters', () => {
+  test('does not report plaintext traffic between datacenters that a mesh encrypts', () => {
     const tunnel = (address: string) =>
       `[Interface]\nAddress = ${address}/24\nPostUp = wg set %i private-key /etc/wireguard/key\n`
     const unencrypted = exampleCluster('2x1', {})
@@ -189,7 +189,7 @@ describe('security', () => {
     expect(listFindings('security/internode-plaintext', exampleCluster('2x1', {}, meshFiles))).toEqual([])
   })
 
-  test('clients that dial the mesh are covered by it; those of another network are not', () => {
+  test('reports plaintext client traffic only on addresses outside the mesh', () => {
     const tunnel = (path: string, address: string) =>
       `#- ${path}/wg0.conf\n[Interface]\nAddress = ${address}/24\nPostUp = wg set %i private-key /etc/wireguard/key\n`
     const mesh = tunnel('dc1/db1', '10.20.1.11') + tunnel('dc2/db2', '10.20.2.11')
@@ -206,17 +206,17 @@ describe('security', () => {
     expect(
       listPlaintextMessages({ 'dc1/db1': { rpc_address: '0.0.0.0', broadcast_rpc_address: '10.20.1.11' } }),
     ).toEqual([expect.stringMatching(/^warning: .* from every network/)])
-    // Without a mesh nothing is said of one.
+    // Without a mesh, the message does not mention one.
     expect(listPlaintextMessages({}, '')).toEqual([expect.not.stringContaining('mesh')])
   })
 
-  test('one datacenter alone is not warned about plain traffic between datacenters', () => {
+  test('does not report plaintext traffic between datacenters if there is only one', () => {
     expect(listFindings('security/internode-plaintext', exampleCluster('1x3', {}))).toEqual([])
   })
 })
 
 describe('detection', () => {
-  test('phi by its value, and only over several datacenters', () => {
+  test('rates phi_convict_threshold by its value, and only with several datacenters', () => {
     const checkPhi = (value: string | undefined, shape = '2x1') =>
       listFindings(
         'detection',

@@ -1,4 +1,4 @@
-/** A file that was appended to itself is one fault, not one for each of its lines. */
+/** Tests that a file that was appended to itself yields one finding, not one per line. */
 import { expect, test } from 'vitest'
 import { getFindings } from '../check.ts'
 
@@ -15,7 +15,7 @@ const lines = (count: number) =>
 test.each([
   [9, 9],
   [10, 1],
-])('%i keys that stand twice are %i findings', (count, expectedCount) => {
+])('%i repeated keys yield %i findings', (count, expectedCount) => {
   const half = lines(count).join('')
   const file = `#- cassandra: 4.0\n#- cassandra.yaml\ncluster_name: prod\n${half}${half}`
   expect(getFindings('settings/repeated-key', file)).toHaveLength(expectedCount)

@@ -1,4 +1,4 @@
-/** Advice for a consistency level that lacks replicas must work for that level and that number of nodes. */
+/** Tests that the advice for a consistency level with too few replicas works for that level and number of nodes. */
 import { expect, test } from 'vitest'
 import { getFindings } from '../check.ts'
 
@@ -29,7 +29,7 @@ test.each([
   ['LOCAL_ONE', '2x3', "'dc1': 1, 'dc2': 3", 'Raise the replication factor in dc1 to 2'],
   ['EACH_QUORUM', '2x3', "'dc1': 3, 'dc2': 2", 'Raise the replication factor in dc2 to 3'],
   ['EACH_QUORUM', '2x2', "'dc1': 2, 'dc2': 2", 'Add nodes until dc1 and dc2 each have at least 3'],
-])('one node down at %s on %s nodes with %s', (level, shape, factors, advice) => {
+])('gives advice for one node down at %s on %s nodes with %s', (level, shape, factors, advice) => {
   expect(listMessages('failure/lost-with-one-node', workspace(shape, factors, level))).toEqual([
     expect.stringContaining(advice),
   ])

@@ -1,4 +1,7 @@
-/** The rules about keyspaces beyond their own examples: releases, unknown facts, real-world oddities. */
+/**
+ * Tests edge cases of the keyspace and table rules: version differences, unknown values, and oddities from real
+ * schemas.
+ */
 import { expect, test } from 'vitest'
 import { check, checkFix, checkOnly, getFindings } from '../check.ts'
 
@@ -8,11 +11,11 @@ const listFindings = (rule: string, text: string) =>
   getFindings(rule, text).map(({ rule: id, severity }) => `${severity} ${id}`)
 const systemKeyspaces = `ALTER KEYSPACE system_auth WITH replication = ${nts(", 'dc1': 3, 'dc2': 3")};\n`
 
-test('a healthy keyspace in a healthy cluster has no finding', () => {
+test('reports nothing for a healthy keyspace in a healthy cluster', () => {
   checkOnly('replication', `#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc2': 3"))}${systemKeyspaces}`)
 })
 
-test('an isolated file says only what it proves', () => {
+test('reports only what an isolated file proves on its own', () => {
   expect(listFindings('replication', `#- isolated\n#- schema.cql\n${create(nts(", 'dc9': 3"))}`)).toEqual([])
   expect(
     listFindings(
@@ -25,7 +28,7 @@ test('an isolated file says only what it proves', () => {
   ])
 })
 
-test('a datacenter that may be elsewhere is not unknown', () => {
+test('does not report a datacenter as unknown if its nodes may be missing from the files', () => {
   const withUnknownSeed =
     '#- cluster: 1x3\n#- dc1/db1/cassandra.yaml\ncluster_name: prod\nnum_tokens: 16\nlisten_address: 10.20.1.11\nendpoint_snitch: GossipingPropertyFileSnitch\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\ncommitlog_sync: periodic\ncommitlog_sync_period: 10s\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.20.1.11,10.99.1.1"\n'
   expect(
@@ -42,14 +45,14 @@ test('a datacenter that may be elsewhere is not unknown', () => {
   ).toEqual(['error replication/unknown-datacenter'])
 })
 
-test('unknown datacenters are refused from 4.0, and never work in 3.11', () => {
+test('an unknown datacenter is rejected from 4.0 on, and never works in 3.11', () => {
   const text = (version: string) =>
     `#- cassandra: ${version}\n#- cluster: 1x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`
   expect(getFindings('replication/unknown-datacenter', text('4.0'))[0]!.effect).toBe('refuses')
   expect(getFindings('replication/unknown-datacenter', text('3.11'))[0]!.effect).toBe('never-works')
 })
 
-test('what some release takes is not refused while the release is not known', () => {
+test('accepts a statement that any version accepts if the version is unknown', () => {
   const implicitRf = create(nts(", 'replication_factor': 3"))
   expect(listFindings('replication/statement-refused', `#- schema.cql\n${implicitRf}`)).toEqual([])
   expect(listFindings('replication/statement-refused', `#- cassandra: 3.11\n#- schema.cql\n${implicitRf}`)).toEqual([
@@ -66,7 +69,7 @@ test('what some release takes is not refused while the release is not known', ()
   ).toEqual(['error syntax/cql-unreadable'])
 })
 
-test('a refused statement is one finding, wherever its fault is', () => {
+test('reports one finding per rejected statement, wherever the error is', () => {
   check(`#- schema.cql
 CREATE KEYSPACE a WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc1': 3};
 --                                                                                  ^^^^^ error[replication/statement-refused]: twice
@@ -79,7 +82,7 @@ CREATE KEYSPACE d WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1':
 `)
 })
 
-test('templates are silent where a placeholder stands', () => {
+test('does not report placeholders in templates', () => {
   check(`#- schema.cql.j2
 CREATE KEYSPACE {{ name }} WITH replication = {'class': 'NetworkTopologyStrategy', '{{ dc }}': {{ rf }}};
 CREATE KEYSPACE a WITH replication = {'class': '{{ strategy }}', 'dc1': 3} AND durable_writes = {{ durable }};
@@ -89,7 +92,7 @@ CREATE KEYSPACE b WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1':
 `)
 })
 
-test('transient copies are refused where the setting is known to be off', () => {
+test('rejects transient replicas if the feature is known to be disabled', () => {
   checkOnly(
     'replication/statement-refused',
     `#- cassandra: 5.0\n#- cluster: 1x3\n#- schema.cql
@@ -99,21 +102,21 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   )
 })
 
-test('every line says what durable_writes it takes', () => {
+test('an invalid durable_writes is a warning in 3.11 and an error in 4.1', () => {
   const text = (version: string) =>
     `#- cassandra: ${version}\n#- schema.cql\n${create(nts(", 'dc1': 3"), " AND durable_writes = 'off'")}`
   expect(listFindings('replication', text('3.11'))).toEqual(['warning replication/statement-refused'])
   expect(listFindings('replication', text('4.1'))).toEqual(['error replication/statement-refused'])
 })
 
-test('system_auth must name every datacenter with nodes from 4.1', () => {
+test('system_auth must list every datacenter with nodes from 4.1 on', () => {
   const text = (version: string) =>
     `#- cassandra: ${version}\n#- cluster: 2x3\n#- schema.cql\nALTER KEYSPACE system_auth WITH replication = ${nts(", 'dc1': 3")};\n`
   expect(listFindings('replication/statement-refused', text('4.0'))).toEqual([])
   expect(listFindings('replication/statement-refused', text('5.0'))).toEqual(['error replication/statement-refused'])
 })
 
-test('the fix of an unknown datacenter writes the known one', () => {
+test('the fix for an unknown datacenter uses the known name', () => {
   checkFix(
     'replication/unknown-datacenter',
     `#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'DC2': 3"))}`,
@@ -121,7 +124,7 @@ test('the fix of an unknown datacenter writes the known one', () => {
   )
 })
 
-test('the fix of SimpleStrategy names every datacenter, with no more copies than nodes', () => {
+test('the fix for SimpleStrategy lists every datacenter, with no more replicas than nodes', () => {
   checkFix(
     'replication/simple-strategy',
     `#- cluster: 2x2\n#- schema.cql\n${create("{'class': 'SimpleStrategy', 'replication_factor': 3}")}`,
@@ -129,7 +132,7 @@ test('the fix of SimpleStrategy names every datacenter, with no more copies than
   )
 })
 
-test('the fix of an implicit factor writes the datacenters out', () => {
+test('the fix for an implicit replication factor lists the datacenters', () => {
   checkFix(
     'replication/implicit-factor',
     `#- cassandra: 5.0\n#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'replication_factor': 3"))}`,
@@ -137,7 +140,7 @@ test('the fix of an implicit factor writes the datacenters out', () => {
   )
 })
 
-test('an exclusion by 0 beside replication_factor is no leftover', () => {
+test('does not report RF 0 that excludes a datacenter from replication_factor', () => {
   expect(
     listFindings(
       'replication/zero-factor',
@@ -146,7 +149,7 @@ test('an exclusion by 0 beside replication_factor is no leftover', () => {
   ).toEqual([])
 })
 
-test('the fix of a removed option takes its AND with it', () => {
+test('the fix for a removed option also removes its AND', () => {
   const table = (rest: string) => `#- cassandra: 4.1\n#- schema.cql\nCREATE TABLE shop.t (id int PRIMARY KEY)${rest};\n`
   checkFix(
     'repair/removed-table-option',
@@ -161,7 +164,7 @@ test('the fix of a removed option takes its AND with it', () => {
   checkFix('repair/removed-table-option', table(' WITH read_repair_chance = 0.1'), table(''))
 })
 
-test('old names in compression get their new ones', () => {
+test('the fix renames old compression options', () => {
   const table = (map: string) =>
     `#- cassandra: 5.0\n#- schema.cql\nCREATE TABLE shop.t (id int PRIMARY KEY) WITH compression = {${map}};\n`
   checkFix(
@@ -176,7 +179,7 @@ test('old names in compression get their new ones', () => {
   )
 })
 
-test('schemas for DataStax Enterprise and ScyllaDB are not held against Cassandra', () => {
+test('does not report options of DataStax Enterprise and ScyllaDB', () => {
   const table = (rest: string) =>
     `#- cassandra: 4.1\n#- schema.cql\nCREATE TABLE a.b (id int PRIMARY KEY) WITH ${rest};\n`
   expect(
@@ -194,7 +197,7 @@ test('schemas for DataStax Enterprise and ScyllaDB are not held against Cassandr
   ).toEqual([])
 })
 
-test('gc_grace_seconds is measured against the longest hint window', () => {
+test('compares gc_grace_seconds with the longest hint window', () => {
   const schema = `#- schema.cql\n${create(nts(", 'dc1': 3, 'dc2': 3"))}CREATE TABLE shop.t (id int PRIMARY KEY) WITH gc_grace_seconds = 10800;\n`
   expect(listFindings('hints/gc-grace-below-window', `#- cluster: 2x3\n${schema}`)).toEqual([])
   expect(listFindings('hints/gc-grace-below-window', `#- cluster: 2x3\n${schema.replace('10800', '10799')}`)).toEqual([
@@ -218,7 +221,7 @@ CREATE TABLE a.w (id int, day date, hour int, PRIMARY KEY (id, day, hour)) WITH 
   )
 })
 
-test("Cassandra's own keyspaces cannot be dropped", () => {
+test('system keyspaces cannot be dropped', () => {
   checkOnly(
     'replication',
     `#- isolated
@@ -230,7 +233,7 @@ DROP KEYSPACE IF EXISTS shop;
   )
 })
 
-test('a statement about system_auth ran before a datacenter came that is only joining', () => {
+test('assumes that an ALTER of system_auth ran before a joining datacenter was added', () => {
   const withoutDc2 = `#- cluster: 2x3\n#- schema.cql\nALTER KEYSPACE system_auth WITH replication = ${nts(", 'dc1': 3")};\n`
   expect(listFindings('replication/statement-refused', withoutDc2)).toEqual(['error replication/statement-refused'])
   expect(

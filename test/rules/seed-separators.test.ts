@@ -1,4 +1,4 @@
-/** Seed lists with spaces or semicolons, in cassandra.yaml and in the deployments that generate it. */
+/** Tests seed lists with spaces or semicolons, in cassandra.yaml and in the deployments that generate it. */
 import { describe, expect, test } from 'vitest'
 import { applyEachFix, findAll, listProblems } from './rule-results.ts'
 
@@ -89,13 +89,18 @@ describe('in CASSANDRA_SEEDS', () => {
   const seedProblems = (workspace: string) =>
     listProblems(findAll(workspace)).filter(text => /seeds|settings/.test(text))
 
-  test.each(['cassandra:4.1', 'bitnami/cassandra:4.1', 'gcr.io/google-samples/cassandra:v13'])('of %s', image => {
-    const workspace = compose(image, '\n      - CASSANDRA_SEEDS=db1 db2')
-    expect(seedProblems(workspace)).toEqual([`error ${rule}`])
-    const [fixed] = applyEachFix(rule, workspace)
-    expect(fixed!.text.match(/- CASSANDRA_SEEDS=db1,db2\n/g)).toHaveLength(3)
-    expect(listProblems(fixed!.findings)).toEqual(listProblems(findAll(workspace)).filter(text => !text.includes(rule)))
-  })
+  test.each(['cassandra:4.1', 'bitnami/cassandra:4.1', 'gcr.io/google-samples/cassandra:v13'])(
+    'reports and fixes the list for the image %s',
+    image => {
+      const workspace = compose(image, '\n      - CASSANDRA_SEEDS=db1 db2')
+      expect(seedProblems(workspace)).toEqual([`error ${rule}`])
+      const [fixed] = applyEachFix(rule, workspace)
+      expect(fixed!.text.match(/- CASSANDRA_SEEDS=db1,db2\n/g)).toHaveLength(3)
+      expect(listProblems(fixed!.findings)).toEqual(
+        listProblems(findAll(workspace)).filter(text => !text.includes(rule)),
+      )
+    },
+  )
 
   test('an unknown entry point may convert the list', () => {
     expect(seedProblems(compose('acme/cassandra:4.1', '\n      - CASSANDRA_SEEDS=db1 db2'))).toEqual([])
@@ -107,7 +112,7 @@ describe('in CASSANDRA_SEEDS', () => {
     expect(applyEachFix(rule, workspace)).toEqual([])
   })
 
-  test('of a StatefulSet', () => {
+  test('reports and fixes the list in a StatefulSet', () => {
     const workspace = `#- cassandra.yaml
 apiVersion: apps/v1
 kind: StatefulSet

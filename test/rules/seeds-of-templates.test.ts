@@ -1,4 +1,7 @@
-/** A template that fills in one value for a node's address and for its seeds: decided without knowing the value. */
+/**
+ * Tests templates that use the same variable for a node's address and its seeds. The rule can decide this without
+ * knowing the value.
+ */
 import { expect, test } from 'vitest'
 import { checkOnly, getFindings } from '../check.ts'
 
@@ -18,7 +21,7 @@ seed_provider:
       - seeds: ${seeds}
 `
 
-test('each node is its only seed', () => {
+test('reports a template that makes each node its own only seed', () => {
   const mark = '\n#              ^^^^^^^^^^^^^^^^^^ warning[seeds/islands]: its own address'
   checkOnly('seeds', template(`"{{ address.ip }}"${mark}`, '{{address.ip}}'))
 })
@@ -27,6 +30,6 @@ test.each([
   ['other values', template('"{{ seeds }}"', '{{ address }}')],
   ['one node alone', template('"{{ address }}"', '{{ address }}', 'SimpleSnitch')],
   ['a literal beside the value', template('"10.0.0.1,{{ address }}"', '{{ address }}')],
-])('silent with %s', (_, text) => {
+])('reports nothing for %s', (_, text) => {
   expect(getFindings('seeds/islands', text)).toEqual([])
 })

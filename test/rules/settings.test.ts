@@ -1,7 +1,4 @@
-/**
- * Rules about settings beyond their examples: fixes to the letter, releases that are only inferred, templates, secrets,
- * shipped files.
- */
+/** Tests edge cases of the settings rules: exact fixes, inferred versions, templates, secrets and default files. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -20,7 +17,7 @@ const syncPeriod = (version: string): string =>
 const withVersion = (version: string, settings: string): string =>
   `#- cassandra: ${version}\n#- cassandra.yaml\n${settings}${syncPeriod(version)}${requiredSettings}`
 
-describe('renaming converts the value', () => {
+describe('renaming a setting converts its value', () => {
   test.each([
     ['read_request_timeout_in_ms: 5000', 'read_request_timeout: 5000ms'],
     ['commitlog_segment_size_in_mb: 32', 'commitlog_segment_size: 32MiB'],
@@ -32,7 +29,7 @@ describe('renaming converts the value', () => {
   ])('%s', (before, after) => {
     checkFix('settings/renamed-key', withVersion('4.1', `${before}\n`), withVersion('4.1', `${after}\n`))
   })
-  test('minus one means none: the line goes', () => {
+  test('removes the line for -1, which means unset', () => {
     checkFix(
       'settings/renamed-key',
       withVersion('4.1', 'permissions_update_interval_in_ms: -1\n'),
@@ -78,17 +75,17 @@ test.each([
   ['5.0', 'internode_authenticator:\n  class_name: org.apache.cassandra.auth.MutualTlsInternodeAuthenticator\n', 1],
   ['4.1', 'internode_authenticator: org.apache.cassandra.auth.AllowAllInternodeAuthenticator\n', 0],
   ['3.11', 'back_pressure_strategy:\n  - class_name: org.apache.cassandra.net.RateBasedBackPressure\n', 1],
-])('%s refuses to start with %j: %i', (version, settings, errorCount) => {
+])('startup errors in %s with %j: %i', (version, settings, errorCount) => {
   const errors = getFindings('settings', withVersion(version, settings)).filter(({ severity }) => severity === 'error')
   expect(errors.map(({ message }) => message)).toHaveLength(errorCount)
 })
 
-test('a unit that may be bits or bytes is not guessed', () => {
+test('offers no fix for a unit that may mean bits or bytes', () => {
   const [finding] = getFindings('settings/wrong-unit', withVersion('4.1', 'stream_throughput_outbound: 24mb/s\n'))
   expect(finding?.fixes()).toEqual([])
 })
 
-test('what is missing comes from the other nodes of the cluster', () => {
+test('takes missing settings from the other nodes of the cluster', () => {
   const [finding] = getFindings(
     'settings/missing-key',
     `#- cluster: 1x3
@@ -105,9 +102,9 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
   expect(edit?.newText).toContain('- seeds: "10.20.1.11,10.20.1.12"')
 })
 
-describe('a release that is only inferred', () => {
+describe('an inferred version', () => {
   const withoutVersion = (settings: string): string => `#- cassandra.yaml\n${settings}${requiredSettings}`
-  test('what every candidate refuses is said, what some take is not', () => {
+  test('reports only what every candidate version rejects', () => {
     expect(
       getFindings(
         'settings',
@@ -121,7 +118,7 @@ describe('a release that is only inferred', () => {
       ),
     ).toEqual([])
   })
-  test('a comment states it', () => {
+  test('can be specified by a comment', () => {
     const findings = getFindings(
       'settings/startup-conflict',
       withoutVersion(
@@ -130,7 +127,7 @@ describe('a release that is only inferred', () => {
     )
     expect(findings).toHaveLength(1)
   })
-  test('a folder states it where its keys allow', () => {
+  test('is taken from the folder name if the keys are compatible', () => {
     const findings = getFindings(
       'settings/startup-conflict',
       `#- cassandra-5.0.3/cassandra.yaml\ncommitlog_sync_period: 10s\nscripted_user_defined_functions_enabled: true\n${requiredSettings}`,
@@ -139,8 +136,8 @@ describe('a release that is only inferred', () => {
   })
 })
 
-describe('patch levels', () => {
-  test('a key that came later within the line is refused', () => {
+describe('patch versions', () => {
+  test('rejects a key that was added in a later patch version', () => {
     const text = 'cluster_name: prod\nallow_insecure_udfs: false\n'
     expect(
       getFindings(
@@ -157,7 +154,7 @@ describe('patch levels', () => {
   })
 })
 
-test('one setting under the name of another release is said once', () => {
+test('reports a setting under its name from another version only once', () => {
   const findings = getFindings(
     'settings',
     `#- cassandra: 3.11\n#- cassandra.yaml\ncommitlog_sync_period: 10s\n${requiredSettings}`,
@@ -172,7 +169,7 @@ describe('templates', () => {
       `#- cassandra: 4.1\n#- cassandra.yaml.j2\nread_request_timeout: {{ t }}\nphi_convict_threshold: \${PHI}\ndisk_failure_policy: "{{ p }}"\nserver_encryption_options:\n  internode_encryption: $MODE\n`,
     )
   })
-  test('what is literal is judged', () => {
+  test('checks literal values', () => {
     expect(
       getFindings(
         'settings',
@@ -180,7 +177,7 @@ describe('templates', () => {
       ).map(({ rule }) => rule),
     ).toEqual(['settings/out-of-range'])
   })
-  test('branches of a template do not repeat a key', () => {
+  test('does not report a key in alternative branches as repeated', () => {
     checkOnly(
       'settings',
       '#- cassandra: 4.1\n#- cassandra.yaml.j2\ncluster_name: x\n{% if a %}\nnum_tokens: 8\n{% else %}\nnum_tokens: 16\n{% endif %}\n',
@@ -188,16 +185,16 @@ describe('templates', () => {
   })
 })
 
-test('values of secrets are not shown', () => {
+test('does not show the values of secrets', () => {
   const settings = 'server_encryption_options:\n  keystore_password: [hunter2, x]\n  keystore_password: {hunter3: 1}\n'
   const findings = getFindings('settings', withVersion('4.1', settings))
   expect(findings.length).toBeGreaterThan(0)
   expect(JSON.stringify(findings.map(({ message }) => message))).not.toMatch(/hunter/)
 })
 
-describe('flags of the JVM change the verdict', () => {
+describe('JVM flags that affect validation', () => {
   const bothNames = 'read_request_timeout_in_ms: 5000\nread_request_timeout: 5s\n'
-  test('old and new name together', () => {
+  test('can allow the old and new name together', () => {
     expect(getFindings('settings/old-and-new-name', withVersion('4.1', bothNames))).toHaveLength(1)
     expect(
       getFindings(
@@ -206,7 +203,7 @@ describe('flags of the JVM change the verdict', () => {
       ),
     ).toEqual([])
   })
-  test('a key twice', () => {
+  test('can make a repeated key an error', () => {
     const repeatedKey = withVersion('4.1', 'num_tokens: 8\nnum_tokens: 16\n')
     expect(getFindings('settings/repeated-key', repeatedKey).map(({ severity }) => severity)).toEqual(['warning'])
     expect(
@@ -218,9 +215,9 @@ describe('flags of the JVM change the verdict', () => {
   })
 })
 
-describe('what is accepted and never comes up is an error all the same', () => {
+describe('settings that pass validation but prevent startup are errors', () => {
   test.each(['', 'storage_compatibility_mode: CASSANDRA_4\n'])(
-    'a format that the compatibility mode forbids: %j',
+    'reports an SSTable format that the compatibility mode forbids: %j',
     mode => {
       const findings = getFindings('settings', withVersion('5.0', `${mode}sstable:\n  selected_format: bti\n`))
       expect(findings.map(({ rule, effect }) => [rule, effect])).toEqual([['settings/startup-conflict', 'never-works']])
@@ -234,7 +231,7 @@ const defaultFiles = readdirSync(stockFolder).flatMap(folder =>
     .filter(name => existsSync(join(stockFolder, folder, name)))
     .map(name => [folder, name] as const),
 )
-test.each(defaultFiles)('the shipped file of %s, %s: no error, no warning', (folder, name) => {
+test.each(defaultFiles)('the default file of %s, %s, has no errors or warnings', (folder, name) => {
   const version = folder.startsWith('trunk') ? '6.0' : folder
   const findings = getFindings(
     'settings',
@@ -243,7 +240,7 @@ test.each(defaultFiles)('the shipped file of %s, %s: no error, no warning', (fol
   expect(findings.filter(({ severity }) => severity === 'error' || severity === 'warning')).toEqual([])
 })
 
-describe('removing a key takes nothing else with it', () => {
+describe('removing a key removes nothing else', () => {
   test.each([
     ['client_encryption_options: { zzz: 1, enabled: false }', 'client_encryption_options: { enabled: false }'],
     ['client_encryption_options: { enabled: false, zzz: 1 }', 'client_encryption_options: { enabled: false }'],
@@ -258,13 +255,13 @@ describe('removing a key takes nothing else with it', () => {
     checkFix('settings/unknown-key', withVersion('5.0', `${before}\n`), withVersion('5.0', `${after}\n`))
   })
 
-  test('the dash of a list stays for the next key', () => {
+  test('keeps the list dash for the next key', () => {
     const after = withVersion('5.0', '')
     checkFix('settings/repeated-key', after.replace('- seeds:', '- seeds: 10.0.0.9\n        seeds:'), after)
   })
 })
 
-describe('a missing line is the one of most nodes', () => {
+describe('the fix for a missing setting uses the most common value', () => {
   const getFixTitle = (policies: readonly string[]) => {
     const lines = ['', ...policies.map(policy => `disk_failure_policy: ${policy}\n`)]
     const files = lines.map(
@@ -273,11 +270,11 @@ describe('a missing line is the one of most nodes', () => {
     )
     return getFindings('disk/failures-ignored', files.join(''))[0]!.fixes()[0]!.title
   }
-  test('all of them are counted', () => {
+  test('counts all nodes', () => {
     const policies = Array.from({ length: 450 }, (_, i) => (i % 3 === 0 ? 'best_effort' : 'die'))
     expect(getFixTitle(policies)).toBe('Insert disk_failure_policy: die')
   })
-  test('unless they have the same mistake', () => {
+  test('ignores nodes that have the same problem', () => {
     expect(getFixTitle(['ignore', 'ignore'])).toBe('Insert disk_failure_policy: stop')
   })
 })

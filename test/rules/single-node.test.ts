@@ -1,4 +1,4 @@
-/** A cluster of one node gets no advice about redundancy, and a development cluster none about hardening. */
+/** Tests that a single-node cluster gets no advice about redundancy, and a development cluster none about hardening. */
 import { describe, expect, test } from 'vitest'
 import { findAll } from './rule-results.ts'
 
@@ -76,14 +76,14 @@ describe('a development cluster', () => {
     ['a local cassandra.yaml that seeds localhost', cassandraYaml('localhost', 'localhost')],
   ])('gets no advice: %s', (_, deployment) => expect(listRuleIds(deployment + schema)).toEqual([]))
 
-  test('is told once that RF 3 cannot reach a quorum', () => {
+  test('gets one finding that RF 3 cannot reach a quorum', () => {
     const keyspace = "CREATE KEYSPACE notes WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};"
     const findings = findAll(`${compose('cassandra:4.1')}#- schema.cql\n${keyspace}\n`)
     expect(findings.map(({ rule }) => rule)).toEqual(['replication/factor-exceeds-nodes'])
     expect(findings[0]!.message).toContain('QUORUM needs 2 replicas and will always fail')
   })
 
-  test('is told what keeps it from working', () => {
+  test('gets findings for problems that keep it from working', () => {
     expect(listRuleIds(`${cassandraYaml('localhost', 'localhost')}phi_convict_threshold: 2\n`)).toEqual([
       'settings/out-of-range',
     ])

@@ -1,4 +1,4 @@
-/** Which statements need which switch, beyond the rule's example. */
+/** Tests which CQL statements require which feature to be enabled in cassandra.yaml. */
 import { expect, test } from 'vitest'
 import { getFindings } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
@@ -24,7 +24,7 @@ test.each([
   ['CREATE TABLE shop.t (id int PRIMARY KEY) WITH cdc = true;', 'cdc_enabled'],
 ])('%s', (statement, name) => expect(listRequiredSettings(statement)).toEqual([`error ${name}`]))
 
-test('silent where a node has it on, and where the release has', () => {
+test('reports nothing if a node enables the feature or the version enables it by default', () => {
   const view = 'CREATE MATERIALIZED VIEW shop.v AS SELECT * FROM shop.t WHERE a IS NOT NULL PRIMARY KEY (a, id);'
   expect(listRequiredSettings(view)).toEqual(['error materialized_views_enabled'])
   expect(listRequiredSettings(view, { materialized_views_enabled: 'true' })).toEqual([])

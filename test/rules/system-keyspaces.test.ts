@@ -1,4 +1,4 @@
-/** CREATE KEYSPACE cannot set the replication of a keyspace that Cassandra creates itself. */
+/** Tests that CREATE KEYSPACE cannot set the replication of a keyspace that Cassandra creates itself. */
 import { describe, expect, test } from 'vitest'
 import { buildSnapshot } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'

@@ -1,4 +1,4 @@
-/** A value that a template fills in is unknown, and rules do not guess it. */
+/** Tests that rules treat a value from a template as unknown and do not guess it. */
 import { expect, test } from 'vitest'
 import { buildSnapshot } from '../check.ts'
 import { type Fixture, healthyCluster, parseFixture } from '../fixture.ts'

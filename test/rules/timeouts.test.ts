@@ -1,4 +1,7 @@
-/** Timeouts against declared round trips: the level decides for whom a request waits. */
+/**
+ * Tests the rules that compare timeouts with declared round-trip times. The consistency level determines which
+ * datacenters a request waits for.
+ */
 import { expect, test } from 'vitest'
 import { getFindings } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
@@ -15,13 +18,13 @@ const listMessages = (
     `#- cassandra: 4.1\n${exampleCluster(shape, { 'dc1/db1': settings }, `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n#- foretell.yaml\nnetwork: { links: [${links}] }\nworkloads:\n  - { keyspace: shop, ${workload} }\n`)}`,
   ).map(({ severity, message }) => `${severity} ${message}`)
 
-test('local levels wait for nobody', () => {
+test('local levels wait for no other datacenter', () => {
   expect(
     listMessages('read: LOCAL_QUORUM, write: LOCAL_ONE, clients: [dc1]', { read_request_timeout: '100ms' }),
   ).toEqual([])
 })
 
-test('half of the timeout warns, all of it is an error', () => {
+test('a round trip of half the timeout is a warning, and of the whole timeout an error', () => {
   expect(listMessages('read: QUORUM, clients: [dc1]', { read_request_timeout: '500ms' })).toEqual([
     'warning QUORUM on shop waits for dc2, a round trip of 300 ms from dc1. On db1 requests time out after 500 ms (read_request_timeout): that leaves less than another round trip. Raise it to several round trips.',
   ])
@@ -31,14 +34,14 @@ test('half of the timeout warns, all of it is an error', () => {
   expect(listMessages('read: QUORUM, clients: [dc1]', { read_request_timeout: '601ms' })).toEqual([])
 })
 
-test('defaults count: the finding is then at the link', () => {
+test('checks default timeouts too', () => {
   const messages = listMessages('write: EACH_QUORUM, clients: [dc1]', {}, '{ between: [dc1, dc2], roundTrip: 1200ms }')
   expect(messages).toHaveLength(2)
   expect(messages.join()).toContain('On every node of dc1 requests time out after 2 s (write_request_timeout)')
   expect(messages.join()).toContain('connections there give up after 2 s (internode_tcp_connect_timeout)')
 })
 
-test('of three datacenters QUORUM waits for the nearest other one', () => {
+test('with three datacenters, QUORUM waits for the nearest remote one', () => {
   const links = '{ between: [dc1, dc2], roundTrip: 10ms }, { between: [dc1, dc3], roundTrip: 900ms }'
   const factors = "'dc1': 3, 'dc2': 3, 'dc3': 3"
   expect(listMessages('read: QUORUM, clients: [dc1]', { read_request_timeout: '1s' }, links, '3x3', factors)).toEqual(

@@ -1,6 +1,6 @@
 /**
- * What is said of 63 real WireGuard files and the meshes of real trees: each error was read by hand and is true;
- * nothing is said of meshes that work.
+ * Tests the findings for 63 real WireGuard files and for the meshes in real configuration trees. Each expected error is
+ * a real problem, and working meshes have no findings.
  */
 import { describe, expect, test } from 'vitest'
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
@@ -23,7 +23,7 @@ const formatFinding = (finding: ReturnType<typeof getWireGuardFindings>[number])
 describe('63 files in one folder', () => {
   const findings = getWireGuardFindings(readCorpus('wireguard'))
 
-  test('errors: a key left empty, a peer that is the host itself, one prefix for two peers', () => {
+  test('reports errors for an empty key, a peer that is the host itself, and a prefix shared by two peers', () => {
     expect(findings.filter(({ severity }) => severity === 'error').map(formatFinding)).toEqual([
       'Hibios__WireGuardNode__wg0.conf wireguard/peer-is-self',
       'T20A026__SEC-350-01-ENS__wg0.conf wireguard/peer-is-self',
@@ -34,7 +34,7 @@ describe('63 files in one folder', () => {
     ])
   })
 
-  test('warnings: values read as something else, files rewritten at down', () => {
+  test('reports warnings for misread values and for files that are rewritten on shutdown', () => {
     expect(findings.filter(({ severity }) => severity === 'warning').map(formatFinding)).toEqual([
       'DanWin__mail-hosting__etc_clearnet_proxy__wireguard__wg0.conf wireguard/rewritten-at-down',
       'JoelHutton__setup__wg0.conf wireguard/misread-value',
@@ -47,14 +47,14 @@ describe('63 files in one folder', () => {
     ])
   })
 
-  test('nothing of meshes, MTUs and ways', () => {
+  test('reports nothing about meshes, MTUs or reachability', () => {
     expect(findings.filter(({ rule }) => !rule.startsWith('wireguard/')).map(formatFinding)).toEqual([])
   })
 })
 
 /**
- * erebe: fd00:cafe::254/123 has host bits. hcartiaux: PrivateKey was left empty in every file. hyangrunning: both
- * clients have 10.0.0.0/24.
+ * The expected errors and warnings by tree. In erebe, fd00:cafe::254/123 has host bits. In hcartiaux, PrivateKey is
+ * empty in every file. In hyangrunning, both clients have 10.0.0.0/24.
  */
 const expected: Readonly<Record<string, readonly string[]>> = {
   'erebe__personal-server': ['wireguard/misread-value'],

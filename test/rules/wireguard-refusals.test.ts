@@ -1,6 +1,6 @@
 /**
- * The rules refuse what the real tools refuse, and nothing else: a finding of effect `refuses` on every refused input,
- * none on an accepted one.
+ * Conformance test for the WireGuard rules, against recorded results of the real tools. Every rejected input must have
+ * a finding with the effect `refuses`, and no accepted input may have one.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,7 +8,7 @@ import { expect, test } from 'vitest'
 import { containsPlaceholder } from '../../server/src/core/source/placeholder.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 
-test('findings agree with the verdicts of wg on every input', () => {
+test('findings agree with wg on every input', () => {
   const recordings = readFileSync(join(import.meta.dirname, '../conformance/wireguard/inputs.jsonl'), 'utf8')
     .trim()
     .split('\n')

@@ -1,5 +1,6 @@
 /**
- * Cases of the WireGuard and mesh rules beyond their examples: what is unknown stays silent, what is declared counts.
+ * Tests edge cases of the WireGuard and mesh rules: unknown values are not reported, and declarations in foretell.yaml
+ * are respected.
  */
 import { describe, expect, test } from 'vitest'
 import { getFindings } from '../check.ts'
@@ -8,7 +9,7 @@ import { exampleHostConfig, exampleInterface, exampleKeys, exampleMesh, exampleP
 const listFindings = (group: string, text: string) =>
   getFindings(group, text).map(({ rule, severity }) => `${severity} ${rule}`)
 
-describe('one file', () => {
+describe('a single file', () => {
   test.each([
     ['{{ key }}', []],
     ['<PUBLIC_KEY>', []],
@@ -21,12 +22,12 @@ describe('one file', () => {
     ).toEqual(expected)
   })
 
-  test('pieces of a file are not judged as a whole one', () => {
+  test('does not check a fragment as a complete file', () => {
     expect(listFindings('wireguard', `#- peers.conf\n${examplePeer(2)}`)).toEqual([])
     expect(listFindings('wireguard', `#- wg0.conf\n${examplePeer(2)}`)).toEqual(['error wireguard/missing-private-key'])
   })
 
-  test('a key by hook or script is a key', () => {
+  test('accepts a private key that a hook or script sets', () => {
     for (const hook of [
       'wg set %i private-key <(pass wg/db1)',
       '/etc/wireguard/keys.sh %i',
@@ -40,13 +41,13 @@ describe('one file', () => {
       ).toEqual([])
   })
 
-  test('a sign before a prefix is refused by old tools and declared new ones take it', () => {
+  test('rejects a + before a prefix unless newer tools are declared', () => {
     const text = `#- wg0.conf\n${exampleInterface(1)}\n${examplePeer(2, { AllowedIPs: '+10.20.1.12/32' })}`
     expect(listFindings('wireguard', text)).toEqual(['error wireguard/needs-newer-tools'])
     expect(listFindings('wireguard', `#- foretell.yaml\nwireguardTools: 1.0.20260223\n${text}`)).toEqual([])
   })
 
-  test('declared networks take IPv6 away', () => {
+  test('reports that a declared underlay MTU is too small for IPv6', () => {
     const text = `#- wg0.conf\n${exampleInterface(1, { MTU: undefined, Address: 'fd00::1/64' })}`
     expect(listFindings('mtu', text)).toEqual([])
     expect(listFindings('mtu', `#- foretell.yaml\nnetwork:\n  underlayMtu: 1340\n${text}`)).toEqual([
@@ -54,33 +55,33 @@ describe('one file', () => {
     ])
   })
 
-  test('the name of the file counts where wg-quick loads it', () => {
+  test('checks the file name only where wg-quick loads the file', () => {
     expect(
       listFindings('wireguard', `#- host/etc/wireguard/a-very-long-interface.conf\n${exampleInterface(1)}`),
     ).toEqual(['error wireguard/refused-value'])
     expect(listFindings('wireguard', `#- mesh/a-very-long-interface.conf\n${exampleInterface(1)}`)).toEqual([])
   })
 
-  test('a conflict or an unknown section is one finding', () => {
+  test('reports an unknown section as one finding', () => {
     expect(listFindings('wireguard', `#- wg0.conf\n[Interfaces]\nPrivateKey = x\nAddress = y\n`)).toEqual([
       'error wireguard/refused-line',
     ])
   })
 })
 
-describe('pairs', () => {
-  test('a pair that works says nothing', () => {
+describe('pairs of peers', () => {
+  test('reports nothing for a working mesh', () => {
     for (const group of ['mesh', 'mtu', 'reach']) expect(listFindings(group, exampleMesh(4, {}, true))).toEqual([])
   })
 
-  test('a file with open keys hides who it lists', () => {
+  test('does not report a missing peer if a public key is a placeholder', () => {
     const templatedConfig = exampleHostConfig(2, 2).replace(/PublicKey = .*/, 'PublicKey = {{ db1_key }}')
     expect(
       listFindings('mesh', `#- db1/wg0.conf\n${exampleHostConfig(1, 2)}#- db2/wg0.conf\n${templatedConfig}`),
     ).toEqual([])
   })
 
-  test('copies of one file are one host', () => {
+  test('treats copies of a file as one host', () => {
     expect(
       listFindings(
         'mesh',
@@ -89,7 +90,7 @@ describe('pairs', () => {
     ).toEqual([])
   })
 
-  test('two VPNs with the same addresses do not know each other', () => {
+  test('keeps two VPNs with the same addresses separate', () => {
     const unrelatedConfig = exampleHostConfig(3, 3, {
       peers: { 1: undefined, 2: { PublicKey: exampleKeys[3].public } },
       interface: { Address: '10.20.1.11/24' },
@@ -102,7 +103,7 @@ describe('pairs', () => {
     ).toEqual([])
   })
 
-  test('a local forwarder may stand at an endpoint', () => {
+  test('allows a loopback endpoint if a comment names a local forwarder', () => {
     const forwarded = { 1: { peers: { 2: { Endpoint: '127.0.0.1:4000' } } } }
     expect(listFindings('mesh/unusable-endpoint', exampleMesh(2, forwarded))).toEqual(['error mesh/unusable-endpoint'])
     expect(
@@ -113,11 +114,11 @@ describe('pairs', () => {
     ).toEqual([])
   })
 
-  test('a forwarded port is nobody’s mistake', () => {
+  test('does not report a forwarded port', () => {
     expect(listFindings('mesh', exampleMesh(2, { 1: { peers: { 2: { Endpoint: '203.0.113.9:40000' } } } }))).toEqual([])
   })
 
-  test('MTU of a declared link', () => {
+  test('checks the MTU against the declared underlay MTU', () => {
     const networkConfig = '#- foretell.yaml\nnetwork:\n  underlayMtu: 1400\n'
     expect(listFindings('mtu', `${exampleMesh(2)}${networkConfig}`)).toEqual([
       'warning mtu/above-underlay',
@@ -131,17 +132,17 @@ describe('pairs', () => {
     ).toEqual([])
   })
 
-  test('an address that is not allowed hides the missing path', () => {
+  test('an address missing from AllowedIPs supersedes the missing path', () => {
     const text = exampleMesh(2, { 1: { peers: { 2: { AllowedIPs: '10.20.1.22/32' } } } }, true)
     expect([...listFindings('mesh', text), ...listFindings('reach', text)]).toEqual(['error mesh/address-not-allowed'])
   })
 
-  test('a wrong key hides what follows from it', () => {
+  test('a wrong public key supersedes its consequences', () => {
     const text = exampleMesh(2, { 1: { peers: { 2: { PublicKey: exampleKeys[3].public } } } }, true)
     expect([...listFindings('mesh', text), ...listFindings('reach', text)]).toEqual(['error mesh/wrong-public-key'])
   })
 
-  test('the private half in the place of the public one is said without showing it', () => {
+  test('reports a private key used as a public key without showing it', () => {
     const [finding] = getFindings(
       'mesh/wrong-public-key',
       exampleMesh(2, { 1: { peers: { 2: { PublicKey: exampleKeys[1].private } } } }),
@@ -150,7 +151,7 @@ describe('pairs', () => {
     expect(finding!.message).not.toContain('foretell')
   })
 
-  describe('whose private keys are not in the files', () => {
+  describe('without private keys in the files', () => {
     const keyFromHook = { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/%i.key' }
     const meshWithoutKeys = (
       overrides: Record<number, { peers?: Record<number, Record<string, string | undefined> | undefined> }> = {},
@@ -166,11 +167,11 @@ describe('pairs', () => {
         true,
       )
 
-    test('a mesh that works says nothing', () => {
+    test('reports nothing for a working mesh', () => {
       for (const group of ['mesh', 'reach', 'wireguard']) expect(listFindings(group, meshWithoutKeys())).toEqual([])
     })
 
-    test('addresses make it likely: a warning, not an error', () => {
+    test('reports warnings instead of errors, because peers are matched only by address', () => {
       expect(listFindings('mesh', meshWithoutKeys({ 2: { peers: { 1: undefined } } }))).toEqual([
         'warning mesh/one-sided-peer',
       ])
@@ -185,7 +186,7 @@ describe('pairs', () => {
       ).toEqual(['warning mesh/endpoint-on-neither-side'])
     })
 
-    test('a summary may stand for the host', () => {
+    test('allows an aggregate prefix to stand for the host', () => {
       expect(
         listFindings('mesh/one-sided-peer', meshWithoutKeys({ 2: { peers: { 1: { AllowedIPs: '10.20.1.8/30' } } } })),
       ).toEqual([])

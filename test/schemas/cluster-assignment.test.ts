@@ -1,4 +1,4 @@
-/** Which clusters a schema applies to in a workspace with several. */
+/** Tests which clusters a schema applies to in a workspace with several clusters. */
 import { expect, test } from 'vitest'
 import { compareRevisions } from '../../server/src/core/workspace/compare-revisions.ts'
 import { runCommand } from '../cli/run-command.ts'
@@ -33,7 +33,7 @@ test.each([
   expect(listSchemaProblems(files)).toEqual([])
 })
 
-test('a fault of a shared schema is reported once', () => {
+test('a problem in a shared schema is reported once', () => {
   expect(listSchemaProblems({ ...eastAndWest, 'db/schema.cql': createKeyspace(simpleStrategy(1)) })).toEqual([
     'replication/single-copy db/schema.cql',
   ])
@@ -87,7 +87,7 @@ test('an interpolated datacenter excludes no cluster', () => {
   expect(describeKeyspaces(snapshot)).toEqual(['alpha/shop ?=?', 'beta/shop ?=?'])
 })
 
-test('variants go to the environment in their name', () => {
+test('schema variants apply to the environment in their file name', () => {
   const snapshot = analyze({
     ...laptopAndMain,
     'db/schema-dev.cql': createKeyspace(simpleStrategy(1)),
@@ -135,7 +135,7 @@ test('a wrong datacenter is a finding when the folder identifies the cluster', (
 test.each([
   ['src/test/resources/schema.cql', 'the schema is a test resource'],
   ['west/drop_and_create.cql', 'the file name suggests a rollback or cleanup script'],
-])('%s is listed with its reason', (path, reason) => {
+])('%s is listed as skipped with a reason', (path, reason) => {
   const snapshot = analyze({
     ...eastAndWest,
     'west/logs.cql': createKeyspace(simpleStrategy(3), 'logs'),
@@ -147,7 +147,7 @@ test.each([
 test.each([
   ['GossipingPropertyFileSnitch', ['beta/shop tokyo=3']],
   ['SimpleSnitch', []],
-])('seeds elsewhere with %s leave these keyspaces possible: %j', (snitch, expected) => {
+])('with a seed outside the workspace and %s, the assigned keyspaces are %j', (snitch, expected) => {
   const partial = createComposeCluster('beta', 3, 'west')
     .replaceAll('beta1,beta2', 'beta1,10.9.0.1')
     .replaceAll('GossipingPropertyFileSnitch', snitch)

@@ -1,4 +1,4 @@
-/** Schemas in source code reach the disk scan, Git revisions, plans and the language server. */
+/** Tests that schemas in source code work in the disk scan, Git revisions, plans and the language server. */
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -77,7 +77,7 @@ test('the language server follows a source file on disk', async () => {
   await server.end()
 })
 
-test('the watched extensions are those that are read', () => {
+test('the watched file extensions match the extensions that are read', () => {
   const watched = schemaCandidatesGlob.slice('**/*.{'.length, -1).split(',')
   expect(watched.toSorted()).toEqual(['sql', 'txt', ...sourceExtensions].toSorted())
 })

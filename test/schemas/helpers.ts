@@ -1,4 +1,4 @@
-/** Workspaces and summaries that the tests of schema discovery share. */
+/** Shared fixtures and summaries for the tests of schema discovery. */
 
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import { buildNodesReport } from '../../server/src/core/reports/nodes-report.ts'
@@ -7,7 +7,7 @@ import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 
 export type Files = Readonly<Record<string, string>>
 
-/** A compose file for one cluster with all nodes in one datacenter. */
+/** Returns a Compose file for one cluster with all nodes in one datacenter. */
 export function createComposeCluster(name: string, nodeCount: number, datacenter = 'north'): string {
   const services = Array.from(
     { length: nodeCount },
@@ -35,12 +35,12 @@ export function analyze(files: Files): Snapshot {
   return workspace.snapshot()
 }
 
-/** Adds a cluster of three nodes in datacenter `north`. */
+/** Analyzes the files together with a cluster of three nodes in datacenter `north`. */
 export function analyzeWithCluster(files: Files): Snapshot {
   return analyze({ 'compose.yaml': createComposeCluster('main', 3), ...files })
 }
 
-/** Each keyspace of each cluster as `cluster/name option=value …`, with `?` for what is unknown. */
+/** Describes each keyspace of each cluster as `cluster/name option=value …`, with `?` for unknown values. */
 export function describeKeyspaces(snapshot: Snapshot): readonly string[] {
   const hideUnknown = (text: string) => text.replaceAll(/\$\{\w+\}/g, '?')
   return buildNodesReport(snapshot, snapshot.clusters, []).clusters.flatMap(({ cluster, keyspaces }) =>
@@ -54,7 +54,7 @@ export function describeKeyspaces(snapshot: Snapshot): readonly string[] {
   )
 }
 
-/** Errors and warnings as `rule path`, one for each place. */
+/** Lists errors and warnings as `rule path`, once for each location. */
 export function listProblems(snapshot: Snapshot): readonly string[] {
   return snapshot.findings
     .flatMap(expandOccurrences)

@@ -1,4 +1,4 @@
-/** CQL in `.sql` and `.txt` files, and output of DESCRIBE FULL SCHEMA. */
+/** Tests the discovery of CQL in `.sql` and `.txt` files, and in the output of DESCRIBE FULL SCHEMA. */
 import { describe, expect, test } from 'vitest'
 import {
   analyzeWithCluster,
@@ -34,7 +34,7 @@ test.each([
   ],
   ['YugabyteDB', 'CREATE KEYSPACE shop;\nCREATE TABLE shop.a (id int PRIMARY KEY, doc jsonb);\n'],
   ['prose', 'Create keyspace first, and then create the tables with gc_grace_seconds = 0.\n'],
-])('stays silent on %s', (_, text) => {
+])('reports nothing for %s', (_, text) => {
   const snapshot = analyzeWithCluster({ 'schema.sql': text, 'notes.txt': text })
   expect([...describeKeyspaces(snapshot), ...listProblems(snapshot), ...listSkippedFiles(snapshot)]).toEqual([])
 })
@@ -55,7 +55,7 @@ test.each([
     `CREATE KEYSPACE shop WITH replication = ${simpleStrategy(1)}\nCREATE TABLE a (id int PRIMARY KEY)\n`,
   ],
   ['two dialects', `${createKeyspace(simpleStrategy(1))}\nCREATE TABLE a (name varchar(20));\n`],
-])('takes the keyspace from %s and reports nothing', (_, text) => {
+])('reads the keyspace from %s and reports nothing', (_, text) => {
   const snapshot = analyzeWithCluster({ 'notes.txt': text })
   expect(describeKeyspaces(snapshot)).toEqual(['main/shop rf=1'])
   expect(snapshot.findings.filter(({ span }) => span.file.path === 'notes.txt')).toEqual([])
@@ -67,7 +67,7 @@ test('does not apply notes about other datacenters', () => {
   expect(listProblems(snapshot)).toEqual([])
 })
 
-test('lists a vendored script', () => {
+test('lists a vendored script as skipped', () => {
   const snapshot = analyzeWithCluster({ 'vendor/store/schema.sql': createKeyspace(networkTopology('nord')) })
   expect(listProblems(snapshot)).toEqual([])
   expect(listSkippedFiles(snapshot)).toEqual(['vendor/store/schema.sql: the keyspace statement is in vendored code'])
@@ -108,7 +108,7 @@ describe('migrations', () => {
   })
 })
 
-describe('a schema record', () => {
+describe('a schema dump', () => {
   const formatDumpedKeyspace = (name: string, replication: string) =>
     `CREATE KEYSPACE ${name} WITH replication = ${replication}  AND durable_writes = true;\n`
   const dump = [
@@ -146,13 +146,13 @@ describe('a schema record', () => {
     ])
   })
 
-  test('still shows weak replication, without a fix', () => {
+  test('is still checked for weak replication, without a fix', () => {
     const snapshot = analyzeWithCluster({ 'dump.cql': dump + formatDumpedKeyspace('logs', simpleStrategy(1)) })
     expect(listProblems(snapshot)).toEqual(['replication/single-copy dump.cql'])
     expect(snapshot.findings.flatMap(({ fixes, span }) => (span.file.path === 'dump.cql' ? fixes() : []))).toEqual([])
   })
 
-  test('is not a script that creates system_auth by mistake', () => {
+  test('is not confused with a script that creates system_auth by mistake', () => {
     const parsed = analyzeWithCluster({
       'auth.cql': formatDumpedKeyspace('system_auth', networkTopology('north')),
     }).parsed.get('auth.cql')

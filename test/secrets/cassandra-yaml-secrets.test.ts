@@ -1,6 +1,6 @@
 /**
- * Passwords in broken places of cassandra.yaml: behind signs that YAML reads as its own, below their names, under wrong
- * names.
+ * Tests the redaction of passwords in malformed or unusual cassandra.yaml: after YAML indicator characters, on the line
+ * below their key, and under misspelled keys.
  */
 import { expect, test } from 'vitest'
 import { runCommand } from '../cli/run-command.ts'
@@ -43,7 +43,7 @@ const files = [
   ),
 ]
 
-test.each(['pretty', 'json', 'sarif', 'github', 'markdown'])('check --format %s prints none', async format => {
+test.each(['pretty', 'json', 'sarif', 'github', 'markdown'])('check --format %s prints no secret', async format => {
   const { output, errorOutput } = await runCommand(['check', '--format', format, '--fail-on', 'never', '.'], files)
   const printed = `${output}${errorOutput}`
   expect(printed.length).toBeGreaterThan(200)

@@ -1,4 +1,7 @@
-/** More than a hundred secrets in every format and field, and no face that shows eight letters of one. */
+/**
+ * Plants more than a hundred secrets in every format and field, and tests that no front end shows eight consecutive
+ * characters of any of them.
+ */
 
 import { expect, test } from 'vitest'
 import type { CodeAction, CompletionItem, CompletionList } from 'vscode-languageserver'
@@ -8,7 +11,7 @@ import { findLeaks, plantSecrets } from './planted-secrets.ts'
 
 const { files, secrets } = plantSecrets()
 
-test('there are secrets to look for', () => {
+test('the fixture contains at least 150 secrets', () => {
   expect(secrets.length).toBeGreaterThanOrEqual(150)
 })
 
@@ -31,14 +34,14 @@ test.each([
   expect(findLeaks(`${output}${errorOutput}`, secrets).join('\n')).toBe('')
 })
 
-test('the baseline that check writes', async () => {
+test('the baseline file contains no secret', async () => {
   const result = await runCommand(['check', '--baseline', 'known.json', '--update-baseline', '.'], files)
   const baseline = result.files.get('known.json')!
   expect(baseline.length).toBeGreaterThan(200)
   expect(findLeaks(baseline, secrets).join('\n')).toBe('')
 })
 
-test.each([...files.keys()])('the editor on %s', async path => {
+test.each([...files.keys()])('the language server shows no secret for %s', async path => {
   const text = files.get(path)!
   const editor = await startLspSession(Object.fromEntries(files))
   const textDocument = { uri: editor.uri(path) }

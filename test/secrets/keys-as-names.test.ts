@@ -1,4 +1,7 @@
-/** A key that is pasted over a name goes wherever names go: into tables, trees, lenses and plans. None shows it. */
+/**
+ * Tests that a key that was pasted in place of a name is redacted everywhere that names appear: tables, trees, code
+ * lenses and plans.
+ */
 
 import { describe, expect, test } from 'vitest'
 import { redactMessage } from '../../server/src/core/source/hidden-secret.ts'
@@ -11,7 +14,7 @@ import { findLeaks, plantSecrets } from './planted-secrets.ts'
 const key = plantSecrets().secrets.find(secret => secret.length > 40)!
 const sample = readFolder('samples/two-datacenters')
 
-/** What the key takes the place of, in every file that has it. */
+/** Patterns for the text that the key replaces, in every file that matches. */
 const namePatterns: Readonly<Record<string, RegExp>> = {
   cluster: /(?<=^cluster_name: ).*/m,
   datacenter: /(?<=^dc=).*/m,
@@ -43,7 +46,7 @@ describe.each(Object.entries(namePatterns))('%s', (_, pattern) => {
   const files = new Map(sample.map(({ path, text }) => [path, text.replace(pattern, key)]))
   const editedPaths = [...files.keys()].filter(path => files.get(path)!.includes(key))
 
-  test('the command line', async () => {
+  test('no command prints the key', async () => {
     expect(editedPaths).not.toEqual([])
     for (const argv of commands) {
       const { output, errorOutput, files: filesAfter } = await runCommand([...argv, '.'], files)
@@ -53,7 +56,7 @@ describe.each(Object.entries(namePatterns))('%s', (_, pattern) => {
     }
   })
 
-  test('the editor', async () => {
+  test('no language server response contains the key', async () => {
     const editor = await startLspSession(Object.fromEntries(files))
     await editor.open(editedPaths[0]!)
     const range = { start: { line: 0, character: 0 }, end: { line: 999, character: 0 } }
@@ -72,14 +75,14 @@ describe.each(Object.entries(namePatterns))('%s', (_, pattern) => {
   })
 })
 
-test('no fix writes the dots of a hidden name', async () => {
+test('no fix inserts the mask of a redacted name', async () => {
   const files = sample.map(({ path, text }) => [path, text.replace('dc=amsterdam', `dc=${key}`)] as const)
   const { findings } = JSON.parse((await runCommand(['check', '--format', 'json', '.'], files)).output)
   expect(JSON.stringify(findings)).toContain('••••')
   expect(JSON.stringify(findings.map(({ fixes }: { fixes: unknown }) => fixes))).not.toContain('••••')
 })
 
-test('a key whose letters happen to look like words is a key', () => {
+test('redacts a key whose characters happen to look like words', () => {
   expect(redactMessage('Xqwerty7Hjkl/zxcvbnmAsdfghj+Poiuytre3Mnbvc0=')).toMatch(/^•+$/)
   expect(redactMessage('class'.repeat(30) + key)).toMatch(/^•+$/)
 })

@@ -1,4 +1,6 @@
-/** The model stores the location and fingerprint of a secret, never its value, so no report can reveal it. */
+/**
+ * Tests that the model stores only the location and fingerprint of a secret, so that no report can reveal its value.
+ */
 import { expect, test } from 'vitest'
 import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
@@ -18,7 +20,7 @@ PrivateKey = ${privateKey}
 Address = 10.20.1.11/24
 `
 
-/** Every string that is reachable from `root`, except through source files and parse results. */
+/** Collects every string that is reachable from `root`, except through source files and parse results. */
 function collectStrings(root: unknown): readonly string[] {
   const strings: string[] = []
   const visited = new Set<unknown>()

@@ -1,6 +1,8 @@
 /**
- * Secrets where people really leave them: in every format, under right and wrong names, in commands, addresses and
- * comments, and keys in fields that are none. `«…»` marks a password, `«key»` a whole WireGuard key.
+ * Fixture with secrets in the places where users really leave them: in every format, under correct and misspelled
+ * names, in commands, URLs and comments, and keys pasted into unrelated fields.
+ *
+ * `«pw»` marks a password and `«key»` a complete WireGuard key.
  */
 import { createHash } from 'node:crypto'
 
@@ -225,7 +227,7 @@ suppress:
 `,
 }
 
-/** The files with secrets in them, and every secret. */
+/** Returns the fixture files with generated secrets filled in, and the list of those secrets. */
 export function plantSecrets(): { readonly files: ReadonlyMap<string, string>; readonly secrets: readonly string[] } {
   const secrets: string[] = []
   const plant = (_: string, kind: string) => {
@@ -238,7 +240,10 @@ export function plantSecrets(): { readonly files: ReadonlyMap<string, string>; r
   return { files, secrets }
 }
 
-/** What a text tells of secrets: eight letters of one are too many. Each with the words before it. */
+/**
+ * Finds every leak in a text, with the characters that precede it. Eight consecutive characters of a secret count as a
+ * leak.
+ */
 export function findLeaks(text: string, secrets: readonly string[]): readonly string[] {
   const fragments = new Set<string>()
   for (const secret of secrets)

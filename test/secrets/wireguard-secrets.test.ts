@@ -1,6 +1,6 @@
 /**
- * No private key, preshared key or password of the corpus in anything that any face says: messages, related places,
- * fixes, hovers, lists, reports, the model.
+ * Tests that no private key, preshared key or password from the corpus appears in any output: messages, related
+ * locations, fixes, hovers, lists, reports or the model.
  */
 import { describe, expect, test } from 'vitest'
 import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
@@ -16,7 +16,7 @@ import { listCorpusFolders, readCorpus } from '../read-corpus.ts'
 
 const secretPattern = /\b(?:private_?key|pre_?shared_?key|\w*password)\s*[=:]\s*["']?([^\s"'#]{8,})/gi
 
-/** Literals that somebody would not want to read elsewhere; placeholders are none. */
+/** Finds the literal secrets in the files. Placeholders do not count. */
 function findSecrets(files: readonly SourceFile[]): string[] {
   const values = files.flatMap(({ text }) => [...text.matchAll(secretPattern)].map(match => match[1]!))
   return [...new Set(values)].filter(
@@ -30,7 +30,7 @@ function analyzeFiles(files: readonly SourceFile[]): Snapshot {
   return workspace.snapshot()
 }
 
-/** Everything that the features say about every place of every WireGuard file. */
+/** Yields the text of all findings, the output of the editor features throughout each WireGuard file, and the model. */
 function* collectOutputs(snapshot: Snapshot): Generator<string> {
   for (const finding of snapshot.findings) {
     yield finding.message
@@ -55,7 +55,7 @@ function* collectOutputs(snapshot: Snapshot): Generator<string> {
   yield serializeModel(snapshot.meshes)
 }
 
-/** The model as it would be written down: files themselves are left out, bits and maps are spelled. */
+/** Serializes the model as JSON, including bigints and maps but not the source files. */
 function serializeModel(model: unknown): string {
   const seen = new Set<unknown>()
   return JSON.stringify(model, (key, value: unknown) => {
@@ -78,14 +78,14 @@ const trees: readonly (readonly [string, readonly SourceFile[]])[] = [
 describe.each(trees.filter(([, files]) => findSecrets(files).length > 0))('%s', (_, files) => {
   const secrets = findSecrets(files)
 
-  test('no feature says a secret', () => {
+  test('no feature shows a secret', () => {
     const leaks: string[] = []
     for (const output of collectOutputs(analyzeFiles(files)))
       for (const secret of secrets) if (output.includes(secret.slice(0, 16))) leaks.push(output.slice(0, 200))
     expect(leaks).toEqual([])
   })
 
-  test.each(['pretty', 'json', 'sarif', 'github', 'markdown'])('check --format %s prints none', async format => {
+  test.each(['pretty', 'json', 'sarif', 'github', 'markdown'])('check --format %s prints no secret', async format => {
     const { output, errorOutput } = await runCommand(
       ['check', '--format', format, '--fail-on', 'never', '.'],
       files.map(({ path, text }) => [path, text] as const),
@@ -96,6 +96,6 @@ describe.each(trees.filter(([, files]) => findSecrets(files).length > 0))('%s', 
   })
 })
 
-test('there are secrets to look for', () => {
+test('the corpus contains secrets to look for', () => {
   expect(findSecrets(trees.flatMap(([, files]) => files)).length).toBeGreaterThan(25)
 })

@@ -1,4 +1,7 @@
-/** Simulations without a schema, with a replication that no file has, and with nodes whose datacenter is unknown. */
+/**
+ * Tests simulations without a schema, with a replication given on the command line, and with nodes whose datacenter is
+ * unknown.
+ */
 import { describe, expect, test } from 'vitest'
 import { createCluster, createKeyspace, listVerdicts, runCheck, runResilience, runText, simulate } from './workspace.ts'
 
@@ -22,7 +25,7 @@ describe('without a schema', () => {
     expect((await runResilience(noSchema)).restartBatches).toHaveLength(8)
   })
 
-  test('a stated system keyspace does not widen the batches either', async () => {
+  test('a schema with only a system keyspace does not enlarge the restart batches', async () => {
     const files = { ...noSchema, 'auth.cql': createKeyspace('system_auth', { east: 3, west: 2 }) }
     expect((await runResilience(files)).restartBatches).toHaveLength(8)
   })
@@ -34,14 +37,14 @@ describe('without a schema', () => {
     expect(rules.filter(rule => /^(failure|replication|consistency)\//.test(rule))).toEqual([])
   })
 
-  test('a declared workload is simulated on the assumed replication', async () => {
+  test('a configured workload is simulated with the assumed replication', async () => {
     const files = { ...noSchema, 'foretell.yaml': 'workloads:\n  - { keyspace: shop, read: ALL, clients: [east] }\n' }
     const { workloads } = await simulate(files, '--lose west1')
     expect(workloads).toMatchObject([{ keyspace: 'shop', level: 'ALL', after: 'fails' }])
     expect(workloads[0]!.assuming.join()).toContain('the replication of keyspace shop is assumed')
   })
 
-  test('a plan does not rely on it', async () => {
+  test('a plan does not rely on the assumed keyspace', async () => {
     const plan = JSON.parse(await runText(noSchema, 'plan replace-node --node east2 --format json'))
     const conditions = JSON.stringify(plan).match(/\{"says":"clients go on without east2[^}]*\}/g)
     expect(conditions).toHaveLength(1)
@@ -49,7 +52,7 @@ describe('without a schema', () => {
   })
 })
 
-test('a keyspace whose replication is unknown is reported beside the others, and keeps restarts at one node', async () => {
+test('a keyspace with unknown replication is reported with the others, and limits restarts to one node at a time', async () => {
   const schema = `${createKeyspace('shop', { east: 3 })}CREATE KEYSPACE logs WITH replication = {'class': 'com.example.Custom'};`
   const files = { ...createCluster({ east: 'abcabc' }), 'schema.cql': schema }
   const { says } = await simulate(files, '--lose east1')
@@ -101,7 +104,7 @@ describe('nodes whose datacenter is unknown', () => {
     )
   })
 
-  test('a keyspace in two datacenters is not called broken for lack of known nodes', async () => {
+  test('a keyspace in two datacenters is reported as unknown, not as failing', async () => {
     const { says } = await simulate(
       { ...unknownDatacenter, 'schema.cql': createKeyspace('shop', { east: 1, west: 2 }) },
       '--lose db1',
@@ -109,7 +112,7 @@ describe('nodes whose datacenter is unknown', () => {
     expect(says.filter(line => line.says.includes('shop')).map(({ status }) => status)).toEqual(['UNKNOWN'])
   })
 
-  describe('beside two known datacenters', () => {
+  describe('next to two known datacenters', () => {
     const files = {
       ...createCluster({ east: 'abc', west: 'abc', db: '??' }),
       'schema.cql': createKeyspace('shop', { east: 3, west: 3 }),

@@ -1,4 +1,4 @@
-/** Percentages of unavailable data when the tokens are unknown. */
+/** Tests the estimated percentage of unavailable data when the tokens are unknown. */
 import { expect, test } from 'vitest'
 import { createCluster, createKeyspace, runText, simulate } from './workspace.ts'
 
@@ -6,7 +6,7 @@ const allocationSetting = 'allocate_tokens_for_local_replication_factor: 3'
 const quorumReads = '--level QUORUM --operation read --client-dc east'
 
 test.each(['', allocationSetting])(
-  'two of 12 nodes in different racks make about 6 %% unavailable (%s)',
+  'two of 12 nodes down in different racks make about 6 %% of the data unavailable (%s)',
   async settings => {
     const files = {
       ...createCluster({ east: 'abcabcabcabc' }, settings),
@@ -28,7 +28,7 @@ test.each(['', allocationSetting])('identical nodes get identical estimates (%s)
   expect(rings[0]!.fraction).toBeCloseTo(1 / 3, 10)
 })
 
-/** The same nodes with tokens from a linear congruential generator, so that the simulation is exact. */
+/** Gives the same nodes tokens from a linear congruential generator, so that the simulation is exact. */
 function withRandomTokens(files: Record<string, string>) {
   let state = 1n
   const next = () => {

@@ -1,4 +1,6 @@
-/** What foretell.yaml declares as joining or new holds nothing yet, and every face knows it. */
+/**
+ * Tests that datacenters and nodes marked as joining or new in foretell.yaml are treated as empty by every front end.
+ */
 
 import { describe, expect, test } from 'vitest'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
@@ -34,24 +36,24 @@ const simulateVerdicts = (text: string, lose: readonly string[], operation: stri
   )
 
 describe('a joining datacenter', () => {
-  test('takes writes', () => {
+  test('accepts writes', () => {
     const outcomes = simulateVerdicts(joining, ['dc:dc1'], 'write')
     expect(outcomes.get('LOCAL_QUORUM from dc2')?.verdict).toBe('survives')
   })
 
-  test('answers no reads, and says why', () => {
+  test('fails reads, with an explanation', () => {
     const outcomes = simulateVerdicts(joining, [], 'read')
     expect(outcomes.get('LOCAL_QUORUM from dc2')).toEqual({
       verdict: 'fails',
       because: 'dc2 is joining, so its replicas respond but have no data until nodetool rebuild has finished',
     })
-    // The nearest copies answer, and they are empty.
+    // The nearest replicas respond, and they are empty.
     expect(outcomes.get('ONE from dc2')?.verdict).toBe('fails')
     expect(outcomes.get('LOCAL_QUORUM from dc1')?.verdict).toBe('survives')
     expect(outcomes.get('QUORUM from dc1')?.verdict).toBe('fails')
   })
 
-  test('may answer reads of others that are not confined to their datacenter', () => {
+  test('may respond to remote reads that are not restricted to their own datacenter', () => {
     const outcomes = simulateVerdicts(joining, [], 'read')
     expect(outcomes.get('LOCAL_ONE from dc1')?.verdict).toBe('survives')
     expect(outcomes.get('ONE from dc1')).toEqual({
@@ -66,7 +68,7 @@ describe('a joining datacenter', () => {
     ])
   })
 
-  test('is no failover', () => {
+  test('is not a usable failover target', () => {
     const outcome = simulateVerdicts(joining, ['dc:dc1'], 'read').get('LOCAL_QUORUM from dc1')!
     expect(outcome.because).toBe(
       'no node is up in dc1 to coordinate; after a failover to dc2 it would also fail; dc2 is joining and has no data until nodetool rebuild has finished',
@@ -75,7 +77,7 @@ describe('a joining datacenter', () => {
     expect(getFindings('assertions/failed', joining.replace('state: joining', 'role: operational'))).toEqual([])
   })
 
-  test('is told where the clients go when theirs is lost', () => {
+  test('is named in the finding when clients would fail over to it', () => {
     const withoutAssertions = joining.replace(/assertions:\n.*\n/, '')
     const findings = getFindings('failure/lost-with-one-datacenter', withoutAssertions)
     expect(findings.map(({ message }) => message)).toEqual([
@@ -83,13 +85,13 @@ describe('a joining datacenter', () => {
     ])
   })
 
-  test('is as ordinary as the others where the whole cluster is new', () => {
+  test('is treated like any other datacenter when the whole cluster is new', () => {
     const newCluster = joining.replace('dc2: { state: joining }', 'dc1: { state: new }, dc2: { state: new }')
     expect(simulateVerdicts(newCluster, [], 'read').get('QUORUM from dc2')?.verdict).toBe('survives')
   })
 })
 
-test('a new node of a datacenter with data is neither counted nor asked', () => {
+test('a new node in a datacenter with data counts as neither a replica nor a coordinator', () => {
   const text = joining
     .replace('dc2: { state: joining }', '')
     .replace('datacenters:', 'nodes: { db3: { state: new } }\ndatacenters:')

@@ -1,6 +1,6 @@
 /**
- * The table over a keyspace agrees with the simulator: what it says survives, survives every such loss; what it says
- * fails, fails for some.
+ * Tests that the table in a keyspace's hover agrees with the simulator. Where it shows success, every such failure must
+ * be tolerated. Where it shows failure, at least one must not be.
  */
 
 import fc from 'fast-check'
@@ -18,9 +18,9 @@ import { renderClusterFiles } from '../model-check/written-files.ts'
 import { unwrap } from '../unwrap.ts'
 
 interface Layout {
-  /** Racks of each datacenter, as numbers of nodes. */
+  /** The number of nodes in each rack of each datacenter. */
   readonly datacenters: readonly (readonly number[])[]
-  /** Factors by datacenter; one number for SimpleStrategy. */
+  /** The RF of each datacenter, or one number for SimpleStrategy. */
   readonly factors: readonly number[] | number
 }
 
@@ -61,7 +61,7 @@ const layouts: fc.Arbitrary<Layout> = fc
       .map(factors => ({ datacenters, factors })),
   )
 
-test('the table agrees with the simulator', () => {
+test('the hover table agrees with the simulator', () => {
   fc.assert(
     fc.property(layouts, layout => {
       const snapshot = createSnapshot(layout)
@@ -91,7 +91,8 @@ test('the table agrees with the simulator', () => {
           const cell = row[kind]
           if (cell !== 'survives' && cell !== 'fails') continue
           for (const client of clients) {
-            // Replicas are the table's matter; a client datacenter without a coordinator left is not, and fails anyway.
+            // The table is about replicas. It does not cover a client datacenter with no coordinator left, which fails
+            // anyway.
             const ids = units[kind].map(([id]) => id!).filter(id => id !== `dc:${client}`)
             const verdicts = ids.map(id =>
               leavesCoordinator(snapshot, client, id)
@@ -132,7 +133,7 @@ function leavesCoordinator(snapshot: Snapshot, client: string, id: string): bool
   return !(id.startsWith('node:') && datacenter.nodes.length === 1 && id === `node:${datacenter.nodes[0]!.name}`)
 }
 
-test('a lens says the worst of all datacenters in one line', () => {
+test('the code lens summarizes the worst result of all datacenters in one line', () => {
   const getLens = (layout: Layout) => summarizeKeyspaceTolerance(createSnapshot(layout).keyspaces[0]!)
   expect(
     getLens({
@@ -158,7 +159,7 @@ test('a lens says the worst of all datacenters in one line', () => {
   )
 })
 
-test('the table knows the gateways between datacenters', () => {
+test('the hover table covers the gateways between datacenters', () => {
   const nodes = ['d1n1', 'd1n2', 'd2n1', 'd2n2'].map((name, i) => ({
     name,
     datacenter: `dc${name[1]}`,
@@ -183,7 +184,7 @@ test('the table knows the gateways between datacenters', () => {
   const table = renderKeyspaceHover(workspace.snapshot().keyspaces[0]!)
   expect(table).toContain('Gateway down')
   const findRow = (level: string) => table.split('\n').find(line => line.startsWith(`| ${level} `))
-  // Three of four copies must answer, and a gateway less leaves two on each side.
+  // Three of four replicas must respond, and a gateway failure leaves two on each side.
   expect(findRow('QUORUM')).toMatch(/✗ \*\*fails\*\* \|$/)
   expect(findRow('LOCAL_QUORUM')).toMatch(/✓ ok \|$/)
 })

@@ -1,4 +1,4 @@
-/** Logins are a workload of `simulate`, `resilience` and the restart batches. */
+/** Tests that `simulate`, `resilience` and the restart batches treat logins as a workload. */
 import { expect, test } from 'vitest'
 import { createCluster, createKeyspace, runResilience, runText, simulate } from './workspace.ts'
 
@@ -42,7 +42,7 @@ test.each([
   ])
 })
 
-test('the default replication is assumed if no file states one, and that is said', async () => {
+test('the default replication is assumed and reported if no file sets one', async () => {
   const files = { ...createCluster({ east: 'abc' }, authentication), 'schema.cql': shop }
   const { workloads, says, assuming } = await simulate(files, '--lose east1')
   expect(workloads).toMatchObject([{ keyspace: 'system_auth', after: 'partial' }])

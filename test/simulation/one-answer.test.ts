@@ -1,6 +1,6 @@
 /**
- * Hover, lens, the panel, `simulate`, `resilience` and promises are asked the same question of the same workspace,
- * and give the same answer: over tunnels, too.
+ * Tests that the hover, the code lens, the panel, `simulate`, `resilience` and assertions give the same result for the
+ * same query on the same workspace, including over tunnels.
  */
 
 import { expect, test } from 'vitest'
@@ -37,7 +37,8 @@ const missingTunnel = exampleMesh(3, { 1: { peers: { 3: undefined } }, 3: { peer
 type Unit = 'node' | 'gateway'
 
 /**
- * Whether reads at a level from dc1 survive any one thing of a kind, by whom is asked. The lens speaks of LOCAL_QUORUM.
+ * Returns, for each front end, whether reads from dc1 at a level tolerate the failure of any one unit of a kind. The
+ * code lens covers only LOCAL_QUORUM.
  */
 function queryFrontEnds(text: string, config: string, level: string, unit: Unit): Record<string, boolean> {
   const assertion = `assertions:\n  - shop read ${level} from dc1 survives any 1 ${unit}\n`
@@ -93,14 +94,14 @@ test.each<[string, string, string, string, Unit, boolean]>([
   expect(results).toEqual(Object.fromEntries(Object.keys(results).map(frontEnd => [frontEnd, expected])))
 })
 
-test('the lens of a mesh with a hole promises no node', () => {
+test('the code lens reports that a mesh with a missing tunnel tolerates no node failure', () => {
   const getLens = (text: string) =>
     summarizeKeyspaceTolerance(buildSnapshot(parseFixture(text + oneDatacenterSchema)).keyspaces[0]!)
   expect(getLens(exampleMesh(3, {}, true))).toContain('tolerates one node')
   expect(getLens(missingTunnel)).toBe('LOCAL_QUORUM fails with one node down')
 })
 
-test('a tunnel that carries nothing between nodes may go', () => {
+test('a tunnel that carries no traffic between nodes can be down', () => {
   const separateNetwork = exampleMesh(2, {}, true).replaceAll(/(Address|AllowedIPs) = 10\.20\.1\.1/g, '$1 = 10.99.0.1')
   const { report, pages } = unwrap(
     buildFailureReport(buildSnapshot(parseFixture(separateNetwork + createSchema("'dc1': 2"))), {

@@ -1,4 +1,4 @@
-/** What `simulate` tells the operator to do after an outage. */
+/** Tests the recovery advice that `simulate` gives for an outage. */
 import { expect, test } from 'vitest'
 import { createCluster, createKeyspace, runText } from './workspace.ts'
 
@@ -20,7 +20,7 @@ test('a crash with periodic commit log sync needs a repair inside the hint windo
   expect(batch).not.toContain('crash')
 })
 
-test('a repair has its deadline', async () => {
+test('repair advice includes the deadline', async () => {
   const files = twoDatacenters()
   files['schema.cql'] += 'CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 259200;'
   const output = await getAdvice(files, '--lose east2 --for 2d')

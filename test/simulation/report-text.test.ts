@@ -1,5 +1,6 @@
 /**
- * The layout of `simulate` and `resilience`: order, labels, merged rows, and reasons that agree with their verdicts.
+ * Tests the layout of the `simulate` and `resilience` output: order, labels, merged rows, and reasons that agree with
+ * their verdicts.
  */
 import { expect, test } from 'vitest'
 import { buildMatrixRows } from '../../client/panel/matrix-rows.ts'
@@ -30,7 +31,7 @@ test('keyspaces with different replication never share numbers or an explanation
 })
 
 test.each(['simulate', 'resilience'])(
-  '%s shows the common levels and those in use; --verbose shows all',
+  '%s shows the common consistency levels and those in use, and --verbose shows all',
   async command => {
     const files = {
       ...twoKeyspaces,
@@ -47,7 +48,7 @@ test.each(['simulate', 'resilience'])(
 
 const meshFiles = Object.fromEntries(parseFixture(exampleMesh(4, {}, true)).files.map(({ path, text }) => [path, text]))
 
-test('rows of one level that differ say which is for reads and which for writes', async () => {
+test('rows that differ for one consistency level are labeled as reads and writes', async () => {
   const sample = Object.fromEntries(readFolder('samples/two-datacenters').map(({ path, text }) => [path, text]))
   const output = await runText(sample, 'resilience --level QUORUM --verbose')
   expect(output).toMatch(/QUORUM \(reads\) +2 +2 +fails +5 .*\n +QUORUM \(writes\) +2 +2 +fails +4 /)

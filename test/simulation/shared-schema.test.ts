@@ -1,4 +1,4 @@
-/** A schema beside a one-node development cluster and the real one, and a schema that fits neither. */
+/** Tests a schema that a one-node development cluster shares with the real cluster, and a schema that fits neither. */
 import { expect, test } from 'vitest'
 import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
@@ -15,7 +15,7 @@ test('the real cluster comes first', async () => {
   expect((await runText(files, 'resilience')).match(/^Cluster \w+/gm)).toEqual(['Cluster prod', 'Cluster dev'])
 })
 
-test('the hover and the lenses are those of the real cluster', () => {
+test('the hover and the code lenses describe the real cluster', () => {
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: Object.entries(files).map(([path, text]) => ({ path, text })) })
   const snapshot = workspace.snapshot()

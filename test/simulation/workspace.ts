@@ -1,4 +1,4 @@
-/** Small clusters for tests of `simulate` and `resilience`, and the two commands run on them. */
+/** Small clusters for the tests of `simulate` and `resilience`, and functions that run these commands on them. */
 import { expect } from 'vitest'
 import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
 import type { ClusterResilience } from '../../server/src/core/reports/resilience-report.ts'
@@ -7,8 +7,9 @@ import { runCommand } from '../cli/run-command.ts'
 export type Files = Record<string, string>
 
 /**
- * `topology` gives the rack of each node by datacenter: `{ east: 'abc' }` makes east1, east2 and east3 in racks a, b
- * and c. The first node is the only seed. A rack of `?` means that the node has no rackdc file.
+ * Creates the files of a cluster. `topology` gives the rack of each node by datacenter: `{ east: 'abc' }` makes east1,
+ * east2 and east3 in racks a, b and c. The first node is the only seed. A rack of `?` means that the node has no rackdc
+ * file.
  */
 export function createCluster(topology: Record<string, string>, settings = '', version = '5.0'): Files {
   const files: Files = { 'foretell.yaml': `cassandra: "${version}"\n` }
@@ -31,7 +32,7 @@ ${settings.includes('commitlog_sync') ? '' : 'commitlog_sync: periodic\ncommitlo
   return files
 }
 
-/** A number stands for SimpleStrategy. */
+/** Returns the CQL statement for a keyspace. A number as `replication` means SimpleStrategy. */
 export function createKeyspace(name: string, replication: Record<string, number> | number): string {
   const options =
     typeof replication === 'number'
@@ -40,7 +41,7 @@ export function createKeyspace(name: string, replication: Record<string, number>
   return `${name === 'system_auth' ? 'ALTER' : 'CREATE'} KEYSPACE ${name} WITH replication = {'class': ${options}};\n`
 }
 
-/** The output of a command, with wrapped lines joined again. */
+/** Runs a command and returns its output with wrapped lines rejoined. */
 export async function runText(files: Files, command: string): Promise<string> {
   const { output, errorOutput } = await runCommand(command.split(' '), Object.entries(files), { columns: 100 })
   expect(errorOutput).toBe('')
@@ -60,7 +61,7 @@ export const runResilience = async (files: Files, options = '') =>
 export const runCheck = async (files: Files) =>
   (await runJson<{ findings: { rule: string; severity: string; message: string }[] }>(files, 'check')).findings
 
-/** The distinct verdicts of a simulation. */
+/** Returns the distinct verdicts of a simulation. */
 export async function listVerdicts(files: Files, options: string): Promise<string[]> {
   return [...new Set((await simulate(files, options)).outcomes.map(({ verdict }) => verdict))]
 }

@@ -1,4 +1,4 @@
-/** The line diff reproduces the new text and leaves unchanged lines alone. */
+/** Tests that the line diff reproduces the new text and leaves unchanged lines alone. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { computeLineEdits, findReplacements } from '../../server/src/core/source/changed-lines.ts'

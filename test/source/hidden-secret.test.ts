@@ -1,4 +1,4 @@
-/** No line that is shown holds a secret. */
+/** Tests that secrets are redacted from every source line and message that is shown. */
 import { expect, test } from 'vitest'
 import { redactLine, redactLineInContext, redactMessage } from '../../server/src/core/source/hidden-secret.ts'
 
@@ -73,7 +73,7 @@ test.each([
   ['data: /var/lib/cassandra/storage/production/europe/first'],
   ['SELECT token(id) FROM shop.orders WHERE id = 3;'],
   ['seeds: "10.0.0.1,10.0.0.2" # ask ops@example.org'],
-])('%s is shown as it is', line => {
+])('does not redact %s', line => {
   expect(redactLine(line)).toBe(line)
 })
 
@@ -82,7 +82,7 @@ test.each([
   ['-Djavax.net.ssl.keyStorePassword=hunter2 is given twice', 'hunter2'],
   ['"https://admin:hunter2@vault.example/x" is no number', 'hunter2'],
   ['sshpass -p hunter2 is run as root', 'hunter2'],
-])('of the sentence %s the secret is hidden', (sentence, secret) => {
+])('redacts the secret in the message %s', (sentence, secret) => {
   expect(redactMessage(sentence)).not.toContain(secret)
   expect(redactMessage(sentence)).toHaveLength(sentence.length)
 })
@@ -93,12 +93,12 @@ test.each([
   ['environments/production/europe/cassandra/storage/first is read twice'],
   ['Give -pw a file and --password none'],
   ['dc=dc1 and rack=r1 are missing'],
-])('the sentence %s stays as it is', sentence => {
+])('does not redact the message %s', sentence => {
   expect(redactMessage(sentence)).toBe(sentence)
 })
 
-/** Beginnings of every pattern, repeated without what they wait for: nothing is tried again and again. */
-test('no line makes a pattern slow', () => {
+/** Repeats the prefix of each pattern without the text that would complete it, to provoke backtracking. */
+test('no line makes a redaction pattern slow', () => {
   const prefixes = [
     'p',
     'pa',
@@ -122,25 +122,25 @@ test('no line makes a pattern slow', () => {
   }
 })
 
-test('of a public key the first letters are shown', () => {
+test('shows only the first characters of a public key', () => {
   expect(redactLine('PublicKey = HIgo9xNzJMWLKASShiTqIybxZ0U3wGLiUeJ1PKf8ykw=')).toBe(
     `PublicKey = HIgo${'•'.repeat(40)}`,
   )
 })
 
-test('a long line costs no more than its length', () => {
+test('redacts a long line in linear time', () => {
   const redacted = redactLine(`password${'x'.repeat(1_000_000)}`)
   expect(redacted).toHaveLength(1_000_008)
   expect(redactLine(`a = 1, password = hunter2${'x'.repeat(5000)}`)).not.toContain('hunter2')
 })
 
-test('a value behind a colon on the line below its name is hidden', () => {
+test('redacts the value of an explicit YAML key on the next line', () => {
   const lines = ['? truststore_password', ': hunter2', '? note', ': words']
   const redacted = lines.map((_, line) => redactLineInContext(index => lines[index]!, line))
   expect(redacted).toEqual([lines[0], ': •••••••', lines[2], lines[3]])
 })
 
-test('a value below its name is hidden with its name', () => {
+test('redacts a value on the lines below its key', () => {
   const lines = [
     'client_encryption_options:',
     '    keystore_password:',

@@ -1,4 +1,4 @@
-/** What counts as a placeholder of a template, and what only looks like one. */
+/** Tests the detection of template placeholders and control structures, including text that only resembles them. */
 import { expect, test } from 'vitest'
 import { containsControlStructure, containsPlaceholder } from '../../server/src/core/source/placeholder.ts'
 
@@ -25,7 +25,7 @@ test.each([
   ['{a: {b: 1}}', false],
   [`{{${' '.repeat(1000)}}}`, false],
   [`{{${' '.repeat(1000)}{{ dc }}`, true],
-])('%j holds a placeholder: %s', (text, expected) => {
+])('%j contains a placeholder: %s', (text, expected) => {
   expect(containsPlaceholder(text)).toBe(expected)
 })
 
@@ -38,6 +38,6 @@ test.each([
   ['{{ dc }}', false],
   ['a\n  % if x', true],
   ['50 % if', false],
-])('%j is steered: %s', (text, expected) => {
+])('%j contains a control structure: %s', (text, expected) => {
   expect(containsControlStructure(text)).toBe(expected)
 })

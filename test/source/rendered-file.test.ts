@@ -1,4 +1,4 @@
-/** Rendered texts know where each character is written. */
+/** Tests that a rendered file maps each character to its origin. */
 import { expect, test } from 'vitest'
 import {
   createRenderedFileBuilder,
@@ -32,7 +32,7 @@ function renderFile(): RenderedFile {
 
 const formatSpan = (span: Span) => `${span.file.path}: ${getSpanText(span)}`
 
-test('a value is written where an operator edits, through the template', () => {
+test('traces a value through the template to where the operator edits it', () => {
   const file = renderFile()
   expect(file.text).toBe('num_tokens: 16\nauthenticator: AllowAllAuthenticator\n')
   expect(getOriginChain(findSpan(file, '16')).map(formatSpan)).toEqual([
@@ -43,7 +43,7 @@ test('a value is written where an operator edits, through the template', () => {
   expect(listOriginFiles(file).map(({ path }) => path)).toEqual(['cassandra.yaml.j2', 'compose.yaml'])
 })
 
-test('an edit reaches what is copied, and nothing else', () => {
+test('maps an edit back only if it is within verbatim text', () => {
   const file = renderFile()
   expect(mapEditToSource({ span: findSpan(file, 'num_tokens'), newText: 'x' })?.span).toEqual(
     findSpan(template, 'num_tokens'),
@@ -52,13 +52,13 @@ test('an edit reaches what is copied, and nothing else', () => {
   expect(mapEditToSource({ span: findSpan(file, 'num_tokens: 16'), newText: '' })).toBeUndefined()
 })
 
-test('what the image ships is nobody’s here', () => {
+test("identifies text that comes from the image's defaults", () => {
   const file = renderFile()
   expect(isDeploymentDefault(findSpan(file, 'authenticator'))).toBe(true)
   expect(isDeploymentDefault(findSpan(file, '16'))).toBe(false)
 })
 
-test('the other way round: where a place of the workspace comes to stand', () => {
+test('maps an offset in a workspace file to offsets in the rendered file', () => {
   const file = renderFile()
   expect(findRenderedOffsets(file, template, 4)).toEqual([4])
   expect(findRenderedOffsets(file, compose, findSpan(compose, '"16"').start + 1)).toEqual([file.text.indexOf('16')])

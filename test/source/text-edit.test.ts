@@ -1,5 +1,6 @@
 /**
- * Edits are applied in the order of their places, whatever order they come in; of two that overlap the first counts.
+ * Tests that text edits are applied in order of position, whatever their input order, and that the first of two
+ * overlapping edits wins.
  */
 import { expect, test } from 'vitest'
 import { createSpan } from '../../server/src/core/source/span.ts'
@@ -11,20 +12,20 @@ const edit = (start: number, end: number, newText: string, target = file): TextE
   newText,
 })
 
-test('in any order', () => {
+test('gives the same result for any order of edits', () => {
   const edits = [edit(6, 7, 'G'), edit(0, 1, 'A'), edit(3, 3, '+')]
   expect(applyEdits(file, edits)).toBe('Abc+defGh')
   expect(applyEdits(file, edits.toReversed())).toBe('Abc+defGh')
 })
-test('edits that touch both count', () => {
+test('applies both of two adjacent edits', () => {
   expect(applyEdits(file, [edit(0, 2, '1'), edit(2, 4, '2')])).toBe('12efgh')
   expect(applyEdits(file, [edit(2, 4, '2'), edit(2, 2, '+')]), 'an insertion before what it stands at').toBe('ab+2efgh')
 })
-test('of two that begin at one place the shorter counts, of two that overlap the one that begins first', () => {
+test('of two overlapping edits, applies the earlier one, or the shorter one if they start together', () => {
   expect(applyEdits(file, [edit(2, 6, 'long'), edit(2, 3, 'C')])).toBe('abCdefgh')
   expect(applyEdits(file, [edit(2, 3, 'C'), edit(2, 6, 'long')])).toBe('abCdefgh')
   expect(applyEdits(file, [edit(3, 5, '?'), edit(1, 4, '!')])).toBe('a!efgh')
 })
-test('those of other files do nothing', () => {
+test('ignores edits of other files', () => {
   expect(applyEdits(file, [edit(0, 8, '', { path: 'other.yaml', text: file.text })])).toBe(file.text)
 })

@@ -1,4 +1,4 @@
-/** Edits of rendered files, as they come to stand where an operator writes. */
+/** Tests that edits of a rendered file are mapped back to the source file that the operator maintains. */
 import { expect, test } from 'vitest'
 import { deleteLines, insertAbove, insertBelow, replaceSpan } from '../../server/src/core/rules/line-edits.ts'
 import {
@@ -33,7 +33,7 @@ const findRenderedSpan = (text: string) => {
   return createSpan(rendered, start, start + text.length)
 }
 
-/** The resource after the edit of the rendered file. */
+/** Maps an edit of the rendered file back, and returns the resulting text of the resource. */
 function applyToSource(edit: TextEdit): string | undefined {
   const sourceEdit = mapEditToSource(edit)
   return (
@@ -42,11 +42,11 @@ function applyToSource(edit: TextEdit): string | undefined {
   )
 }
 
-test('a word is replaced where it stands', () => {
+test('replaces a value at its origin', () => {
   expect(applyToSource(replaceSpan(findRenderedSpan('16'), '8'))).toBe(resource.text.replace('16', '8'))
 })
 
-test('lines that are put in are as deep as their neighbours', () => {
+test('indents inserted lines like their neighbors', () => {
   const expected = resource.text.replace('num_tokens: 16\n', 'num_tokens: 16\n    seeds: x\n')
   expect(applyToSource(insertBelow(findRenderedSpan('num_tokens'), 'seeds: x'))).toBe(expected)
   expect(applyToSource(insertAbove(findRenderedSpan('last'), 'seeds: x'))).toBe(
@@ -54,11 +54,11 @@ test('lines that are put in are as deep as their neighbours', () => {
   )
 })
 
-test('a line is taken out whole', () => {
+test('deletes a whole line', () => {
   expect(applyToSource(deleteLines(findRenderedSpan('last')))).toBe(resource.text.replace('    last: 3\n', ''))
 })
 
-test('what shares its line with others, or is written by nobody here, has no edit', () => {
+test('has no edit for text that shares its source line or comes from the defaults', () => {
   expect(applyToSource(deleteLines(findRenderedSpan('b: 2')))).toBeUndefined()
   expect(applyToSource(insertBelow(findRenderedSpan('b: 2'), 'c: 3'))).toBeUndefined()
   expect(applyToSource(deleteLines(findRenderedSpan('rpc_address')))).toBeUndefined()

@@ -1,9 +1,9 @@
-/** The distance of two names that is counted up to a limit is the whole distance below it. */
+/** Tests that the edit distance with a limit equals the full distance whenever that is below the limit. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { computeEditDistance } from '../../server/src/core/strings/nearest-name.ts'
 
-/** By its definition. */
+/** Computes the optimal string alignment distance directly from its recursive definition. */
 function referenceDistance(a: string, b: string): number {
   if (a === '' || b === '') return a.length + b.length
   const costs = [
@@ -15,7 +15,7 @@ function referenceDistance(a: string, b: string): number {
   return Math.min(...costs)
 }
 
-test('with a limit and without', () => {
+test('matches the reference implementation with and without a limit', () => {
   const name = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 6 })
   const checkDistance = (a: string, b: string, limit: number) => {
     const expected = referenceDistance(a, b)

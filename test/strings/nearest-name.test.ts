@@ -1,8 +1,8 @@
-/** A misspelt name finds the one that is meant: every letter counts, the first and the last too. */
+/** Tests suggestions for misspelled names. Every character counts, including the first and the last. */
 import { describe, expect, test } from 'vitest'
 import { computeEditDistance, findClosestName } from '../../server/src/core/strings/nearest-name.ts'
 
-describe('the distance of two words', () => {
+describe('edit distance', () => {
   test.each([
     ['', '', 0],
     ['', 'abc', 3],
@@ -23,27 +23,27 @@ describe('the distance of two words', () => {
   })
 })
 
-describe('the nearest name', () => {
-  test('is the one with the fewest changes, whatever stands first', () => {
+describe('closest name', () => {
+  test('is the candidate with the fewest edits, regardless of order', () => {
     expect(findClosestName('dc', ['dc1', 'db'])).toBe('dc1')
     expect(findClosestName('num_tokns', ['num_racks', 'num_tokens'])).toBe('num_tokens')
     expect(findClosestName('seed_providor', ['seed_provider', 'seed_providers'])).toBe('seed_provider')
     expect(findClosestName('seed_providers', ['seed_provider', 'seed_providerx'])).toBe('seed_provider')
   })
-  test('may differ in its last letter alone', () => {
+  test('may differ in only the last character', () => {
     expect(findClosestName('rack1', ['rack2', 'tack'])).toBe('rack2')
     expect(findClosestName('abcx', ['abcy', 'abcx_long'])).toBe('abcy')
   })
-  test('looks over upper and lower case', () => {
+  test('ignores case', () => {
     expect(findClosestName('DC1', ['dc1'])).toBe('dc1')
   })
-  test('is none where more than a third is different', () => {
+  test('is undefined when more than a third of the characters differ', () => {
     expect(findClosestName('abcdef', ['abxyef'])).toBe('abxyef')
     expect(findClosestName('abcdef', ['axxxef'])).toBeUndefined()
     expect(findClosestName('a', ['xyz'])).toBeUndefined()
     expect(findClosestName('abc', [])).toBeUndefined()
   })
-  test('is not looked for where no name is so long', () => {
+  test('is undefined for a name longer than 100 characters', () => {
     expect(findClosestName('a'.repeat(101), ['a'.repeat(101)])).toBeUndefined()
     expect(findClosestName('a'.repeat(100), ['a'.repeat(99)])).toBe('a'.repeat(99))
   })

@@ -1,4 +1,7 @@
-/** Encrypted files and pointers: their kind is that of their name, their content is unknown, and one info says so. */
+/**
+ * Tests encrypted files and pointer files (Git LFS, git-annex). The file name determines the kind, the content is
+ * unknown, and one info finding reports this.
+ */
 import { describe, expect, test } from 'vitest'
 import { parseFile } from '../../server/src/core/syntax/file-kind.ts'
 import { buildSnapshot, check } from '../check.ts'
@@ -9,7 +12,7 @@ oid sha256:4d7a214614ab2935c943f9e0ff69d22eadbb8f32b1258daaa5e2ca24d17e2393
 size 12345
 `
 
-describe('what a file begins with', () => {
+describe('detection by file header', () => {
   test.each([
     ['ansible-vault', '$ANSIBLE_VAULT;1.1;AES256\n3832\n'],
     ['git-crypt', '\0GITCRYPT\0\x01\x02'],
@@ -25,13 +28,13 @@ describe('what a file begins with', () => {
       expect(parseFile({ path, text }), path).toMatchObject({ encryption, problems: [] })
   })
 
-  test('a name that other programs use, too, proves nothing', () => {
+  test('ignores an encrypted file whose name other programs also use', () => {
     for (const path of ['nginx.conf', 'group_vars/cassandra.yaml', 'cassandra.yml', 'compose.yaml'])
       expect(parseFile({ path, text: '$ANSIBLE_VAULT;1.1;AES256\n3832\n' }).kind, path).toBe('unrecognised')
   })
 })
 
-test('its node counts, and everything about it is unknown', () => {
+test('still counts the node of a pointer file and reports only that the file is unreadable', () => {
   const fixture = parseFixture(`
 #- cluster: 1x3
 #- dc1/db2/cassandra.yaml
@@ -42,7 +45,7 @@ ${lfsPointer}`)
   expect(findings.map(({ rule }) => rule).filter(rule => !baselineRules.has(rule))).toEqual(['syntax/encrypted-file'])
 })
 
-test('values that SOPS encrypted are unknown, and its block is nobody’s setting', () => {
+test('treats SOPS-encrypted values as unknown and ignores the sops block', () => {
   check(`
 #- cassandra.yaml
 cluster_name: prod

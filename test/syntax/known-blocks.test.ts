@@ -1,4 +1,4 @@
-/** A file that is read by blocks known from others is the same as one that is read as a whole. */
+/** Tests that parsing YAML with blocks cached from other files gives the same result as parsing the whole file. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCassandraYaml } from '../../server/src/core/syntax/yaml/cassandra-yaml.ts'
@@ -9,7 +9,7 @@ const yamlFiles = readCorpus('.').filter(({ path }) => /cassandra[\w-]*\.ya?ml/.
 const serialize = (value: unknown) =>
   JSON.stringify(value, (key, child) => (key === 'file' && child ? (child as { path: string }).path : child))
 
-test('real files are the same read by blocks', () => {
+test('gives the same result for real files', () => {
   const cache = createBlockCache(100)
   const mismatches = yamlFiles.filter(
     file => serialize(parseCassandraYaml(file, cache)) !== serialize(parseCassandraYaml(file)),
@@ -18,13 +18,13 @@ test('real files are the same read by blocks', () => {
   expect(yamlFiles.length).toBeGreaterThan(20)
 })
 
-test('the files of releases are read by blocks', () => {
+test('can parse the default file of every version by blocks', () => {
   const defaultFiles = readCorpus('stock').filter(({ path }) => path.endsWith('cassandra.yaml'))
   const cache = createBlockCache(100)
   expect(defaultFiles.filter(file => !parseWithBlockCache(file, cache)).map(({ path }) => path)).toEqual([])
 })
 
-test('so are lines in any order', () => {
+test('gives the same result for random sequences of lines', () => {
   const lines = [
     'a: 1',
     'bb: x y  # why',

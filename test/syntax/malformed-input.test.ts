@@ -1,4 +1,7 @@
-/** Editors parse files while they are half written, so every parser returns diagnostics instead of throwing. */
+/**
+ * Tests that every parser returns diagnostics instead of throwing, because editors parse files while they are half
+ * written.
+ */
 import { expect, test } from 'vitest'
 import { parseFile } from '../../server/src/core/syntax/file-kind.ts'
 

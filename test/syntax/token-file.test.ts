@@ -1,4 +1,7 @@
-/** Token files in every form that people keep them: lists, output of nodetool ring and of nodetool info -T. */
+/**
+ * Tests the parser for token files in every supported form: plain lists, `nodetool ring` output and `nodetool info -T`
+ * output.
+ */
 import { describe, expect, test } from 'vitest'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { parseTokenFile } from '../../server/src/core/syntax/token-file.ts'
@@ -22,8 +25,8 @@ Address               Rack        Status State   Load            Owns           
   To view status related info of a node use "nodetool status" instead.
 `
 
-describe('lists', () => {
-  test('between blanks, commas and lines, with comments', () => {
+describe('token lists', () => {
+  test('accepts spaces, commas and line breaks as separators, and skips comments', () => {
     expect(parseTokens('# db1\r\n-9223372036854775808, 0\r\n 12\t+7 # moved\n\n')).toEqual([
       -9223372036854775808n,
       0n,
@@ -32,11 +35,11 @@ describe('lists', () => {
     ])
     expect(parseTokens('\uFEFFinitial_token: "-1,2"\n')).toEqual([-1n, 2n])
   })
-  test('places are those of the tokens', () => {
+  test('records the span of each token', () => {
     const result = parse('# two\ninitial_token: 10, -20\n')
     expect(result.kind === 'tokens' && result.tokens.map(token => getSpanText(token.span))).toEqual(['10', '-20'])
   })
-  test('what is no token makes the file unreadable, and is not repeated', () => {
+  test('rejects a file with an invalid token, without quoting it, or with no tokens', () => {
     const result = parse('1\n2 hunter2\n')
     expect(result).toMatchObject({ kind: 'unreadable', invalidLine: { value: 2 } })
     expect(result.kind === 'unreadable' && result.reason).not.toContain('hunter2')
@@ -45,8 +48,8 @@ describe('lists', () => {
   })
 })
 
-describe('nodetool', () => {
-  test('ring: rows of every node; the line of the last token alone is none', () => {
+describe('nodetool output', () => {
+  test('reads the rows of ring and skips the line with only the last token', () => {
     const result = parse(ringOutput)
     expect(
       result.kind === 'ring' && result.rows.map(row => [row.address, row.token.value, getSpanText(row.token.span)]),
@@ -56,12 +59,12 @@ describe('nodetool', () => {
       ['10.20.1.1:7000', 3074457345618258602n, '3074457345618258602'],
     ])
   })
-  test('info -T: its Token lines', () => {
+  test('reads the Token lines of info -T', () => {
     const infoOutput =
       'ID                     : 7a3\nGossip active          : true\nToken                  : -5\nToken                  : 17\n'
     expect(parseTokens(infoOutput)).toEqual([-5n, 17n])
   })
-  test('info without -T says that it lacks them', () => {
+  test('explains that info without -T lists no tokens', () => {
     expect(parse('ID : 7a3\nToken                  : (invoke with -T/--tokens to see all 16 tokens)\n')).toMatchObject({
       kind: 'unreadable',
       reason: expect.stringContaining('-T'),

@@ -1,4 +1,4 @@
-/** What java says to an option. Every answer was given by OpenJDK 11.0.13, 17.0.15 and 21.0.8 themselves. */
+/** Tests the validation of JVM options against results recorded from OpenJDK 11.0.13, 17.0.15 and 21.0.8. */
 import { expect, test } from 'vitest'
 import { validateJavaOption } from '../../server/src/core/validation/java/java-option.ts'
 
@@ -40,17 +40,17 @@ test.each([
   ['-Dfoo', 'taken', 'taken', 'taken'],
 ])('%s', (option, ...expected) => expect(resultsByJava(option)).toEqual(expected))
 
-test('a Java between two that were asked: what both refuse', () => {
+test('for a Java version between two recorded ones, rejects only what both reject', () => {
   expect(validateJavaOption('-XX:+UseConcMarkSweepGC', [13], initialState)).toBeUndefined()
   expect(validateJavaOption('-XX:+PrintGCDateStamps', [13], initialState)?.kind).toBe('gone')
 })
 
-test('a file for several Javas: what all of them refuse', () => {
+test('for a file shared by several Java versions, rejects only what all of them reject', () => {
   expect(validateJavaOption('-XX:+PrintGCDateStamps', [8, 11], initialState)).toBeUndefined()
   expect(validateJavaOption('-XX:+UseG1GC=true', [8, 11], initialState)?.kind).toBe('sign-and-value')
 })
 
-test('options behind the one that unlocks them', () => {
+test('accepts an experimental option after the option that unlocks it', () => {
   const unlockedState = { ignoresUnknown: false, unlocked: new Set(['experimental'] as const) }
   expect(validateJavaOption('-XX:G1NewSizePercent=5', [17], unlockedState)).toBeUndefined()
 })

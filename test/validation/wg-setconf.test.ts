@@ -1,5 +1,6 @@
 /**
- * The verdicts of the real wg-quick and wg on two thousand inputs: the parser gives the same, and for the same reason.
+ * Conformance test against the real wg-quick and wg on 2,000 inputs: validation gives the same result, for the same
+ * reason.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,6 +11,7 @@ import { validateWgSetconf } from '../../server/src/core/validation/wireguard/wg
 
 interface GoldenCase {
   readonly id: number
+  /** A description of what the input tests. */
   readonly why: string
   readonly text: string
   readonly verdict: 'accepted' | 'refused'
@@ -22,7 +24,7 @@ const goldens = readFileSync(join(import.meta.dirname, '../conformance/wireguard
   .map(line => JSON.parse(line) as GoldenCase)
   .filter(({ text }) => !containsPlaceholder(text))
 
-/** The beginning of wg's message for each kind of refusal. */
+/** The start of wg's error message for each kind of validation error. */
 const messagePatterns: Readonly<Record<string, RegExp>> = {
   'key-format': /^Key is not the correct length/,
   'listen-port': /^(?:Servname not supported|Name or service)/,
@@ -39,8 +41,8 @@ const messagePatterns: Readonly<Record<string, RegExp>> = {
   'peer-without-public-key': /^A peer is missing a public key/,
 }
 
-describe('verdicts of wg', () => {
-  test('every input gets the verdict of the real tools', () => {
+describe('conformance with wg', () => {
+  test('accepts and rejects the same inputs as the real tools', () => {
     const mismatches = goldens.flatMap(golden => {
       const { accepted } = validateWgSetconf(parseWireGuard({ path: 'wgt0.conf', text: golden.text }), '1.0.20210914')
       return accepted === (golden.verdict === 'accepted')
@@ -51,7 +53,7 @@ describe('verdicts of wg', () => {
     expect(mismatches).toEqual([])
   })
 
-  test('the first refusal is the one that wg names', () => {
+  test('the first validation error is the one that wg reports', () => {
     const mismatches = goldens.flatMap(golden => {
       const { errors } = validateWgSetconf(parseWireGuard({ path: 'wgt0.conf', text: golden.text }), '1.0.20210914')
       const message = golden.message.replace(/^(?:Warning: [^|]*\| )+/, '')
@@ -63,7 +65,7 @@ describe('verdicts of wg', () => {
     expect(mismatches).toEqual([])
   })
 
-  test('host bits are warned of where wg warns', () => {
+  test('warns about nonzero host bits exactly when wg does', () => {
     const mismatches = goldens.filter(golden => {
       const { accepted, warnings } = validateWgSetconf(
         parseWireGuard({ path: 'wgt0.conf', text: golden.text }),

@@ -1,4 +1,7 @@
-/** What goes into a container image: the settings that its scripts name are unknown, all others are judged as ever. */
+/**
+ * Tests configuration files that are built into a container image. Settings that the image's scripts mention are
+ * unknown, and all others are checked as usual.
+ */
 import { describe, expect, test } from 'vitest'
 import { check, getFindings } from '../check.ts'
 
@@ -23,11 +26,11 @@ done
 `
 const countConflicts = (text: string) => getFindings('settings/startup-conflict', text).length
 
-test('without an image Cassandra refuses the file', () => {
+test('reports the startup conflict if there is no image', () => {
   expect(countConflicts(`#- conf/cassandra.yaml\n${yaml}`)).toBe(1)
 })
 
-describe('a script of the image writes the missing address', () => {
+describe('a script in the image sets the missing address', () => {
   test.each([
     ['beside the file', 'conf/start.sh', ''],
     ['in the folder of the Dockerfile that copies it', 'bin/start.sh', 'COPY conf/cassandra.yaml /etc/cassandra/\n'],
@@ -38,19 +41,19 @@ describe('a script of the image writes the missing address', () => {
     expect(countConflicts(`#- conf/cassandra.yaml\n${yaml}#- ${path}\n${script}${dockerfile}`)).toBe(0)
   })
 
-  test('which goes into another image', () => {
+  test('still reports the conflict if the script belongs to another image', () => {
     const dockerfile = '#- proxy/Dockerfile\nFROM debian:12\nCOPY proxy.yaml /etc/cassandra-proxy\n'
     expect(countConflicts(`#- conf/cassandra.yaml\n${yaml}#- proxy/start.sh\n${script}${dockerfile}`)).toBe(1)
   })
 })
 
-test('the official image writes addresses, whatever lies beside it', () => {
+test('the official image sets the addresses unless its entry point is replaced', () => {
   const dockerfile = '#- Dockerfile\nFROM cassandra:4.1\nCOPY conf/cassandra.yaml /etc/cassandra/\n'
   expect(countConflicts(`#- conf/cassandra.yaml\n${yaml}${dockerfile}`)).toBe(0)
   expect(countConflicts(`#- conf/cassandra.yaml\n${yaml}${dockerfile}ENTRYPOINT ["cassandra", "-f"]\n`)).toBe(1)
 })
 
-test('what no script names is judged', () => {
+test('checks settings that no script mentions', () => {
   check(`
 #- cassandra: 4.1
 #- image/cassandra.yaml
@@ -60,7 +63,7 @@ ${yaml}concurrent_reads: many
 ${script}`)
 })
 
-test('words in capitals that name their setting stand for an address, a number or a class', () => {
+test('treats an uppercase word that names its setting as a placeholder for an address, number or class', () => {
   check(`
 #- cassandra: 4.1
 #- image/cassandra.yaml

@@ -1,6 +1,6 @@
 /**
- * Real files, mutilated, inside a whole small cluster: an answer always, places inside the texts, fixes that apply and
- * settle.
+ * Property test with corrupted real files in a small cluster. Analysis must always finish, spans must lie within their
+ * files, and fixes must apply and converge.
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -27,7 +27,7 @@ const schema = `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopolo
 CREATE TABLE shop.t (a int PRIMARY KEY) WITH gc_grace_seconds = 60;
 `
 const cluster: readonly SourceFile[] = [
-  // Comments make most of the shipped file: without them the mutations hit what is read.
+  // The default file is mostly comments. Remove them so that the mutations hit settings.
   ...tree.map(({ path, text }) => ({
     path,
     text: path.endsWith('cassandra.yaml') ? text.replace(/^[ \t]*#.*\n|^\s*\n/gm, '') : text,
@@ -113,7 +113,7 @@ function isWithinFile({ file, start, end }: Span): boolean {
   return start >= 0 && start <= end && end <= file.text.length
 }
 
-test('a mutilated file gives places inside the texts and fixes that settle', () => {
+test('a corrupted file yields valid spans and fixes that converge', () => {
   fc.assert(
     fc.property(corruptionArbitrary, ({ file, steps }) => {
       let { text } = cluster[file]!
@@ -134,7 +134,7 @@ test('a mutilated file gives places inside the texts and fixes that settle', () 
             `${finding.rule}: ${fix.title}`,
           ).toBe(true)
       }
-      // As --fix does: again and again, until nothing more is offered.
+      // Like --fix, repeat until no more fixes are offered.
       for (let round = 0; ; round++) {
         const edits = collectSafeFixEdits(findings)
         const fixed = files.map(source => ({ path: source.path, text: applyEdits(source, edits) }))

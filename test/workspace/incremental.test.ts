@@ -1,6 +1,6 @@
 /**
- * Incremental equals from scratch: whatever the order of edits, a long-lived workspace says what a new one says of the
- * same files.
+ * Tests incremental analysis: after any sequence of edits, a long-lived workspace has the same findings as a new
+ * workspace with the same files.
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -65,7 +65,7 @@ const toComparable = (finding: Finding) => [
 ]
 
 describe('workspace', () => {
-  test('incremental equals from scratch', () => {
+  test('incremental analysis equals analysis from scratch', () => {
     const edit = fc.record({ path: fc.constantFrom(...paths), variant: fc.nat(4) })
     fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 25 }), edits => {
@@ -81,7 +81,7 @@ describe('workspace', () => {
             files.set(path, file)
             longLived.apply({ set: [file] })
           }
-          // Asked at once or not: it changes nothing of what is found later.
+          // Requesting intermediate results must not affect later findings.
           if (variant % 2 === 0) longLived.checkEdits()
           if (variant < 3) void longLived.snapshot().findings
         }
@@ -95,7 +95,7 @@ describe('workspace', () => {
     )
   })
 
-  test('an edit that only its own node sees says at once what all judged anew say', () => {
+  test('the immediate findings for an edit that affects one node equal those of a full analysis', () => {
     const lines = ['# a comment', '', 'num_token: 3', 'concurrent_reads: 32x', 'saved_caches_directory: [a]']
     const edit = fc.record({ at: fc.nat(12), line: fc.constantFrom(...lines), node: fc.constantFrom('db1', 'db2') })
     const files = Object.entries(variants).map(([path, texts]) => ({ path, text: texts[0]! }))
@@ -117,7 +117,7 @@ describe('workspace', () => {
         for (const { at, line, node } of edits) {
           const path = `${node}/cassandra.yaml`
           const currentLines = texts.get(path)!.split('\n')
-          // Between two settings: the list of seeds is one of them.
+          // Insert between top-level settings, never inside the seed_provider block.
           const lineIndex = at > 4 && at < 9 ? 4 : at
           const text = [...currentLines.slice(0, lineIndex), line, ...currentLines.slice(lineIndex)].join('\n')
           texts.set(path, text)
@@ -131,7 +131,7 @@ describe('workspace', () => {
     )
   })
 
-  test('a slip in foretell.yaml is said at once, and what was said of its suppressions moves along', () => {
+  test('reports a typo in foretell.yaml immediately, and shifts the findings about its suppressions', () => {
     const path = 'foretell.yaml'
     const text = `cassandra: "4.1"
 suppress:
@@ -149,7 +149,7 @@ suppress:
     )
   })
 
-  test.each(['cassandra: "4.1"', 'java: 11'])('with %s what an edit does not touch stays the same object', text => {
+  test.each(['cassandra: "4.1"', 'java: 11'])('with %s, an unedited node keeps its object identity', text => {
     const workspace = createWorkspace()
     const files = Object.entries(variants).map(([path, texts]) => ({ path, text: texts[0]! }))
     workspace.apply({ set: [...files, { path: 'foretell.yaml', text }] })

@@ -1,4 +1,6 @@
-/** Files that look like Cassandra's or WireGuard's, and are not, or not for certain: nothing is said of them. */
+/**
+ * Tests that files which resemble Cassandra or WireGuard configuration, but are not or may not be, have no findings.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

@@ -1,4 +1,7 @@
-/** A server stays for weeks: what was typed long ago must be let go. The collector of garbage is asked, not a scale. */
+/**
+ * Tests that old file versions are released, because a language server runs for weeks. Uses weak references and forced
+ * garbage collection instead of measuring the heap.
+ */
 import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
@@ -12,10 +15,13 @@ setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void
 
 const editCount = 40
-/** The last few may be at hand, and what was read of the first serves as long as its lines stay. */
+/**
+ * The last few versions may still be cached, and the parse results of the first are reused while its lines are
+ * unchanged.
+ */
 const shouldBeReleased = (edit: number) => edit >= 5 && edit < 20
 
-/** Of files that came long ago and went with the next edit, those that something still holds. */
+/** Applies a series of edits, and returns the paths of the old, replaced files that are still reachable. */
 async function findRetainedFiles(getFiles: (edit: number) => readonly SourceFile[]): Promise<readonly string[]> {
   const workspace = createWorkspace({}, true)
   const watched: WeakRef<SourceFile>[] = []
@@ -32,7 +38,7 @@ async function findRetainedFiles(getFiles: (edit: number) => readonly SourceFile
     previousFiles = files
   }
   const listRetained = () => watched.flatMap(file => file.deref()?.path ?? [])
-  // A weak reference holds until the task ends, and the compiler holds what it is working on.
+  // A WeakRef keeps its target alive until the current task ends, and the JIT compiler retains what it is working on.
   for (let attempt = 0; attempt < 10 && listRetained().length > 0; attempt++) {
     await setImmediate()
     collectGarbage()
@@ -49,7 +55,7 @@ describe.each(['two-datacenters', 'compose-two-datacenters', 'k8ssandra-two-data
     const files = readFolder(`samples/${name}`).filter(({ path }) => !/\.md$|expected/.test(path))
     const filePerBaseName = [...new Map(files.map(file => [baseName(file.path), file])).values()]
 
-    test.each(filePerBaseName)('names that were typed in $path are forgotten', async file => {
+    test.each(filePerBaseName)('releases old versions of $path after its names are edited', async file => {
       const editFile = (edit: number) => ({
         ...file,
         text: file.text.replace(namePattern, `$&${edit}`) + '\n'.repeat(edit),
@@ -57,7 +63,7 @@ describe.each(['two-datacenters', 'compose-two-datacenters', 'k8ssandra-two-data
       expect(await findRetainedFiles(edit => files.map(other => (other === file ? editFile(edit) : other)))).toEqual([])
     })
 
-    test('folders that were moved are forgotten', async () => {
+    test('releases files whose folder was moved', async () => {
       expect(
         await findRetainedFiles(edit => files.map(({ path, text }) => ({ path: `take${edit}/${path}`, text }))),
       ).toEqual([])

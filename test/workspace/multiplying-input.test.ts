@@ -1,6 +1,6 @@
 /**
- * Files that stand for far more than they say, or whose every part looks at all others. No duration is asserted: before
- * their limits most of these took minutes or all memory.
+ * Tests the limits on inputs that expand exponentially or cause quadratic work. No duration is asserted: without the
+ * limits, most of these inputs take minutes or exhaust memory.
  */
 import { expect, test } from 'vitest'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
@@ -16,7 +16,7 @@ function analyze(files: Files) {
 
 const repeatLines = (count: number, line: (i: number) => string) =>
   Array.from({ length: count }, (_, i) => line(i)).join('')
-/** As many aliases as SnakeYAML takes. */
+/** Generates a chain of anchors that doubles at each step, with as many aliases as SnakeYAML accepts. */
 const createAliasChain = (first: string, next: (alias: string) => string, key = (i: number) => `x${i}:`) =>
   repeatLines(25, i => `${key(i)} &a${i} ${i === 0 ? first : next(`*a${i - 1}`)}\n`)
 const nestedAliases = createAliasChain('{ a: 1 }', alias => `{ l: ${alias}, r: ${alias} }`)
@@ -91,14 +91,14 @@ test.each<[string, Files]>([
   expect(snapshot.nodes).toHaveLength(1)
 })
 
-test('hundreds of services that share one large block all have it', () => {
+test('hundreds of services can share one large block', () => {
   const shared = `x-node: &node\n  image: cassandra:5.0\n  labels:\n${repeatLines(50, i => `    label${i}: x\n`)}`
   expect(
     analyze({ 'compose.yaml': `${shared}services:\n${repeatLines(200, i => `  db${i}:\n    <<: *node\n`)}` }).nodes,
   ).toHaveLength(200)
 })
 
-test('too many nodes are said, and are no good news', async () => {
+test('too many nodes are reported, and the check does not pass', async () => {
   const services = repeatLines(5000, i => `  db${i}: { image: cassandra, scale: 200 }\n`)
   const { output, errorOutput, status } = await runCommand(
     ['check', '--format', 'concise', '.'],

@@ -11,7 +11,10 @@ import { UsageError } from './usage.ts'
 
 export type CommandOptions<Name extends Command> = OptionValues<(typeof commandTable)[Name]['options']>
 
-/** An omitted flag is false, an omitted repeatable option is empty, and any other has its default or is undefined. */
+/**
+ * Parses a command's arguments. An omitted flag is false, an omitted repeatable option is empty, and any other omitted
+ * option has its default or is undefined.
+ */
 export function parseArguments<Name extends Command>(
   command: Name,
   argv: readonly string[],

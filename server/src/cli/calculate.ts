@@ -1,4 +1,4 @@
-/** `foretell calculate`: the arithmetic on typed-in numbers; no workspace is read. */
+/** `foretell calculate`: runs a calculation on inputs that the user provides. No workspace is read. */
 
 import { runCalculation } from '../core/calculator/calculate.ts'
 import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'

@@ -1,4 +1,4 @@
-/** The options of `foretell check`, and the combinations of them that are invalid. */
+/** Parses the options of `foretell check` and rejects invalid combinations. */
 import { listRuleTitles } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { type CommandOptions, parseArguments } from './arguments.ts'
@@ -13,17 +13,17 @@ export interface CheckRequest {
   readonly format: CommandOptions<'check'>['format']
   readonly failOn: CommandOptions<'check'>['fail-on']
   readonly fix: boolean
-  /** What fixes would write is shown, and nothing is written. */
+  /** Prints the fixes as a patch instead of writing them. */
   readonly diff: boolean
-  /** What the text on standard input is called; undefined when none is read. */
+  /** The file name of the text on standard input. Undefined if standard input is not read. */
   readonly stdinFilename: string | undefined
   readonly isolated: boolean
   readonly baseline: string | undefined
   readonly updateBaseline: boolean
-  /** Rules and groups; empty: all. */
+  /** Rule ids and groups. An empty list selects all rules. */
   readonly select: readonly string[]
   readonly ignore: readonly string[]
-  /** Findings and nothing else. */
+  /** Prints the findings without the summary. */
   readonly quiet: boolean
   readonly outputFile: string | undefined
   readonly allowEmpty: boolean
@@ -60,7 +60,7 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
   }
 }
 
-/** `seeds,mtu/above-underlay`: rules, and groups with or without `/*`. */
+/** Parses lists such as `seeds,mtu/above-underlay` into rule ids and groups. A group may end in `/*`. */
 function parseRuleSelectors(lists: readonly string[]): readonly string[] {
   const ids = listRuleTitles().map(({ id }) => id)
   const validSelectors = new Set([...ids, ...ids.map(getRuleGroup)])
@@ -77,12 +77,12 @@ function parseRuleSelectors(lists: readonly string[]): readonly string[] {
 
 const getRuleGroup = (id: string) => id.slice(0, id.indexOf('/'))
 
-/** Whether a rule is one of those that are named, or in one of the groups. */
+/** Returns whether a rule is among the selectors, by its id or by its group. */
 export function matchesRuleSelector(rule: string, selectors: readonly string[]): boolean {
   return selectors.includes(rule) || selectors.includes(getRuleGroup(rule))
 }
 
-/** Whether a severity is at or above the threshold. */
+/** Returns whether a severity is at or above the `--fail-on` threshold. */
 export function meetsThreshold(severity: Severity, failOn: CheckRequest['failOn']): boolean {
   return failOn !== 'never' && severityThresholds.indexOf(severity) <= severityThresholds.indexOf(failOn)
 }

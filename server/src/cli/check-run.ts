@@ -5,13 +5,13 @@ import type { CheckRequest } from './check-request.ts'
 import type { Host } from './host.ts'
 import type { LoadedWorkspace } from './load-workspace.ts'
 
-/** A request that has been read from the files: what every step after that needs. */
+/** A check request with its loaded workspace, which is all that the later steps need. */
 export interface CheckRun {
   readonly request: CheckRequest
   readonly workspace: LoadedWorkspace
-  /** After fixes. */
+  /** The snapshot after fixes were applied. */
   readonly snapshot: Snapshot
-  /** Fixes that were applied. */
+  /** The number of fixes that were applied. */
   readonly fixCount: number
   readonly host: Host
   formatPath(path: string): string

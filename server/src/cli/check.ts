@@ -1,6 +1,7 @@
 /**
- * `foretell check`: findings in the files, in the format that is asked for, with an exit status that scripts rely on.
- * The whole workspace is judged, and what concerns the named paths is shown.
+ * `foretell check`: reports findings in the requested format, with an exit status that scripts rely on.
+ *
+ * The whole workspace is analyzed, but only findings in the given paths are shown.
  */
 
 import { applyBaseline, serializeBaseline, validateBaseline } from '../core/findings/baseline.ts'
@@ -65,7 +66,7 @@ async function loadCheckWorkspace(request: CheckRequest, host: Host): Promise<Lo
   )
 }
 
-/** Which findings the paths, `--cluster`, `--select` and `--ignore` leave. */
+/** Returns a predicate for the findings that the paths, `--cluster`, `--select` and `--ignore` select. */
 function createFindingFilter(
   { select, ignore, cluster }: CheckRequest,
   workspace: LoadedWorkspace,
@@ -92,7 +93,10 @@ function collectClusterPaths(snapshot: Snapshot, name: string): ReadonlySet<stri
   )
 }
 
-/** What is wanted, less what a baseline knows. */
+/**
+ * Returns the selected findings that the baseline does not hide. With `--update-baseline`, writes the baseline instead
+ * and returns none.
+ */
 function selectFindings(run: CheckRun, isSelected: (finding: Finding) => boolean): readonly Finding[] {
   const { request, snapshot, host, formatPath } = run
   const { baseline } = request
@@ -107,7 +111,7 @@ function selectFindings(run: CheckRun, isSelected: (finding: Finding) => boolean
   return sortByDisplayPath([...baselineResult.shown.filter(isSelected), ...unusedEntries], formatPath)
 }
 
-/** What is not wanted stays as the baseline has it. */
+/** Writes the baseline file. Findings that are not selected stay as they are in the existing baseline. */
 function updateBaseline(
   findings: readonly Finding[],
   isSelected: (finding: Finding) => boolean,
@@ -125,7 +129,10 @@ function updateBaseline(
   host.writeStderr(`${path} knows ${pluralize(recorded.length, 'finding')} now.\n`)
 }
 
-/** What a repository names may lead out of it; what the command line names is the operator's. */
+/**
+ * Returns the reason why the baseline must not be written, if any. A path from the repository may point outside it, so
+ * it is validated. A path from the command line is trusted.
+ */
 function validateBaselinePath(path: string, { root, snapshot }: LoadedWorkspace, host: Host): string | undefined {
   const problems = snapshot.configs.all.flatMap(config => config.problems)
   const baselineError = problems.find(problem => 'setting' in problem && problem.setting === 'baseline')
@@ -135,7 +142,7 @@ function validateBaselinePath(path: string, { root, snapshot }: LoadedWorkspace,
     : host.validateConfiguredPath(root, reference ? dirName(reference.span.file.path) : '', path)
 }
 
-/** A job that judges nothing would be green for ever. */
+/** Returns an error message if there is nothing to check, because such a CI job would always pass. */
 function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | undefined {
   if (request.allowEmpty) return undefined
   if (listConfigurationPaths(snapshot).some(workspace.isRequested)) return undefined
@@ -143,7 +150,7 @@ function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | 
   return `nothing to judge ${location}: no configuration of Cassandra or WireGuard (--allow-empty accepts that)`
 }
 
-/** Whether a rule or a fix failed; said here where no finding that is shown says it. */
+/** Returns whether a rule or a fix crashed. Prints an error unless a displayed finding already reports it. */
 function reportInternalErrors(findings: readonly Finding[], { snapshot, workspace, host }: CheckRun): boolean {
   const { failedRules } = snapshot
   const failedFixes = [...new Set([...workspace.snapshot.failedFixes, ...snapshot.failedFixes])]
@@ -172,7 +179,7 @@ function readBaseline(path: string, host: Host): SourceFile {
   return result.value
 }
 
-/** In the order of the paths that are shown. */
+/** Sorts findings by their displayed paths. */
 function sortByDisplayPath(findings: readonly Finding[], formatPath: (path: string) => string): readonly Finding[] {
   const paths = new Set(findings.map(({ span }) => span.file.path))
   const displayPaths = new Map([...paths].map(path => [path, formatPath(path)] as const))

@@ -1,4 +1,4 @@
-/** The shape of the command table, and the option value types that follow from it. */
+/** Types for the command table, and the option value types that are derived from it. */
 
 interface CommonOptionSpec {
   /** One or more sentences without the final period. Help appends the choices and the default. */
@@ -68,5 +68,5 @@ type OptionValue<Spec> = Spec extends FlagSpec
 
 export type OptionValues<Specs extends OptionSpecs> = { readonly [Name in keyof Specs]: OptionValue<Specs[Name]> }
 
-/** The values that help lists and shells complete. Empty if the option takes a path or free text. */
+/** Returns the values that help lists and shells complete. Empty if the option takes a path or free text. */
 export const listOptionValues = (spec: ValueOptionSpec): readonly string[] => spec.choices ?? spec.suggestions ?? []

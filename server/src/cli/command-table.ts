@@ -16,7 +16,7 @@ const value = (placeholder: string, description: string) => ({ type: 'string', p
 
 const integer = (min: number, max: number, description: string) => ({ ...value('N', description), range: { min, max } })
 
-/** The first choice is the default. */
+/** Defines an option with a fixed set of values. The first choice is the default. */
 function choice<const Choice extends string>(placeholder: string, description: string, choices: readonly Choice[]) {
   return { ...value(placeholder, description), choices, defaultValue: choices[0]! }
 }

@@ -1,4 +1,6 @@
-/** `foretell diff`: what an edit does to running clusters, for a person, a review or a program. */
+/**
+ * `foretell diff`: shows how an edit affects running clusters, formatted for a terminal, a code review or a program.
+ */
 
 import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReport, type ChangeReport } from '../core/change-review/change-report.ts'
@@ -20,7 +22,7 @@ export async function runDiffCommand(argv: readonly string[], host: Host): Promi
   const { values, positionals } = parseArguments('diff', argv)
   const { base, format, 'fail-on': failOn } = values
   const { report, formatPath, missing, incomplete } = compareWithBase(base, positionals[0], values, host)
-  // Nothing is no comment on a pull request; a person is told where programs do not read.
+  // Empty output means no pull request comment, so the summary goes to standard error, which programs do not read.
   const isSilent = isEmptyChangeReport(report) && (format === 'pretty' || format === 'markdown')
   if (isSilent) host.writeStderr(`${summarizeChangeReport(report)}\n`)
   const text = isSilent ? '' : printInFormat({ report, base, missing, format }, formatPath, host)
@@ -29,7 +31,7 @@ export async function runDiffCommand(argv: readonly string[], host: Host): Promi
   return report.added.some(({ severity }) => meetsThreshold(severity, failOn)) ? 1 : 0
 }
 
-/** What the edits of a folder since `base` do. Throws a UsageError where one of the two cannot be opened. */
+/** Compares a directory with `base`. Throws a UsageError if either side cannot be opened. */
 export function compareWithBase(
   base: string,
   directory: string | undefined,

@@ -1,4 +1,4 @@
-/** `foretell explain RULE`: a rule's page. */
+/** `foretell explain RULE`: prints the documentation of a rule. */
 import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
@@ -14,7 +14,10 @@ export async function runExplainCommand(argv: readonly string[], host: Host): Pr
   return 0
 }
 
-/** The rules that hold the word, in their names or else in their titles; without any, the nearest name. */
+/**
+ * Creates an error that lists the rules whose id, or else whose title, contains the word. If there are none, it
+ * suggests the closest id.
+ */
 function createUnknownRuleError(word: string): UsageError {
   const rules = listRuleTitles()
   const containsWord = (text: string) => text.toLowerCase().includes(word.toLowerCase())

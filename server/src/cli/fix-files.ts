@@ -1,4 +1,4 @@
-/** `--fix`: safe fixes of the findings that are wanted, written into the files that are named and into no others. */
+/** Implements `--fix`: applies the safe fixes of the selected findings, and edits only files in the given paths. */
 import { collectSafeFixEdits } from '../core/editor/quick-fix.ts'
 import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
@@ -7,7 +7,7 @@ import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { Host } from './host.ts'
 import type { LoadedWorkspace } from './load-workspace.ts'
 
-/** A file as it was read, and as it would be. */
+/** A file before and after fixes. */
 export interface FileChange {
   readonly before: SourceFile
   readonly after: SourceFile
@@ -15,17 +15,20 @@ export interface FileChange {
 
 export interface FixResult {
   readonly snapshot: Snapshot
-  /** Findings that went away. */
+  /** The number of findings that were resolved. */
   readonly fixCount: number
-  /** Files that could not be written: said already. */
+  /** The number of files that could not be written. These errors have already been printed. */
   readonly failedWrites: number
   readonly changes: readonly FileChange[]
 }
 
-/** Further rounds than these only undo one another. */
+/** Fixes that need more passes than this are only undoing each other. */
 const maxPasses = 20
 
-/** Fixes again and again, as one may uncover another. Without `write` it is only worked out. */
+/**
+ * Applies safe fixes in repeated passes, because one fix may reveal another. If `write` is false, only computes the
+ * changes.
+ */
 export function applySafeFixes(
   workspace: LoadedWorkspace,
   isSelected: (finding: Finding) => boolean,
@@ -55,7 +58,7 @@ const countOccurrences = ({ findings }: Snapshot) =>
   findings.reduce((sum, { occurrences }) => sum + occurrences.length, 0)
 
 function computeFixedFiles(findings: readonly Finding[], { isRequested }: LoadedWorkspace): readonly SourceFile[] {
-  // A file with bytes that are no UTF-8 is not written back: they would be lost.
+  // A file with invalid UTF-8 is not rewritten, because the invalid bytes would be lost.
   const canEdit = ({ path, text }: SourceFile) => isRequested(path) && !text.includes('\ufffd')
   const fixable = findings.flatMap(expandOccurrences).map(finding => ({
     ...finding,
@@ -68,7 +71,10 @@ function computeFixedFiles(findings: readonly Finding[], { isRequested }: Loaded
     .filter((file, i) => file.text !== files[i]!.text)
 }
 
-/** What cannot be written is said, and the rest is written; how many could not. */
+/**
+ * Writes the changed files, and continues after printing an error. Returns the number of files that could not be
+ * written.
+ */
 function writeChanges(changes: readonly FileChange[], { root }: LoadedWorkspace, host: Host): number {
   let failedWrites = 0
   for (const { before, after } of changes) {

@@ -1,27 +1,31 @@
 /**
- * What the command line asks of the machine it runs on: text in, text out, files. The entry brings Node's; tests bring
- * their own.
+ * Interface between the command line and its environment: standard streams and files. The entry point provides a
+ * Node.js implementation, and tests provide their own.
  */
 import type { Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 
-/** A path that could not be opened, and why, in words. */
+/** A path that could not be read or written, with a reason for the user. */
 export interface PathError {
   readonly path: string
   readonly reason: string
-  /** It could be opened, and is no configuration. */
+  /** The file could be opened, but is too large to be a configuration file. */
   readonly isTooLarge?: boolean
 }
 
 export interface ReadPathsResult {
-  /** Paths are relative to the root that was asked for, with `/`. */
+  /** Paths are relative to the requested root and use `/`. */
   readonly files: readonly SourceFile[]
+  /** Paths that could not be opened. */
   readonly openErrors: readonly PathError[]
-  /** Left out because they are too big to be configuration, or have a name that is no text. */
+  /** Files that were left out because they are too large to be configuration, or their name is not valid text. */
   readonly unreadable: readonly PathError[]
-  /** Files and folders met on the way and not read: git ignores them, or foretell.yaml excludes them. */
+  /**
+   * Files and directories that the walk found but did not read, because git ignores them or foretell.yaml excludes
+   * them.
+   */
   readonly skipped: readonly PathError[]
-  /** Files that were named one by one: they count even when they are excluded. */
+  /** Files that were named individually. They are analyzed even if they are excluded. */
   readonly explicitFiles: ReadonlySet<string>
 }
 
@@ -29,56 +33,59 @@ export interface Host {
   readonly version: string
   write(text: string): void
   writeStderr(text: string): void
-  /** What standard output is. */
+  /** The capabilities of standard output. */
   readonly terminal: { readonly colors: boolean; readonly columns: number }
-  /** `YYYY-MM-DD` where the operator is. */
+  /** Returns the date in the user's time zone, as `YYYY-MM-DD`. */
   today(): string
   readStdin(): Promise<string>
   /**
-   * Files that may matter by name, in folders and below; files named themselves, always. `exclude` is asked about files
-   * and folders met on the way. `root` is the folder, relative to the working directory, that the answered paths (and
-   * those asked about) are relative to.
+   * Reads the files in and below directories whose names may be relevant, and every file that is named directly.
+   *
+   * `exclude` is called for each file and directory that the walk finds. The returned paths, and those passed to
+   * `exclude`, are relative to `root`, which is relative to the working directory.
    */
   readPaths(root: string, paths: readonly string[], exclude: (path: string) => boolean): ReadPathsResult
-  /** One file, whatever its name; `path` is relative to `root`. */
+  /** Reads one file, whatever its name. `path` is relative to `root`. */
   readFile(root: string, path: string): Result<SourceFile, PathError>
   /**
-   * Why a path that foretell.yaml names is neither read nor written; undefined when it may be: it lies in `folder`
-   * (relative to `root`), no link leads there, and what is there is a plain file.
+   * Returns the reason why a path named in foretell.yaml must not be read or written, or undefined if it is allowed. An
+   * allowed path is inside `directory` (relative to `root`), passes through no symbolic link, and is a regular file if
+   * it exists.
    */
   validateConfiguredPath(root: string, directory: string, path: string): string | undefined
-  /** Whole or not at all; with `before` only a file that still holds that text. */
+  /** Writes a file atomically. If `expectedText` is given, writes only if the file still contains that text. */
   writeFile(root: string, path: string, text: string, expectedText?: string): PathError | undefined
   /**
-   * The folder that a path is judged with, relative to the working directory: the nearest one above with a
-   * foretell.yaml; else the working directory, when the path lies in it; else the path itself, or its folder.
+   * Returns the workspace that a path is analyzed in, relative to the working directory. That is the nearest parent
+   * directory with a foretell.yaml, or else the working directory if it contains the path, or else the path itself or
+   * its directory.
    */
   resolveWorkspaceRoot(path: string): string
   /**
-   * The folder of the nearest foretell.yaml in or above `path`, as far as its repository reaches, relative to the
-   * working directory.
+   * Finds the nearest foretell.yaml in or above `path`, within its repository. The returned directory is relative to
+   * the working directory.
    */
   findForetellFileAbove(path: string): { readonly root: string; readonly name: string } | undefined
-  /** What is written relative to the working directory, relative to `root`; with `/`. */
+  /** Converts a path relative to the working directory to one relative to `root`, with `/` separators. */
   toRootRelativePath(root: string, path: string): string
-  /** What is relative to `root`, relative to the working directory; with `/`. */
+  /** Converts a path relative to `root` to one relative to the working directory, with `/` separators. */
   formatPath(root: string, path: string): string
   /**
-   * What `--base` is compared with what: a folder, or a revision that git knows, and `path` as it is now. Both hosts
-   * see their side as the working directory.
+   * Creates hosts for the two sides of a comparison: `base`, which is a directory or a git revision, and the current
+   * state of `path`. Each host sees its side as the working directory.
    */
   openComparison(base: string, path: string): Result<ComparisonHosts, PathError>
-  /** Serves over standard input and output; resolves when the client is gone. */
+  /** Runs the language server on standard input and output. Resolves when the client disconnects. */
   startLanguageServer(): Promise<void>
-  /** Of the what-if page, as the build leaves them beside the command line. Throws where they are missing. */
+  /** Reads the assets of the what-if page, which the build puts beside the CLI bundle. Throws if they are missing. */
   readPageAssets(): { readonly style: string; readonly script: string }
-  /** Serves agents over standard input and output, about one folder; resolves when the client is gone. */
+  /** Runs the MCP server for one directory on standard input and output. Resolves when the client disconnects. */
   startMcpServer(directory: string): Promise<void>
 }
 
 export interface ComparisonHosts {
   readonly before: Host
   readonly after: Host
-  /** Files of a revision whose text is not at hand: nothing can be said of them, nor of what they are now. */
+  /** Files of the revision whose contents are unavailable. Neither they nor their current versions can be assessed. */
   readonly missing: readonly PathError[]
 }

@@ -1,4 +1,4 @@
-/** `foretell init [PATH]`: a foretell.yaml from what was recognised, to be completed by hand. */
+/** `foretell init [PATH]`: generates a foretell.yaml from the clusters that were found, for the user to complete. */
 import { generateInitialForetellYaml } from '../core/help/initial-foretell-yaml.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'

@@ -1,4 +1,4 @@
-/** Files, options and foretell.yaml → a snapshot: what every command that reads a workspace begins with. */
+/** Builds a snapshot from files, options and foretell.yaml. Every command that reads a workspace starts here. */
 
 import type { CassandraVersion } from '../core/catalog/release.ts'
 import { err } from '../core/control-flow/result.ts'
@@ -20,34 +20,34 @@ export interface WorkspaceRequest {
   readonly cassandra: string | undefined
   readonly config: string | undefined
   readonly isolated?: boolean
-  /** Everything around the paths is read and judged, too. */
+  /** Also reads and analyzes the workspace that contains each path. */
   readonly includeWorkspace?: boolean
-  /** Stands over the file of the same path. */
+  /** Overrides the file with the same path. */
   readonly overlay?: SourceFile
-  /** `--baseline`: known findings are not shown. */
+  /** Skips the baseline that foretell.yaml names, as when `--baseline` is given. */
   readonly skipBaseline?: boolean
-  /** An earlier revision: what is the same in it is not read and judged again. */
+  /** An earlier revision. Results are reused for the files that have not changed since then. */
   readonly previous?: LoadedWorkspace
 }
 
 export interface LoadedWorkspace {
   readonly workspace: Workspace
   readonly snapshot: Snapshot
-  /** Folder that paths are relative to, itself relative to the working directory; empty when it is that. */
+  /** The directory that paths are relative to, itself relative to the working directory. Empty if they are the same. */
   readonly root: string
   readonly options: WorkspaceOptions
   readonly files: readonly SourceFile[]
-  /** Besides what the snapshot left out: what was not even read, and why. */
+  /** Paths that were not read at all, with the reasons. The snapshot separately lists the files that it left out. */
   readonly skipped: readonly PathError[]
-  /** Whether a path, relative to the root, is one of those that were named or lies below one. */
+  /** Returns whether a path, relative to the root, is one of the requested paths or is below one. */
   isRequested(path: string): boolean
-  /** Something that was named could not be opened or read: said already, and the exit status is 2. */
+  /** A requested path could not be opened or read. The error has already been printed, and the exit status is 2. */
   readonly incomplete: boolean
-  /** The snapshot after some files got another text. */
+  /** Replaces the text of some files and returns the new snapshot. */
   updateFiles(changed: readonly SourceFile[]): Snapshot
 }
 
-/** Reads and judges a workspace. Throws UsageError for what was named and cannot be opened. */
+/** Reads and analyzes a workspace. Throws a UsageError if the requested paths cannot be opened. */
 export function loadWorkspace(request: WorkspaceRequest, host: Host): LoadedWorkspace {
   const version: CassandraVersion | undefined = parseCassandraOption(request.cassandra)
   const isolated = request.isolated === true
@@ -74,7 +74,7 @@ export function loadWorkspace(request: WorkspaceRequest, host: Host): LoadedWork
   const workspace = request.previous?.workspace ?? createWorkspace(options)
   workspace.apply({ ...computeChange(request.previous, files), options })
   const snapshot = workspace.snapshot()
-  // Most commands show no findings, and would speak of what is left as if it were all.
+  // Most commands print no findings, so without this error they would present a partial model as complete.
   const deploymentErrors = listDeploymentErrorFindings(snapshot.deployments)
   for (const { message } of deploymentErrors) host.writeStderr(`foretell: ${message}\n`)
   return {
@@ -93,7 +93,7 @@ export function loadWorkspace(request: WorkspaceRequest, host: Host): LoadedWork
   }
 }
 
-/** Files that are the same as before stay the same objects. */
+/** Computes the change from an earlier revision. Unchanged files keep their object identity. */
 function computeChange(previous: LoadedWorkspace | undefined, files: readonly SourceFile[]): WorkspaceChange {
   const previousFiles = new Map(previous?.files.map(file => [file.path, file]))
   const set = files.map(file => {
@@ -108,16 +108,16 @@ function computeChange(previous: LoadedWorkspace | undefined, files: readonly So
   return { set, remove: [...previousFiles.keys()] }
 }
 
-/** The foretell.yaml that counts. */
+/** The foretell.yaml that is in effect. */
 interface ResolvedConfig {
-  /** As in LoadedWorkspace. */
+  /** The same as in `LoadedWorkspace`. */
   readonly root: string
-  /** Named by `--config`: it stands over one that is found. */
+  /** The file given by `--config`, which overrides a discovered one. */
   readonly explicitFile: SourceFile | undefined
-  /** In or above the first path that has one. */
+  /** The file in or above the first path that has one. */
   readonly discoveredFile: SourceFile | undefined
   readonly config: ProjectConfig | undefined
-  /** The folder that the paths in it are relative to. */
+  /** The directory that paths in the file are relative to. */
   readonly baseDirectory: string
 }
 
@@ -127,8 +127,8 @@ function resolveConfig(request: WorkspaceRequest, paths: readonly string[], host
     explicitFile || request.isolated
       ? undefined
       : paths.map(path => host.findForetellFileAbove(path)).find(location => location !== undefined)
-  // A foretell.yaml above the working directory speaks of paths from its own folder on; all else is relative to the
-  // working directory.
+  // If foretell.yaml is above the working directory, paths are relative to the directory of that file. Otherwise they
+  // are relative to the working directory.
   const root = nearest && /^\.\.(?:\/\.\.)*$/.test(nearest.root) ? nearest.root : ''
   const path =
     nearest && host.toRootRelativePath(root, nearest.root === '' ? nearest.name : `${nearest.root}/${nearest.name}`)
@@ -144,7 +144,10 @@ function resolveConfig(request: WorkspaceRequest, paths: readonly string[], host
   }
 }
 
-/** The workspaces around what is named, and files that are named themselves, whatever their names. */
+/**
+ * Returns the workspaces that contain the requested paths, plus the paths themselves, so that a named file is read
+ * whatever its name.
+ */
 function listPathsToRead(requestedPaths: readonly string[], request: WorkspaceRequest, host: Host): readonly string[] {
   if (!request.includeWorkspace) return requestedPaths
   const workspaceRoots = requestedPaths.map(path => host.resolveWorkspaceRoot(path) || '.')
@@ -152,8 +155,8 @@ function listPathsToRead(requestedPaths: readonly string[], request: WorkspaceRe
 }
 
 /**
- * What cannot be opened is said, and hides nothing of the rest; where nothing of what was named can be opened there is
- * no rest. Whether something that was named is missing.
+ * Prints an error for each path that could not be read, so that the rest can still be analyzed. Throws a UsageError if
+ * none of the requested paths can be opened. Returns whether anything that was requested is missing.
  */
 function reportReadErrors(
   { openErrors, unreadable }: ReadPathsResult,
@@ -169,7 +172,7 @@ function reportReadErrors(
   return openErrors.some(({ path }) => paths.includes(path) || isRequested(path))
 }
 
-/** What was read, foretell.yaml, the text that stands over a file, and the files that foretell.yaml names. */
+/** Collects the files that were read, foretell.yaml, the overlay, and the files that foretell.yaml references. */
 function collectFiles(
   readResult: ReadPathsResult,
   { root, discoveredFile, explicitFile }: ResolvedConfig,
@@ -177,13 +180,13 @@ function collectFiles(
   host: Host,
 ): readonly SourceFile[] {
   const files = new Map(readResult.files.map(file => [file.path, file]))
-  // As the same object it is parsed once.
+  // Reusing the same object means that the file is parsed only once.
   if (discoveredFile) files.set(discoveredFile.path, discoveredFile)
   if (request.overlay) {
     const path = host.toRootRelativePath(root, request.overlay.path)
     files.set(path, { path, text: request.overlay.text })
   }
-  // Each foretell.yaml names files for its own folder; one that is given by `--config` stands for all of them.
+  // Each foretell.yaml references files for its own directory. A file given by `--config` replaces all of them.
   const discoveredConfigs = request.isolated ? [] : [...files.values()].filter(isForetellFile)
   const configFiles = explicitFile ? [explicitFile] : discoveredConfigs
   for (const configFile of configFiles)
@@ -194,7 +197,10 @@ function collectFiles(
 
 const isForetellFile = ({ path }: SourceFile) => baseName(path) === 'foretell.yaml'
 
-/** The files that a foretell.yaml names; one that is not taken has no text, and says why. */
+/**
+ * Reads the files that a foretell.yaml references. A file that is rejected or unreadable has no text and records the
+ * reason.
+ */
 function readReferencedFiles(
   configFile: SourceFile,
   root: string,
@@ -217,14 +223,14 @@ function readConfigFile(path: string, host: Host): SourceFile {
   return result.value
 }
 
-/** JSON of a report in which `file` is a path of the workspace: shown relative to the working directory. */
+/** Serializes a report as JSON, and makes each `file` path relative to the working directory. */
 export function printReportJson(report: unknown, formatPath: (path: string) => string): string {
   return stringifyCiSafeJson(report, (key, value) =>
     key === 'file' && typeof value === 'string' ? formatPath(value) : value,
   )
 }
 
-/** The clusters that `--cluster` leaves: all without it. */
+/** Returns the clusters that `--cluster` selects, or all clusters if the option is omitted. */
 export function selectClusters(snapshot: Snapshot, name: string | undefined): readonly Cluster[] {
   if (name === undefined) return snapshot.clusters
   const matches = snapshot.clusters.filter(cluster => cluster.name === name)

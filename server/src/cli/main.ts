@@ -1,4 +1,4 @@
-/** The command line: which command is asked for, and what its exit status is. */
+/** Dispatches a command line to its command and returns the exit status. */
 import { escapeCiCommands } from '../core/format/names-as-data.ts'
 import { parseArguments } from './arguments.ts'
 import { runCalculateCommand } from './calculate.ts'
@@ -53,8 +53,8 @@ const commandHandlers: { readonly [C in Command]: (argv: readonly string[], host
 }
 
 /**
- * Runs one command. Exit status 2: wrong usage, an unknown name, or a path that cannot be opened, with the reason on
- * standard error.
+ * Runs one command. Returns exit status 2 and prints the reason to standard error for invalid usage, an unknown name,
+ * or a path that cannot be opened.
  */
 export async function runCommandLine(argv: readonly string[], baseHost: Host): Promise<number> {
   const host: Host = { ...baseHost, writeStderr: text => baseHost.writeStderr(sanitize(escapeCiCommands(text))) }
@@ -76,7 +76,7 @@ export async function runCommandLine(argv: readonly string[], baseHost: Host): P
       host.write(`${formatCommandHelp(first)}\n`)
       return 0
     }
-    // Only `check` writes commands for a runner, and sees to its own text.
+    // Only `check` emits workflow commands for a CI runner, and it escapes its own output.
     const write = (text: string) => baseHost.write(escapeCiCommands(text))
     return await commandHandlers[first](rest, first === 'check' ? host : { ...host, write })
   } catch (error) {

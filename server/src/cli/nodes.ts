@@ -34,7 +34,10 @@ export async function runNodesCommand(argv: readonly string[], host: Host): Prom
   return incomplete ? 2 : 0
 }
 
-/** Names of any release; of nested ones the first part is looked at. */
+/**
+ * Parses the `--settings` lists. A setting of any version is accepted, and only the first part of a nested name is
+ * validated.
+ */
 function parseSettingNames(lists: readonly string[]): readonly string[] {
   const names = lists.flatMap(list => list.split(',')).flatMap(name => name.trim() || [])
   for (const name of names) {

@@ -1,4 +1,4 @@
-/** Colours for a terminal, and text that fits it: nothing here knows what it prints. */
+/** Terminal text formatting: colors, sanitizing, display width and word wrapping. It is independent of the content. */
 import { eastAsianWidth } from 'get-east-asian-width'
 
 export interface Painter {
@@ -29,7 +29,10 @@ export function createPainter(colors: boolean): Painter {
     : { bold: plain, faint: plain, red: plain, yellow: plain, blue: plain, cyan: plain, green: plain }
 }
 
-/** Text that moves no cursor: control characters, which a file may hold to deceive a reader, become visible signs. */
+/**
+ * Replaces control characters with a visible symbol, because a file could use them to move the cursor and deceive the
+ * reader.
+ */
 export function sanitize(text: string): string {
   return text.replace(
     /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/g,
@@ -41,7 +44,8 @@ const firstCombiningMark = 0x300
 const zeroWidthCharacter = /[\p{Mn}\p{Me}\p{Cf}]/u
 
 /**
- * Terminal columns: two for East Asian wide characters and emoji, none for combining marks and format characters.
+ * Returns the width of text in terminal columns: two for East Asian wide characters and emoji, none for combining marks
+ * and format characters.
  *
  * This uses the Unicode table behind `string-width`, and counts an emoji sequence as the sum of its parts.
  * `string-width` itself sets up a grapheme segmenter and an emoji regex on import, which cost every command about 60 ms
@@ -57,7 +61,10 @@ export function getTextWidth(text: string): number {
   return width
 }
 
-/** Lines of at most `width` columns, broken at blanks. A longer word is cut, but for paths, which people copy. */
+/**
+ * Wraps text at spaces into lines of at most `width` columns. A longer word is split, unless it is a path, which users
+ * need to copy.
+ */
 export function wordWrap(text: string, width: number): string[] {
   return text.split('\n').flatMap(paragraph => wrapParagraph(paragraph, width))
 }
@@ -86,7 +93,7 @@ function wrapParagraph(paragraph: string, width: number): string[] {
 
 const maxPathLength = 1000
 
-/** A word that is too long for a line in as many pieces as it needs; others whole. */
+/** Splits a word that is too long for a line into chunks. Shorter words and paths stay whole. */
 function splitLongWord(word: string, width: number): string[] {
   if (word.length <= maxPathLength && /[\w.-][/\\][\w.-]|:\d+:\d+$/.test(word)) return [word]
   const chunks: string[] = []
@@ -98,19 +105,19 @@ function splitLongWord(word: string, width: number): string[] {
   return [...chunks, rest]
 }
 
-/** A column of labels on a page, and what stands beside it. */
+/** The layout of a column of labels with text beside it. */
 export interface LabelColumn {
-  /** Columns of the whole page. */
+  /** The width of the whole page, in columns. */
   readonly width: number
-  /** Columns of the labels, with the blanks behind them. */
+  /** The width of the label column, including the spaces after the labels. */
   readonly labelWidth: number
   readonly paint: (label: string) => string
 }
 
-/** Columns that stay free at the left. */
+/** The left margin, in columns. */
 const indent = 2
 
-/** A label in a column of its own, the text wrapped beside it. */
+/** Formats a label in its own column, with the text wrapped beside it. */
 export function formatLabeled(label: string, text: string, { width, labelWidth, paint }: LabelColumn): string[] {
   const paddedLabel = paint(label) + ' '.repeat(Math.max(1, labelWidth - getTextWidth(label)))
   const padding = ' '.repeat(labelWidth)
@@ -119,7 +126,7 @@ export function formatLabeled(label: string, text: string, { width, labelWidth, 
   )
 }
 
-/** How a page is laid out: in which colours, and how wide. */
+/** The colors and the width of terminal output. */
 export interface TerminalLayout {
   readonly paint: Painter
   readonly width: number

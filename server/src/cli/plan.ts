@@ -1,4 +1,4 @@
-/** `foretell plan`: a procedure for this very cluster, each step simulated. */
+/** `foretell plan`: generates the steps of a procedure for the user's cluster, and simulates each step. */
 
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'

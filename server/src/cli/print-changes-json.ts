@@ -1,4 +1,4 @@
-/** What an edit does as JSON, version 1: the contract that scripts rely on. A change of it is a new version. */
+/** JSON output of `foretell diff`, version 1. Scripts rely on this format, so any change to it needs a new version. */
 
 import type { ChangeReport } from '../core/change-review/change-report.ts'
 import type { Change } from '../core/changes/change.ts'
@@ -7,7 +7,7 @@ import type { PathError } from './host.ts'
 import { findingToJson } from './print-json.ts'
 
 export interface ChangeOutputContext {
-  /** As it was asked for. */
+  /** The base as the user specified it. */
   readonly base: string
   /** Files of the base that cannot be read. */
   readonly missing: readonly PathError[]
@@ -33,7 +33,7 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
         state,
         files: files.map(formatPath),
         holds: preconditions,
-        // Of other steps `foretell plan` tells it.
+        // Set only for completed steps. `foretell plan` reports it for the others.
         // biome-ignore lint/suspicious/noThenProperty: the stable JSON has this name, and nobody awaits it.
         then: tolerance,
       })),

@@ -1,4 +1,4 @@
-/** What an edit does, for a person at a terminal: the verdict, then a row for each cause, the worst first. */
+/** Terminal output of `foretell diff`: a summary, then one row per cause, most severe first. */
 
 import type { ChangeReport } from '../core/change-review/change-report.ts'
 import {

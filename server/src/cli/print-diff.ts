@@ -50,7 +50,7 @@ function buildHunks(before: readonly string[], after: readonly string[]): string
   })
 }
 
-/** How many lines, from the change on, come before one with a secret. */
+/** Counts the lines, starting at the change, that come before the first line with a secret. */
 function countSafeLines(lines: readonly string[]): number {
   const secretIndex = lines.findIndex(containsSecret)
   return secretIndex < 0 ? lines.length : secretIndex

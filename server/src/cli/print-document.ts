@@ -19,7 +19,7 @@ const sanitizeLine = (text: string): string => sanitize(escapeControlCharacters(
 /** Stands in for a space at which no line may break. Sanitized text cannot contain it. */
 const nonBreakingSpace = '\u0001'
 
-/** Keeps a number on the line of its unit, and a short command on one line so that it can be copied. */
+/** Wraps text. Keeps a number on the line of its unit, and a short command on one line so that it can be copied. */
 function wrapText(text: string, width: number): readonly string[] {
   const protectedText = sanitizeLine(text).replace(/`[^`]{1,40}`|\d (?:%|[smhd]|ms|min)(?!\w)/g, match =>
     match.length > width ? match : match.replaceAll(' ', nonBreakingSpace),

@@ -1,4 +1,4 @@
-/** Findings in the format that is asked for. */
+/** Prints findings in the format that `--format` selects. */
 import type { Finding } from '../core/findings/finding.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/names-as-data.ts'
 import { listConfigurationPaths } from '../core/workspace/snapshot.ts'
@@ -13,7 +13,7 @@ import { printSarif } from './print-sarif.ts'
 export function printFindings(findings: readonly Finding[], run: CheckRun): string {
   const { format } = run.request
   if (format === 'json' || format === 'sarif' || format === 'gitlab') return printInFormat(findings, run)
-  // Programs get paths as they are, people on one line.
+  // Machine-readable formats keep paths unchanged. The other formats keep each path on one line.
   const text = printInFormat(findings, { ...run, formatPath: path => escapeControlCharacters(run.formatPath(path)) })
   return format === 'github' ? text : escapeCiCommands(text)
 }

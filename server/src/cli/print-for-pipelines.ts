@@ -1,4 +1,4 @@
-/** Findings for programs that read no SARIF: a line each, GitLab's code quality report, JUnit's test report. */
+/** Output formats for CI tools that do not read SARIF: one line per finding, GitLab Code Quality and JUnit XML. */
 import type { Finding } from '../core/findings/finding.ts'
 import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
 import { pluralize } from '../core/format/words.ts'
@@ -19,7 +19,7 @@ function formatMoreLocations({ occurrences }: Finding): string {
   return occurrences.length > 1 ? ` (and ${pluralize(occurrences.length - 1, 'more place')})` : ''
 }
 
-/** `path:line:column: severity rule message`, a line for each finding. */
+/** Prints one line per finding, as `path:line:column: severity rule message`. */
 export function printConcise(findings: readonly Finding[], formatPath: PathFormatter): string {
   return findings
     .map(finding => {
@@ -37,7 +37,10 @@ const gitlabSeverities: { readonly [S in Severity]: string } = {
   hint: 'info',
 }
 
-/** A finding keeps its fingerprint when lines move, so that a merge request shows only what it brings. */
+/**
+ * Prints a GitLab Code Quality report. Fingerprints are stable when lines move, so a merge request shows only the
+ * findings that it introduces.
+ */
 export function printGitlab(findings: readonly Finding[], formatPath: PathFormatter): string {
   const report = findings.map(finding => ({
     description: `${finding.message}${formatMoreLocations(finding)}`,
@@ -49,7 +52,9 @@ export function printGitlab(findings: readonly Finding[], formatPath: PathFormat
   return `${stringifyCiSafeJson(report)}\n`
 }
 
-/** What fails the command is a failed test, and the rest are tests that passed and have something to say. */
+/**
+ * Prints a JUnit report. A finding at or above `failOn` is a failed test, and any other is a passed test with output.
+ */
 export function printJunit(
   findings: readonly Finding[],
   failOn: CheckRequest['failOn'],

@@ -1,4 +1,4 @@
-/** Findings where a change is reviewed: workflow commands of GitHub Actions, and Markdown for a comment. */
+/** Output formats for code review: GitHub Actions workflow commands, and Markdown for a pull request comment. */
 
 import type { Finding } from '../core/findings/finding.ts'
 import {
@@ -21,7 +21,7 @@ const workflowCommands: { readonly [S in Severity]: string } = {
   hint: 'notice',
 }
 
-/** One workflow command per finding. */
+/** Prints one GitHub Actions workflow command per finding. */
 export function printGithub(findings: readonly Finding[], formatPath: (path: string) => string): string {
   return findings
     .map(({ span, severity, rule, message }) => {
@@ -30,7 +30,7 @@ export function printGithub(findings: readonly Finding[], formatPath: (path: str
         `file=${escapeWorkflowProperty(formatPath(span.file.path))}`,
         `line=${start.line}`,
         `endLine=${end.line}`,
-        // A column of the end counts only on the line of the start.
+        // Columns are valid only if the range starts and ends on the same line.
         ...(start.line === end.line ? [`col=${start.column}`, `endColumn=${end.column}`] : []),
         `title=${escapeWorkflowProperty(rule)}`,
       ]

@@ -1,4 +1,4 @@
-/** Findings as JSON, version 1: the contract that scripts rely on. A change of it is a new version. */
+/** JSON output of `foretell check`, version 1. Scripts rely on this format, so any change to it needs a new version. */
 
 import type { Finding } from '../core/findings/finding.ts'
 import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
@@ -10,8 +10,9 @@ import { toOneBasedRange } from '../core/source/range-from-one.ts'
 import type { Span } from '../core/source/span.ts'
 
 export interface CheckSummary {
-  /** Judged, and how many of them were named. */
+  /** The number of files that were analyzed. */
   readonly files: number
+  /** The number of analyzed files that are in the requested paths. */
   readonly requestedFiles: number
   readonly nodes: number
   readonly clusters: number
@@ -30,7 +31,7 @@ export function printJson(
 
 export type CheckReport = ReturnType<typeof buildCheckReport>
 
-/** What `foretell check --format json` prints, as an object. */
+/** Builds the object that `foretell check --format json` prints. */
 export function buildCheckReport(
   findings: readonly Finding[],
   { files, nodes, clusters }: Omit<CheckSummary, 'requestedFiles'>,
@@ -81,13 +82,19 @@ export function findingToJson(finding: Finding, formatPath: PathFormatter) {
   }
 }
 
-/** Programs get the text of a fix; one that would write a secret again is applied by `--fix` and the editor alone. */
+/**
+ * Returns the fixes whose text may be printed. A fix that would repeat a secret is available only through `--fix` and
+ * the editor.
+ */
 export function listPrintableFixes(finding: Finding): readonly Fix[] {
   const hasNoSecret = (line: string) => /^\s*PublicKey\s*=/.test(line) || redactLine(line) === line
   return finding.fixes().filter(({ edits }) => edits.every(({ newText }) => newText.split('\n').every(hasNoSecret)))
 }
 
-/** `3 files, judged with 14 files, 6 nodes, 1 cluster`: what is shown may be a part of what was judged. */
+/**
+ * Describes what was analyzed, and how many files were requested if they are only a part of it. For example: `3 files,
+ * judged with 14 files, 6 nodes, 1 cluster`.
+ */
 export function describeCheckScope({ files, requestedFiles, nodes, clusters }: CheckSummary): string {
   const counts = [
     pluralize(files, 'file'),

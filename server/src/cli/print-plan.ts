@@ -1,4 +1,4 @@
-/** A plan for a person at a terminal: the verdict, then the steps. Commands and paths stand on lines of their own. */
+/** Terminal output of `foretell plan`: the summary, then the steps. Commands and paths get their own lines. */
 import type { PlanLine, PlanPage } from '../core/plans/plan-page.ts'
 import { formatLabeled, sanitize, type TerminalLayout, wordWrap } from './paint.ts'
 

@@ -1,6 +1,6 @@
 /**
- * Findings for a person at a terminal: the line, why it matters, what to do, the other places. What repeats is said
- * once.
+ * Terminal output of `foretell check`. Shows each finding with its source line, why it matters, how to fix it, and
+ * related locations. Repeated explanations are printed once.
  */
 
 import { addToGroup } from '../core/collections/groups.ts'
@@ -20,20 +20,20 @@ export interface PrettyReport {
   readonly requestedFiles: number
   readonly nodes: number
   readonly clusters: number
-  /** Fixes that were applied before. */
+  /** The number of fixes that were applied before this report. */
   readonly fixCount: number
   readonly columns: number
   readonly colors: boolean
-  /** Findings and nothing else. */
+  /** Prints the findings without the summary. */
   readonly quiet?: boolean
-  /** False: leaves out why and what to do, where the rule's page stands beside it. */
+  /** If false, omits the rule's rationale and remedy, for output that appears beside the rule's documentation. */
   readonly explainRules?: boolean
   formatPath(path: string): string
 }
 
-/** Findings of one rule that are shown in full; further ones get a line each. */
+/** The number of findings per rule that are shown in full. Further findings get a short entry. */
 const maxFullFindings = 3
-/** Other places that are listed under a finding. */
+/** The number of other locations that are listed under a finding. */
 const maxListedLocations = 5
 
 const severityOrder: readonly Severity[] = ['error', 'warning', 'info', 'hint']
@@ -66,7 +66,7 @@ function getSeverityColor(severity: Severity, paint: Painter): (text: string) =>
   return { error: paint.red, warning: paint.yellow, info: paint.blue, hint: paint.cyan }[severity]
 }
 
-/** One finding in full; with `explained` also why its rule matters and what to do. */
+/** Prints one finding in full. If `explain` is true, adds the rationale and remedy of its rule. */
 function printFinding(finding: Finding, explain: boolean, report: PrettyReport, layout: TerminalLayout): string[] {
   const { paint, width } = layout
   const color = getSeverityColor(finding.severity, paint)
@@ -79,7 +79,7 @@ function printFinding(finding: Finding, explain: boolean, report: PrettyReport, 
   return notes.length === 0 ? lines : [...lines, '', ...notes]
 }
 
-/** What stands below a finding: why, what to do, other places, the fix. */
+/** Prints the notes below a finding: the rationale, the remedy, other locations and the fix. */
 function printNotes(finding: Finding, explain: boolean, report: PrettyReport, layout: TerminalLayout): string[] {
   const notes: string[] = []
   const column = { width: layout.width, labelWidth: 6, paint: layout.paint.faint }

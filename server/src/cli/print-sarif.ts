@@ -1,4 +1,4 @@
-/** Findings as SARIF 2.1.0, as code scanning reads it. */
+/** Prints findings as SARIF 2.1.0, the format that code scanning tools read. */
 import type { Log, ReportingDescriptor, Result } from 'sarif'
 import type { Finding } from '../core/findings/finding.ts'
 import type { SuppressedFinding } from '../core/findings/suppressions.ts'
@@ -21,7 +21,7 @@ export interface SarifReport {
   readonly findings: readonly Finding[]
   readonly suppressed: readonly SuppressedFinding[]
   readonly version: string
-  /** Everything that was named could be read. */
+  /** Whether every requested path could be read. */
   readonly isComplete: boolean
   formatPath(path: string): string
 }
@@ -79,7 +79,9 @@ function toSarifRule(id: string): ReportingDescriptor {
   }
 }
 
-/** Code scanning shows the first place; the others follow it. */
+/**
+ * Converts a finding to a SARIF result. Code scanning shows the first location, and the other occurrences follow it.
+ */
 function toSarifResult(finding: Finding, { formatPath }: SarifReport): Result {
   const toUri = (path: string) => encodePathAsUri(formatPath(path))
   const toLocation = (span: Span) => ({

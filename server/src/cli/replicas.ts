@@ -1,4 +1,4 @@
-/** `foretell replicas`: which nodes hold a key, or every range of the ring. */
+/** `foretell replicas`: shows which nodes store a partition key, or each token range of the ring. */
 
 import { pluralize } from '../core/format/words.ts'
 import {
@@ -59,7 +59,7 @@ function printKeyspace(placement: KeyspaceReplicas, { paint, width }: TerminalLa
   return [...header, ...printRanges(placement.ranges ?? [], paint)]
 }
 
-/** `(after, upTo]  nodes`, numbers below each other. */
+/** Prints one line per range, as `(after, upTo]  nodes`, with the tokens aligned. */
 function printRanges(ranges: readonly ReplicaRange[], paint: Painter): readonly string[] {
   const digits = Math.max(...ranges.flatMap(({ after, upTo }) => [after.length, upTo.length]), 0)
   const lines = ranges.slice(0, maxRanges).map(({ after, upTo, replicas }) => {

@@ -1,6 +1,6 @@
 /**
- * `foretell report`: one page that works alone, from a disk and without a network: the what-if map, findings,
- * promises, changes against a base, and the same data as JSON for programs.
+ * `foretell report`: writes a standalone HTML page that works offline. It contains the what-if map, findings,
+ * assertions, the changes since a base, and the same data as JSON for programs.
  */
 
 import { createHash } from 'node:crypto'
@@ -23,7 +23,7 @@ import { changeReportToJson } from './print-changes-json.ts'
 import { buildCheckReport, type CheckReport } from './print-json.ts'
 import { requireOk, UsageError } from './usage.ts'
 
-/** Things of one cluster that the page can be asked about. */
+/** The number of failure targets per cluster for which the page has precomputed results. */
 const maxFailureTargets = 60
 
 export async function runReportCommand(argv: readonly string[], host: Host): Promise<number> {
@@ -134,13 +134,16 @@ function renderAssertionsSection(assertions: readonly AssertionReportEntry[]): s
 interface ReportPage {
   readonly title: string
   readonly body: string
-  /** What the what-if part of the page begins with. */
+  /** The initial state of the what-if part of the page. */
   readonly initialState: unknown
-  /** For programs. */
+  /** The JSON data for programs. */
   readonly data: unknown
 }
 
-/** Nothing in the data ends the element that holds it, and no script runs but the one that is named by its hash. */
+/**
+ * Renders the page. The data is escaped so that it cannot close its element, and the content security policy allows
+ * only the one script, by its hash.
+ */
 function renderReportPage(
   { style, script }: ReturnType<Host['readPageAssets']>,
   { title, body, initialState, data }: ReportPage,

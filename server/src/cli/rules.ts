@@ -1,4 +1,4 @@
-/** `foretell rules`: all rules, for people and for programs. */
+/** `foretell rules`: lists all rules as text, Markdown or JSON. */
 
 import { pluralize } from '../core/format/words.ts'
 import { getRuleDocsUrl } from '../core/help/documentation-address.ts'

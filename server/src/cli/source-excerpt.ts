@@ -1,4 +1,4 @@
-/** A line of a file with carets under a place, cropped to the terminal and without secrets. */
+/** Code frames for the terminal: a source line with carets under a span, cropped to fit and with secrets redacted. */
 import { redactLine, redactLineInContext } from '../core/source/hidden-secret.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
@@ -6,7 +6,10 @@ import { getTextWidth, type Painter, sanitize } from './paint.ts'
 
 const maxLineLength = 20_000
 
-/** The line above, where it helps, the line itself, and carets. No line break at the end of lines. */
+/**
+ * Prints the line of a span with carets under it, after the previous line if that helps. The returned lines have no
+ * line breaks.
+ */
 export function printSourceExcerpt(
   span: Span,
   width: number,
@@ -46,15 +49,16 @@ export function printSourceExcerpt(
   }
 }
 
-/** Offsets in a line. */
+/** Offsets within a line. */
 interface LineRange {
   readonly start: number
   readonly end: number
 }
 
 /**
- * The part of a line around a place that fits: its text, the columns before the place, the columns of the place.
- * `whole`: the line without secrets, unless it is very long.
+ * Crops a line to the part around a range that fits in `maxWidth`. Returns the text, the number of columns before the
+ * range, and the width of the range. `redactedLine` is the whole line with secrets redacted, or undefined if the line
+ * is very long.
  */
 function cropLine(
   text: string,
@@ -64,7 +68,8 @@ function cropLine(
 ): { visibleText: string; caretOffset: number; caretWidth: number } {
   const isVeryLong = text.length > maxLineLength
   const offset = isVeryLong ? Math.max(0, start - 40) : 0
-  // Of a very long line only the part around the place is looked at, with enough before it to see the name of a secret.
+  // In a very long line, only the part around the range is redacted, with enough text before it to include the name of
+  // a secret.
   const scanStart = Math.max(0, offset - 4000)
   const redacted = redactedLine ?? redactLine(text.slice(scanStart, offset + 400)).slice(offset - scanStart)
   const expanded = expandTabs(redacted, start - offset, end - offset)
@@ -82,7 +87,7 @@ function cropLine(
   while (index < line.length && getTextWidth(visibleText + line[index]!) < maxWidth) visibleText += line[index++]!
   if (index < line.length || isVeryLong) visibleText += '…'
   const indent = getTextWidth(ellipsis + line.slice(cropStart, expanded.start))
-  // Carets stand under what is shown, the sign of the cut included.
+  // The carets extend only under the visible text, including the ellipsis.
   return {
     visibleText,
     caretOffset: indent,

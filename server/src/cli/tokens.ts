@@ -1,4 +1,4 @@
-/** `foretell tokens`: plans a ring. */
+/** `foretell tokens`: plans the tokens of a new ring. */
 
 import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
 import { formatPercent } from '../core/format/percent.ts'

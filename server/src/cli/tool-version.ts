@@ -1,3 +1,3 @@
-/** The version of this tool: the one of package.json, which a test compares. */
+/** The version of Foretell. A test checks that it matches package.json. */
 
 export const toolVersion = '0.1.0'

@@ -11,7 +11,7 @@ export function requireOk<T>(result: Result<T>): T {
   return result.value
 }
 
-/** An error that suggests the closest known name, or else lists the known names. */
+/** Creates an error that suggests the closest known name, or else lists the known names. */
 export function createUnknownNameError(kind: string, name: string, knownNames: Iterable<string>): UsageError {
   return new UsageError(formatUnknownName(kind, name, knownNames))
 }

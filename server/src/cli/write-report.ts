@@ -1,7 +1,7 @@
-/** Where a report goes: to standard output, or into the file that the operator names. */
+/** Writes a report to standard output, or to the file given by `--output-file`. */
 import type { Host } from './host.ts'
 
-/** Whether it could not be written; that is said. */
+/** Writes the report. If the file cannot be written, prints an error and returns true. */
 export function writeReport(text: string, outputFile: string | undefined, host: Host): boolean {
   if (outputFile === undefined) {
     host.write(text)

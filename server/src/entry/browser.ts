@@ -1,4 +1,7 @@
-/** The language server in a web worker: messages instead of pipes, files through the client. */
+/**
+ * Entry point of the language server in a web worker. It communicates by messages instead of pipes, and reads files
+ * through the client.
+ */
 import { BrowserMessageReader, BrowserMessageWriter, createConnection } from 'vscode-languageserver/browser'
 import { shouldReadFile } from '../core/syntax/file-kind.ts'
 import { serve } from '../lsp/serve.ts'

@@ -1,4 +1,4 @@
-/** The command line on Node: the host that `cli/` asks for, and the exit status. */
+/** Entry point of the command line on Node. It provides the host that `cli/` needs and sets the exit status. */
 
 import { realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -30,7 +30,7 @@ async function readStdin(): Promise<string> {
 
 const output: string[] = []
 
-/** Servers lie in files of their own, and write to the streams themselves. */
+/** Loads a server from its own bundle. Servers write to the standard streams directly. */
 function loadServer(file: string): unknown {
   getStdout()
   getStderr()
@@ -64,12 +64,12 @@ runCommandLine(process.argv.slice(2), host).then(
   },
   (error: unknown) => {
     process.exitCode = 2
-    // Its message is left out: it may quote a file.
+    // The error message is omitted, because it may quote a file.
     const { name, stack = '' } = error instanceof Error ? error : { name: 'unknown' }
     const frames = stack.split('\n').slice(1, 3).join('\n')
     getStderr().write(`foretell: this is a fault of Foretell itself, not of your files (${name})\n${frames}\n`)
   },
 )
 
-// All is written by then. Node would take its heap apart first, and wait for its compiler.
+// All output is written by then. Exiting explicitly keeps Node from tearing down its heap and waiting for its compiler.
 process.once('beforeExit', () => process.exit())

@@ -1,4 +1,6 @@
-/** Files through the client: for the browser and for virtual workspaces, where only the editor can read. */
+/**
+ * File access through the LSP client, for the browser and for virtual workspaces, where only the editor can read files.
+ */
 import type { Connection } from 'vscode-languageserver'
 import { fileNotFoundError } from '../core/source/source-file.ts'
 import { type ListFilesParams, listFilesRequest, type ReadFileParams, readFileRequest } from '../lsp/custom-requests.ts'
@@ -28,7 +30,7 @@ export function createClientFileAccess(
   }
   return {
     async listFiles(folder, scope = folder) {
-      // Two requests, so that source files cannot push configuration over the client's limit.
+      // Two requests, so that source files cannot push configuration files over the client's limit.
       const [configuration, candidates] = await Promise.all([
         list(scope, configFilesGlob),
         list(scope, schemaCandidatesGlob),
@@ -38,12 +40,12 @@ export function createClientFileAccess(
       ]
     },
     readFile: uri => read(uri, false),
-    // What foretell.yaml names lies below it, whatever the client is.
+    // A path that foretell.yaml references is below its folder, whichever client is used.
     readReferencedFile: async uri => (await read(uri, true)) ?? { text: '', readError: fileNotFoundError },
   }
 }
 
-/** Each file is a request to the editor, and often a download. */
+/** Each file costs a request to the editor, and often a download. */
 const maxCandidates = 1000
 const likelySchemaPathPattern = /cassandra|scylla|cql|schema|keyspace|migrat|database|\bdb\b/i
 

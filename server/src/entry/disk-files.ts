@@ -1,6 +1,8 @@
 /**
- * Files from the disk: what may matter by name, without the folders that git ignores, and without ignored files whose
- * name any program may use. Symbolic links met on the way are not followed.
+ * Finds and reads files on disk.
+ *
+ * A directory walk selects the files whose names may be relevant. It skips the folders that git ignores, and ignored
+ * files with generic names that any program may use. It does not follow symbolic links.
  */
 
 import { lstatSync, readdirSync, type Stats, statSync } from 'node:fs'
@@ -18,12 +20,15 @@ const skippedFolderNames = new Set(['.git', 'node_modules'])
 
 const toForwardSlashes = (path: string) => (sep === '/' ? path : path.replaceAll(sep, '/'))
 
-/** Path relative to `base`, with `/`. */
+/** Returns a path relative to `base`, with `/` separators. */
 export function relativePath(base: string, path: string): string {
   return toForwardSlashes(relative(base, resolve(base, path)))
 }
 
-/** The files of `paths` (relative to `workingFolder`), each named relative to `base`. Never throws. */
+/**
+ * Reads the files at `paths`, which are relative to `workingFolder`. The returned paths are relative to `base`. Never
+ * throws.
+ */
 export function readPaths(
   workingFolder: string,
   base: string,
@@ -40,7 +45,7 @@ export function readPaths(
     if (files.has(path)) return
     const result = readSourceFile(absolute, path)
     if (!result.ok) (result.error.isTooLarge ? unreadable : openErrors).push(result.error)
-    // Held only as long as it takes to see that it declares nothing: folders have many thousands of such files.
+    // Drop a file as soon as it is found to declare nothing: a folder can have many thousands of such files.
     else if (explicitFiles.has(path) || !isIrrelevantFile(result.value)) files.set(path, result.value)
   }
 
@@ -76,8 +81,8 @@ const noop = () => undefined
 const silentWalk: WalkCallbacks = { isExcluded: () => false, onError: noop, onSkipped: noop, onUnreadable: noop }
 
 /**
- * Every file at or below a path of a folder that may matter by name, as absolute paths: what a language server reads.
- * None where it could not be met on the way from the folder down.
+ * Lists the absolute paths of the files at or below `path` whose names may be relevant. These are the files that the
+ * language server reads. The list is empty if a walk from `folder` would not reach `path`.
  */
 export function listFiles(folder: string, path = folder): string[] {
   const root = resolve(folder)
@@ -95,7 +100,7 @@ export function listFiles(folder: string, path = folder): string[] {
   return [...walkFolder(current, ignoreFiles, silentWalk)]
 }
 
-/** Who is asked, and told, about what is met on the way; absolute paths. */
+/** The callbacks of a directory walk. All paths are absolute. */
 interface WalkCallbacks {
   readonly isExcluded: (path: string) => boolean
   readonly onError: (path: string, reason: string) => void
@@ -103,7 +108,10 @@ interface WalkCallbacks {
   readonly onUnreadable: (path: string, reason: string) => void
 }
 
-/** Absolute paths in order, without what git ignores, what is excluded, and symbolic links. */
+/**
+ * Yields the absolute paths of the files below a folder in order, skipping ignored files, excluded files and symbolic
+ * links.
+ */
 function* walkFolder(folder: string, ignoreFiles: readonly IgnoreFile[], walk: WalkCallbacks): Generator<string> {
   let entries: ReturnType<typeof readSortedEntries>
   try {
@@ -139,7 +147,7 @@ function addIgnoreFile(
   return ignoreFile ? [...ignoreFiles, ignoreFile] : ignoreFiles
 }
 
-/** What is met in a folder: a file or a folder itself, no link to one. */
+/** A directory entry. A symbolic link counts as neither a file nor a folder. */
 type DirectoryEntry = Pick<Stats, 'isDirectory' | 'isFile'> & { readonly name: string }
 
 function findSkipReason(
@@ -168,12 +176,15 @@ function statEntry(folder: string, name: string): DirectoryEntry | undefined {
   return stats && { name, isDirectory: () => stats.isDirectory(), isFile: () => stats.isFile() }
 }
 
-/** A name on Linux is any bytes; what is no UTF-8 cannot be asked for by its text. */
+/**
+ * Checks for a name that is not valid UTF-8. Linux allows any bytes in a name, but such a file cannot be opened by its
+ * decoded name.
+ */
 function hasUndecodableName(name: string, path: string): boolean {
   return name.includes('\ufffd') && lstatSync(path, { throwIfNoEntry: false }) === undefined
 }
 
-/** A file's text; `path` is what it is called. */
+/** Reads a file. `path` becomes the path of the result. */
 export function readSourceFile(absolute: string, path: string): Result<SourceFile, PathError> {
   try {
     return ok({ path, ...decodeFileText(readBytes(absolute), absolute) })
@@ -186,7 +197,10 @@ export function readSourceFile(absolute: string, path: string): Result<SourceFil
   }
 }
 
-/** As `Host` has it, of absolute paths. */
+/**
+ * Returns the reason why a path that foretell.yaml references must not be used, or undefined if it is allowed. Both
+ * arguments are absolute.
+ */
 export function validateConfiguredPath(folder: string, path: string): string | undefined {
   const error = validateInsideFolder(folder, path)
   if (error !== undefined || path === folder) return error
@@ -194,7 +208,10 @@ export function validateConfiguredPath(folder: string, path: string): string | u
   return stats && !stats.isFile() ? 'it is no plain file' : undefined
 }
 
-/** Why a path is not below a folder (both absolute): by its name, or by a link on the way. */
+/**
+ * Returns an error if a path is outside a folder, by its name or because it passes through a symbolic link. Both
+ * arguments are absolute.
+ */
 export function validateInsideFolder(folder: string, path: string): string | undefined {
   if (!isBelow(path, folder)) return 'it lies outside of the workspace'
   for (let current = path; current !== folder; current = dirname(current))
@@ -202,7 +219,7 @@ export function validateInsideFolder(folder: string, path: string): string | und
   return undefined
 }
 
-/** The folder (absolute) that a path is judged with, as `Host` has it. */
+/** Returns the absolute path of the workspace that a path is checked in, as specified by `Host`. */
 export function resolveWorkspaceRoot(workingFolder: string, path: string): string {
   const absolute = resolve(workingFolder, path)
   const configPath = findForetellFileAbove(workingFolder, path)
@@ -212,12 +229,12 @@ export function resolveWorkspaceRoot(workingFolder: string, path: string): strin
 }
 
 /**
- * The nearest foretell.yaml (absolute) in the folders above a path, up to the root of its repository; without one up to
- * the root of all.
+ * Finds the absolute path of the nearest foretell.yaml in the folders above a path. The search stops at the repository
+ * root or, outside a repository, at the file system root.
  */
 export function findForetellFileAbove(base: string, path: string): string | undefined {
   let folder = resolve(base, path)
-  // A file that is only on standard input is judged where it would be.
+  // A file that exists only on standard input is checked as if it were at its path.
   if (!isFolder(folder)) folder = dirname(folder)
   const limit = findRepositoryRoot(folder)
   for (;;) {
@@ -228,7 +245,7 @@ export function findForetellFileAbove(base: string, path: string): string | unde
   }
 }
 
-/** As `join`, of a resolved folder and one name: nothing is left to be normalised. */
+/** Like `join`, for a resolved folder and a single name, which need no normalization. */
 const joinName = (folder: string, name: string) => (folder.endsWith(sep) ? folder + name : folder + sep + name)
 
 function readSortedEntries(folder: string) {
@@ -241,7 +258,7 @@ function readIgnoreFile(folder: string): IgnoreFile | undefined {
   return result?.ok ? parseIgnoreFile(toForwardSlashes(folder), result.value.text) : undefined
 }
 
-/** The .gitignore files between the root of the repository and a folder in it, outermost first. */
+/** Reads the .gitignore files between the repository root and a folder in it, outermost first. */
 function readParentIgnoreFiles(folder: string): IgnoreFile[] {
   const root = findRepositoryRoot(folder)
   const ignoreFiles: IgnoreFile[] = []
@@ -276,7 +293,7 @@ export function isFolder(path: string): boolean {
   }
 }
 
-/** No link to one: a repository must not lead out of itself. */
+/** Checks for a regular file. Symbolic links are rejected, so that a repository cannot point outside itself. */
 function isRegularFile(path: string): boolean {
   try {
     return lstatSync(path).isFile()
@@ -285,7 +302,7 @@ function isRegularFile(path: string): boolean {
   }
 }
 
-/** What the system said, in words and without a machine's paths. */
+/** Describes a file system error without including any local path. */
 export function describeFileError(error: unknown): string {
   switch ((error as { code?: string } | null)?.code) {
     case 'ENOENT':
@@ -308,7 +325,10 @@ export function describeFileError(error: unknown): string {
   }
 }
 
-/** Which part of a path (relative to `root`, with `/`) git ignores, as the .gitignore files on the disk say. */
+/**
+ * Returns a function that tells whether git ignores a file itself or one of its folders, according to the .gitignore
+ * files on disk. The function takes a path relative to `root`, with `/` separators.
+ */
 export function createIgnoreMatcher(root: string): (path: string) => 'folder' | 'file' | undefined {
   const ignoreFiles = new Map<string, readonly IgnoreFile[]>([['', addIgnoreFile([], root, true)]])
   const ignoredFolders = new Map<string, boolean>([['', false]])
@@ -332,7 +352,7 @@ export function createIgnoreMatcher(root: string): (path: string) => 'folder' | 
   }
 }
 
-/** Whether the walk through a folder would not meet a file there, by its path alone. */
+/** Checks, from the path alone, whether a directory walk would skip a file. */
 export function isSkippedByWalk(path: string, findIgnoredPart: ReturnType<typeof createIgnoreMatcher>): boolean {
   const names = path.split('/')
   const ignored = findIgnoredPart(path)

@@ -1,11 +1,13 @@
 /**
- * The text in the bytes of a file. UTF-8; YAML as SnakeYAML takes it: without a byte order mark, and as UTF-16 where
- * the mark says so. Other programs read a mark as a part of the first line.
+ * Reads, decodes and encodes the contents of files.
+ *
+ * Files are UTF-8. YAML is decoded as SnakeYAML does it: a byte order mark (BOM) is removed, and it can select UTF-16.
+ * Other programs read a BOM as part of the first line.
  */
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
 import type { SourceFile } from '../core/source/source-file.ts'
 
-/** Bytes; a bigger file is no configuration. */
+/** In bytes. A larger file is not a configuration file. */
 export const maxFileSize = 128 * 2 ** 20
 
 export type FileText = Omit<SourceFile, 'path'>
@@ -13,7 +15,7 @@ export type FileText = Omit<SourceFile, 'path'>
 const byteOrderMarks = { utf8: [0xef, 0xbb, 0xbf], littleEndian: [0xff, 0xfe], bigEndian: [0xfe, 0xff] } as const
 type ByteOrderMark = keyof typeof byteOrderMarks
 
-/** What is no UTF-8 becomes U+FFFD, and it is said where. */
+/** Decodes a file. Invalid UTF-8 becomes U+FFFD, and the offset of its first occurrence is recorded. */
 export function decodeFileText(bytes: Buffer, path: string): FileText {
   const bom = detectByteOrderMark(bytes, path)
   const body = bom ? bytes.subarray(byteOrderMarks[bom].length) : bytes
@@ -23,7 +25,7 @@ export function decodeFileText(bytes: Buffer, path: string): FileText {
   return invalidUtf8Offset === undefined ? { text } : { text, invalidUtf8Offset }
 }
 
-/** A text in the encoding that the file had before, with its mark. */
+/** Encodes a text with the encoding and BOM of the file's previous contents. */
 export function encodeFileText(text: string, previousBytes: Buffer, path: string): Buffer {
   const bom = detectByteOrderMark(previousBytes, path)
   const body = bom && bom !== 'utf8' ? convertByteOrder(Buffer.from(text, 'utf16le'), bom) : Buffer.from(text, 'utf8')
@@ -37,12 +39,12 @@ function detectByteOrderMark(bytes: Buffer, path: string): ByteOrderMark | undef
   )
 }
 
-/** There and back. */
+/** Converts between the BOM's byte order and little-endian, in either direction. */
 function convertByteOrder(bytes: Buffer, bom: 'littleEndian' | 'bigEndian'): Buffer {
   return bom === 'littleEndian' ? bytes : Buffer.from(bytes.subarray(0, bytes.length & ~1)).swap16()
 }
 
-/** Offset in the text of the first U+FFFD that the bytes do not have themselves. */
+/** Finds the offset of the first U+FFFD in the text that is not literally encoded in the bytes. */
 function findInvalidUtf8(bytes: Buffer, text: string): number | undefined {
   let byteOffset = 0
   let searchStart = 0
@@ -55,7 +57,7 @@ function findInvalidUtf8(bytes: Buffer, text: string): number | undefined {
   return undefined
 }
 
-/** The bytes of a file or a pipe. Throws what the system says, and `EFBIG` for what is too big or has no end. */
+/** Reads all bytes of a file or pipe. Throws system errors, and `EFBIG` if the input is too large or endless. */
 export function readBytes(path: string): Buffer {
   const descriptor = openSync(path, 'r')
   try {
@@ -72,7 +74,7 @@ export function readBytes(path: string): Buffer {
   }
 }
 
-/** Most files end in it: asking the system for their sizes first would cost as much again. */
+/** Most files fit in this buffer. Querying their sizes first would double the cost. */
 const readBuffer = Buffer.allocUnsafe(1 << 16)
 
 function readChunk(descriptor: number): Buffer {

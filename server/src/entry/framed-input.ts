@@ -1,10 +1,12 @@
 /**
- * Standard input as the protocol frames it. The library waits for ever behind a header without a length; here such
- * input ends the server, and the editor starts it anew.
+ * Validates the LSP message framing on standard input.
+ *
+ * The LSP library waits forever after a header without a length. Here such input stops the server instead, and the
+ * editor restarts it.
  */
 import { type Readable, Transform } from 'node:stream'
 
-/** A header is two short lines. */
+/** A valid header is two short lines. */
 const maxHeaderLength = 4096
 
 export function validateFraming(input: Readable): Readable {
@@ -34,7 +36,7 @@ export function validateFraming(input: Readable): Readable {
   return input.pipe(validator)
 }
 
-/** Undefined while the header is not whole. */
+/** Parses the Content-Length of a header. Returns undefined while the header is incomplete. */
 function parseContentLength(header: Buffer): number | 'malformed' | undefined {
   const end = header.indexOf('\r\n\r\n')
   const text = header.toString('latin1', 0, end < 0 ? Math.min(header.length, maxHeaderLength) : end)

@@ -1,6 +1,8 @@
 /**
- * Files of a Git revision that an operator names, from the repository's objects: the working tree is not touched, and
- * nothing runs that a repository could bring: no hook, no filter, no textconv, no fetch.
+ * Reads the files of a Git revision from the repository's objects.
+ *
+ * The working tree is not touched, and nothing that a repository could configure is run: no hooks, filters, textconv or
+ * fetches.
  */
 
 import { spawnSync } from 'node:child_process'
@@ -11,11 +13,14 @@ import type { SourceFile } from '../core/source/source-file.ts'
 import { decodeFileText, maxFileSize } from './file-text.ts'
 
 export interface GitRevision {
-  /** The folder of the repository, absolute. */
+  /** The absolute path of the repository. */
   readonly root: string
-  /** Objects of plain files, by path from the root with `/`. Links and submodules are left out. */
+  /**
+   * The object ids of regular files, by path from the root with `/` separators. Symbolic links and submodules are
+   * omitted.
+   */
   readonly objects: ReadonlyMap<string, string>
-  /** Texts of files, in the order asked for; a reason where there is none. */
+  /** Reads files in the given order. A file whose contents are unavailable gives an error. */
   readonly read: (paths: readonly string[]) => readonly Result<SourceFile, PathError>[]
 }
 
@@ -36,7 +41,7 @@ export function openGitRevision(folder: string, name: string): Result<GitRevisio
 
 const toTrimmedText = (output: Buffer) => output.toString('utf8').trim()
 
-/** `100644 blob ID<tab>PATH`; anything but a plain file is left out. */
+/** Parses rows of the form `100644 blob ID<tab>PATH`, keeping only regular files. */
 function parseTreeListing(listing: string): ReadonlyMap<string, string> {
   return new Map(
     listing.split('\0').flatMap(row => {
@@ -67,7 +72,7 @@ function readObjects(
 const splitRows = (output: Buffer | 'no git' | undefined) =>
   output && output !== 'no git' ? output.toString('latin1').split('\n') : []
 
-/** `ID blob SIZE<newline>BYTES<newline>`, again and again. */
+/** Parses repeated records of the form `ID blob SIZE<newline>BYTES<newline>`. */
 function parseBatchOutput(output: Buffer | 'no git' | undefined): ReadonlyMap<string, Buffer> {
   const blobs = new Map<string, Buffer>()
   if (!output || output === 'no git') return blobs
@@ -86,11 +91,11 @@ function parseBatchOutput(output: Buffer | 'no git' | undefined): ReadonlyMap<st
   return blobs
 }
 
-/** What git prints; undefined where it fails. */
+/** Runs git and returns its standard output, or undefined if it fails. */
 function runGit(folder: string, args: readonly string[], input = ''): Buffer | 'no git' | undefined {
   const { status, stdout, error } = spawnSync('git', ['-C', folder, ...args], {
     input,
-    // Windows looks for a program in the working directory first, which may be a stranger's repository.
+    // Windows looks for a program in the working directory first, which may be an untrusted repository.
     cwd: dirname(process.execPath),
     env: buildGitEnvironment(),
     maxBuffer: 2 ** 31 - 1,
@@ -100,7 +105,10 @@ function runGit(folder: string, args: readonly string[], input = ''): Buffer | '
   return status === 0 ? stdout : undefined
 }
 
-/** Without what a hook that runs this has set for its own repository, and without any way to the network. */
+/**
+ * Builds the environment for git. It disables all network access, and drops the variables that a calling Git hook has
+ * set for its own repository.
+ */
 function buildGitEnvironment(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(([name]) => !name.startsWith('GIT_') || name.startsWith('GIT_CONFIG'))
   return {

@@ -1,4 +1,4 @@
-/** The command line's host for whom a folder was given and nothing else: it reads below that, and writes nowhere. */
+/** A read-only command line host that is confined to one folder. The MCP server runs its commands with it. */
 
 import { resolve } from 'node:path'
 import type { Host, PathError } from '../cli/host.ts'
@@ -7,7 +7,10 @@ import { err } from '../core/control-flow/result.ts'
 import { validateInsideFolder } from './disk-files.ts'
 import { createNodeHost } from './node-host.ts'
 
-/** Runs a command line that reads below `root` (absolute, without links), and keeps what it writes. */
+/**
+ * Returns a function that runs a CLI command and captures its output. The command can read only below `root`, which
+ * must be an absolute path without symbolic links.
+ */
 export const createSandboxedRunner = (root: string) => async (argv: readonly string[]) => {
   let output = ''
   let errorOutput = ''

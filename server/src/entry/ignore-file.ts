@@ -1,10 +1,16 @@
-/** .gitignore as git reads it: the last pattern that matches decides. Linear in pattern times path. */
+/**
+ * Parser and matcher for .gitignore files. As in git, the last matching pattern decides. Matching time is proportional
+ * to the pattern length times the path length.
+ */
 
 import { trimEndChars } from '../core/strings/text-ends.ts'
 import { matchesWildcards } from '../core/strings/wildcards.ts'
 
 export interface IgnoreFile {
-  /** The folder it lies in, with `/`, absolute or relative like the paths it is asked about. */
+  /**
+   * The folder that contains the file, with `/` separators. It is absolute or relative, like the paths that are
+   * matched.
+   */
   readonly folder: string
   readonly patterns: readonly IgnorePattern[]
 }
@@ -12,7 +18,7 @@ export interface IgnoreFile {
 interface IgnorePattern {
   readonly negated: boolean
   readonly foldersOnly: boolean
-  /** Segments; `**` stands for any number of them. */
+  /** The path segments. `**` matches any number of segments. */
   readonly segments: readonly string[]
 }
 
@@ -33,7 +39,7 @@ export function parseIgnoreFile(folder: string, text: string): IgnoreFile {
   return { folder, patterns }
 }
 
-/** Whether a path is ignored by the files that lie above it, outermost first. */
+/** Checks whether a path is ignored. `ignoreFiles` are the files in its parent folders, outermost first. */
 export function isIgnored(path: string, isFolder: boolean, ignoreFiles: readonly IgnoreFile[]): boolean {
   for (let i = ignoreFiles.length - 1; i >= 0; i--) {
     const { folder, patterns } = ignoreFiles[i]!
@@ -71,12 +77,12 @@ function matchesSegments(pattern: readonly string[], path: readonly string[]): b
   return patternIndex === pattern.length
 }
 
-/** `*`, `?`, `[…]` and `\` within one segment. */
+/** Matches one segment against a pattern with `*`, `?`, `[…]` and `\`. */
 function matchesSegment(pattern: string, segment: string): boolean {
   return matchesWildcards(pattern, segment, (offset, character) => matchCharacter(pattern, offset, character))
 }
 
-/** How many characters of the pattern match this one; 0 when they do not. */
+/** Returns the number of pattern characters at `offset` that match the character, or 0 if they do not match. */
 function matchCharacter(pattern: string, offset: number, character: string): number {
   const token = pattern[offset]!
   if (token === '?') return 1

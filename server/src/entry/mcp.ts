@@ -1,8 +1,11 @@
-/** Tools for agents over standard input and output. The command line answers them: this file has the protocol only. */
+/**
+ * Entry point of the MCP server, which offers tools to agents over standard input and output. This bundle has only the
+ * protocol, and the command line handles the tool calls.
+ */
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
 import { type CommandResult, createMcpServer } from '../mcp/serve-tools.ts'
 
-/** Serves until the client leaves; `ask` runs the words of a command line. */
+/** Serves requests until the client disconnects. `runCommand` runs a CLI command with the given arguments. */
 export async function serveTools(
   version: string,
   runCommand: (argv: readonly string[]) => Promise<CommandResult>,

@@ -1,4 +1,4 @@
-/** The command line's host on Node: the disk, seen from a working directory, and today's date. */
+/** The command line's host on Node: file access relative to a working directory, and the current date. */
 
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
@@ -18,7 +18,10 @@ import { replaceFile } from './replace-file.ts'
 import { createRevisionHosts } from './revision-host.ts'
 import { today } from './today.ts'
 
-/** What is not the disk: where a process reads from and writes to. */
+/**
+ * The parts of a host that belong to the process rather than the file system: its standard streams and the servers that
+ * use them.
+ */
 export type ProcessIo = Pick<
   Host,
   'write' | 'writeStderr' | 'terminal' | 'readStdin' | 'startLanguageServer' | 'startMcpServer'

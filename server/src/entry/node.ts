@@ -1,5 +1,6 @@
 /**
- * The language server on Node, over standard input and output (`--stdio`) or the pipe of the process that started it.
+ * Entry point of the language server on Node. It communicates over standard input and output (`--stdio`) or over a pipe
+ * to its parent process.
  */
 
 import { lstatSync, mkdtempSync, writeFileSync } from 'node:fs'
@@ -48,7 +49,7 @@ function readRegularFile(uri: string): FileText {
   }
 }
 
-/** For pages that are shown; only the user can read it. */
+/** The temporary folder for the pages that the editor opens. Only the current user can read it. */
 const getPageFolder = lazy(() => mkdtempSync(join(tmpdir(), 'foretell-')))
 
 async function savePage(name: string, text: string): Promise<string | undefined> {
@@ -71,7 +72,7 @@ async function readRevision(folder: string, revision: string): Promise<Result<Re
   }
 }
 
-// Without a word about the transport: what editors expect of a server that is started plainly.
+// Without a transport argument the server uses standard input and output, as editors expect.
 const otherTransports = ['--node-ipc', '--socket', '--pipe']
 const usesStdio = !process.argv.some(argument => otherTransports.some(transport => argument.startsWith(transport)))
 

@@ -1,13 +1,16 @@
 /**
- * Writing a file whole or not at all: the text goes into a file beside it, which then takes its place. What somebody
- * else wrote meanwhile is not lost.
+ * Atomic file replacement. The text is written to a temporary file in the same folder, which is then renamed. Changes
+ * that another process made in the meantime are not overwritten.
  */
 import { chmodSync, lstatSync, readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { describeFileError } from './disk-files.ts'
 import { decodeFileText, encodeFileText } from './file-text.ts'
 
-/** Why it was not written; undefined when it was. With `before` only a file that still holds that text is replaced. */
+/**
+ * Replaces a file. Returns an error message, or undefined on success. With `expectedText`, the file is replaced only if
+ * it still contains that text.
+ */
 export function replaceFile(path: string, text: string, expectedText?: string): string | undefined {
   try {
     const target = pathExists(path) ? realpathSync(path) : path
@@ -17,7 +20,7 @@ export function replaceFile(path: string, text: string, expectedText?: string): 
     const bytes = oldBytes ? encodeFileText(text, oldBytes, target) : text
     const stats = pathExists(target) ? statSync(target) : undefined
     if (stats && !stats.isFile()) {
-      // A terminal or a pipe, such as /dev/stdout: nothing can take its place.
+      // A terminal or pipe, such as /dev/stdout, cannot be replaced by renaming.
       writeFileSync(target, bytes)
       return undefined
     }

@@ -1,6 +1,7 @@
 /**
- * A Git revision as the command line's host sees a disk: the same folders, with the files that they had. What git
- * ignores is in no revision, and counts as it is now.
+ * A command line host that presents a Git revision as a file system, with the same folders and the files that they had.
+ *
+ * Files that git ignores are in no revision, so their current contents are used.
  */
 
 import { join, resolve } from 'node:path'
@@ -14,10 +15,10 @@ import { fileMentionsSchema } from './schema-scan.ts'
 
 type FileResult = Result<SourceFile, PathError>
 
-/** What a revision has below a folder, and what git ignores there now. */
+/** The files of a revision below a folder, and the files that git currently ignores there. */
 interface RevisionContents {
   readonly revision: GitRevision
-  /** By path from the repository's root. */
+  /** By path from the repository root. */
   readonly texts: ReadonlyMap<string, FileResult>
   readonly ignored: ReadonlyMap<string, SourceFile>
 }
@@ -44,7 +45,7 @@ function loadRevision(name: string, folder: string): Result<RevisionContents> {
 
 const candidatesPerBatch = 2000
 
-/** In batches, so that the source code of a large repository is never in memory at once. */
+/** Reads in batches, so that the source code of a large repository is never in memory all at once. */
 function* readSchemaCandidates(revision: GitRevision, paths: readonly string[]): Generator<FileResult> {
   for (let start = 0; start < paths.length; start += candidatesPerBatch)
     for (const result of revision.read(paths.slice(start, start + candidatesPerBatch))) {
@@ -54,7 +55,7 @@ function* readSchemaCandidates(revision: GitRevision, paths: readonly string[]):
     }
 }
 
-/** The files have absolute paths. */
+/** Reads the files below a folder at a revision. The returned files have absolute paths. */
 export function readFilesAtRevision(name: string, folder: string): Result<readonly SourceFile[]> {
   const loaded = loadRevision(name, folder)
   if (!loaded.ok) return loaded
@@ -65,7 +66,10 @@ export function readFilesAtRevision(name: string, folder: string): Result<readon
   return ok([...files, ...ignored.values()].map(file => ({ ...file, path: join(revision.root, file.path) })))
 }
 
-/** `now` sees the folder as it is. */
+/**
+ * Creates the hosts for comparing a revision with the working tree. `currentHost` reads the folder in its current
+ * state.
+ */
 export function createRevisionHosts(name: string, folder: string, currentHost: Host): Result<ComparisonHosts> {
   const loaded = loadRevision(name, folder)
   if (!loaded.ok) return loaded
@@ -122,7 +126,7 @@ export function createRevisionHosts(name: string, folder: string, currentHost: H
   }
   const after: Host = {
     ...currentHost,
-    // Of what the revision does not tell nothing is said.
+    // Leave out the files whose contents at the revision are unavailable, so that nothing is reported about them.
     readPaths: (root, paths, exclude) => {
       const result = currentHost.readPaths(root, paths, exclude)
       const isKnown = (path: string) => !missingPaths.has(relativePath(folder, resolve(folder, root, path)))
@@ -132,7 +136,7 @@ export function createRevisionHosts(name: string, folder: string, currentHost: H
   return ok({ before, after, missing })
 }
 
-/** Files that the disk has, git ignores and the revision does not have, by path from the repository's root. */
+/** Reads the files on disk that git ignores and that the revision lacks, by path from the repository root. */
 function readIgnoredFiles(
   folder: string,
   { root, objects }: GitRevision,

@@ -5,7 +5,10 @@ import { candidatePrefixLength, mentionsSchema } from '../core/syntax/file-kind.
 
 const getBuffer = lazy(() => Buffer.allocUnsafe(candidatePrefixLength))
 
-/** False for a file that cannot be read: nothing suggests that it has to do with Cassandra. */
+/**
+ * Checks whether a file mentions a schema. Returns false for an unreadable file, because nothing suggests that it is
+ * related to Cassandra.
+ */
 export function fileMentionsSchema(path: string): boolean {
   let descriptor: number | undefined
   try {

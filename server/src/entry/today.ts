@@ -1,6 +1,6 @@
-/** The date by which suppressions expire, for the hosts that run on Node. */
+/** The current date for hosts that run on Node. It determines which suppressions have expired. */
 
-/** `YYYY-MM-DD` where the operator is. */
+/** Returns the date in the user's time zone, as `YYYY-MM-DD`. */
 export function today(): string {
   const now = new Date()
   return `${now.getFullYear()}-${String(now.getMonth() + 1).padStart(2, '0')}-${String(now.getDate()).padStart(2, '0')}`

@@ -1,6 +1,8 @@
 /**
- * `import { analyse } from 'foretell'`: files in, findings and answers out, wherever JavaScript runs. It reads no disk
- * and opens no connection. Every answer is what the command line prints with `--format json`.
+ * Library entry point: `import { analyse } from 'foretell'`.
+ *
+ * Takes files and returns findings and reports, in any JavaScript runtime. It does not access the disk or the network.
+ * Every result is what the command line prints with `--format json`.
  */
 
 import { buildCheckReport, type CheckReport } from '../cli/print-json.ts'
@@ -21,15 +23,21 @@ import { today } from '../entry/today.ts'
 
 /** One file of a workspace. */
 export interface File {
-  /** Relative to the workspace, with `/`. Folders and names tell what a file is and whose. */
+  /**
+   * Relative to the workspace, with `/` separators. The path determines the type of the file and the node that it
+   * belongs to.
+   */
   readonly path: string
   readonly text: string
 }
 
 export interface Options {
-  /** Judge for this release: a line such as `5.0`, or a patch level. Without it the files tell. */
+  /**
+   * The Cassandra version to assume: a series such as `5.0`, or a patch version. By default it is inferred from the
+   * files.
+   */
   readonly cassandra?: string
-  /** `YYYY-MM-DD`: suppressions expire by it. Today without it. */
+  /** The date, as `YYYY-MM-DD`, that determines which suppressions have expired. Defaults to the current date. */
   readonly today?: string
 }
 
@@ -37,15 +45,21 @@ export type { CheckReport, FailureReport, FailureRequest, NodesReport, Resilienc
 
 export interface Analysis {
   readonly check: CheckReport
-  /** What was recognised; with the values of these settings of cassandra.yaml, nested ones dotted. */
+  /**
+   * Lists the clusters, nodes and keyspaces that were found, with the values of the given cassandra.yaml settings. Use
+   * dots for nested settings.
+   */
   nodes(settings?: readonly string[]): NodesReport
-  /** What still works once something is lost. Throws a RangeError for a name that does not exist. */
+  /** Reports which requests succeed during a failure. Throws a RangeError for an unknown name. */
   simulate(request: FailureRequest): FailureReport
-  /** The smallest losses that break each keyspace. Throws a RangeError for a name that does not exist. */
+  /** Reports the smallest failures that make each keyspace unavailable. Throws a RangeError for an unknown name. */
   resilience(request?: ResilienceRequest): ResilienceReport
 }
 
-/** Judges files as one workspace. Throws a RangeError for a release that is not known; no text makes it throw. */
+/**
+ * Analyzes files as one workspace. Throws a RangeError for an unknown Cassandra version, but never because of a file's
+ * contents.
+ */
 export function analyse(files: Iterable<File>, options: Options = {}): Analysis {
   const version = options.cassandra === undefined ? undefined : parseVersion(options.cassandra)
   if (options.cassandra !== undefined && !version)

@@ -1,6 +1,8 @@
 /**
- * How every request is answered: with what a feature says of the file or of the workspace, and with nothing when the
- * file is not judged or the feature fails. What fails is logged by name and place, never with the text of a file.
+ * Common wrapper for LSP request handlers.
+ *
+ * It gives a handler its document or session, and responds with a fallback value if the document is not analyzed or the
+ * handler throws. Errors are logged by name and stack frames, never with the text of a file.
  */
 import {
   type CancellationToken,
@@ -21,44 +23,48 @@ import { fromRange } from './from-lsp.ts'
 import { encodePositions, type LineLookup, type PositionEncoding, toUtf16Position } from './position-units.ts'
 import { findRequestContext, type RequestContext, type Session } from './session.ts'
 
-/** What a client asks of a file, often of a place in it. */
+/** The parameters of a request about a document, often with a position or range in it. */
 export interface DocumentParams {
   readonly textDocument: { readonly uri: string }
   readonly position?: Position
   readonly range?: Range
 }
 
-/** The file of a request, and the place that it names: without one the file's beginning. */
+/** The document of a request, with the requested offset and range. Both default to the start of the file. */
 export interface DocumentContext extends RequestContext {
   readonly path: string
   readonly offset: number
   readonly range: Span
 }
 
+/**
+ * Runs request handlers. In each method, `label` names the request in the log, and `fallback` is the response if the
+ * handler throws.
+ */
 export interface RequestRunner {
-  /** About one file. */
+  /** Runs a handler for one document. */
   withDocument<A>(label: string, params: DocumentParams, fallback: A, handler: (context: DocumentContext) => A): A
-  /** The rest of something that was answered before. */
+  /** Runs a handler that resolves an item of an earlier response. */
   withFallback<A>(label: string, fallback: A, handler: () => A): A
-  /** About the whole workspace. */
+  /** Runs a handler for the whole workspace. */
   withSession<A>(label: string, fallback: A, handler: (session: Session) => A): A
-  /** About the whole workspace, in slices: other requests are answered between them, and it can be cancelled. */
+  /** Runs a handler for the whole workspace as a cancellable task. Other requests are handled between its steps. */
   withProgress<A>(label: string, fallback: A, request: TaskRequest<A>): Promise<A>
   getCapabilities(): ClientCapabilities | undefined
   getEncoding(): PositionEncoding
-  /** The client has the commands of our extension. */
+  /** Whether the client implements the commands of the Foretell extension. */
   hasClientCommands(): boolean
   getSettings(): ClientSettings | undefined
 }
 
 export interface TaskRequest<A> {
-  /** The client's parameters: they may hold a token for progress. */
+  /** The request parameters, which may contain a progress token. */
   readonly params: unknown
   readonly token: CancellationToken
   readonly handler: (session: Session) => Task<A>
 }
 
-/** What is known of the client, once it has said so. */
+/** The state of the client, which is known after `initialize`. */
 export interface ClientState {
   readonly session: Session | undefined
   readonly capabilities: ClientCapabilities | undefined
@@ -66,14 +72,14 @@ export interface ClientState {
   readonly encoding: PositionEncoding
 }
 
-/** `known` is asked anew with every request. */
+/** Creates the runner for a connection. `getClient` is called again for every request. */
 export function createRequestRunner(connection: Connection, getClient: () => ClientState): RequestRunner {
   const runSafely = <A>(label: string, fallback: A, handler: (session: Session) => A, uri?: string): A => {
     const session = requireSession(getClient())
     try {
       return encodePositions(getClient().encoding, handler(session), createLineLookup(session), uri)
     } catch (error) {
-      // A refusal with its reason is an answer.
+      // A `ResponseError` is a deliberate rejection, and is sent to the client.
       if (error instanceof ResponseError) throw error
       logError(connection, label, error)
       return fallback
@@ -81,7 +87,7 @@ export function createRequestRunner(connection: Connection, getClient: () => Cli
   }
   return {
     withDocument(label, params, fallback, handler) {
-      // Anybody may send anything.
+      // The parameters are untrusted.
       const rawUri: unknown = params.textDocument?.uri
       const uri = typeof rawUri === 'string' ? rawUri : ''
       const handleDocument = (session: Session) => {
@@ -145,7 +151,7 @@ function createDocumentContext(
   }
 }
 
-/** Lines of the files as they are judged now. */
+/** Returns a function that looks up lines in the current text of the files. */
 export function createLineLookup(session: Session): LineLookup {
   return (uri, line) => {
     const file = findRequestContext(session, uri)?.file
@@ -153,7 +159,7 @@ export function createLineLookup(session: Session): LineLookup {
   }
 }
 
-/** Between the first message and the last but one; before and after the protocol wants an error. */
+/** Returns the session. Before `initialize` and after `shutdown`, the protocol requires an error response instead. */
 function requireSession({ session }: ClientState): Session {
   if (!session) throw new ResponseError(ErrorCodes.ServerNotInitialized, 'the server is not initialized')
   if (session.stopped) throw new ResponseError(ErrorCodes.InvalidRequest, 'the server is shut down')
@@ -174,7 +180,7 @@ async function runWithProgress<A>(
       const step = task.next()
       if (step.done) return step.value
       progress.report(step.value)
-      // Messages that came meanwhile are read now: a cancellation, or what somebody types.
+      // Yield to the event loop to process pending messages, such as a cancellation or an edit.
       await new Promise<void>(resolve => void session.host.schedule(0, resolve))
       if (token.isCancellationRequested) throw new ResponseError(LSPErrorCodes.RequestCancelled, 'cancelled')
     }
@@ -192,7 +198,7 @@ export function logError(connection: Connection, label: string, error: unknown):
   connection.console.error(`${label}: ${describeErrorLocation(error)}`)
 }
 
-/** Class and place of an error. Not its message: that may quote a file. */
+/** Describes an error by its name and stack frames. The message is omitted, because it may quote a file. */
 function describeErrorLocation(error: unknown): string {
   if (!(error instanceof Error)) return 'unknown error'
   const frames = (error.stack ?? '').split('\n').filter(line => /^\s+at /.test(line))

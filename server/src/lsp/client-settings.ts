@@ -1,11 +1,11 @@
-/** The few settings that a user has in the editor. Foreign data: anything unexpected means the default. */
+/** The user's editor settings. They are untrusted input, so an unexpected value falls back to the default. */
 import { type CassandraVersion, parseVersion } from '../core/catalog/release.ts'
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { isRecord } from './from-lsp.ts'
 import type { WorkspaceRoot } from './uri-paths.ts'
 
 export interface ClientSettings {
-  /** `foretell.cassandraRelease`: missing when it is to be found from the files. */
+  /** From `foretell.cassandraRelease`. Not set if the version should be inferred from the files. */
   readonly versionOverride?: CassandraVersion
   readonly codeLenses: boolean
   readonly inlayHints: boolean
@@ -13,13 +13,13 @@ export interface ClientSettings {
 
 export interface SettingsByFolder {
   readonly settings: ClientSettings
-  /** Of folders that have their own: by address. */
+  /** The settings of the workspace folders that have their own, by URI. */
   readonly folderSettings: ReadonlyMap<string, ClientSettings>
 }
 
 export const defaultSettings: ClientSettings = { codeLenses: true, inlayHints: true }
 
-/** Reads the answer to `workspace/configuration` for the section `foretell`. */
+/** Parses the response to `workspace/configuration` for the section `foretell`. */
 export function parseSettings(section: unknown): ClientSettings {
   if (!isRecord(section)) return defaultSettings
   const version = typeof section.cassandraRelease === 'string' ? parseVersion(section.cassandraRelease) : undefined
@@ -34,7 +34,7 @@ function isEnabled(value: unknown): boolean {
   return value !== false && !(isRecord(value) && value.enabled === false)
 }
 
-/** What the settings say of the release, for the paths of the workspace. */
+/** Converts the version settings to workspace options, with an override for each folder that has its own settings. */
 export function toVersionOptions(
   state: SettingsByFolder & { readonly roots: readonly WorkspaceRoot[] },
 ): WorkspaceOptions {

@@ -1,4 +1,7 @@
-/** Answers the request for the tree of clusters: cluster › datacenter › rack › node › files, and its keyspaces. */
+/**
+ * Handler for `foretell/clusterTree`. The tree is cluster › datacenter › rack › node › files, with the keyspaces under
+ * their cluster.
+ */
 
 import type { CassandraVersion } from '../core/catalog/release.ts'
 import { pluralize } from '../core/format/words.ts'

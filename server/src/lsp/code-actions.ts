@@ -1,6 +1,6 @@
 /**
- * Code actions: fixes of the findings at a place, ways to suppress them, their rule's page, and all safe fixes of a
- * file at once.
+ * Code actions: quick fixes and suppressions for the findings in a range, links to their rules' documentation, and an
+ * action that applies all safe fixes in a file.
  */
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
 import { collectSafeFixEdits, getQuickFixes, getSuppressionActions } from '../core/editor/quick-fix.ts'
@@ -9,7 +9,7 @@ import type { Span } from '../core/source/span.ts'
 import type { RequestContext } from './session.ts'
 import { toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'
 
-/** `explain`: the client has the command `foretell.explainRule`. */
+/** Lists the code actions for a range. `canExplain` says whether the client has the command `foretell.explainRule`. */
 export function getCodeActions(
   { findings, snapshot, file, toUri }: RequestContext,
   range: Span,

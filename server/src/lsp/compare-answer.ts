@@ -1,6 +1,8 @@
 /**
- * What the workspace's edits since a revision do to running clusters: a page, a tree, lenses, and diagnostics of their
- * own beside those of the files as they are.
+ * Handler for `foretell/compare`, which shows how the edits since a revision affect running clusters.
+ *
+ * The response has a Markdown page, a tree, code lenses, and diagnostics that are separate from those of the current
+ * files.
  */
 
 import { buildChangeLenses } from '../core/change-review/change-lenses.ts'
@@ -20,7 +22,9 @@ import { createRoots, uriToPath } from './uri-paths.ts'
 
 export const emptyCompareResponse: CompareResponse = { markdown: '', verdict: '', files: [], groups: [], lenses: [] }
 
-/** Reads what is compared with from now on; a text says why it cannot be, and then the base stays as it was. */
+/**
+ * Loads the base revision for subsequent comparisons. On failure, returns an error message and keeps the previous base.
+ */
 export async function loadBase(session: Session, { base, folder, again }: CompareParams): Promise<string | undefined> {
   if (base === undefined) return void setBase(session, undefined)
   if (again && session.base?.name === base) return undefined
@@ -63,10 +67,10 @@ export function compareWithBase(session: Session): CompareResponse {
   const snapshot = getCurrentSnapshot(session)
   const report = buildChangeReport(base.workspace.snapshot(), snapshot, host.today())
   const groups = groupChanges(report)
-  // Lines of the base are other ones now.
+  // A span in the base's text of a file does not match the current lines.
   const isInCurrentText = ({ file }: Span) => snapshot.parsed.get(file.path)?.file.text === file.text
   const findLocation = (span: Span) => (isInCurrentText(span) ? toLocation(span, main.toUri) : undefined)
-  // Findings of the files as they are have their own diagnostics already.
+  // Findings about the current state are already published as ordinary diagnostics.
   const changeFindings = report.added.filter(({ rule, span }) => rule.startsWith('change/') && isInCurrentText(span))
   return {
     markdown: renderChangeMarkdown(report, path => path),

@@ -1,6 +1,8 @@
 /**
- * A list of completions as small as its client lets it be: what all items share is said once, and of a very long list
- * only what fits the letters that are typed. The client asks again with the next letter.
+ * Builds a completion list that is as small as the client's capabilities allow.
+ *
+ * A range that all items share is sent once. A very long list is filtered by the typed text and marked as incomplete,
+ * so that the client requests it again after the next character.
  */
 import type { ClientCapabilities, CompletionItem, CompletionList } from 'vscode-languageserver'
 import type * as editor from '../core/editor/editor-types.ts'
@@ -9,7 +11,10 @@ import { getSpanText } from '../core/source/span.ts'
 import type { DocumentContext } from './answering.ts'
 import { toCompletionItem } from './to-lsp.ts'
 
-/** More than anybody reads. A list of them weighs less than 20 kB, also where each item says what it replaces. */
+/**
+ * More items than a user reads. A full list is under 20 kB, also with the lower limit for items that each carry their
+ * range.
+ */
 const maxItemsWithSharedRange = 120
 const maxItemsWithOwnRange = 85
 
@@ -44,7 +49,7 @@ function omitRange({ textEdit, ...item }: CompletionItem): CompletionItem {
   return newText === item.label ? item : { ...item, textEditText: newText }
 }
 
-/** What has a rank comes before what has none, as in the editor. */
+/** Sorts ranked items before unranked ones, as the editor does. */
 function compareByRank(a: editor.CompletionItem, b: editor.CompletionItem): number {
   return (a.rank ?? Number.MAX_VALUE) - (b.rank ?? Number.MAX_VALUE) || (a.label < b.label ? -1 : 1)
 }

@@ -1,6 +1,8 @@
 /**
- * Requests beyond the protocol: names and shapes, shared with the client as types. Everything is JSON. The client
- * serves `listFiles` and `readFile` where the server has no disk (the browser, virtual workspaces).
+ * Foretell's extensions to LSP: method names and their JSON types. The client shares the types.
+ *
+ * The client handles `listFiles` and `readFileMethod` when the server has no file system, as in the browser and in
+ * virtual workspaces.
  */
 
 import type { Diagnostic, WorkspaceEdit } from 'vscode-languageserver'
@@ -33,8 +35,9 @@ export interface FileLocation {
   }
 }
 
+/** An entry in the response to `foretell/losableThings`: something whose failure can be simulated. */
 export interface FailureTargetItem {
-  /** What `lose` takes: `node:db1`, `rack:dc1/r1`, `dc:dc1`, `tunnel:db1/db2`. */
+  /** The value to pass in `lose`: `node:db1`, `rack:dc1/r1`, `dc:dc1`, `tunnel:db1/db2`. */
   readonly id: string
   readonly kind: 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
   readonly name: string
@@ -43,25 +46,26 @@ export interface FailureTargetItem {
 }
 
 export interface SimulateParams {
+  /** The ids of the failure targets that are down. */
   readonly lose: readonly string[]
-  /** By name; without it every cluster in which something of `lose` exists. */
+  /** The cluster's name. The default is every cluster that contains one of the targets in `lose`. */
   readonly cluster?: string
-  /** Shows this keyspace only. */
+  /** Limits the result to this keyspace. */
   readonly keyspace?: string
-  /** A replication to try, as `foretell simulate --replication` takes it. */
+  /** A replication to try, in the syntax of `foretell simulate --replication`. */
   readonly replication?: string | undefined
 }
 
-/** Either a report or, in `problem`, why there is none, in an operator's words. */
+/** Either a report or, in `problem`, an error message for the user. */
 export interface SimulateResponse {
   readonly problem?: string
-  /** The document that people read. */
+  /** The report for display. */
   readonly markdown: string
   /** The stable JSON of `foretell simulate --format json`. */
   readonly report?: unknown
-  /** What to do, by how long it lasts; only where one cluster is asked about. */
+  /** Recommended actions, by outage duration. Set only if the request names a cluster. */
   readonly advice?: readonly OutageAdvice[]
-  /** While a revision is compared with: how to read `onBase` of the outcomes. */
+  /** Explains the `onBase` field of the outcomes. Set only during a comparison with a revision. */
   readonly compared?: string
 }
 
@@ -69,7 +73,7 @@ export interface ClusterMapsResponse {
   readonly clusters: readonly ClusterMap[]
 }
 
-/** One request of clients: a cell of the matrix. */
+/** Identifies one kind of client request, which is one cell of the availability matrix. */
 export interface SmallestFailureParams extends Pick<SimulateParams, 'replication'> {
   readonly cluster: string
   readonly keyspace: string
@@ -79,49 +83,52 @@ export interface SmallestFailureParams extends Pick<SimulateParams, 'replication
 }
 export type SmallestFailureResponse = SmallestFailure
 
-/** The rolling restart of every cluster. */
+/** The rolling restart plan for every cluster. */
 export interface RestartPlanResponse {
   readonly markdown: string
 }
 
 export interface MigrateParams {
-  /** `4.1`, `5.0` … */
+  /** The target version: `4.1`, `5.0` … */
   readonly release: string
 }
-/** What it takes to move the workspace to a release. Nothing is changed by asking. */
+/** The changes needed to migrate the workspace to a version. The request does not apply them. */
 export interface MigrateResponse {
-  /** Why there is none, in an operator's words. */
+  /** An error message for the user, if there is no migration. */
   readonly problem?: string
-  /** The release line as it is to be set. */
+  /** The version series to write to the editor setting. */
   readonly release: string
-  /** What this release finds about settings now; `settled` of them go with the edit, in so many `files`. */
+  /**
+   * The number of findings about settings under the target version. The edit fixes `settled` of them and changes
+   * `files` files.
+   */
   readonly findings: number
   readonly settled: number
   readonly files: number
-  /** A WorkspaceEdit; missing when nothing can safely be changed. */
+  /** Not set if nothing can be changed safely. */
   readonly edit?: WorkspaceEdit
-  /** How many findings stay, and the gravest of them as `path:line: message`. */
+  /** The number of remaining findings, and the most severe ones as `path:line: message`. */
   readonly left: { readonly count: number; readonly first: readonly string[] }
-  /** The page that people read. */
+  /** The report for display. */
   readonly markdown: string
 }
 
 export interface PlanParams {
-  /** Of a procedure; without it they are listed. */
+  /** The procedure's name. Without it, the response only lists the procedures. */
   readonly name?: string
-  /** As the command line takes them: `--dc madrid --new db7=10.20.3.11,r1`. */
+  /** The options in command line syntax: `--dc madrid --new db7=10.20.3.11,r1`. */
   readonly options?: string
   readonly cluster?: string
 }
-/** A procedure for the workspace. Nothing is changed by asking. */
+/** The plan of a procedure for the workspace. The request changes no files. */
 export interface PlanResponse {
-  /** Why there is none, or what is missing, in an operator's words. */
+  /** Tells the user why there is no plan, or what is missing. */
   readonly problem?: string
   readonly procedures: readonly { readonly name: string; readonly summary: string; readonly usage: string }[]
   readonly clusters: readonly string[]
-  /** The checklist that people read. */
+  /** The checklist for display. */
   readonly markdown: string
-  /** The first step whose files are not as it leaves them. */
+  /** The first step whose file changes have not been applied yet. */
   readonly next?: {
     readonly number: number
     readonly title: string
@@ -131,27 +138,27 @@ export interface PlanResponse {
 }
 
 export interface CompareParams {
-  /** A branch, tag or commit, or the name of `folder`. Without it the comparison ends. */
+  /** A branch, tag or commit, or a display name for `folder`. Omitting it ends the comparison. */
   readonly base?: string
-  /** The address of another copy of the workspace's only folder: for workspaces without Git. */
+  /** The URI of another copy of the workspace's only folder, for workspaces without Git. */
   readonly folder?: string
-  /** Only the workspace has changed: the base need not be read again. */
+  /** Only the workspace has changed, so the base need not be read again. */
   readonly again?: boolean
 }
-/** What the edits since a revision do to running clusters. */
+/** The effects of the edits since a revision on running clusters. */
 export interface CompareResponse {
-  /** Why nothing is known, in an operator's words. */
+  /** An error message for the user, if the comparison failed. */
   readonly problem?: string
   readonly markdown: string
-  /** What is said of the edits alone, by file. */
+  /** The diagnostics about the changes themselves, by file. */
   readonly files: readonly { readonly uri: string; readonly diagnostics: readonly Diagnostic[] }[]
   readonly verdict: string
-  /** By when running clusters take it up, the worst first. */
+  /** The changes, grouped by when they take effect on running clusters, with the worst group first. */
   readonly groups: readonly ChangeGroupItem[]
   readonly lenses: readonly ChangeLensItem[]
 }
 export interface ChangeGroupItem extends Pick<ChangeGroup, 'kind' | 'title'> {
-  /** What the base alone has stands nowhere. */
+  /** `at` is the row's location. It is not set for something that exists only in the base. */
   readonly rows: readonly { readonly text: string; readonly at?: FileLocation }[]
 }
 export interface ChangeLensItem extends FileLocation {
@@ -168,7 +175,7 @@ export interface RuleTitle {
   readonly title: string
 }
 export interface ExplainRuleResponse {
-  /** The rule's page; empty when there is no such rule. */
+  /** The rule's documentation. Empty if there is no such rule. */
   readonly markdown: string
   /** Every rule, for a pick list. */
   readonly rules: readonly RuleTitle[]
@@ -178,7 +185,7 @@ export interface ClusterTreeNode {
   readonly kind: 'cluster' | 'datacenter' | 'rack' | 'node' | 'keyspace' | 'file'
   readonly name: string
   readonly detail: string
-  /** What losing it is called; missing for what cannot be lost. */
+  /** The id that simulates this item's failure. Not set for an item that cannot fail. */
   readonly loseId?: string
   readonly cluster: string
   readonly at?: FileLocation
@@ -197,31 +204,31 @@ export interface WorkspaceStatus {
   readonly errors: number
   readonly warnings: number
   readonly infos: number
-  /** Release lines in use: `5.0`, `4.1 (stated)`. */
+  /** The version series in use, such as `4.1`. An inferred one ends with a question mark: `5.0?`. */
   readonly releases: readonly string[]
 }
 
 export interface ListFilesParams {
   readonly folder: string
-  /** Globs. */
+  /** `include` and `exclude` are glob patterns. */
   readonly include: string
   readonly exclude: string
 }
 export interface ReadFileParams {
   readonly uri: string
-  /** foretell.yaml names it: only a plain file is read. */
+  /** foretell.yaml references the file, so it must be read only if it is a regular file. */
   readonly isNamed: boolean
 }
 
-/** What the client says of itself when it starts the server. */
+/** The options that the client sends in the `initialize` request. */
 export interface InitializationOptions {
   /**
-   * The client has commands `foretell.simulate`, `foretell.explainRule` … of its own; else the server offers them by
-   * executeCommand.
+   * The client implements commands such as `foretell.simulate` and `foretell.explainRule`. Otherwise the server offers
+   * them through `workspace/executeCommand`.
    */
   readonly clientCommands?: boolean
-  /** The client answers `foretell/listFiles` and `foretell/readFile`. */
+  /** The client handles `foretell/listFiles` and `foretell/readFile`. */
   readonly clientFiles?: boolean
-  /** The client asks for findings, though it could be told. */
+  /** The client pulls diagnostics, even though it also supports published ones. */
   readonly pullDiagnostics?: boolean
 }

@@ -1,4 +1,4 @@
-/** Findings for clients that ask for them instead of being told; nobody gets both. */
+/** Pull diagnostics, for clients that request diagnostics instead of receiving notifications. No client gets both. */
 import type {
   ClientCapabilities,
   Connection,
@@ -12,7 +12,10 @@ import type { InitializationOptions } from './custom-requests.ts'
 import { toDiagnostics } from './diagnostics.ts'
 import { getAllDiagnostics } from './session.ts'
 
-/** Most clients can do both. They are told, since that reaches files that are not open. */
+/**
+ * Decides whether the client pulls diagnostics. Most clients support both models. They get published diagnostics, which
+ * also reach files that are not open.
+ */
 export function shouldUsePullDiagnostics(capabilities: ClientCapabilities, options: InitializationOptions): boolean {
   const { diagnostic, publishDiagnostics } = capabilities.textDocument ?? {}
   return diagnostic !== undefined && (options.pullDiagnostics === true || publishDiagnostics === undefined)
@@ -41,7 +44,9 @@ export function registerDiagnosticHandlers(connection: Connection, { withDocumen
   })
 }
 
-/** Names each list, so that one which the client has is not sent again. */
+/**
+ * Returns a function that builds reports with result ids, so that a list that the client already has is not sent again.
+ */
 function createReportBuilder(): (
   uri: string,
   items: readonly Diagnostic[],

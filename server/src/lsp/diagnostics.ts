@@ -1,4 +1,4 @@
-/** Findings as the diagnostics of their files. */
+/** Converts findings to LSP diagnostics, grouped by file. */
 
 import type { Diagnostic } from 'vscode-languageserver'
 import { addToGroup } from '../core/collections/groups.ts'
@@ -20,7 +20,9 @@ export function groupDiagnosticsByUri(
   return new Map([...byUri].map(([uri, fileFindings]) => [uri, toDiagnostics(fileFindings, toUri, getDocsUrl)]))
 }
 
-/** Of one file, by place: in the same order whatever other files say. */
+/**
+ * Converts the findings of one file. They are sorted by position, so that their order does not depend on other files.
+ */
 export function toDiagnostics(
   findings: readonly FindingAtOccurrence[],
   toUri: UriResolver,

@@ -1,4 +1,7 @@
-/** What an editor draws into a document and beside it, and how it moves and types in it. */
+/**
+ * Request handlers for whole-document features: code lenses, inlay hints, symbols, folding, selection ranges, links,
+ * linked editing, semantic tokens and formatting.
+ */
 import type { CodeLens, Connection, InlayHint, SelectionRange } from 'vscode-languageserver'
 import { getCodeLenses } from '../core/editor/code-lens.ts'
 import { getDocumentLinks } from '../core/editor/document-links.ts'
@@ -31,7 +34,7 @@ export function registerDocumentHandlers(connection: Connection, runner: Request
   registerFormattingHandlers(connection, runner)
 }
 
-/** Lenses and hints: what they say is worked out, or sent, once they are on the screen. */
+/** Registers code lenses and inlay hints. Their contents are computed or sent only when they become visible. */
 function registerAnnotationHandlers(connection: Connection, runner: RequestRunner): void {
   const { withDocument, getCapabilities, getSettings, withFallback, hasClientCommands } = runner
   const lenses = createResolveCache<CodeLens>()
@@ -57,7 +60,7 @@ function registerAnnotationHandlers(connection: Connection, runner: RequestRunne
   connection.languages.inlayHint.resolve(hint => withFallback('inlay hints', hint, () => hints.resolve(hint)))
 }
 
-/** How a document is built. */
+/** Registers the handlers for a document's structure. */
 function registerStructureHandlers(connection: Connection, { withDocument }: RequestRunner): void {
   connection.onDocumentSymbol(params =>
     withDocument('document symbols', params, [], ({ snapshot, path }) =>
@@ -95,7 +98,7 @@ function registerStructureHandlers(connection: Connection, { withDocument }: Req
   )
 }
 
-/** One range that knows the next around it. */
+/** Chains the spans into one selection range, in which each range has the enclosing one as its parent. */
 function toSelectionRanges(spans: readonly Span[]): SelectionRange[] {
   const innermost = spans.reduceRight<SelectionRange | undefined>(
     (parent, span) => ({ range: toRange(span), ...(parent ? { parent } : {}) }),
@@ -139,7 +142,7 @@ function registerFormattingHandlers(connection: Connection, { withDocument }: Re
         getFormattingEdits(context.snapshot, context.path, context.range).map(toTextEdit),
       ),
     )
-    // A statement that two of the ranges touch is written once.
+    // A statement that overlaps two of the ranges is edited only once.
     return [...new Map(edits.map(edit => [JSON.stringify(edit.range), edit])).values()]
   })
   connection.onDocumentOnTypeFormatting(params =>

@@ -1,6 +1,8 @@
 /**
- * The commands of lenses and actions for editors that have none of ours: each answers with a page, and shows it, as a
- * document where the editor can open one, else as a message.
+ * Server-side commands for code lenses and code actions, for editors without the Foretell extension.
+ *
+ * Each command returns a Markdown page and shows it: as a document if the editor can open one, and otherwise as a
+ * message.
  */
 import {
   type Connection,
@@ -16,7 +18,7 @@ import { fromSimulateParams } from './from-lsp.ts'
 import { getCurrentSnapshot, type Session } from './session.ts'
 import { handleSimulate, renderRestartPlan } from './simulate-answer.ts'
 
-/** What an editor gets back, whether it can show something or not. */
+/** The result of a command. It is returned whether or not the editor can show the page. */
 interface PageResult {
   readonly markdown: string
   readonly problem?: string
@@ -43,7 +45,7 @@ function renderSimulationPage(session: Session, argument: unknown): PageResult {
   return { markdown, ...(problem === undefined ? {} : { problem }) }
 }
 
-/** Undefined where the command makes no page. */
+/** Runs a command and shows its page. Returns undefined if the command is not one that renders a page. */
 export async function runPageCommand(
   connection: Connection,
   runner: RequestRunner,

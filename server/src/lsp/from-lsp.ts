@@ -1,7 +1,4 @@
-/**
- * From the protocol's words to the core's: every conversion in this direction, and nothing else. Nothing that a client
- * sends is trusted.
- */
+/** All conversions from LSP types to core types. Everything that a client sends is treated as untrusted. */
 import type { Position, Range } from 'vscode-languageserver'
 import { positionToOffset } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
@@ -14,7 +11,7 @@ import type {
   SmallestFailureParams,
 } from './custom-requests.ts'
 
-/** The offset of a position; clamped to the text. */
+/** Converts a position to an offset, clamped to the text. */
 export function fromPosition(file: SourceFile, { line, character }: Position): number {
   return positionToOffset(file, { line, column: character })
 }
@@ -75,7 +72,7 @@ export function fromPlanParams(value: unknown): PlanParams {
   }
 }
 
-/** The member of an object that came as JSON, when it is a text. */
+/** Returns a property of a JSON object if it is a string. */
 export function findStringProperty(value: unknown, name: string): string | undefined {
   const property = isRecord(value) ? value[name] : undefined
   return typeof property === 'string' ? property : undefined

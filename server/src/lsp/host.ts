@@ -1,6 +1,6 @@
 /**
- * What the server asks of the machine it runs on: files, a timer, the date. Node, a browser's worker and the tests each
- * bring their own.
+ * Interface between the language server and its environment: files, a timer and the date. Node, the web worker and the
+ * tests each provide an implementation.
  */
 
 import type { Result } from '../core/control-flow/result.ts'
@@ -11,29 +11,35 @@ export type FileText = Omit<SourceFile, 'path'>
 export type RevisionFiles = readonly (FileText & { readonly uri: string })[]
 
 export interface ServerHost {
-  /** Whether some reader wants a file of this name. */
+  /** Checks whether some parser is interested in a file with this name. */
   isRelevantPath(path: string): boolean
   /**
-   * Addresses (URIs) of the files below a folder that may matter by name, in any order; with `at` those of that file or
-   * folder in it. Never rejects: an unreadable folder has no files.
+   * Lists the URIs of the files below a folder whose names may be relevant, in any order. `scope` limits the list to
+   * one file or subfolder. Never rejects: an unreadable folder has no files.
    */
   listFiles(folder: string, scope?: string): Promise<readonly string[]>
-  /** A file as it is read; undefined when it is gone, unreadable or too big to be a configuration. Never rejects. */
+  /**
+   * Reads a file. Resolves to undefined if the file is missing, unreadable or too large to be a configuration file.
+   * Never rejects.
+   */
   readFile(uri: string): Promise<FileText | undefined>
   /**
-   * A file that foretell.yaml names: only a plain one below `folder` to which no link leads, else why it is not read.
-   * Never rejects.
+   * Reads a file that foretell.yaml references. It must be a regular file below `folder` that is not reached through a
+   * symbolic link. Otherwise the result has a `readError`. Never rejects.
    */
   readReferencedFile(uri: string, folder: string): Promise<FileText>
   /**
-   * Files below a folder that may matter by name, as a Git revision has them. Missing without a disk.
-   * Never rejects.
+   * Reads the files below a folder whose names may be relevant, as of a Git revision. Not available without a file
+   * system. Never rejects.
    */
   readRevision?(folder: string, revision: string): Promise<Result<RevisionFiles>>
-  /** Writes a page where an editor can open it; its address, undefined where that fails. Missing without a disk. */
+  /**
+   * Writes a page to a file that the editor can open. Resolves to its URI, or to undefined on failure. Not available
+   * without a file system.
+   */
   savePage?(name: string, text: string): Promise<string | undefined>
-  /** Runs once after so many milliseconds; the returned function cancels. */
+  /** Calls `run` once after a delay. Returns a function that cancels the call. */
   schedule(milliseconds: number, run: () => void): () => void
-  /** The date where the operator is, `YYYY-MM-DD`: suppressions expire by it. */
+  /** Returns the date in the user's time zone, as `YYYY-MM-DD`. It determines which suppressions have expired. */
   today(): string
 }

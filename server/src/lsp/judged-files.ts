@@ -1,4 +1,7 @@
-/** Files, and the workspace that judges them: it is told of their changes when somebody wants an answer. */
+/**
+ * Pairs a set of files with the workspace that checks them. File changes are applied to the workspace lazily, when a
+ * result is needed.
+ */
 import type { Workspace } from '../core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import type { UriResolver } from './to-lsp.ts'
@@ -15,6 +18,7 @@ export function createSyncedWorkspace(workspace: Workspace): SyncedWorkspace {
   return { files, workspace, toUri: path => files.uris.get(path) }
 }
 
+/** Applies the pending file changes, and the new options if there are any, to the workspace. */
 export function syncWorkspace({ files, workspace }: SyncedWorkspace, options: WorkspaceOptions | undefined): void {
   const change = takeChange(files)
   if (change || options) workspace.apply({ ...change, ...(options ? { options } : {}) })

@@ -1,4 +1,4 @@
-/** The protocol's language features: which request is answered by which feature of the core. */
+/** Registers the handlers for the standard LSP language features, each of which calls a feature of the core. */
 import type {
   CodeAction,
   CompletionItem,
@@ -31,7 +31,7 @@ export function registerLanguageFeatures(connection: Connection, runner: Request
   registerRenameHandlers(connection, runner)
 }
 
-/** What is at a place, and what may be written there. */
+/** Registers hover, completion and signature help. */
 function registerCursorHandlers(
   connection: Connection,
   { withDocument, getCapabilities, withFallback }: RequestRunner,
@@ -60,7 +60,7 @@ function registerCursorHandlers(
   )
 }
 
-/** Where the thing at a place stands, and where things of a name do. */
+/** Registers definitions, references, highlights and workspace symbols. */
 function registerNavigationHandlers(
   connection: Connection,
   { withDocument, withSession, getCapabilities, withFallback }: RequestRunner,
@@ -102,7 +102,10 @@ function registerNavigationHandlers(
   )
 }
 
-/** Without the declaration, when the client wants none; a thing that nothing declares keeps all its places. */
+/**
+ * Returns a filter that drops the declaration if the client excludes it. An entity without a declaration keeps all its
+ * locations.
+ */
 function createDeclarationFilter(
   params: ReferenceParams,
   findDefinitions: (params: DocumentParams) => Location[],
@@ -112,10 +115,10 @@ function createDeclarationFilter(
   return location => !declarations.has(JSON.stringify(location))
 }
 
-/** Things that are sent at a time. */
+/** The number of items in one partial result. */
 const partialResultSize = 500
 
-/** In parts for a client that wants them: then the answer itself is empty. */
+/** Sends the items as partial results if the client asks for that, in which case the response itself is empty. */
 function sendPartialResults<T>(items: T[], partialResults: ResultProgressReporter<T[]> | undefined): T[] {
   if (!partialResults) return items
   for (let start = 0; start < items.length; start += partialResultSize)
@@ -123,7 +126,7 @@ function sendPartialResults<T>(items: T[], partialResults: ResultProgressReporte
   return []
 }
 
-/** What changes files, when the editor applies it. */
+/** Registers code actions, whose edits the editor applies. */
 function registerCodeActionHandlers(
   connection: Connection,
   { withDocument, getCapabilities, hasClientCommands, withFallback }: RequestRunner,

@@ -1,4 +1,7 @@
-/** Answers what it takes to move the workspace to another release. */
+/**
+ * Handler for `foretell/migrateToRelease`, which computes the edits that migrate the workspace to another Cassandra
+ * version.
+ */
 import { parseVersion } from '../core/catalog/release.ts'
 import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
 import { computeMigration, renderMigrationReport } from '../core/editor/cassandra-yaml/release-migration.ts'

@@ -1,4 +1,4 @@
-/** The server's own requests and commands: which is answered by which feature of the core. */
+/** Registers the handlers for Foretell's custom requests and commands, each of which calls a feature of the core. */
 import type { CancellationToken, Connection, ExecuteCommandParams } from 'vscode-languageserver'
 import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
@@ -129,7 +129,7 @@ function runMigrateRequest({ withSession }: RequestRunner, version: string): Mig
   )
 }
 
-/** For editors without our commands. */
+/** Handles `workspace/executeCommand` for editors without the Foretell extension. */
 async function runCommand(connection: Connection, runner: RequestRunner, params: ExecuteCommandParams) {
   const firstArgument: unknown = params.arguments?.[0]
   if (params.command === 'foretell.migrateToRelease')
@@ -137,7 +137,7 @@ async function runCommand(connection: Connection, runner: RequestRunner, params:
   return (await runPageCommand(connection, runner, params)) ?? null
 }
 
-/** What the client's command does, without asking and without the setting. */
+/** Applies a migration like the extension's command, but without prompting the user or updating the version setting. */
 async function applyMigration(
   connection: Connection,
   runner: RequestRunner,

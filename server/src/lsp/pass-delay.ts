@@ -1,13 +1,15 @@
 /**
- * How long after an edit everything is judged: in a large workspace that takes longer, and who types on is not kept
- * waiting by it. What an edit changes in its own file is said at once, whatever the size.
+ * The debounce delay between an edit and the next full pass.
+ *
+ * A pass takes longer in a large workspace, so the delay grows with its size to keep typing responsive. The diagnostics
+ * of the edited file are updated immediately at any size.
  */
 
-/** Milliseconds for each node, and at most. */
+/** The delay that each node adds, and the limit, both in milliseconds. */
 const delayPerNode = 0.3
 const maxDelay = 2000
 
-/** Milliseconds; `least` in a workspace without nodes. */
+/** Returns the delay in milliseconds. It is `minDelay` for a workspace without nodes. */
 export function computeDebounceDelay(minDelay: number, nodeCount: number): number {
   return Math.max(minDelay, Math.min(minDelay + nodeCount * delayPerNode, maxDelay))
 }

@@ -1,4 +1,4 @@
-/** Answers a procedure for the workspace, and the files of the step that comes next. */
+/** Handler for `foretell/plan`, which returns the plan of a procedure and the file edits of its next step. */
 import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
@@ -16,7 +16,7 @@ export const failedPlanResponse: PlanResponse = {
   markdown: '',
 }
 
-/** Without a name the procedures are listed; a part of a plan that is done already is left behind. */
+/** Generates a plan, skipping the parts that are already done. Without a name, only lists the procedures. */
 export function handlePlan(
   snapshot: Snapshot,
   { name, options = '', cluster: clusterName }: PlanParams,
@@ -46,7 +46,7 @@ export function handlePlan(
   }
 }
 
-/** Undefined where a file has no address in the editor. */
+/** Converts planned files to a workspace edit. Returns undefined if a file has no URI. */
 function toPlanEdit(files: readonly PlannedFile[], toUri: UriResolver): WorkspaceEdit | undefined {
   const documentChanges: (CreateFile | DeleteFile | TextDocumentEdit)[] = []
   const start = { line: 0, character: 0 }

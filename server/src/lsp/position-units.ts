@@ -1,22 +1,24 @@
 /**
- * Clients count columns in UTF-16 units, in bytes or in characters. Everything inside knows UTF-16 only: what comes and
- * what goes is translated at the door, so that no feature has to think of it.
+ * Conversion between LSP position encodings.
+ *
+ * Clients count columns in UTF-16 code units, bytes or code points. The server uses only UTF-16 internally, and
+ * converts requests and responses at the boundary so that no feature has to handle encodings.
  */
 import type { TextDocumentContentChangeEvent } from 'vscode-languageserver'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { trimEndChars } from '../core/strings/text-ends.ts'
 import { isRecord } from './from-lsp.ts'
 
-/** Names of the protocol. */
+/** The encodings, as LSP names them. */
 export type PositionEncoding = 'utf-8' | 'utf-16' | 'utf-32'
 
-/** UTF-16 for every client that does not leave it out: servers that share a document then count alike. */
+/** Chooses UTF-16 unless the client excludes it, so that all servers that share a document count columns alike. */
 export function choosePositionEncoding(offered: readonly string[] | undefined): PositionEncoding {
   if (!offered || offered.includes('utf-16')) return 'utf-16'
   return offered.find(encoding => encoding === 'utf-8' || encoding === 'utf-32') ?? 'utf-16'
 }
 
-/** The text of a line of a file; undefined when there is none. */
+/** Returns the text of a line of a file, or undefined if there is none. */
 export type LineLookup = (uri: string, line: number) => string | undefined
 
 interface Position {
@@ -24,7 +26,7 @@ interface Position {
   readonly character: number
 }
 
-/** A client's place in UTF-16 units; behind the end of the line it stays there. */
+/** Converts a client position to UTF-16 code units. A position past the end of the line is clamped to the end. */
 export function toUtf16Position({ line, character }: Position, text: string, encoding: PositionEncoding): Position {
   if (encoding === 'utf-16') return { line, character }
   let counted = 0
@@ -37,7 +39,7 @@ export function toUtf16Position({ line, character }: Position, text: string, enc
   return { line, character: column }
 }
 
-/** A column of ours in the client's units. */
+/** Converts a UTF-16 column to the client's encoding. */
 export function toClientColumn(encoding: PositionEncoding, text: string, column: number): number {
   if (encoding === 'utf-16') return column
   let counted = 0
@@ -52,7 +54,10 @@ function countCodeUnits(char: string, encoding: PositionEncoding): number {
   return code < 0x10000 ? 3 : 4
 }
 
-/** An answer with every place in the client's units. `uri` is the file of places that name none. */
+/**
+ * Converts every position in a response to the client's encoding. `uri` is the file of the positions that do not name
+ * one.
+ */
 export function encodePositions<A>(encoding: PositionEncoding, response: A, getLine: LineLookup, uri = ''): A {
   return encoding === 'utf-16' ? response : (encodeValue(response, uri, encoding, getLine) as A)
 }
@@ -67,7 +72,7 @@ function encodeValue(value: unknown, uri: string, encoding: PositionEncoding, ge
   return Object.fromEntries(
     Object.entries(value).map(([name, member]) => [
       name,
-      // Edits by file: their names are the files.
+      // In a workspace edit, the keys of `changes` are the file URIs.
       name === 'changes' && isRecord(member)
         ? Object.fromEntries(
             Object.entries(member).map(([fileUri, edits]) => [fileUri, encodeValue(edits, fileUri, encoding, getLine)]),
@@ -82,14 +87,15 @@ function findUri({ uri }: Record<string, unknown>): string | undefined {
 }
 
 /**
- * Open documents as the client counts in them. `units` is asked with every change: it is not known before the first.
+ * Creates a `TextDocuments` configuration that applies changes in the client's encoding. `getEncoding` is called for
+ * each change, because the encoding is not known before initialization.
  */
 export function createDocumentsConfiguration(getEncoding: () => PositionEncoding) {
   return {
     create: TextDocument.create,
     update(document: TextDocument, changes: TextDocumentContentChangeEvent[], version: number): TextDocument {
       let current = document
-      // Each change speaks of the text that the one before it left.
+      // Each change refers to the text that the previous change produced.
       for (const change of changes)
         current = TextDocument.update(current, [toUtf16Change(getEncoding(), current, change)], version)
       return current

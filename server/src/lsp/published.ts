@@ -1,15 +1,17 @@
 /**
- * What the client was sent last, so that only differences are sent: changed lists, and an empty list where a file
- * became clean.
+ * Publishes diagnostics and remembers what was last sent. Only differences are sent: changed lists, and an empty list
+ * for a file that no longer has diagnostics.
  */
 import type { Diagnostic } from 'vscode-languageserver'
 
 export interface DiagnosticsPublisher {
-  /** Sends what differs from the last call. Keys are addresses as sent. */
+  /** Sends the lists that differ from the last call. The keys are the URIs as they are sent. */
   update(diagnostics: ReadonlyMap<string, readonly Diagnostic[]>): void
-  /** The same of one file; the others stay as they are. */
+  /** Like `update` for one file. The other files are unaffected. */
   updateFile(uri: string, diagnostics: readonly Diagnostic[]): void
-  /** Sends what a file has once more with the next update: some editors forget it until the file is open. */
+  /**
+   * Makes the next update resend a file's diagnostics. Some editors discard diagnostics for files that are not open.
+   */
   invalidate(uri: string): void
 }
 

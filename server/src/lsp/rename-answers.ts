@@ -1,4 +1,7 @@
-/** Renames: an edit of everything that has the name, shown first where it matters; or an error that says why not. */
+/**
+ * Handlers for renaming entities and files. A rename responds with an edit of every occurrence, previewed if it needs
+ * confirmation, or with an error that gives the reason.
+ */
 import {
   type ChangeAnnotation,
   type ClientCapabilities,
@@ -39,7 +42,8 @@ export function registerRenameHandlers(
   )
   connection.onRenameRequest((params, token) => {
     const offset = withDocument('rename', params, 0, context => context.offset)
-    // Previews that go by file do not show it, and many editors have none.
+    // Send the warning as a message too: previews that group edits by file do not show it, and many editors have no
+    // preview.
     const warn = (message: string) =>
       void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
     const handler = (session: Session) =>
@@ -64,7 +68,7 @@ function* handleRename(
   if (!result) throw createRequestFailedError('Nothing here has a name that can be changed.')
   if (!result.ok) throw createRequestFailedError(result.error)
   const renaming = result.value
-  // Somebody may have typed meanwhile: then the places are those of before.
+  // If the user has typed in the meantime, the spans are outdated.
   if (findRequestContext(session, textDocument.uri)?.snapshot !== snapshot)
     throw new ResponseError(LSPErrorCodes.ContentModified, 'files have changed meanwhile')
   if (renaming.warning !== undefined) warn(renaming.warning)
@@ -84,7 +88,10 @@ function createRequestFailedError(reason: string): ResponseError<void> {
   return new ResponseError(LSPErrorCodes.RequestFailed, reason)
 }
 
-/** With what the editor shows before it changes anything: always where nodes that run would mind. */
+/**
+ * Builds an edit with a change annotation for the editor's preview. Confirmation is required whenever the rename
+ * affects running nodes.
+ */
 function toAnnotatedEdit({ edits, title, warning }: RenameResult, toUri: UriResolver): WorkspaceEdit | undefined {
   const changesByUri = toWorkspaceEdit(edits, toUri)?.changes
   if (!changesByUri) return undefined

@@ -1,17 +1,20 @@
 /**
- * Answers in two steps: a list of short items at once, the rest of an item when the client asks for it. Whole items are
- * remembered until some newer lists came; what is left out of them is worked out when it is asked for.
+ * Support for LSP resolve requests. A response lists short items, and the client requests the remaining properties of
+ * an item when it needs them.
+ *
+ * Complete items are cached until several newer lists have been sent. Deferred properties are evaluated only when they
+ * are requested.
  */
 
-/** Lists that a client may still have on its screen. */
+/** The number of lists that a client may still be displaying. */
 const maxCachedLists = 4
-/** More items than any list has. */
+/** Exceeds the length of any list, so that one number can encode both a list and an index. */
 const idsPerList = 100_000
 
 export interface ResolveCache<T> {
-  /** The items without these members, each with the number by which they are found again. */
+  /** Returns the items without the deferred properties. Each gets an id in `data` by which it is resolved. */
   defer(items: readonly T[], deferred: readonly (keyof T & string)[]): T[]
-  /** The item with what it was answered without; as it is when its list is forgotten. */
+  /** Returns the item with its deferred properties, or unchanged if its list has been evicted. */
   resolve(item: T): T
 }
 

@@ -1,6 +1,6 @@
 /**
- * The language server on a connection: what happens from the first message to the last, and which message changes the
- * session. Which request is answered by which feature is in language-features.ts and own-requests.ts.
+ * The language server's lifecycle on a connection, and the notifications that change its session. The request handlers
+ * are in language-features.ts and custom-handlers.ts.
  */
 import {
   CodeLensRefreshRequest,
@@ -50,33 +50,33 @@ import {
 import { computeStatus } from './simulate-answer.ts'
 
 export interface ServeOptions {
-  /** Milliseconds from an edit to its findings; 150 when not given. */
+  /** The delay between an edit and its diagnostics, in milliseconds. The default is 150. */
   readonly debounce?: number
   readonly version?: string
 }
 
-/** Makes the host once it is known what the client can do. */
+/** Creates the host once the client's capabilities are known. */
 export type HostFactory = (connection: Connection, client: InitializationOptions) => ServerHost
 
-/** A connection, and what is known of the client at its other end. */
+/** A connection and the state of its client. */
 interface Server {
   readonly connection: Connection
   readonly createHost: HostFactory
   readonly options: ServeOptions
-  /** As in the first message; until then nothing. */
+  /** From the `initialize` request. Empty until then. */
   client: InitializationOptions
   initializeParams: InitializeParams | undefined
   encoding: PositionEncoding
   usesPullDiagnostics: boolean
   session: Session | undefined
-  /** What the client shows until the first findings are there. */
+  /** The progress that the client shows until the first diagnostics are ready. */
   startupProgress: Promise<WorkDoneProgressReporter> | undefined
   folders: readonly WorkspaceFolder[]
-  /** The watch on files that foretell.yaml names. */
+  /** The watcher registration for the files that foretell.yaml references. */
   referencedFilesWatcher: Disposable | undefined
 }
 
-/** Wires a connection and listens on it. */
+/** Registers all handlers on a connection and starts listening. */
 export function serve(connection: Connection, createHost: HostFactory, options: ServeOptions = {}): void {
   const server: Server = {
     connection,
@@ -113,7 +113,7 @@ export function serve(connection: Connection, createHost: HostFactory, options: 
   connection.listen()
 }
 
-/** Begin and end. */
+/** Registers the handlers for initialization and shutdown. */
 function registerLifecycleHandlers(server: Server): void {
   const { connection, options } = server
   connection.onInitialize((params): InitializeResult => {
@@ -150,7 +150,7 @@ function registerChangeHandlers(server: Server): void {
         folderSettings: new Map(),
       })
   })
-  // Before the disk is watched again: a host that moved is none that is lost.
+  // Handle renames before the file watcher reports them, so that a moved host is not mistaken for a removed one.
   connection.workspace.onDidRenameFiles(({ files }) => {
     runInBackground(server, 'reading files', async () => {
       const changes = files.flatMap(({ oldUri, newUri }) => [
@@ -171,12 +171,12 @@ function registerChangeHandlers(server: Server): void {
   })
 }
 
-/** What the client can do with a workspace. */
+/** Returns the workspace capabilities of the client. */
 function getWorkspaceCapabilities({ initializeParams }: Server) {
   return initializeParams?.capabilities.workspace ?? {}
 }
 
-/** Runs something that nobody waits for; when it fails, the log says so. */
+/** Runs asynchronous work that is not awaited, and logs any error. */
 function runInBackground({ connection }: Server, label: string, work: () => Promise<void>): void {
   void work().catch((error: unknown) => logError(connection, label, error))
 }
@@ -195,7 +195,7 @@ function createSessionOutput(server: Server): SessionOutput {
   }
 }
 
-/** The status, and that lenses and hints are to be asked for again. */
+/** Sends the status, and asks the client to refresh code lenses, inlay hints and pulled diagnostics. */
 function notifyRefreshed(server: Server, snapshot: Snapshot): void {
   const { connection } = server
   void server.startupProgress?.then(progress => progress.done()).catch(() => undefined)
@@ -214,10 +214,10 @@ async function start(server: Server): Promise<void> {
     progress.begin('Foretell: reading the workspace')
     return progress
   })
-  // A client that refuses goes without.
+  // A client that rejects the request shows no progress.
   server.startupProgress.catch(() => undefined)
   const { didChangeWatchedFiles, didChangeConfiguration, workspaceFolders } = getWorkspaceCapabilities(server)
-  // Clients that can register say nothing of changes before somebody does.
+  // Clients that support dynamic registration send no change notifications until the server registers for them.
   if (didChangeConfiguration?.dynamicRegistration)
     await connection.client
       .register(DidChangeConfigurationNotification.type, { section: 'foretell' })
@@ -227,11 +227,11 @@ async function start(server: Server): Promise<void> {
       watchers: [
         { globPattern: configFilesGlob, kind: WatchKind.Change },
         { globPattern: schemaCandidatesGlob, kind: WatchKind.Change },
-        // Of a folder that comes or goes only its own name is reported.
+        // When a folder is created or deleted, only the folder's own name is reported.
         { globPattern: '**/*', kind: WatchKind.Create | WatchKind.Delete },
       ],
     })
-    // Emacs refuses some patterns, and still wants to know what is wrong.
+    // Emacs rejects some patterns, but it should still get diagnostics.
     await registration.catch(() => undefined)
   }
   if (workspaceFolders)
@@ -245,7 +245,7 @@ async function readFolders(server: Server): Promise<void> {
   const { connection, initializeParams, session } = server
   const supportsFolders = getWorkspaceCapabilities(server).workspaceFolders
   const folders = supportsFolders ? await connection.workspace.getWorkspaceFolders().catch(() => undefined) : undefined
-  // Clients before workspace folders say where they are by rootUri.
+  // Clients that predate workspace folders send `rootUri` instead.
   const rootUri = initializeParams?.rootUri
   const root = rootUri ? [{ uri: rootUri, name: '' }] : []
   server.folders = folders ?? initializeParams?.workspaceFolders ?? root
@@ -257,7 +257,7 @@ async function readConfiguration(server: Server): Promise<void> {
   if (!getWorkspaceCapabilities(server).configuration) return
   const { connection, folders, session } = server
   const section = 'foretell'
-  // Several folders may each have their own.
+  // With several folders, each may have its own settings.
   const scopes = folders.length > 1 ? folders.map(({ uri }) => ({ section, scopeUri: uri })) : []
   const [globalSection, ...folderSections] = await connection.workspace.getConfiguration([{ section }, ...scopes])
   if (session)
@@ -267,12 +267,12 @@ async function readConfiguration(server: Server): Promise<void> {
     })
 }
 
-/** Watches files that foretell.yaml names, whose own names promise nothing. */
+/** Watches the files that foretell.yaml references and whose names would not otherwise be recognized. */
 async function watchReferencedFiles(server: Server, paths: readonly string[]): Promise<void> {
   server.referencedFilesWatcher?.dispose()
   server.referencedFilesWatcher = undefined
   if (paths.length === 0 || !getWorkspaceCapabilities(server).didChangeWatchedFiles?.dynamicRegistration) return
-  // What means something in a glob is any one character.
+  // Replace glob metacharacters with `?`, which matches any one character.
   const names = new Set(paths.map(path => baseName(path).replace(/[^\w. -]/g, '?')))
   const watchers = [...names].map(name => ({ globPattern: `**/${name}`, kind: WatchKind.Create | WatchKind.Change }))
   server.referencedFilesWatcher = await server.connection.client.register(DidChangeWatchedFilesNotification.type, {

@@ -1,4 +1,4 @@
-/** What the server tells a client that it can do. */
+/** The capabilities that the server announces to a client. */
 import { CodeActionKind, type ServerCapabilities, TextDocumentSyncKind } from 'vscode-languageserver'
 import { formatTriggerCharacter } from '../core/editor/formatting.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
@@ -6,14 +6,14 @@ import { pageCommands } from './editor-commands.ts'
 import type { PositionEncoding } from './position-units.ts'
 
 export interface ClientProfile {
-  /** Clients with our extension have its commands; others ask the server to run them. */
+  /** The client has the Foretell extension and its commands. Other clients ask the server to execute them. */
   readonly hasCommands: boolean
   readonly encoding: PositionEncoding
-  /** It asks for findings instead of being told. */
+  /** The client pulls diagnostics instead of receiving notifications. */
   readonly usesPullDiagnostics: boolean
 }
 
-/** Folders, too: a host is one. */
+/** Matches folders too, because a host's files are in a folder that can be renamed. */
 const allFiles = { filters: [{ pattern: { glob: '**/*' } }] }
 
 export function buildServerCapabilities({

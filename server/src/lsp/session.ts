@@ -1,7 +1,9 @@
 /**
- * What the server remembers between messages: the files, the two workspaces made of them, and what it last published.
- * Everything else is a function of a snapshot. Files under the client's folders are one workspace; a file outside is
- * judged alone.
+ * The state of the language server between messages: the files, the two workspaces built from them, and the last
+ * published diagnostics.
+ *
+ * Everything else is a function of a snapshot. The files under the client's folders form one workspace, and a file
+ * outside them is checked in isolation.
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
@@ -29,7 +31,7 @@ import {
 } from './uri-paths.ts'
 import { clearDiskFiles, closeDocument, openDocument, removeFolder, setDiskFile } from './workspace-files.ts'
 
-/** The file that a request is about, in a snapshot of this moment. */
+/** The file that a request is about, in the current snapshot. */
 export interface RequestContext {
   readonly snapshot: Snapshot
   readonly parsed: ParsedFile
@@ -40,60 +42,63 @@ export interface RequestContext {
 
 export interface SessionOutput {
   publish(uri: string, diagnostics: readonly Diagnostic[]): void
-  /** Called after every pass, published or not. */
+  /** Called after every full pass, whether or not any diagnostics were published. */
   onRefreshed(snapshot: Snapshot): void
   /**
-   * Files whose names promise nothing, but foretell.yaml names them: paths under the folders. Called when they change.
+   * Called when the set of files that foretell.yaml references changes. It receives the workspace paths of those whose
+   * names would not otherwise be recognized.
    */
   watch(paths: readonly string[]): void
-  /** A pass or a read failed: name and place of the error, never a text of a file. */
+  /**
+   * Called when a pass or a read fails. Only the error's name and stack frames may be logged, never the text of a file.
+   */
   onError(label: string, error: unknown): void
 }
 
 export interface SessionOptions {
-  /** From an edit to the pass over everything, in milliseconds: in a small workspace. */
+  /** The delay between an edit and the full pass in a small workspace, in milliseconds. */
   readonly debounce: number
   readonly getDocsUrl: (rule: string) => string
 }
 
-/** An open document, as the client opened it. */
+/** An open document, as the client sent it. */
 interface OpenDocument {
   readonly uri: string
   readonly text: string
   readonly languageId: string
 }
 
-/** All that is remembered. Only the functions of this file change it. */
+/** The session state. Only the functions in this file modify it. */
 export interface Session extends SettingsByFolder {
   readonly host: ServerHost
   readonly output: SessionOutput
   readonly options: SessionOptions
-  /** Under the client's folders: one workspace. */
+  /** The files under the client's folders, which form one workspace. */
   readonly main: SyncedWorkspace
-  /** Outside of them: each file alone. */
+  /** The files outside the client's folders, each checked in isolation. */
   readonly standalone: SyncedWorkspace
   readonly publisher: DiagnosticsPublisher
-  /** By the key of the address. */
+  /** By canonical URI. */
   readonly documents: Map<string, OpenDocument>
   roots: readonly WorkspaceRoot[]
-  /** Paths that foretell.yaml names, whatever their names promise. */
+  /** The paths that foretell.yaml references, whatever their names are. */
   referencedPaths: ReadonlySet<string>
   settings: ClientSettings
   folderSettings: ReadonlyMap<string, ClientSettings>
-  /** The workspaces have not been given the settings, or the date, of now. */
+  /** The workspaces have not received the current settings or date yet. */
   areOptionsStale: boolean
-  /** The date that was judged by; empty before the first time. */
+  /** The date that the workspaces last received. Empty before the first check. */
   lastCheckDate: string
-  /** Reads that are under way: nothing is published before all have ended. */
+  /** The number of reads in progress. Nothing is published until all have finished. */
   pendingReads: number
-  /** Goes up with every change of folders, so that a read for the folders before is given up. */
+  /** Incremented whenever the folders change, so that reads for the previous folders are abandoned. */
   folderGeneration: number
   stopped: boolean
   /** The revision that the folders are compared with. */
   base: { readonly name: string; readonly workspace: Workspace } | undefined
-  /** Nodes at the last pass. */
+  /** The number of nodes in the last full pass. */
   nodeCount: number
-  /** Calls off what is waiting: the pass, and what an edit changes at once. */
+  /** These cancel the pending full pass and the pending incremental check. */
   cancelPass: (() => void) | undefined
   cancelIncrementalCheck: (() => void) | undefined
 }
@@ -123,7 +128,7 @@ export function createSession(host: ServerHost, output: SessionOutput, options: 
   }
 }
 
-/** Reads everything below the folders, then publishes. */
+/** Sets the workspace folders, reads all files below them, and publishes diagnostics. */
 export async function setFolders(
   session: Session,
   folders: readonly { readonly uri: string; readonly name: string }[],
@@ -150,13 +155,13 @@ export function setSettings(session: Session, { settings, folderSettings }: Sett
   scheduleFullPass(session)
 }
 
-/** An edit, too, opens the document: with another text. */
+/** Records the text of a document that was opened or edited. */
 export function handleDocumentChange(session: Session, { uri, text, languageId }: OpenDocument): void {
   if (!session.documents.has(canonicalizeUri(uri))) session.publisher.invalidate(uri)
   session.documents.set(canonicalizeUri(uri), { uri, text, languageId })
   syncDocument(session, uri, text, languageId)
   scheduleFullPass(session)
-  // What else was typed meanwhile is read first: a slow machine judges fewer edits, not later ones.
+  // Let queued edits arrive first, so that a slow machine checks fewer edits instead of falling behind.
   session.cancelIncrementalCheck ??= session.host.schedule(0, () => {
     session.cancelIncrementalCheck = undefined
     publishIncrementally(session)
@@ -170,7 +175,7 @@ export function handleDocumentClose(session: Session, uri: string): void {
   scheduleFullPass(session)
 }
 
-/** Files or folders came, went or changed on disk. */
+/** Handles files or folders that were created, deleted or changed on disk. */
 export async function handleDiskChanges(
   session: Session,
   changes: readonly { readonly uri: string; readonly isDeleted: boolean }[],
@@ -182,7 +187,7 @@ export async function handleDiskChanges(
     for (const { uri, isDeleted } of changes) {
       const path = uriToPath(session.roots, uri)
       if (path === undefined) continue
-      // What is there is read again, where it still counts.
+      // Forget the file. It is read again if it still exists and is relevant.
       setDiskFile(files, path, uri, undefined)
       if (isDeleted) removeFolder(files, path)
       if (session.referencedPaths.has(path)) urisToRead.push(uri)
@@ -195,13 +200,13 @@ export async function handleDiskChanges(
   scheduleFullPass(session)
 }
 
-/** The workspace of the folders as it is now, edits of this moment included. */
+/** Returns the current snapshot of the workspace folders, including pending edits. */
 export function getCurrentSnapshot(session: Session): Snapshot {
   applyChanges(session)
   return session.main.workspace.snapshot()
 }
 
-/** Undefined when the file is none that is judged. */
+/** Returns the context for a request about a file, or undefined if the file is not analyzed. */
 export function findRequestContext(session: Session, uri: string): RequestContext | undefined {
   applyChanges(session)
   const path = uriToPath(session.roots, uri)
@@ -214,7 +219,7 @@ export function findRequestContext(session: Session, uri: string): RequestContex
     snapshot,
     parsed,
     file: parsed.file,
-    // Most requests need none, and then nothing is judged for them.
+    // A getter, because most requests need no findings and should not run the rules.
     get findings() {
       return snapshot.getFileFindings(workspacePath)
     },
@@ -232,7 +237,7 @@ export function stopSession(session: Session): void {
   session.cancelIncrementalCheck?.()
 }
 
-/** Gives the workspaces what changed since the last time. */
+/** Applies the pending changes to the workspaces. */
 function applyChanges(session: Session): void {
   const today = session.host.today()
   // Suppressions expire at midnight, with or without an edit.
@@ -245,7 +250,7 @@ function applyChanges(session: Session): void {
   syncWorkspace(session.standalone, options && { ...options, isolated: true })
 }
 
-/** What edits change in their own files, long before everything is judged again. */
+/** Publishes the diagnostics of the edited files from an incremental check, long before the next full pass. */
 function publishIncrementally(session: Session): void {
   if (session.stopped || session.pendingReads > 0) return
   const { main, options, output, publisher } = session
@@ -260,10 +265,13 @@ function publishIncrementally(session: Session): void {
   }
 }
 
-/** Judges everything and publishes it. Between two slices messages are read; an edit among them begins another pass. */
+/**
+ * Runs a full pass and publishes its diagnostics. Messages are processed between its steps, and an edit restarts the
+ * pass.
+ */
 function runFullPass(session: Session): void {
   if (session.stopped || session.pendingReads > 0) return
-  // What was waiting is judged now.
+  // This pass replaces any pending one.
   session.cancelPass?.()
   session.cancelPass = undefined
   const { main, host, output } = session
@@ -287,7 +295,7 @@ function runFullPass(session: Session): void {
   }
 }
 
-/** Of every file in which something is found, by address. */
+/** Returns the diagnostics of every file that has any, by URI. */
 export function getAllDiagnostics(session: Session): ReadonlyMap<string, readonly Diagnostic[]> {
   return collectDiagnostics(session, getCurrentSnapshot(session))
 }
@@ -307,7 +315,10 @@ function publishAll(session: Session, snapshot: Snapshot): void {
   output.onRefreshed(snapshot)
 }
 
-/** Whether foretell.yaml names files that have to be read first; then they are, and the pass begins again. */
+/**
+ * Starts reading the files that foretell.yaml newly references, and returns whether there are any. The pass restarts
+ * once they are read.
+ */
 function loadReferencedFiles(session: Session, snapshot: Snapshot): boolean {
   const { host, referencedPaths, roots, folderGeneration } = session
   const paths = [...new Set(snapshot.configs.all.flatMap(listReferencedPaths))]
@@ -326,7 +337,7 @@ function shouldLoad({ host, referencedPaths }: Session, path: string): boolean {
   return host.isRelevantPath(path) || referencedPaths.has(path)
 }
 
-/** Publishes once nothing happened for a moment. */
+/** Debounces the full pass. */
 function scheduleFullPass(session: Session): void {
   session.cancelPass?.()
   session.cancelPass = session.host.schedule(computeDebounceDelay(session.options.debounce, session.nodeCount), () => {
@@ -346,12 +357,12 @@ async function trackRead(session: Session, work: () => Promise<void>): Promise<v
   }
 }
 
-/** Files that are read at the same time. */
+/** The number of files that are read concurrently. */
 const maxConcurrentReads = 16
-/** And parsed. */
+/** The number of files that are collected before they are parsed. */
 const parseBatchSize = 8
 
-/** Reads files from disk until the folders change again after `folderChange`. */
+/** Reads files from disk. Stops if the folders change after `folderGeneration`. */
 async function readFiles(session: Session, uris: readonly string[], folderGeneration: number): Promise<void> {
   const queue = uris.filter(uri => {
     const path = uriToPath(session.roots, uri)
@@ -366,7 +377,7 @@ async function readFiles(session: Session, uris: readonly string[], folderGenera
       if (path === undefined || folderGeneration !== session.folderGeneration) continue
       if (contents && !session.referencedPaths.has(path) && isUnrelatedCandidate({ path, ...contents })) continue
       setDiskFile(session.main.files, path, uri, contents)
-      // Files are parsed while they are read, and their texts forgotten.
+      // Parse files while reading, so that their texts can be released.
       if (session.main.files.dirtyPaths.size >= parseBatchSize) applyChanges(session)
     }
   }
@@ -380,10 +391,13 @@ async function readFromHost({ host, roots, referencedPaths }: Session, uri: stri
     : host.readFile(uri)
 }
 
-/** Puts an open document where it belongs under the folders of now; without a text takes it away. */
+/**
+ * Adds an open document to the workspace that it belongs to under the current folders. Without a text, removes the
+ * document.
+ */
 function syncDocument(session: Session, uri: string, text: string | undefined, languageId: string): void {
   const path = uriToPath(session.roots, uri)
-  // Old revisions and other views of a file are no files.
+  // Ignore old revisions and other virtual views of a file.
   if (path === undefined && !/^(?:file|untitled):/.test(uri)) return
   const { files } = path === undefined ? session.standalone : session.main
   const workspacePath = path ?? toStandalonePath(uri, languageId)

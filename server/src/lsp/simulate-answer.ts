@@ -1,4 +1,6 @@
-/** Answers to the requests about failures: what can be lost, what a loss does, how the workspace stands. */
+/**
+ * Handlers for the requests about failures (failure targets, simulations and restart plans), and the workspace status.
+ */
 
 import type { Task } from '../core/control-flow/in-slices.ts'
 import { escapeMarkdownText } from '../core/format/names-as-data.ts'
@@ -20,7 +22,10 @@ export function listFailureTargetItems(snapshot: Snapshot): FailureTargetItem[] 
   return listFailureTargets(snapshot).map(({ span: _, ...target }) => target)
 }
 
-/** A page for people and the stable JSON. For a keyspace without a failure, the page of that keyspace. */
+/**
+ * Simulates a failure, and returns the Markdown report and the stable JSON. For a keyspace without a failure, returns
+ * the page of that keyspace.
+ */
 export function* handleSimulate(
   snapshot: Snapshot,
   params: SimulateParams,

@@ -1,4 +1,4 @@
-/** From the core's words to the protocol's: every conversion in this direction, and nothing else. */
+/** All conversions from core types to LSP types. */
 import {
   type CodeAction,
   CodeActionKind,
@@ -34,7 +34,7 @@ import type { Span } from '../core/source/span.ts'
 import type { TextEdit } from '../core/source/text-edit.ts'
 import { type PositionEncoding, toClientColumn } from './position-units.ts'
 
-/** The address of a file of the workspace; undefined when the client cannot open it. */
+/** Returns the URI of a workspace file, or undefined if the client cannot open it. */
 export type UriResolver = (path: string) => string | undefined
 
 export function toRange(span: Span): Range {
@@ -62,7 +62,7 @@ const severities: { readonly [S in Severity]: DiagnosticSeverity } = {
   hint: DiagnosticSeverity.Hint,
 }
 
-/** Other places of the same fault that a diagnostic leads to. */
+/** The limit on other occurrences of the same problem that a diagnostic links to. */
 const maxRelatedOccurrences = 10
 
 export function toDiagnostic(
@@ -88,8 +88,8 @@ export function toDiagnostic(
 }
 
 /**
- * Other files are named from their start: their lines move with every edit, and each diagnostic that leads there would
- * have to be sent again.
+ * Lists the other occurrences of a finding. Those in other files point to the start of the file. Otherwise every edit
+ * there would move them, and each diagnostic that links to them would have to be resent.
  */
 function listOtherOccurrences({ span, occurrences }: FindingAtOccurrence): readonly RelatedLocation[] {
   const others = occurrences
@@ -103,7 +103,10 @@ function listOtherOccurrences({ span, occurrences }: FindingAtOccurrence): reado
   )
 }
 
-/** A tag only changes how a place is drawn: struck through what a release drops, faded what does nothing. */
+/**
+ * Tags affect only the rendering: something that a version drops is struck through, and something without effect is
+ * faded.
+ */
 function getDiagnosticTags({ rule, effect }: Finding): DiagnosticTag[] {
   if (/(?:deprecated|renamed)-/.test(rule)) return [DiagnosticTag.Deprecated]
   if (effect === 'tidies') return [DiagnosticTag.Unnecessary]
@@ -139,7 +142,10 @@ export function toCompletionItem(item: editor.CompletionItem, supportsSnippets: 
   }
 }
 
-/** A snippet's text for clients without snippets: `${1:word}` → `word`, `$1` → nothing. */
+/**
+ * Converts a snippet to plain text for clients without snippet support: `${1:word}` becomes `word`, and `$1` is
+ * removed.
+ */
 export function stripTabStops(snippet: string): string {
   return snippet.replace(
     /\\([$}\\])|\$\{\d+:([^${}]*)\}|\$\{\d+\|([^,|${}]*)(?:,[^|${}]*)?\|\}|\$\{?\d+\}?/g,
@@ -147,7 +153,7 @@ export function stripTabStops(snippet: string): string {
   )
 }
 
-/** The command is worked out when it is asked for. */
+/** Converts a code lens. Its command is computed lazily. */
 export function toCodeLens(lens: editor.CodeLens, toUri: UriResolver, hasClientCommands: boolean): CodeLens {
   const range = toRange(lens.span)
   return {
@@ -188,7 +194,7 @@ const symbolKinds: { readonly [K in editor.SymbolKind]: SymbolKind } = {
 
 export function toDocumentSymbol(symbol: editor.DocumentSymbol): DocumentSymbol {
   return {
-    // VS Code drops the whole answer when a name is empty.
+    // VS Code discards the whole response if a name is empty.
     name: symbol.name.trim() || '(no name)',
     kind: symbolKinds[symbol.kind],
     range: toRange(symbol.span),
@@ -198,18 +204,18 @@ export function toDocumentSymbol(symbol: editor.DocumentSymbol): DocumentSymbol 
   }
 }
 
-/** An edit of the file that was asked about. */
+/** Converts an edit of the requested document. */
 export function toTextEdit({ span, newText }: TextEdit): { readonly range: Range; readonly newText: string } {
   return { range: toRange(span), newText }
 }
 
-/** Undefined when the client cannot open the file that it leads to. */
+/** Returns undefined if the client cannot open the link's target. */
 export function toDocumentLink(link: editor.DocumentLink, toUri: UriResolver): DocumentLink | undefined {
   const target = link.url ?? (link.path === undefined ? undefined : toUri(link.path))
   return target === undefined ? undefined : { range: toRange(link.span), target, tooltip: link.tooltip }
 }
 
-/** Undefined when a file of the edit has no address. */
+/** Returns undefined if one of the edited files has no URI. */
 export function toWorkspaceEdit(edits: readonly TextEdit[], toUri: UriResolver): WorkspaceEdit | undefined {
   const changes: Record<string, { range: Range; newText: string }[]> = {}
   for (const { span, newText } of edits) {
@@ -238,7 +244,7 @@ export function toCodeAction(
   }
 }
 
-/** Lines only: editors fold whole lines. */
+/** Converts a folding range without its columns, because editors fold whole lines. */
 export function toFoldingRange({ span, kind }: editor.FoldingRange): FoldingRange {
   const { start, end } = toRange(span)
   return {
@@ -265,8 +271,8 @@ export function toSignatureHelp({ label, parameters, activeParameter }: editor.S
 }
 
 /**
- * The protocol's five numbers a token: lines and columns relative to the token before. A token over several lines is
- * left out.
+ * Encodes tokens as LSP's five integers each, with lines and columns relative to the previous token. Multiline tokens
+ * are omitted.
  */
 export function toSemanticTokens(tokens: readonly editor.SemanticToken[], encoding: PositionEncoding): number[] {
   const data: number[] = []
@@ -294,7 +300,7 @@ export function toSemanticTokens(tokens: readonly editor.SemanticToken[], encodi
   return data
 }
 
-/** Undefined when the client cannot open its place. */
+/** Returns undefined if the client cannot open the symbol's file. */
 export function toWorkspaceSymbol(
   { name, kind, container, span }: editor.WorkspaceSymbol,
   toUri: UriResolver,

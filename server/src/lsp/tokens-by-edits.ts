@@ -1,12 +1,12 @@
-/** Semantic tokens as what changed since the client was last answered. */
+/** Caches the last semantic tokens of each document, so that later responses can be deltas. */
 import type { SemanticTokens, SemanticTokensDelta } from 'vscode-languageserver'
 
-/** Documents whose last answer is remembered. */
+/** The number of documents whose last response is cached. */
 const maxCachedDocuments = 50
 
 export interface SemanticTokensCache {
   full(uri: string, data: number[]): SemanticTokens
-  /** What differs from the answer of that id; all tokens where that is forgotten. */
+  /** Returns the delta from the response with this id, or all tokens if that response is no longer cached. */
   delta(uri: string, previousId: string, data: number[]): SemanticTokensDelta | SemanticTokens
 }
 
@@ -33,7 +33,7 @@ export function createSemanticTokensCache(): SemanticTokensCache {
   }
 }
 
-/** One edit: what stands between the beginning and the end that both have. */
+/** Computes a single edit that replaces everything between the common prefix and the common suffix. */
 function diffTokens(previous: readonly number[], current: readonly number[]): SemanticTokensDelta['edits'] {
   const minLength = Math.min(previous.length, current.length)
   let start = 0

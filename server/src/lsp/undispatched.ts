@@ -1,8 +1,8 @@
-/** A request that was cancelled before its turn is answered so and never worked on. */
+/** Connection strategy that responds to a request that is cancelled while still queued, without running its handler. */
 import { type ConnectionStrategy, LSPErrorCodes, type ResponseMessage } from 'vscode-languageserver'
 
 export const dropCancelledRequests: ConnectionStrategy = {
-  // The connection puts in the request's own number.
+  // The connection fills in the request's id.
   cancelUndispatched: ({ jsonrpc }): ResponseMessage => ({
     jsonrpc,
     id: null,

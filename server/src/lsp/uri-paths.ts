@@ -8,28 +8,32 @@
  */
 import { trimEndChars } from '../core/strings/text-ends.ts'
 
+/** A workspace folder of the client. */
 export interface WorkspaceRoot {
   readonly uri: string
-  /** Put before its paths; empty when there is one root only, so that paths are those of the command line. */
+  /**
+   * The prefix of the folder's workspace paths. Empty if there is only one root, so that paths match those of the
+   * command line.
+   */
   readonly prefix: string
   /**
-   * On Windows, where a name is the same in capitals: each path as it came first, by its small letters. Undefined
-   * elsewhere.
+   * On Windows, where paths are case-insensitive, maps each lowercase path to the spelling that was seen first.
+   * Undefined on other systems.
    */
   readonly pathSpellings: Map<string, string> | undefined
 }
 
-/** A drive's letter or a server's name tells that an address is one of Windows. */
+/** A drive letter or a server name identifies a Windows URI. */
 const createPathSpellings = (uri: string) =>
   /^file:\/\/(?:\/[a-z](?::|%3A)|[^/])/i.test(uri) ? new Map<string, string>() : undefined
 
-/** One address, one key: percent signs decoded, drive letter in lower case, no slash at the end. */
+/** Returns the canonical form of a URI: percent-decoded, with a lowercase drive letter and no trailing slash. */
 export function canonicalizeUri(uri: string): string {
   let decoded = uri
   try {
     if (uri.includes('%')) decoded = decodeURIComponent(uri)
   } catch {
-    // A stray percent sign: the address stands for itself.
+    // A stray percent sign: use the URI as it is.
   }
   const normalized = decoded.replace(
     /^(file:\/\/\/)([A-Z]):/,
@@ -38,7 +42,10 @@ export function canonicalizeUri(uri: string): string {
   return trimEndChars(normalized, '/')
 }
 
-/** Names roots apart when there are several: by folder name, numbered where it repeats. */
+/**
+ * Creates the roots for the client's folders. Several roots are distinguished by their folder names, with a number for
+ * duplicates.
+ */
 export function createRoots(
   folders: readonly { readonly uri: string; readonly name: string }[],
 ): readonly WorkspaceRoot[] {
@@ -55,8 +62,8 @@ export function createRoots(
 }
 
 /**
- * The path in the workspace of an address under one of the roots (the deepest, when they nest); undefined outside all
- * of them.
+ * Converts a URI to a workspace path, using the deepest root if roots are nested. Returns undefined if the URI is
+ * outside all roots.
  */
 export function uriToPath(roots: readonly WorkspaceRoot[], uri: string): string | undefined {
   const root = findDeepestRoot(roots, uri)
@@ -67,7 +74,7 @@ export function uriToPath(roots: readonly WorkspaceRoot[], uri: string): string 
   return spelling ?? path
 }
 
-/** The address of the folder that an address lies under. */
+/** Finds the URI of the root that contains a URI. */
 export function findRootUri(roots: readonly WorkspaceRoot[], uri: string): string | undefined {
   return findDeepestRoot(roots, uri)?.uri
 }
@@ -84,7 +91,7 @@ function findDeepestRoot(roots: readonly WorkspaceRoot[], uri: string): Workspac
   )
 }
 
-/** The address of a path of the workspace; undefined when it lies under none of the roots. */
+/** Converts a workspace path to a URI. Returns undefined if the path is under none of the roots. */
 export function pathToUri(roots: readonly WorkspaceRoot[], path: string): string | undefined {
   const root = roots.find(({ prefix }) => path.startsWith(prefix))
   if (!root) return undefined
@@ -92,7 +99,7 @@ export function pathToUri(roots: readonly WorkspaceRoot[], path: string): string
   return `${trimEndChars(root.uri, '/')}/${encodedPath}`
 }
 
-/** A path for a file outside every root; a document that was never saved gets the suffix of its language. */
+/** Returns a path for a file outside all roots. An untitled document gets the file extension of its language. */
 export function toStandalonePath(uri: string, languageId?: string): string {
   const path = canonicalizeUri(uri)
     .replace(/^[a-z][a-z0-9+.-]*:(?:\/\/[^/]*)?/i, '')
@@ -107,7 +114,7 @@ function getLastSegment(uri: string): string {
   return key.slice(key.lastIndexOf('/') + 1)
 }
 
-/** Half of a surrogate pair, as a hostile foretell.yaml may name a file, has no code in an address. */
+/** A malicious foretell.yaml can name a file with a lone surrogate, which cannot be encoded in a URI. */
 function encodeName(name: string): string {
   return encodeURIComponent(name.replace(/\p{Surrogate}/gu, '\uFFFD'))
 }

@@ -1,22 +1,24 @@
 /**
- * What is on disk and what is open, as one set of files: an open document hides its file on disk, closing it shows the
- * disk again. What changed is collected until it is taken, so that many edits are judged once.
+ * Overlay of the open documents on the files on disk.
+ *
+ * An open document shadows its file on disk until it is closed. Changes accumulate until they are taken, so that many
+ * edits are checked only once.
  */
 import { createFileInterner, type FileInterner } from '../core/source/shared-texts.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { FileText } from './host.ts'
 
 export interface WorkspaceFiles {
-  /** What is on disk by path. */
+  /** The files on disk, by path. */
   readonly disk: Map<string, SourceFile>
   readonly intern: FileInterner
-  /** Texts of open documents by path. */
+  /** The texts of the open documents, by path. */
   readonly documents: Map<string, string>
-  /** Addresses by path, as the client or the host wrote them. */
+  /** The URI of each path, as the client or the host spelled it. */
   readonly uris: Map<string, string>
-  /** What was taken last, by path. */
+  /** The files as of the last `takeChange`, by path. */
   readonly synced: Map<string, SourceFile>
-  /** Paths at which something happened since then. */
+  /** The paths that may have changed since the last `takeChange`. */
   readonly dirtyPaths: Set<string>
 }
 
@@ -47,7 +49,7 @@ export function closeDocument(files: WorkspaceFiles, path: string): void {
   files.dirtyPaths.add(path)
 }
 
-/** `found` undefined: the file is gone from disk. */
+/** Records the contents of a file on disk. Undefined contents mean that the file was deleted. */
 export function setDiskFile(files: WorkspaceFiles, path: string, uri: string, contents: FileText | undefined): void {
   if (!files.documents.has(path)) files.uris.set(path, uri)
   if (contents === undefined) files.disk.delete(path)
@@ -55,7 +57,7 @@ export function setDiskFile(files: WorkspaceFiles, path: string, uri: string, co
   files.dirtyPaths.add(path)
 }
 
-/** A folder is gone from disk, with everything in it. */
+/** Removes a folder that was deleted from disk, with all its files. */
 export function removeFolder({ disk, dirtyPaths }: WorkspaceFiles, folder: string): void {
   for (const path of [...disk.keys()]) {
     if (!path.startsWith(`${folder}/`)) continue
@@ -69,7 +71,7 @@ export function clearDiskFiles({ disk, dirtyPaths }: WorkspaceFiles): void {
   disk.clear()
 }
 
-/** What differs from the last time it was taken; undefined when nothing does. */
+/** Returns the changes since the last call, or undefined if there are none. */
 export function takeChange({ disk, documents, synced, dirtyPaths }: WorkspaceFiles): FilesChange | undefined {
   const set: SourceFile[] = []
   const remove: string[] = []
@@ -89,7 +91,7 @@ export function takeChange({ disk, documents, synced, dirtyPaths }: WorkspaceFil
   return set.length || remove.length ? { set, remove } : undefined
 }
 
-/** A document that was not edited is what is on disk, with what its text does not show. */
+/** An unedited document resolves to its file on disk, which also has metadata that the text lacks. */
 function resolveFile(
   path: string,
   document: string | undefined,

@@ -1,8 +1,8 @@
-/** The Model Context Protocol's side: tools as a client lists and calls them. */
+/** Model Context Protocol (MCP) server, which lets a client list and call the tools. */
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js'
 import { tools } from './tools.ts'
 
-/** Characters of one answer: clients cut longer ones, or refuse them. */
+/** The maximum number of characters in a response. Clients truncate or reject longer ones. */
 const maxResponseLength = 60_000
 
 const instructions = [
@@ -13,14 +13,14 @@ const instructions = [
   'Say "unknown" where an answer says so: it is neither good nor bad news.',
 ].join(' ')
 
-/** What a command of the command line answered: its exit status, standard output, and standard error. */
+/** The result of a CLI command: its exit status, standard output and standard error. */
 export interface CommandResult {
   readonly status: number
   readonly output: string
   readonly errorOutput: string
 }
 
-/** A server without a transport; `ask` runs the words of a command line. */
+/** Creates a server that has no transport yet. `runCommand` runs a CLI command with the given arguments. */
 export function createMcpServer(
   version: string,
   runCommand: (argv: readonly string[]) => Promise<CommandResult>,

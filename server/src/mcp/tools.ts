@@ -1,6 +1,6 @@
 /**
- * What an agent can ask: each tool is a command of the command line, so that an agent, a person and a pipeline get one
- * answer. A tool only reads.
+ * Definitions of the MCP tools. Each tool runs a CLI command, so that agents, users and CI pipelines get the same
+ * results. All tools are read-only.
  */
 import { z } from 'zod/mini'
 import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
@@ -10,7 +10,7 @@ export interface ToolDefinition {
   readonly title: string
   readonly description: string
   readonly input: Readonly<Record<string, z.ZodMiniType>>
-  /** The words of the command line that ask the same. */
+  /** Converts the tool's input to the arguments of the equivalent CLI command. */
   toArgv(args: Readonly<Record<string, unknown>>): readonly string[]
 }
 
@@ -37,7 +37,9 @@ const scenarioInputs = {
   verbose,
 }
 
-/** Option → key of the input. A value stands in the same word, so that it can never be taken for an option. */
+/**
+ * Maps CLI options to input keys. Values are passed as `--option=value`, so that they cannot be mistaken for options.
+ */
 const optionInputKeys: readonly (readonly [option: string, key: string])[] = [
   ['--cassandra', 'cassandra'],
   ['--cluster', 'cluster'],
@@ -53,7 +55,7 @@ const optionInputKeys: readonly (readonly [option: string, key: string])[] = [
   ['--settings', 'settings'],
 ]
 
-/** Options that take several values as one word. */
+/** Options that take several values as one comma-separated argument. */
 const commaSeparatedOptions = new Set(['--select', '--ignore', '--settings'])
 
 function buildArgv(command: string, args: Readonly<Record<string, unknown>>): readonly string[] {

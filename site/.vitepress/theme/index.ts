@@ -1,4 +1,4 @@
-/** VitePress's own theme, and the playground. */
+/** The site's theme: the VitePress default theme plus the playground component. */
 import DefaultTheme from 'vitepress/theme'
 import Playground from './Playground.vue'
 import './style.css'

@@ -1,11 +1,11 @@
-/** What counting proves of a mesh with gaps, in which no two nodes reach the same. */
+/** Tests the lower bound on cut set sizes in a mesh with gaps, where no two nodes reach the same set of nodes. */
 import { expect, test } from 'vitest'
 import { computeResilienceRows } from '../../../server/src/core/analysis/cut-sets/smallest-fatal-set.ts'
 import { type Network, routeKind } from '../../../server/src/core/analysis/network/reachability.ts'
 import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/routes.ts'
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
 
-test('smallest fatal sets are bounded by counting where nodes differ too much to be searched', () => {
+test('bounds the size of minimal cut sets by counting when reachability varies too much for a search', () => {
   const nodes = Array.from({ length: 24 }, (_, i) => ({
     name: `n${i + 10}`,
     datacenter: i < 12 ? 'dc1' : 'dc2',
@@ -13,7 +13,7 @@ test('smallest fatal sets are bounded by counting where nodes differ too much to
     tokenCount: 16,
   }))
   const topology = createTopology(nodes)
-  // Each node misses another one of the other datacenter.
+  // Each node cannot reach one node of the other datacenter, and that node is different for each.
   const routes = Int32Array.from({ length: 24 * 24 }, (_, i) =>
     Math.abs(Math.floor(i / 24) - (i % 24)) === 12 ? routeKind.none : routeKind.underlay,
   )

@@ -1,4 +1,4 @@
-/** Losing a restart batch leaves everything served, as the simulator sees it. */
+/** Tests restart batches. According to the simulator, every workload must succeed while one batch is down. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { listDefaultWorkloads, planRestartBatches } from '../../../server/src/core/analysis/cut-sets/restart-batches.ts'
@@ -20,7 +20,7 @@ const createNtsReplication = (factors: Record<string, number>): RingReplication 
 })
 
 describe('restart batches', () => {
-  it('follow racks where there are as many as replicas, also without tokens', () => {
+  it('follow the racks when the rack count equals the RF, even without tokens', () => {
     const nodes = Array.from({ length: 12 }, (_, i) => ({
       name: `n${String(i + 1).padStart(2, '0')}`,
       datacenter: `dc${1 + (i % 2)}`,
@@ -42,7 +42,7 @@ describe('restart batches', () => {
     })
   })
 
-  it('give up what no single node may leave', () => {
+  it('list the workloads that cannot tolerate a single node down', () => {
     const nodes = ['a', 'b', 'c'].map(name => ({ name, datacenter: 'dc1', rack: name, tokenCount: 16 }))
     const cluster: SimulatedCluster = { topology: createTopology(nodes), partitioner: 'murmur3', version: '5.0' }
     const plan = planRestartBatches(cluster, [
@@ -53,7 +53,7 @@ describe('restart batches', () => {
     expect(new Set(plan.interruptedWorkloads.map(workload => workload.keyspace))).toEqual(new Set(['once']))
   })
 
-  it('are single nodes where no keyspace with copies is known', () => {
+  it('contain one node each when no keyspace with replicas is known', () => {
     const nodes = ['b', 'a'].map(name => ({ name, datacenter: 'dc1', rack: name, tokenCount: 16 }))
     const cluster: SimulatedCluster = { topology: createTopology(nodes), partitioner: 'murmur3', version: '5.0' }
     for (const keyspaces of [[], [{ name: 'none', replication: createNtsReplication({}) }]])
@@ -64,7 +64,7 @@ describe('restart batches', () => {
       })
   })
 
-  it('keep a workload served that only its one coordinator interrupts alone', () => {
+  it('protect a workload that only the restart of its only coordinator interrupts', () => {
     const nodes = ['a', 'b', 'c', 'd'].map((name, i) => ({
       name,
       datacenter: i === 0 ? 'dc1' : 'dc2',
@@ -83,7 +83,7 @@ describe('restart batches', () => {
     }
   })
 
-  it('never take the last coordinators where unknown tokens decide whether one may go', () => {
+  it('never contain all coordinators when unknown tokens decide whether one can be down', () => {
     const nodes = ['a', 'b', 'c', 'd', 'e'].map(name => ({
       name,
       datacenter: name < 'd' ? 'dc1' : 'dc2',
@@ -93,7 +93,7 @@ describe('restart batches', () => {
     const topology = createTopology(nodes)
     const mesh = createFullMesh(topology)
     const [c, e] = [2, 4]
-    // Without d, what is on c and d alone is out of reach from e.
+    // With d down, e cannot reach the ranges whose only replicas are c and d.
     const isCut = (from: number, to: number) => (from === c && to === e) || (from === e && to === c)
     const routes = createPairwiseRoutes(
       Int32Array.from({ length: 25 }, (_, i) => (isCut(Math.floor(i / 5), i % 5) ? routeKind.none : routeKind.tunnel)),
@@ -106,7 +106,7 @@ describe('restart batches', () => {
     expect(plan.interruptedWorkloads).toEqual([workload])
   })
 
-  it('leave every workload served', () => {
+  it('keep every protected workload available', () => {
     fc.assert(
       fc.property(
         randomCluster(8).chain(cluster =>

@@ -1,4 +1,6 @@
-/** Smallest fatal sets against the plain way: trying every combination of units, smallest first. */
+/**
+ * Tests minimal cut sets against a brute-force search that tries every combination of failure units, smallest first.
+ */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { computeResilienceRows } from '../../../server/src/core/analysis/cut-sets/smallest-fatal-set.ts'
@@ -68,8 +70,8 @@ function listFailureUnits(
 }
 
 /**
- * Whether some range is unserved from the client's datacenter; when no coordinator is left, as its former ones would
- * see it.
+ * Checks whether some range is unavailable to clients in the given datacenter. If all coordinators there are down, uses
+ * the reachability that they had.
  */
 function isCutSet(
   ring: TokenRing,
@@ -107,7 +109,7 @@ function isCutSet(
     const listReplicas = (dc: string | null) =>
       replicas.filter(node => dc === null || topology.nodes[node]!.datacenter === dc)
     const alive = (dc: string | null) => listReplicas(dc).filter(node => view[node]).length
-    // One of the replicas in each other datacenter passes a write on.
+    // In each remote datacenter, one replica forwards the write to the others.
     const receiving = (dc: string | null) =>
       topology.datacenters
         .filter(name => dc === null || dc === name)
@@ -125,7 +127,7 @@ function isCutSet(
       receiving,
       fullAlive: alive,
       placed: dc => listReplicas(dc).length,
-      // A datacenter of one node has no second one for the batchlog.
+      // A datacenter with one node has no second node for the batchlog.
       localNodes: owners.length < 2 ? 0 : owners.length,
       localAlive: owners.filter(node => view[node]).length,
       reachesAllNodes: true,
@@ -162,8 +164,8 @@ const requests = [
   ...(['ONE', 'QUORUM', 'LOCAL_QUORUM'] as const).map(level => ({ operation: 'scan' as const, level })),
 ]
 
-describe('smallest fatal sets', () => {
-  it('are those that trying every combination finds', () => {
+describe('minimal cut sets', () => {
+  it('match the result of a brute-force search', () => {
     fc.assert(
       fc.property(
         randomCluster(5).chain(cluster =>
@@ -214,7 +216,7 @@ describe('smallest fatal sets', () => {
     )
   })
 
-  it('of a logged batch count the nodes of its datacenter, too', () => {
+  it("of a logged batch include the batchlog nodes in the coordinator's datacenter", () => {
     const nodes = ['a', 'b', 'c', 'd'].map((name, i) => ({
       name,
       datacenter: i < 3 ? 'dc1' : 'dc2',
@@ -257,7 +259,7 @@ describe('smallest fatal sets', () => {
     expect(computeRows(undefined)[0]!.smallestFatal.nodes.size).toBe(2)
   })
 
-  it('without tokens are no larger than with any, and the same where they are exact', () => {
+  it('without tokens are no larger than with any tokens, and have the same size when reported as exact', () => {
     fc.assert(
       fc.property(
         randomCluster(7).chain(cluster =>
@@ -298,7 +300,7 @@ describe('smallest fatal sets', () => {
     )
   })
 
-  it('are as large as the copies that are needed, though some pair has no path', () => {
+  it('depend only on the number of required replicas, even if one pair of nodes has no route', () => {
     const nodes = Array.from({ length: 9 }, (_, i) => ({
       name: `n${i + 1}`,
       datacenter: `dc${Math.floor(i / 3) + 1}`,
@@ -309,7 +311,7 @@ describe('smallest fatal sets', () => {
     const topology = createTopology(nodes)
     const rfByDatacenter = new Map(topology.datacenters.map(name => [name, { total: 3, transient: 0 }]))
     const routes = new Int32Array(81).fill(routeKind.tunnel)
-    // n5 and n9 do not list each other.
+    // n5 and n9 do not list each other as peers.
     routes[4 * 9 + 8] = routes[8 * 9 + 4] = routeKind.none
     const network: Network = {
       hosts: nodes.map(node => node.name),
@@ -330,8 +332,8 @@ describe('smallest fatal sets', () => {
     expect(rows.map(({ tolerates }) => tolerates.nodes)).toEqual([8, 7, 6])
   })
 
-  it('count no node as a coordinator that has yet to join', () => {
-    // b is reached by c, and so is the new node d; only b may be asked.
+  it('do not count a node that has not joined yet as a coordinator', () => {
+    // Both b and the new node d reach the replica, but only b can coordinate.
     const nodes = [
       { name: 'a', datacenter: 'dc1', rack: 'r', tokens: [0n], tokenCount: 1 },
       { name: 'b', datacenter: 'dc2', rack: 'r', tokens: [1n], tokenCount: 1 },
@@ -354,8 +356,8 @@ describe('smallest fatal sets', () => {
     expect(row!.smallestFatal.tunnels).toMatchObject({ size: 1, sets: [['a/b']] })
   })
 
-  it('say how far a search went that ended before an answer', () => {
-    // Every node of dc1 is behind a gateway of its own, and so is every node of dc2: 14 gateways.
+  it('report a lower bound when the search stops without a result', () => {
+    // Every node in dc1 and dc2 is behind its own gateway, which makes 14 gateways.
     const nodes = Array.from({ length: 14 }, (_, i) => ({
       name: `n${i + 1}`,
       datacenter: i < 7 ? 'dc1' : 'dc2',
@@ -384,7 +386,7 @@ describe('smallest fatal sets', () => {
     expect(row!.tolerates.gateways).toBe(6)
   })
 
-  it('names gateways and their tunnel also without tokens', () => {
+  it('name the gateways and their tunnel even without tokens', () => {
     const topology = createTopology(
       Array.from({ length: 10 }, (_, i) => ({
         name: `n${i}`,

@@ -1,4 +1,4 @@
-/** Every number that hovers cite, to the published digit. */
+/** Checks every number that the hovers cite against its source, to the published precision. */
 import { describe, expect, it } from 'vitest'
 import {
   computeConvictionSeconds,
@@ -23,7 +23,7 @@ describe('vnodes and outages (Lynch and Snyder 2018)', () => {
     [4, '14.255'],
     [16, '40.641'],
     [256, '64.000'],
-  ] as const)('%i tokens: %s neighbours', (tokens, expected) => {
+  ] as const)('%i tokens per node give %s expected neighbors', (tokens, expected) => {
     expect(computeExpectedNeighbors({ nodes: 96, tokens, replicationFactor: 3 }).toFixed(3)).toBe(expected)
   })
   it.each([
@@ -32,7 +32,7 @@ describe('vnodes and outages (Lynch and Snyder 2018)', () => {
     [50, '11.952217'],
     [100, '47.749343'],
     [200, '190.522373'],
-  ] as const)('%d failures: %s outages a century', (rate, expected) => {
+  ] as const)('a failure rate of %d gives %s outages per century', (rate, expected) => {
     expect(computeOutagesPerCentury({ nodes: 96, tokens: 256, replicationFactor: 3 }, rate).toFixed(6)).toBe(expected)
   })
 })
@@ -43,25 +43,25 @@ describe('copysets (Cidon et al. 2013)', () => {
     [25000 / 3, 4, '0.7814'],
     [5000 * binomialCoefficient(11, 2), 3, '22.808'],
     [(5000 * 8000) / 3, 5, '99.99965'],
-  ] as const)('%d sets: %s %%', (sets, digits, expected) => {
+  ] as const)('%d copysets give a data loss probability of %s %%', (sets, digits, expected) => {
     expect((100 * computeSimultaneousLossProbability(5000, 3, 50, sets)).toFixed(digits)).toBe(expected)
   })
 })
 
-describe('loss by independent failures (Kleppmann 2017)', () => {
+describe('data loss from independent failures (Kleppmann 2017)', () => {
   it.each([
     [3, '1.0e-9'],
     [1000, '2.549e-4'],
     [5000, '1.277e-3'],
     [8000, '2.043e-3'],
     [10000, '2.553e-3'],
-  ] as const)('%i nodes: %s', (nodes, expected) => {
+  ] as const)('%i nodes give a probability of %s', (nodes, expected) => {
     const digits = expected.indexOf('e') - 2
     expect(computeIndependentLossProbability(nodes, 3, 256 * nodes, 0.001).toExponential(digits)).toBe(expected)
   })
 })
 
-describe('staleness (PBS)', () => {
+describe('probabilistically bounded staleness (PBS)', () => {
   it('N=3 R=W=1', () => {
     expect(computeStaleReadProbability(3, 1, 1).toFixed(4)).toBe('0.6667')
     expect([2, 3, 5, 10].map(k => computeFreshReadProbability(3, 1, 1, k).toFixed(4))).toEqual([
@@ -76,14 +76,14 @@ describe('staleness (PBS)', () => {
   })
 })
 
-describe('heap (cassandra-env.sh)', () => {
+describe('default heap size (cassandra-env.sh)', () => {
   it.each([
     [1, 512, 128],
     [2, 1024, 256],
     [8, 2048, 512],
     [16, 4096, 800],
     [32, 8192, 800],
-  ] as const)('%i GiB: %i/%i', (gib, heap, newSize) => {
+  ] as const)('%i GiB of memory gives a heap of %i MiB and a young generation of %i MiB', (gib, heap, newSize) => {
     expect(computeDefaultHeap(gib * 1024, 8)).toEqual({ heap, newSize })
   })
 })
@@ -94,21 +94,21 @@ describe('failure detection', () => {
     [8, '18.4'],
     [12, '27.6'],
     [16, '36.8'],
-  ] as const)('phi %i: %s s', (phi, expected) => {
+  ] as const)('a phi threshold of %i marks a node down after %s s', (phi, expected) => {
     expect(computeConvictionSeconds(phi).toFixed(1)).toBe(expected)
     expect(computeStartupConvictionSeconds(phi)).toBeCloseTo(2 * computeConvictionSeconds(phi), 9)
   })
 })
 
-describe('single datacenter', () => {
-  it('RF 3, QUORUM', () => {
+describe('quorums in a single datacenter', () => {
+  it('RF 3 is consistent at QUORUM, but not at ONE', () => {
     expect(summarizeQuorum(3, 2, 2)).toEqual({ quorum: 2, consistent: true, survives: 1, durableLoss: 1 })
     expect(summarizeQuorum(3, 1, 1)).toEqual({ quorum: 2, consistent: false, survives: 2, durableLoss: 0 })
   })
 })
 
-describe('timeline', () => {
-  it('tells conviction, the end of hints, and of tombstones', () => {
+describe('outage timeline', () => {
+  it('lists failure detection, the end of the hint window, and the expiry of tombstones and hints', () => {
     const timeline = buildTimeline({})
     expect(timeline.map(({ after, event }) => [Math.round(after * 10) / 10, event])).toEqual([
       [18.4, 'convicted'],

@@ -1,6 +1,6 @@
 /**
- * The simulator's promises: more losses never help, bounds hold for every ring, expected lies within its interval,
- * sentences name nodes.
+ * Tests the invariants of the failure simulator: a larger failure never improves availability, bounds hold for every
+ * ring, an expected value lies within its interval, and explanations name the nodes.
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -33,8 +33,8 @@ const createNtsReplication = (factors: Record<string, number>): RingReplication 
 const getOutcomeKey = (outcome: Outcome) =>
   [outcome.operation, outcome.level, outcome.commitLevel, outcome.clientDatacenter].join(' ')
 
-describe('simulation', () => {
-  it('more losses never help', () => {
+describe('failure simulation', () => {
+  it('never reports more availability for a larger failure', () => {
     fc.assert(
       fc.property(
         randomCluster(7).chain(cluster =>
@@ -76,7 +76,8 @@ describe('simulation', () => {
             ).outcomes
           const before = new Map(simulate(initialPicks.map(pickUnit)).map(outcome => [getOutcomeKey(outcome), outcome]))
           for (const outcome of simulate([...initialPicks, ...extraPicks].map(pickUnit))) {
-            // Where no replica of the clients' datacenter lives, another leads a counter, and may reach more.
+            // If no replica is up in the clients' datacenter, a remote replica leads the counter write and may reach
+            // more nodes.
             if (outcome.operation === 'counter') continue
             expect(outcome.ring.fraction!, getOutcomeKey(outcome)).toBeLessThanOrEqual(
               before.get(getOutcomeKey(outcome))!.ring.fraction! + 1e-9,
@@ -88,7 +89,7 @@ describe('simulation', () => {
     )
   })
 
-  it('bounds contain the exact answer of every ring, and expected lies within its interval', () => {
+  it('without tokens, agrees with the exact result of every ring and keeps estimates within their interval', () => {
     fc.assert(
       fc.property(
         randomCluster(7).chain(cluster =>
@@ -155,7 +156,7 @@ describe('simulation', () => {
       clientDatacenters: ['dc1'],
     }).outcomes[0]!
 
-  it('says why, with names', () => {
+  it('explains a verdict with the names of the nodes', () => {
     expect(
       simulateRead(
         cluster,
@@ -176,7 +177,7 @@ describe('simulation', () => {
     )
   })
 
-  it('a lost gateway tunnel cuts a datacenter off', () => {
+  it('isolates a datacenter when the tunnel between the gateways is down', () => {
     const size = nodes.length
     const network: Network = {
       hosts: [...nodes.map(node => node.name), 'gw1', 'gw2'],
@@ -204,7 +205,7 @@ describe('simulation', () => {
         'EACH_QUORUM needs 2 live replicas in dc2, but ranges on db4, db5 and db6 have none, because db4, db5 and db6 cannot be reached from db1',
     })
     expect(simulateRead(withGateways, [{ kind: 'gateway', name: 'gw1' }], 'QUORUM').verdict).toBe('fails')
-    // Without tokens, too, what is lost is named.
+    // The explanation names the failed units even without tokens.
     const withoutTokens: SimulatedCluster = {
       topology: createTopology(nodes.map(({ tokens: _, ...node }) => node)),
       partitioner: 'murmur3',
@@ -231,7 +232,7 @@ describe('simulation', () => {
     ).toHaveLength(2)
   })
 
-  it('depends on the coordinator where only some reach a replica', () => {
+  it('depends on the coordinator when only some coordinators reach a replica', () => {
     const size = nodes.length
     const routes = new Int32Array(size * size).fill(routeKind.underlay)
     // db1 is the only node of dc1 that reaches dc2.
@@ -247,7 +248,7 @@ describe('simulation', () => {
     expect(outcome.because).toContain('db1 succeeds, but db2 fails because it cannot reach db4, db5 and db6')
   })
 
-  it('counts as many full copies of a transient factor as there are nodes for', () => {
+  it('counts the full replicas of a transient RF that exceeds the node count', () => {
     const twoNodes = createTopology(nodes.slice(0, 2).map(({ tokens: _, ...node }) => node))
     const replication: RingReplication = {
       kind: 'networkTopology',
@@ -261,7 +262,7 @@ describe('simulation', () => {
         { operations: ['read'], levels: [level] },
       ).outcomes[0]!
     expect(simulateWithDown([], 'QUORUM').verdict).toBe('survives')
-    // Either node may be the one with the full copy: then the other serves no read.
+    // Either node may be the full replica, and the other node alone cannot serve a read.
     expect(simulateWithDown([0], 'ONE').verdict).toBe('partial')
     const ring = buildTokenRing(createTopology(nodes.slice(0, 2)))
     const withTokens = simulateFailure(
@@ -282,7 +283,7 @@ describe('simulation', () => {
     )
   })
 
-  it('gives no share of a ring whose width nobody knows', () => {
+  it('reports no percentage when the size of the token space is unknown', () => {
     for (const withTokens of [true, false]) {
       const testTopology = createTopology(withTokens ? nodes : nodes.map(({ tokens: _, ...node }) => node))
       const { outcomes, unknown } = simulateFailure(
@@ -304,7 +305,7 @@ describe('simulation', () => {
     }
   })
 
-  it('says of a keyspace without any copy that nothing answers', () => {
+  it('fails all requests except writes at ANY for a keyspace without replicas', () => {
     const outcomes = simulateFailure(
       cluster,
       [{ name: 'k', replication: createNtsReplication({}) }],
@@ -321,7 +322,7 @@ describe('simulation', () => {
     expect(outcomes[0]!.because).toBe('ALL needs 1 live replica, but the keyspace has no replicas')
   })
 
-  it('says that a write is passed on by one node of another datacenter', () => {
+  it('states the assumption that one replica forwards a write in a remote datacenter', () => {
     const size = nodes.length
     const routes = new Int32Array(size * size).fill(routeKind.underlay)
     routes[3 * size + 4] = routes[4 * size + 3] = routeKind.none
@@ -346,10 +347,10 @@ describe('simulation', () => {
     expect(withAssumptions[0]!.assuming[0]).toContain('forwarded in dc2 by the replica that reaches the most others')
   })
 
-  it('judges a counter by the replicas of the clients, one of which writes it first', () => {
+  it('evaluates a counter write from the local replica that leads it', () => {
     const size = nodes.length
     const routes = new Int32Array(size * size).fill(routeKind.underlay)
-    // db3 reaches both, and can serve a write that db1 and db2 hold.
+    // db3 reaches both db1 and db2, so it can coordinate a write to these two replicas.
     routes[1] = routes[size] = routeKind.none
     const network: Network = {
       hosts: nodes.map(node => node.name),
@@ -369,7 +370,7 @@ describe('simulation', () => {
     ])
   })
 
-  it('calls no write served that no replica of another datacenter can pass on', () => {
+  it('fails a write that no replica in a remote datacenter can forward to enough others', () => {
     const size = nodes.length
     const routes = new Int32Array(size * size).fill(routeKind.underlay)
     const network: Network = {
@@ -392,7 +393,7 @@ describe('simulation', () => {
       ).outcomes.map(({ operation, level, verdict }) => `${operation} ${level} ${verdict}`)
     const healthy = listVerdicts({ ...cluster, network })
     expect(healthy.filter(text => !text.endsWith('survives'))).toEqual([])
-    // db4 and db5, db5 and db6, db4 and db6 do not talk; from dc1 all are reached.
+    // db4, db5 and db6 cannot reach each other, but dc1 reaches all three.
     for (const [a, b] of [
       [3, 4],
       [4, 5],
@@ -414,7 +415,7 @@ describe('simulation', () => {
     )
   })
 
-  it('names missing tokens, and the same seed gives the same numbers', () => {
+  it('names the nodes with unknown tokens, and gives the same estimates for the same seed', () => {
     const tokenlessTopology = createTopology(nodes.map(({ tokens: _, ...node }) => node))
     const run = (seed: number) =>
       simulateFailure(

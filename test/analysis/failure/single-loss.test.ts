@@ -1,5 +1,6 @@
 /**
- * The losses of one thing that single-loss.ts calls fatal are those after which the simulator finds a range unserved.
+ * Tests the analysis of single failures against the simulator. A failure must be reported exactly when the simulator
+ * finds an unavailable range after it.
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -49,7 +50,7 @@ function createQuery(
   }
 }
 
-/** Units of a kind, by datacenter, that leave the client's datacenter a coordinator. */
+/** Lists the failure units of one kind, with their datacenters, whose failure leaves the clients a coordinator. */
 function listFailureUnits(
   topology: ClusterTopology,
   kind: SingleFailureKind,
@@ -99,9 +100,9 @@ function isUnavailable(
 
 const scenario = fc.tuple(randomCluster(), randomReplication, fc.constantFrom(...levels), fc.nat(1))
 
-describe('one lost thing', () => {
+describe('single failures', () => {
   test.each(['node', 'rack', 'datacenter'] as const)(
-    '%s: with known tokens, fatal units are those that the simulator calls fatal',
+    '%s: with known tokens, reports the same units as the simulator',
     kind => {
       fc.assert(
         fc.property(scenario, ([{ nodes, topology }, replication, level, clientIndex]) => {
@@ -120,7 +121,7 @@ describe('one lost thing', () => {
               .map(({ unit }) => getUnitName(unit))
             const localResult = results.find(result => result.datacenter === datacenter)
             if (kind === 'node') {
-              // Nodes whose loss leaves nobody to ask are not judged by the simulator.
+              // Nodes whose failure leaves no coordinator are not simulated.
               const simulatedCount = listFailureUnits(topology, kind, client).filter(
                 candidate => candidate.datacenter === datacenter,
               ).length
@@ -143,7 +144,7 @@ describe('one lost thing', () => {
   )
 
   test.each(['node', 'rack', 'datacenter'] as const)(
-    '%s: without tokens, certain holds in every ring and silence means that none breaks',
+    '%s: without tokens, a certain result holds in every ring, and no result means that no failure breaks the request',
     kind => {
       fc.assert(
         fc.property(scenario, ([{ nodes, topology }, replication, level, clientIndex]) => {
@@ -176,7 +177,7 @@ describe('one lost thing', () => {
     },
   )
 
-  test('SimpleStrategy: data in one rack is data that the rack alone breaks at ONE', () => {
+  test('SimpleStrategy: a rack has all replicas of some range exactly when its failure breaks ONE', () => {
     fc.assert(
       fc.property(randomCluster(), fc.integer({ min: 2, max: 3 }), ({ nodes, topology }, rf) => {
         const ring = buildTokenRing(createTopology(nodes))

@@ -1,13 +1,13 @@
-/** What an addition changes. */
+/** Tests the effect on failure tolerance of adding a node, a rack or a replica. */
 import { describe, expect, it } from 'vitest'
 import { evaluateExpansions } from '../../../server/src/core/analysis/failure/what-more-buys.ts'
 import { createTopology } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
 
-describe('what more buys', () => {
+describe('adding a node, rack or replica', () => {
   const topology = createTopology(
     Array.from({ length: 6 }, (_, i) => ({ name: `n${i}`, datacenter: 'dc1', rack: `r${i % 2}`, tokenCount: 16 })),
   )
-  it('a third rack saves LOCAL_QUORUM from losing a rack; a node does not; a fourth replica does not', () => {
+  it('a third rack lets LOCAL_QUORUM tolerate a rack failure, but another node or a fourth replica does not', () => {
     const effects = evaluateExpansions(
       topology,
       { kind: 'networkTopology', rfByDatacenter: new Map([['dc1', { total: 3, transient: 0 }]]) },
@@ -30,7 +30,7 @@ describe('what more buys', () => {
       ['replica', 2, 2, 1, 1, false, false],
     ])
   })
-  it('a fifth replica survives two nodes', () => {
+  it('a fifth replica lets LOCAL_QUORUM tolerate two nodes down', () => {
     const fiveNodes = createTopology(
       Array.from({ length: 5 }, (_, i) => ({ name: `n${i}`, datacenter: 'dc1', rack: `r${i}`, tokenCount: 16 })),
     )

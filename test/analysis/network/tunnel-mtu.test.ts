@@ -1,4 +1,7 @@
-/** Packet sizes against what was measured: 38 underlays, 90 packets on the wire, 16 automatic MTUs in two versions. */
+/**
+ * Tests packet sizes against measurements: 38 underlays, 90 packets on the wire, and 16 automatic MTUs in two versions
+ * of wg-quick.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -22,7 +25,7 @@ function readTsv(name: string): Record<string, string>[] {
 const parseIpVersion = (text: string) => (text === 'IPv6' ? 6 : 4)
 
 describe('measured MTUs', () => {
-  test('the largest tunnel MTU without outer fragments', () => {
+  test('computes the largest tunnel MTU that needs no outer fragmentation', () => {
     const rows = readTsv('wg-mtu-matrix').filter(row => row.measured_max_no_outer_frag !== 'None')
     expect(rows).toHaveLength(38)
     for (const row of rows)
@@ -34,7 +37,7 @@ describe('measured MTUs', () => {
       expect(computeMaxTunnelMtu(Number(row.underlay_mtu), parseIpVersion(row.outer!))).toBeLessThan(minIpv6Mtu)
   })
 
-  test('the length of packets on the wire', () => {
+  test('computes the length of packets on the wire', () => {
     const rows = readTsv('wg-padding-on-wire')
     expect(rows).toHaveLength(90)
     for (const row of rows)
@@ -44,7 +47,7 @@ describe('measured MTUs', () => {
       ).toBe(Number(row.measured_outer_ip_len))
   })
 
-  test('what wg-quick sets by itself, in both versions', () => {
+  test('computes the MTU that wg-quick sets automatically, in both versions', () => {
     const inputs: Record<string, Parameters<typeof computeAutomaticMtu>[0]> = {
       'one endpoint via 1500 link': { endpoints: [1500], defaultRoute: undefined },
       'one endpoint via 1400 link': { endpoints: [1400], defaultRoute: undefined },
@@ -74,12 +77,12 @@ describe('measured MTUs', () => {
     }
   })
 
-  test('clamps and unequal ends leave room for padding', () => {
-    // P5: a clamp of 1280 on a path of 1400 works; its packets are 1320 long and padded to 1328.
+  test('leaves room for padding with MSS clamping and with unequal MTUs', () => {
+    // Measurement P5: an MSS clamp of 1280 works on a path MTU of 1400. Its packets are 1320 bytes, padded to 1328.
     expect(computeSafeSegmentSize(1400, 4, 4)).toBe(1288)
     expect(computeOuterPacketLength(1288 + 40, 1420, 4)).toBeLessThanOrEqual(1400)
     expect(computeOuterPacketLength(1289 + 40, 1420, 4)).toBeGreaterThan(1400)
-    // P11: 1420 against 1340 stalls on 1400; P10: 1420 against 1380 passes on 1500.
+    // P11: MTUs of 1420 and 1340 stall on a path MTU of 1400. P10: MTUs of 1420 and 1380 work on 1500.
     expect(computePathMtuForUnequalEnds(1340, 1420, 4)).toBe(1404)
     expect(computePathMtuForUnequalEnds(1380, 1420, 4)).toBeLessThanOrEqual(1500)
   })

@@ -1,4 +1,4 @@
-/** Placement against a plain oracle, and small facts about rings. */
+/** Tests replica placement against a naive oracle, and basic properties of token rings. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
@@ -16,7 +16,7 @@ import {
 } from '../../../server/src/core/analysis/ring/token-ring.ts'
 import { randomCluster, randomReplication } from '../random-clusters.ts'
 
-/** The definition, walked range by range. */
+/** Computes the replicas of one range by walking the ring, directly from the definition of the strategy. */
 function computeExpectedReplicas(ring: TokenRing, replication: RingReplication, position: number): number[] {
   const { nodes } = ring.topology
   const walk = [...ring.owners.slice(position), ...ring.owners.slice(0, position)]
@@ -37,8 +37,8 @@ function computeExpectedReplicas(ring: TokenRing, replication: RingReplication, 
   return chosen
 }
 
-describe('placement', () => {
-  it('equals the oracle', () => {
+describe('replica placement', () => {
+  it('matches the oracle', () => {
     fc.assert(
       fc.property(randomCluster(10), randomReplication, ({ topology }, replication) => {
         const ring = buildTokenRing(topology)
@@ -64,7 +64,7 @@ describe('placement', () => {
       rfByDatacenter: new Map([['dc1', { total: 3, transient: 1 }]]),
     })
     expect([...placement.transient!.subarray(0, 3)]).toEqual([0, 0, 1])
-    // Of a factor above the nodes, the transient ones are missed first.
+    // When the RF exceeds the node count, the transient replicas are dropped first.
     const oversized = placeReplicas(ring, {
       kind: 'networkTopology',
       rfByDatacenter: new Map([['dc1', { total: 5, transient: 1 }]]),
@@ -72,7 +72,7 @@ describe('placement', () => {
     expect(oversized.transient).toBeUndefined()
   })
 
-  it('shares add up to the copies', () => {
+  it('gives ownership shares that add up to the replica count', () => {
     fc.assert(
       fc.property(randomCluster(8), randomReplication, ({ topology }, replication) => {
         const placement = placeReplicas(buildTokenRing(topology), replication)
@@ -85,21 +85,21 @@ describe('placement', () => {
   })
 })
 
-describe('ring', () => {
-  it('names the nodes whose tokens are not known', () => {
+describe('token ring', () => {
+  it('names the nodes whose tokens are unknown', () => {
     const nodes = [
       { name: 'a', datacenter: 'd', rack: 'r', tokenCount: 4 },
       { name: 'b', datacenter: 'd', rack: 'r', tokens: [1n], tokenCount: 1 },
     ]
     expect(resolveTokenRing(nodes)).toEqual({ kind: 'unknown', nodes: ['a'] })
   })
-  it('keeps the first of two owners of a token and tells', () => {
+  it('keeps the first owner of a duplicate token and reports the collision', () => {
     const nodes = ['a', 'b'].map(name => ({ name, datacenter: 'd', rack: 'r', tokens: [5n], tokenCount: 1 }))
     const ring = buildTokenRing(createTopology(nodes))
     expect([...ring.owners]).toEqual([0])
     expect(ring.collisions).toEqual([{ token: 5n, nodes: [0, 1] }])
   })
-  it('sorts signed tokens and wraps', () => {
+  it('sorts signed tokens and wraps around', () => {
     const nodes = [7n, -9223372036854775808n, 9223372036854775807n, -1n].map((token, i) => ({
       name: `n${i}`,
       datacenter: 'd',
@@ -119,7 +119,7 @@ describe('ring', () => {
       replicas: ['n1'],
     })
   })
-  it('takes tokens of the random partitioner', () => {
+  it('supports RandomPartitioner tokens', () => {
     const nodes = [0n, 1n << 126n].map((token, i) => ({
       name: `n${i}`,
       datacenter: 'd',

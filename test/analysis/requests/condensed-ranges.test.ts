@@ -1,4 +1,6 @@
-/** Ranges seen by many coordinators: few states and few coordinators, and the same judgement. */
+/**
+ * Tests that condensing the range states of many coordinators into fewer states and groups does not change the result.
+ */
 import { expect, test } from 'vitest'
 import { getLiveCoordinators } from '../../../server/src/core/analysis/failure/coordinators-after-loss.ts'
 import { type Network, noFailure, routeKind } from '../../../server/src/core/analysis/network/reachability.ts'
@@ -28,7 +30,7 @@ test.each([
   ['sparse', 0.2],
   ['with holes', 0.9],
   ['nearly full', 0.96],
-])('of a mesh that is %s', (_, density) => {
+])('gives the same result after condensing, for a mesh that is %s', (_, density) => {
   for (let seed = 1; seed <= 8; seed++) {
     const next = createSplitMix64(BigInt(seed))
     const random = () => Number(BigInt.asUintN(32, next())) / 2 ** 32
@@ -81,7 +83,7 @@ test.each([
   }
 })
 
-test('after a loss, as if all ranges were looked at again', () => {
+test('gives the same result after a failure with and without reusing the healthy state', () => {
   const size = 120
   const next = createSplitMix64(7n)
   const topology = createTopology(
@@ -120,7 +122,7 @@ test('after a loss, as if all ranges were looked at again', () => {
       if (resolved.kind !== 'checks') throw new Error('QUORUM is refused')
       const groups = getLiveCoordinators({ topology, network }, failure, 'dc1')
       const condense = (coordinators: Parameters<typeof condenseRanges>[2]) => {
-        // What is remembered belongs to a ring.
+        // Results are cached per ring, so a copy starts with an empty cache.
         const ringCopy = { ...ring }
         return condenseRanges(ringCopy, getPlacementParts(ringCopy, replication), coordinators, {
           operation,

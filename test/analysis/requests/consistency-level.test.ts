@@ -1,4 +1,7 @@
-/** What levels require, and when a read must see a write, against trying every set of replicas that may answer. */
+/**
+ * Tests what each consistency level requires. Whether a read must see a write is checked by trying every set of
+ * replicas that can respond.
+ */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
@@ -16,8 +19,8 @@ const createNtsReplication = (factors: Record<string, number>): RingReplication 
   rfByDatacenter: new Map(Object.entries(factors).map(([name, rf]) => [name, { total: rf, transient: 0 }])),
 })
 
-describe('levels', () => {
-  it('require what the server waits for', () => {
+describe('consistency levels', () => {
+  it('require the number of replicas that the server waits for', () => {
     const replication = createNtsReplication({ dc1: 3, dc2: 5 })
     const required = Object.fromEntries(
       consistencyLevels.map(level => [level, computeBlockFor(level, replication, 'dc1')]),
@@ -40,7 +43,7 @@ describe('levels', () => {
       { datacenter: null, needed: 2 },
     ])
   })
-  it('are allowed as the server allows them', () => {
+  it('are allowed for the same operations as on the server', () => {
     expect(listAllowedLevels('read')).not.toContain('ANY')
     expect(listAllowedLevels('write')).not.toContain('SERIAL')
     expect(listAllowedLevels('counter')).not.toContain('ANY')
@@ -48,7 +51,7 @@ describe('levels', () => {
   })
 })
 
-/** Every set of replicas that satisfies a level, replicas of dc1 first. */
+/** Lists every set of replicas that satisfies a level, as bit masks with the replicas of dc1 in the low bits. */
 function listSatisfyingSets(
   level: ConsistencyLevel,
   factors: { dc1: number; dc2: number },
@@ -65,8 +68,8 @@ function listSatisfyingSets(
   )
 }
 
-describe('a read sees a write', () => {
-  it('exactly when all sets of replicas that answer them meet', () => {
+describe('a read is guaranteed to see a write', () => {
+  it('exactly when every read set intersects every write set', () => {
     const level = fc.constantFrom(...consistencyLevels.filter(candidate => candidate !== 'ANY'))
     const datacenter = fc.constantFrom('dc1', 'dc2')
     fc.assert(
@@ -95,7 +98,7 @@ describe('a read sees a write', () => {
       { numRuns: 1500 },
     )
   })
-  it('never after ANY', () => {
+  it('never after a write at ANY', () => {
     expect(
       isStronglyConsistent(
         createNtsReplication({ dc1: 3 }),

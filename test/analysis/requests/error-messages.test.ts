@@ -1,4 +1,4 @@
-/** Texts of errors, as servers gave them. */
+/** Tests the text of request errors against the messages that real servers returned. */
 import { describe, expect, it } from 'vitest'
 import { formatRequestError } from '../../../server/src/core/analysis/requests/error-messages.ts'
 
@@ -8,7 +8,7 @@ const batchlog = { kind: 'unavailable', level: 'TWO', required: 2, alive: 0, dat
 const serial = { kind: 'unavailable', level: 'LOCAL_SERIAL', required: 2, alive: 1, datacenter: 'dc1' } as const
 
 describe('error messages', () => {
-  it('name the level, the datacenter and, in 6.0, the numbers', () => {
+  it('name the consistency level, the datacenter and, in 6.0, the replica counts', () => {
     const read = { operation: 'read', level: 'QUORUM', datacenter: 'dc1' } as const
     expect(formatRequestError({ kind: 'ok' }, read, '5.0')).toBeUndefined()
     expect(formatRequestError(quorum, read, '5.0')).toBe('Cannot achieve consistency level QUORUM')
@@ -25,7 +25,7 @@ describe('error messages', () => {
       formatRequestError({ kind: 'truncate error' }, { operation: 'truncate', level: 'ALL', datacenter: 'dc1' }, '4.0'),
     ).toBe('Error during truncate: Cannot achieve consistency level ALL')
   })
-  it('tell of the batchlog since 4.0', () => {
+  it('mention the batchlog in 4.0 and later', () => {
     const batch = { operation: 'batch', level: 'ONE', datacenter: 'dc1' } as const
     expect(formatRequestError(batchlog, batch, '5.0')).toBe(
       'Cannot achieve consistency level TWO for batchlog in local DC, required:2, available:0',

@@ -1,4 +1,6 @@
-/** Keys beyond the goldens: what is refused, other spellings, and RandomPartitioner's tokens. */
+/**
+ * Tests partition keys beyond the golden files: rejected values, alternative spellings, and RandomPartitioner tokens.
+ */
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -46,13 +48,13 @@ describe('partition keys', () => {
     ['ascii', 'é'],
     ['varint', '1.5'],
     ['decimal', '.'],
-  ] as const)('refuses %s %s', (type, value) => {
+  ] as const)('rejects the %s value %s', (type, value) => {
     expect(computeKeyToken([{ type, value }])).toEqual({
       kind: 'refused',
       reason: `${JSON.stringify(value)} is no ${type}`,
     })
   })
-  it('answers on any text', () => {
+  it('serializes or rejects any text without throwing', () => {
     fc.assert(
       fc.property(fc.constantFrom(...keyTypes), fc.string(), (type, value) =>
         ['bytes', 'refused'].includes(
@@ -64,7 +66,7 @@ describe('partition keys', () => {
       ),
     )
   })
-  it('encodes text as Buffer does', () => {
+  it('encodes text as UTF-8 in the same way as Buffer', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), text =>
         Buffer.from(encodeJavaUtf8(text)).equals(Buffer.from(text, 'utf8')),
@@ -82,7 +84,7 @@ describe('RandomPartitioner', () => {
       }),
     )
   })
-  it('takes the absolute value', () => {
+  it('uses the absolute value of the digest', () => {
     expect(computeRandomPartitionerToken(new Uint8Array())).toBe(-1n)
     expect(computeKeyToken([{ type: 'text', value: 'key' }], 'random')).toEqual({
       kind: 'token',

@@ -1,4 +1,6 @@
-/** What holds of every floor, whatever the replication: losses never make a request faster, nor does a longer link. */
+/**
+ * Property tests for minimum latency. With any replication, neither a failure nor a slower link makes a request faster.
+ */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
@@ -12,7 +14,7 @@ const names = ['dc1', 'dc2', 'dc3']
 const factors = fc.record(Object.fromEntries(names.map(name => [name, fc.integer({ min: 0, max: 5 })])))
 const roundTrips = fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 3, maxLength: 3 })
 
-/** dc1-dc2, dc1-dc3, dc2-dc3. */
+/** Creates a lookup from round-trip times in the order dc1-dc2, dc1-dc3, dc2-dc3. */
 const createRoundTripLookup = (millis: readonly number[]) => (from: string, to: string) =>
   millis[names.indexOf(from) + names.indexOf(to) - 1]
 
@@ -45,10 +47,10 @@ const randomRequest = fc.record({
 const getMinLatency = (distances: LatencyModel, request: TimedRequest) =>
   computeMinLatency(distances, request)?.minMillis ?? Number.POSITIVE_INFINITY
 
-test('a loss never makes a request faster', () => {
+test('a failure never makes a request faster', () => {
   fc.assert(
     fc.property(factors, roundTrips, factors, randomRequest, (replicas, millis, downReplicas, request) => {
-      // A counter without a replica in its datacenter is led elsewhere, which may be nearer to the others.
+      // A counter write with no local replica gets a remote leader, which may be closer to the other replicas.
       fc.pre(request.operation !== 'counter')
       const healthyLatency = getMinLatency(createDistances(replicas, millis, {}), request)
       expect(getMinLatency(createDistances(replicas, millis, downReplicas), request)).toBeGreaterThanOrEqual(
@@ -58,7 +60,7 @@ test('a loss never makes a request faster', () => {
   )
 })
 
-test('nor does a longer link', () => {
+test('a slower link never makes a request faster', () => {
   fc.assert(
     fc.property(factors, roundTrips, roundTrips, randomRequest, (replicas, millis, delays, request) => {
       fc.pre(request.operation !== 'counter')
@@ -69,7 +71,7 @@ test('nor does a longer link', () => {
   )
 })
 
-test('what is decided without another datacenter needs no link', () => {
+test('a local lightweight transaction needs no cross-datacenter round trip', () => {
   fc.assert(
     fc.property(factors, roundTrips, fc.constantFrom('v1', 'v2'), (replicas, millis, paxos) => {
       fc.pre(replicas.dc1! > 0)

@@ -1,6 +1,6 @@
 /**
- * Agreement with five releases of Cassandra on what they refuse of a cassandra.yaml. The committed answers are
- * Cassandra's own.
+ * Conformance tests for cassandra.yaml validation against five versions of Cassandra. The committed results were
+ * recorded from Cassandra itself.
  */
 import { describe, expect, test } from 'vitest'
 import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
@@ -10,14 +10,14 @@ import { validateStartup } from '../../../server/src/core/validation/cassandra-y
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { loadFileCases, loadPropertyCases, loadRetryCases, type RecordedCase } from './questions.ts'
 
-/** L, S or A, as Cassandra would say. */
+/** Returns the predicted result: L (rejected while loading), S (rejected at startup) or A (accepted). */
 function predictVerdict(text: string, series: VersionSeries): string {
   const yaml = parseCassandraYaml({ path: 'cassandra.yaml', text })
   if (yaml.problems.length > 0 || findLoadErrors(yaml, series).length > 0) return 'L'
   return validateStartup(yaml, series).some(error => !error.isLateCheck) ? 'S' : 'A'
 }
 
-/** Whether the product, asked as `check --isolated --cassandra` asks it, says that the file is refused. */
+/** Checks whether Foretell reports the file as rejected when run like `check --isolated --cassandra`. */
 function isRejectedByFindings(text: string, series: VersionSeries): boolean {
   const workspace = createWorkspace({
     today: '2026-06-01',
@@ -44,13 +44,13 @@ function findMismatches(
 }
 
 describe.each(allVersionSeries)('Cassandra %s', series => {
-  test('every property with every value', () => {
+  test('agrees on every property with every test value', () => {
     const { total, mismatches } = findMismatches(loadPropertyCases(series), yaml => predictVerdict(yaml, series))
     expect(mismatches).toEqual([])
     expect(total).toBeGreaterThan(3000)
   })
 
-  test('combinations of settings', () => {
+  test('agrees on combinations of settings', () => {
     const { total, mismatches } = findMismatches(loadFileCases('combinations.jsonl', series), yaml =>
       predictVerdict(yaml, series),
     )
@@ -58,7 +58,7 @@ describe.each(allVersionSeries)('Cassandra %s', series => {
     expect(total).toBeGreaterThan(100)
   })
 
-  test('files of real repositories', () => {
+  test('agrees on files from real repositories', () => {
     const { total, mismatches } = findMismatches(loadFileCases('corpus.jsonl', series), yaml =>
       predictVerdict(yaml, series),
     )
@@ -66,14 +66,14 @@ describe.each(allVersionSeries)('Cassandra %s', series => {
     expect(total).toBeGreaterThan(30)
   })
 
-  test('findings say so too', () => {
+  test('reports a finding for exactly the files that Cassandra rejects', () => {
     const cases = [...loadFileCases('combinations.jsonl', series), ...loadFileCases('corpus.jsonl', series)]
     const { mismatches } = findMismatches(cases, yaml => (isRejectedByFindings(yaml, series) ? 'R' : 'A'))
     expect(mismatches).toEqual([])
   })
 })
 
-test('strategies of retries in 6.0', () => {
+test('agrees with Cassandra 6.0 on retry strategies', () => {
   const { total, mismatches } = findMismatches(loadRetryCases(), yaml => predictVerdict(yaml, '6.0'))
   expect(mismatches).toEqual([])
   expect(total).toBeGreaterThan(180)

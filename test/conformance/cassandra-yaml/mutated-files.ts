@@ -1,6 +1,7 @@
 /**
- * Files of real repositories with the edits that people make, right ones and wrong ones, drawn from a seed; and what
- * the product says of them. `ask-mutations.mjs` puts the same files to Cassandra.
+ * Generates mutations of cassandra.yaml files from real repositories, and gives Foretell's results for them. The edits
+ * come from a seed and imitate those that people make, both valid and invalid. `ask-mutations.mjs` runs the same files
+ * through Cassandra.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -24,7 +25,7 @@ const values = [
 ]
 const insertions = [' ', '\t', ':', '#', '"', "'", '-', ' #', ': ', '=', ',', '%']
 
-/** One line is changed, or a few. */
+/** Edits that change one line or a few lines. */
 const edits: { readonly [name: string]: Edit } = {
   delete: (lines, index) => lines.toSpliced(index, 1),
   repeat: (lines, index) => lines.toSpliced(index, 0, lines[index]!),
@@ -53,7 +54,7 @@ const edits: { readonly [name: string]: Edit } = {
 
 interface CorpusRow {
   readonly yaml: string
-  /** `A` where the release starts with it. */
+  /** The result by version series. `A` means that Cassandra starts with the file. */
   readonly verdicts: { readonly [series: string]: string }
 }
 
@@ -63,12 +64,14 @@ const readCorpusRows = (): readonly CorpusRow[] =>
     .split('\n')
     .map(row => JSON.parse(row))
 
-/** `line`: which release's own example is among the files, and whose settings are put in. */
+/**
+ * Generates mutated files. `series` selects the version whose example file is included and whose settings are added.
+ */
 export function generateMutatedFiles(series: VersionSeries, count: number, seed: number): readonly MutatedFile[] {
   const random = createSeededRandom(seed)
   const { between, isTrue, oneOf } = random
   const base = readFileSync(join(import.meta.dirname, `base-${series}.yaml`), 'utf8')
-  // Mostly such that only the edits are wrong.
+  // Prefer files that Cassandra accepts, so that most errors come from the edits.
   const accepted = readCorpusRows().filter(({ verdicts }) => verdicts[series] === 'A')
   const texts = [...accepted, ...accepted, ...accepted, ...readCorpusRows()].map(({ yaml }) => yaml)
   texts.push(...Array<string>(Math.ceil(texts.length / 3)).fill(base))
@@ -87,12 +90,15 @@ export function generateMutatedFiles(series: VersionSeries, count: number, seed:
   })
 }
 
-/** Edits can leave a piece by which nobody could tell whose file it is: what is not recognised is not judged. */
+/**
+ * Checks whether a text is still detected as cassandra.yaml. Edits can leave an unrecognizable fragment, which is not
+ * validated.
+ */
 export function isRecognized(text: string): boolean {
   return parseFile({ path: 'cassandra.yaml', text }).kind === 'cassandra-yaml'
 }
 
-/** As `check --isolated --cassandra` says it. */
+/** Checks whether `check --isolated --cassandra` reports the text as rejected. */
 export function isRejected(text: string, series: VersionSeries): boolean {
   const versionOverride = { stated: true, series, candidates: [series] }
   const workspace = createWorkspace({ today: '2026-06-01', isolated: true, versionOverride })

@@ -1,6 +1,6 @@
 /**
- * Keys that people write, and which release takes them: read in the sources of February 2025 (`popular-keys.tsv`), with
- * what the newer jars changed.
+ * Tests which versions accept commonly used keys. The expected results come from Cassandra's sources of February 2025
+ * (`popular-keys.tsv`), corrected for changes in the newer jars.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,7 +15,7 @@ const [header = '', ...rows] = readFileSync(join(import.meta.dirname, 'popular-k
   .split('\n')
 const tableSeries = header.split('\t').slice(1).filter(isVersionSeries)
 
-/** 5.0.9 and 6.0-alpha2 are newer than the sources that were read. */
+/** Corrections for 5.0.9 and 6.0-alpha2, which are newer than the sources that the table is based on. */
 const changedSince = new Map([
   ['auto_repair 5.0', 'accepted'],
   ['auto_repair 6.0', 'accepted'],
@@ -41,6 +41,6 @@ test.each(rows.map(row => [row.split('\t')[0]!, row.split('\t').slice(1)] as con
   }
 })
 
-test('the list is whole', () => {
+test('the table has all 187 keys', () => {
   expect(rows.length).toBe(187)
 })

@@ -1,5 +1,6 @@
 /**
- * The committed questions and what Cassandra answered: properties × values, combinations, files of real repositories.
+ * Loads the committed cassandra.yaml test cases with Cassandra's results: properties × values, combinations of
+ * settings, and files from real repositories.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,17 +12,20 @@ const readDataFile = (name: string): string => readFileSync(join(directory, name
 export interface RecordedCase {
   readonly name: string
   readonly yaml: string
-  /** A accepted, L refused while loading, S refused at the start, R refused. */
+  /** A: accepted. L: rejected while loading. S: rejected at startup. R: rejected at either stage. */
   readonly verdict: string
 }
 
-/** Plain values of every property; lists, blocks and tags of one property of each type. */
+/** Two grids: scalar values for every property, and lists, mappings and tags for one property of each type. */
 const grids = [
   { values: 'values.json', verdicts: (series: VersionSeries) => `verdicts-${series}.json` },
   { values: 'shapes.json', verdicts: (series: VersionSeries) => `shape-verdicts-${series}.json` },
 ]
 
-/** A property alone on top of a file that the line accepts. `-`: decided by the host, not asked. */
+/**
+ * Yields cases that each set one property in a file that the version accepts. Cases marked `-` depend on the host and
+ * are skipped.
+ */
 export function* loadPropertyCases(series: VersionSeries): Iterable<RecordedCase> {
   const base = readDataFile(`base-${series}.yaml`)
   for (const grid of grids) {
@@ -30,7 +34,7 @@ export function* loadPropertyCases(series: VersionSeries): Iterable<RecordedCase
     for (const [key, letters] of Object.entries(verdicts)) {
       const rest = removeKey(base, key)
       for (const [i, value] of values.entries()) {
-        // A key that is refused whatever its value need not be asked with each.
+        // A key that is rejected regardless of its value does not need a case for every value.
         if (letters === 'unknown' && i % 11 !== 0) continue
         const verdict = letters === 'unknown' ? 'L' : letters[i]!
         if (verdict !== '-') yield { name: `${key}: ${value}`, yaml: `${rest}\n${key}: ${value}\n`, verdict }
@@ -39,7 +43,7 @@ export function* loadPropertyCases(series: VersionSeries): Iterable<RecordedCase
   }
 }
 
-/** Strategies of retries, on top of a file that 6.0 accepts. */
+/** Yields cases that each add a retry strategy to a file that 6.0 accepts. */
 export function* loadRetryCases(): Iterable<RecordedCase> {
   const base = readDataFile('base-6.0.yaml')
   const results = JSON.parse(readDataFile('retry-strategies.json')) as Record<'accepted' | 'refused', readonly string[]>
@@ -52,7 +56,7 @@ export function* loadRetryCases(): Iterable<RecordedCase> {
       }
 }
 
-/** The base with a key and its block taken out. */
+/** Removes a top-level key and its nested block from a YAML text. */
 export function removeKey(base: string, key: string): string {
   const kept: string[] = []
   let inside = false
@@ -66,7 +70,7 @@ export function removeKey(base: string, key: string): string {
   return kept.join('\n')
 }
 
-/** Whole files: combinations of settings, and files of real repositories without their comments. */
+/** Yields whole files: combinations of settings, or files from real repositories with their comments removed. */
 export function* loadFileCases(
   file: 'combinations.jsonl' | 'corpus.jsonl',
   series: VersionSeries,

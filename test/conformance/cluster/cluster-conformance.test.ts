@@ -1,6 +1,6 @@
 /**
- * What real clusters answered while nodes were down, against what we say they answer: every scenario, operation and
- * level.
+ * Conformance tests for predicted responses against those recorded from real clusters with nodes down, for every
+ * scenario, operation and consistency level.
  */
 
 import { describe, expect, it } from 'vitest'
@@ -53,7 +53,10 @@ function formatResponse(response: RequestResult): string {
   return `unavailable:${response.level}:${response.required}/${response.alive}`
 }
 
-/** Which of several short datacenters EACH_QUORUM names is arbitrary: every order of the clauses is an answer. */
+/**
+ * Lists all acceptable responses. When several datacenters lack replicas, EACH_QUORUM names an arbitrary one, so any
+ * clause may come first.
+ */
 function listPossibleResponses(requirements: readonly Requirement[], view: CoordinatorView): Set<string> {
   const responses = new Set([formatResponse(evaluateRequirements(requirements, view))])
   for (const requirement of requirements) {
@@ -73,7 +76,7 @@ function listPossibleResponses(requirements: readonly Requirement[], view: Coord
   return responses
 }
 
-describe('placement of the measured cluster', () => {
+describe('replica placement in the recorded cluster', () => {
   for (const [name, keyspace] of Object.entries(recordedCluster.keyspaces)) {
     it(name, () => {
       const placement = placeReplicas(ring, toRingReplication(keyspace.replication))
@@ -86,7 +89,7 @@ describe('placement of the measured cluster', () => {
         expect([...getTokenReplicas(placement, BigInt(end))], `${name} ${end}`).toEqual(replicas)
     })
   }
-  it('hashes int keys', () => {
+  it('computes the recorded tokens of int keys', () => {
     for (const key of recordedCluster.keys) {
       if (key.table === 't')
         expect(computeKeyToken([{ type: 'int', value: String(key.key) }])).toEqual({
@@ -103,7 +106,7 @@ for (const version of ['3.11.19', '4.1.10', '5.0.9']) {
     results: string[]
     outcomes: Record<string, Record<string, Record<string, Record<string, Record<string, number>>>>>
   } = readRecording(`outcomes-${version}.json`)
-  describe(`outcomes of ${version}`, () => {
+  describe(`recorded outcomes of Cassandra ${version}`, () => {
     for (const [scenario, byDatacenter] of Object.entries(golden.outcomes)) {
       it(scenario, () => {
         const downNodes = new Set(

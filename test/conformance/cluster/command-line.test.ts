@@ -1,6 +1,6 @@
 /**
- * What real clusters answered while nodes were down, against what `foretell simulate` says of their configuration as a
- * user keeps it (repository/).
+ * Conformance tests for `foretell simulate` against the responses recorded from real clusters with nodes down. The
+ * input is the clusters' configuration as a user would store it (repository/).
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -15,7 +15,7 @@ const files = new Map(
     .map(path => [relative(root, path).replaceAll('\\', '/'), readFileSync(path, 'utf8')] as const),
 )
 
-/** Operation of the command line → operation as it was measured. */
+/** Maps an operation of the command line to its name in the recordings. */
 const recordedOperationNames = {
   read: 'read',
   write: 'write',
@@ -27,7 +27,7 @@ const recordedOperationNames = {
 
 interface Golden {
   readonly results: readonly string[]
-  /** scenario → coordinator's datacenter → keyspace → operation → level → index of the result. */
+  /** Scenario → coordinator's datacenter → keyspace → operation → consistency level → index into `results`. */
   readonly outcomes: Readonly<Record<string, Record<string, Record<string, Record<string, Record<string, number>>>>>>
 }
 interface Outcome {
@@ -53,7 +53,7 @@ describe.each(['3.11.19', '4.1.10', '5.0.9'])('%s', version => {
   const scenarios = Object.entries(golden.outcomes)
   const variants = version.startsWith('3') ? ['v1'] : ['v1', 'v2']
   test.each(variants.flatMap(paxos => scenarios.map(([scenario, recorded]) => [scenario, paxos, recorded] as const)))(
-    '%s, paxos %s',
+    'matches the recording of scenario %s with Paxos %s',
     async (scenario, paxos, recorded) => {
       const failureArgs =
         scenario === 'none'
@@ -90,7 +90,7 @@ describe.each(['3.11.19', '4.1.10', '5.0.9'])('%s', version => {
   )
 })
 
-test('replicas of keys and ranges of the ring, in the order of the server', async () => {
+test('lists the same replicas as the server, in the same order, for keys and token ranges', async () => {
   const placements: {
     readonly nodes: readonly { readonly name: string }[]
     readonly keys: readonly { readonly table: string; readonly key: unknown; readonly token: string }[]

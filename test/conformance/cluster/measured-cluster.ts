@@ -1,12 +1,12 @@
-/** The measured cluster of six nodes, as every conformance test of this folder sees it. */
+/** The six-node cluster from which the results in this folder were recorded, shared by the conformance tests. */
 import { readFileSync } from 'node:fs'
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
 
-/** A file of verdicts beside this one. */
+/** Reads a JSON file of recorded results from this folder. */
 export const readRecording = (name: string) => JSON.parse(readFileSync(new URL(name, import.meta.url), 'utf8'))
 
-/** Nodes, tokens and placements of the cluster as its servers told them. */
+/** The nodes, tokens and replica placements that the servers reported. */
 export const recordedCluster: {
   nodes: { name: string; dc: string; rack: string; tokens: string[] }[]
   keys: { table: string; key: unknown; token: string }[]
@@ -27,7 +27,7 @@ export const topology = createTopology(
 )
 export const ring = buildTokenRing(topology)
 
-/** The replication map of a keyspace as the simulator takes it. */
+/** Converts the replication map of a keyspace to the simulator's input. */
 export function toRingReplication(options: Record<string, string>): RingReplication {
   const factors = Object.entries(options)
     .filter(([name]) => name !== 'class')

@@ -1,4 +1,7 @@
-/** The simulator's verdicts against what clients of the measured clusters got: all keys, some, none. */
+/**
+ * Conformance tests for the simulator's verdicts against recorded clusters, where requests succeeded for all, some or
+ * no keys.
+ */
 import { describe, expect, it } from 'vitest'
 import { resolveFailureUnits } from '../../../server/src/core/analysis/network/reachability.ts'
 import type { ConsistencyLevel, Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
@@ -25,11 +28,11 @@ for (const version of ['3.11.19', '4.1.10', '5.0.9']) {
     results: string[]
     outcomes: Record<string, Record<string, Record<string, Record<string, Record<string, number>>>>>
   } = readRecording(`outcomes-${version}.json`)
-  describe(`verdicts of ${version}`, () => {
+  describe(`verdicts for Cassandra ${version}`, () => {
     for (const [scenario, byDatacenter] of Object.entries(golden.outcomes)) {
       for (const paxos of ['v1', 'v2'] as const) {
         if (paxos === 'v2' && series === '3.11') continue
-        it(`${scenario}, Paxos ${paxos}`, () => {
+        it(`match the recording of scenario ${scenario} with Paxos ${paxos}`, () => {
           const downNodes =
             scenario === 'none'
               ? []

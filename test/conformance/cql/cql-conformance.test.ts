@@ -1,4 +1,7 @@
-/** CQL judged as the parsers in the releases' jars and as running servers judged it (README.md beside this file). */
+/**
+ * Conformance tests for CQL validation against the parsers in Cassandra's jars and against running servers. See
+ * README.md in this folder.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -30,7 +33,7 @@ type ServerResponse = readonly [
 ]
 
 test.each(allVersionSeries.map((series, i) => [series, i] as const))(
-  '%s: the parser in the jars takes and refuses the same statements',
+  'accepts and rejects the same statements as the parser of Cassandra %s',
   (series, i) => {
     const mismatches = (readRecording('syntax.json') as ParserResult[]).filter(([verdicts, statement]) => {
       return acceptsSyntax(statement, series) !== (verdicts[i] === 'a')
@@ -40,7 +43,7 @@ test.each(allVersionSeries.map((series, i) => [series, i] as const))(
 )
 
 test.each(allVersionSeries.map((series, i) => [series, i] as const))(
-  '%s: the validators in the jars take and refuse the same options of tables',
+  'accepts and rejects the same table options as the validators of Cassandra %s',
   (series, i) => {
     const mismatches = (readRecording('table-options.json') as ParserResult[]).filter(
       ([verdicts, statement]) => acceptsTableOptions(statement, series) !== (verdicts[i] !== 'r'),
@@ -57,7 +60,10 @@ const datacentersByLayout = {
   ]),
 } as const
 
-/** What stood on the servers before a statement ran, by its number; the recording made these keyspaces first. */
+/**
+ * Returns the replication that a keyspace had on the servers before the numbered statement ran. The recording created
+ * these keyspaces first.
+ */
 function getPriorReplication(statementNumber: number, name: string): Replication | 'none' | undefined {
   const createSimpleStrategy = (factor: number) =>
     parseReplicationMap(`{'class': 'SimpleStrategy', 'replication_factor': ${factor}}`)
@@ -78,7 +84,10 @@ function parseReplicationMap(map: string): Replication {
   return readReplication(statement.properties[0], '4.0')!
 }
 
-/** Refused for what only the running server knows: other keyspaces, the session, cassandra.yaml. */
+/**
+ * Matches rejections that depend on state that only a running server has: other keyspaces, the session or
+ * cassandra.yaml.
+ */
 const serverStateErrorPattern =
   /doesn't exist|does not exist|No keyspace has been specified|Memtable configuration "nope"|accord\.enabled/
 
@@ -113,7 +122,7 @@ function predictResponse([series, nodes, statementNumber, text]: ServerResponse)
 const getTotalFactors = (factors: ReadonlyMap<string, { total: number }>) =>
   Object.fromEntries([...factors].map(([name, { total }]) => [name, total]).sort())
 
-test('running servers accept, refuse and warn the same', () => {
+test('accepts, rejects and warns about the same statements as running servers', () => {
   const responses = readRecording('answers.json') as ServerResponse[]
   const mismatches: unknown[] = []
   let compared = 0
@@ -130,7 +139,7 @@ test('running servers accept, refuse and warn the same', () => {
   expect(compared).toBeGreaterThan(1300)
 })
 
-test('replication maps end as the servers stored them', () => {
+test('computes the same replication maps as the servers stored', () => {
   const mismatches: unknown[] = []
   for (const row of readRecording('answers.json') as ServerResponse[]) {
     const stored = row.find((part, i) => i > 5 && typeof part === 'object') as Record<string, string> | undefined

@@ -1,16 +1,19 @@
-/** Foretell's answers to the questions that Cassandra's own jars are asked (tasks/conformance-cql.mjs). */
+/** Foretell's predictions for the CQL statements that tasks/conformance-cql.mjs runs through Cassandra's own jars. */
 import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import type { CqlTableStatement } from '../../../server/src/core/syntax/cql/file.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
 import { validateCqlText } from '../../../server/src/core/validation/cql/grammar/statement.ts'
 import { validateTableStatement } from '../../../server/src/core/validation/cql/table-statement.ts'
 
-/** Whether the parser of a release takes a statement; undefined when it is not judged. */
+/**
+ * Checks whether the parser of a version accepts a statement. Returns undefined if Foretell does not validate the
+ * statement.
+ */
 export function acceptsSyntax(statement: string, series: VersionSeries): boolean | undefined {
   return validateCqlText(statement, series).accepted
 }
 
-/** Whether a release takes the options of a CREATE TABLE, which its parser takes, too. */
+/** Checks whether a version accepts both the syntax and the options of a CREATE TABLE statement. */
 export function acceptsTableOptions(statement: string, series: VersionSeries): boolean {
   const table = parseCql({ path: 'a.cql', text: statement }).statements[0] as CqlTableStatement
   return acceptsSyntax(statement, series) !== false && validateTableStatement(table, series).length === 0

@@ -1,5 +1,6 @@
 /**
- * What Java 11, 17 and 21 said to each option (`npm run conformance:jvm` asks them again), against what is foretold.
+ * Conformance tests for JVM option validation against the results recorded from Java 11, 17 and 21. `npm run
+ * conformance:jvm` records them again.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,13 +12,13 @@ const { options }: { readonly options: Readonly<Record<string, string>> } = JSON
 )
 const javaVersions = [11, 17, 21]
 const locks = ['diagnostic', 'experimental'] as const
-/** The flag that unlocks others is before itself. */
+/** Returns the state in which an option is validated. A flag that unlocks others also counts as unlocking itself. */
 const getPriorState = (option: string) => ({
   ignoresUnknown: false,
   unlocked: new Set(locks.filter(lock => option.toLowerCase().includes(`unlock${lock}`))),
 })
 
-/** The start script cuts at blanks. */
+/** Splits an option at spaces, as Cassandra's start script does. */
 function splitArguments(option: string): readonly string[] {
   const [first = '', ...rest] = option.split(' ')
   return takesSeparateArgument(first) ? [option] : [first, ...rest]
@@ -33,7 +34,7 @@ const results = Object.entries(options).flatMap(([option, verdicts]) =>
   })),
 )
 
-test('nothing that a Java takes is called refused', () => {
+test('never rejects an option that Java accepts', () => {
   expect(results.filter(result => result.isPredicted && !result.isRejected).map(result => result.option)).toEqual([])
   expect(results.length).toBeGreaterThan(1000)
 })
@@ -47,7 +48,7 @@ const knownGaps: Readonly<Record<string, RegExp>> = {
   'the languages of recordings and logs beyond their words': /Flight|-Xlog:(?:async|gc\+gc|.*filecount)/,
 }
 
-test('what a Java refuses is told, but for a few kinds', () => {
+test('rejects the options that Java rejects, except for the known gaps', () => {
   const missed = results.filter(result => result.isRejected && !result.isPredicted).map(result => result.option)
   const isKnownGap = (option: string) => Object.values(knownGaps).some(pattern => pattern.test(option))
   expect(missed.filter(option => !isKnownGap(option))).toEqual([])

@@ -1,6 +1,6 @@
 /**
- * Tokens as Cassandra's own allocators gave them, one node joining after another, and how the ring is shared after
- * each.
+ * Conformance tests for token allocation against Cassandra's own allocators: the tokens of nodes that join one at a
+ * time, and the ring ownership after each join.
  */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'

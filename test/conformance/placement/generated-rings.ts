@@ -1,4 +1,6 @@
-/** Large rings from a seed, as large.json describes its generator (splitmix64); the benches use them too. */
+/**
+ * Generates large rings from a seed with SplitMix64, as specified in large.json. The benchmarks use these rings too.
+ */
 import type { RingNode } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
 
 export interface GeneratedRing {

@@ -1,4 +1,4 @@
-/** Natural replicas, byte for byte as Cassandra's own code lists them. */
+/** Conformance tests for natural replicas, which must match the output of Cassandra's own code byte for byte. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
@@ -46,7 +46,7 @@ function hashPlacement(placement: ReplicaPlacement): string {
   return hash.update(text, 'utf8').digest('hex')
 }
 
-describe('small rings', () => {
+describe('replica placement in small rings', () => {
   for (const topology of readRecording('small.json').topologies) {
     it(topology.name, () => {
       const nodes: RingNode[] = topology.nodes.map(
@@ -70,7 +70,7 @@ describe('small rings', () => {
   }
 })
 
-describe('large rings', () => {
+describe('replica placement in large rings', () => {
   for (const topology of readRecording('large.json').topologies as (GeneratedRing & {
     keyspaces: Keyspace[]
     tokensSha256: string
@@ -87,8 +87,8 @@ describe('large rings', () => {
   }
 })
 
-describe('keys', () => {
-  it('has the bytes and the token of every key', () => {
+describe('partition keys', () => {
+  it('serialize to the same bytes and hash to the same token as in Cassandra', () => {
     const keys: { type: string | string[]; value: string | string[]; hex: string; token: string }[] =
       readRecording('murmur3.json').keys
     for (const { type, value, hex, token } of keys) {

@@ -1,4 +1,7 @@
-/** What `npm run lab` measured on real nodes lies between the floor that is foretold and a little more. */
+/**
+ * Conformance tests for predicted times against the measurements of `npm run lab` on real nodes. Each measurement must
+ * be at or slightly above the predicted minimum.
+ */
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
@@ -11,7 +14,7 @@ const results = readLabResults()
 describe.each(results)('$version', measured => {
   const { requests, delayMillis } = measured
 
-  test.each(requests)('$operation at $level $serial $paxos from $client', row => {
+  test.each(requests)('predicts the latency of $operation at $level $serial $paxos from $client', row => {
     const { client: clientDatacenter, operation, level, serial, paxos, measuredMs, foretoldMs } = row
     const links = [{ between: ['dc1', 'dc2'], roundTripMs: delayMillis }]
     const inputs = { replication: { dc1: 2, dc2: 1 }, links, clientDatacenter, operation, level, serial, paxos }
@@ -21,11 +24,11 @@ describe.each(results)('$version', measured => {
     expect(measuredMs).toBeLessThanOrEqual(1.1 * foretoldMs + 50)
   })
 
-  test.each(compareMeasurements(measured).hints)('hints: $what', row => {
+  test.each(compareMeasurements(measured).hints)('predicts hints: $what', row => {
     expect(row).toMatchObject({ verdict: 'agrees' })
   })
 })
 
-test('the page shows these results: UPDATE=1 npm run lab writes it', () => {
+test('docs/measured-times.md is up to date (regenerate it with UPDATE=1 npm run lab)', () => {
   expect(readFileSync('docs/measured-times.md', 'utf8')).toBe(renderMeasuredTimesPage(results))
 })

@@ -1,4 +1,7 @@
-/** The arithmetic of times, loads and sizes against worked answers, and against what real clusters took. */
+/**
+ * Conformance tests for the calculation of times, loads and sizes against worked examples, and against latencies
+ * measured on real clusters.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -49,10 +52,10 @@ test.each(files)('%s', file => {
   expect(mismatches).toEqual([])
 })
 
-describe('what real clusters took', () => {
+describe('latencies measured on real clusters', () => {
   const measured = readExamples('latency.jsonl').filter(({ measuredMinMs }) => measuredMinMs !== undefined)
 
-  test('lies between the floor and a little more', () => {
+  test('are at or slightly above the predicted minimum', () => {
     expect(measured.length).toBeGreaterThan(50)
     const outside = measured.filter(example => {
       const { floorMs } = calculateExample(example) as { readonly floorMs: number }

@@ -1,6 +1,8 @@
 /**
- * `npm run conformance:deployments -- ansible`: asks ansible-core what it makes of drawn repositories and compares each
- * text. `--count 500 --seed 1`; with UPDATE=1 the answers to the first ones are committed.
+ * Conformance runner for Ansible: `npm run conformance:deployments -- ansible`.
+ *
+ * Renders random repositories with ansible-core and compares every file with Foretell's rendering. The default options
+ * are `--count 500 --seed 1`. With UPDATE=1, the results for the first seeds are recorded.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
@@ -18,7 +20,7 @@ const maxRecordedSeed = 40
 
 type RenderResult = Readonly<Record<string, Readonly<Record<string, RecordedText>>>>
 
-/** Two machines, whose facts and secrets differ. */
+/** Two simulated machines with different facts and secrets. */
 const machines = [0, 1]
 
 function prepareRequest(seed: number, machine: number): string {
@@ -48,7 +50,7 @@ const results = child.stdout
   .split('\n')
   .map(line => JSON.parse(line) as RenderResult)
 
-/** What both machines say, once. */
+/** Merges the results of both machines and removes duplicate texts. */
 function mergeResults(machineResults: readonly RenderResult[]): RecordedSite {
   const [firstResult] = machineResults
   return Object.fromEntries(

@@ -1,16 +1,19 @@
-/** The files that a drawn repository gives each host, beside what Ansible made of it. */
+/** Compares the files that Foretell renders for each host of a random repository with Ansible's output. */
 
 import { GenerationalCache } from '../../../server/src/core/cache/generational-cache.ts'
 import { collectDeployments } from '../../../server/src/core/deployments/gather-deployments.ts'
 import { describeMismatch, type RecordedText } from './compare-text.ts'
 import { generateSite } from './random-site.ts'
 
-/** By host, then by template: the text on each machine, or the one that all have. */
+/** Ansible's output by host, then by template: one text per machine, or a single text if all machines agree. */
 export type RecordedSite = Readonly<Record<string, Readonly<Record<string, readonly RecordedText[]>>>>
 
 export interface SiteComparison {
   readonly texts: number
-  /** Texts on which Ansible fails, and those that hold something unknown here. */
+  /**
+   * `failed` counts the texts that Ansible fails to render. `open` counts the texts in which Foretell leaves a
+   * placeholder.
+   */
   readonly failed: number
   readonly open: number
   readonly wrong: readonly string[]

@@ -1,15 +1,14 @@
 /**
- * A text that a reader of files makes, beside what Ansible makes of the same template on two machines whose facts and
- * secrets differ.
+ * Compares a template rendered by Foretell with Ansible's output on two machines that have different facts and secrets.
  */
 
-/** Null where Ansible fails. */
+/** A text that Ansible rendered, or null if Ansible failed. */
 export type RecordedText = string | null
 
-/** An open loop is one placeholder. */
+/** Matches a Jinja tag. An unresolved loop counts as one placeholder. */
 const tagPattern = /\{%[-+]?\s*for\b[\s\S]*?\{%[-+]?\s*endfor\s*[-+]?%\}\n?|\{\{[\s\S]*?\}\}|\{%[\s\S]*?%\}/g
 
-/** Undefined when the two agree; else what is wrong. */
+/** Describes the mismatch between Foretell's text and Ansible's, or returns undefined if they agree. */
 export function describeMismatch(rendered: string, recorded: readonly RecordedText[]): string | undefined {
   const hasPlaceholder = tagPattern.test(rendered)
   tagPattern.lastIndex = 0
@@ -17,7 +16,7 @@ export function describeMismatch(rendered: string, recorded: readonly RecordedTe
   const pattern = buildPattern(rendered)
   const mismatchIndex = recorded.findIndex(text => !pattern.test(text!))
   if (mismatchIndex >= 0) return `not what Ansible makes: ${JSON.stringify(recorded[mismatchIndex])}`
-  // In an open branch may stand what Ansible would fail on.
+  // An unresolved branch may contain expressions that Ansible would fail on.
   let depth = 0
   for (const [tag] of rendered.matchAll(tagPattern)) {
     const isEnd = /^\{%[-+]?\s*endif/.test(tag)
@@ -28,10 +27,15 @@ export function describeMismatch(rendered: string, recorded: readonly RecordedTe
   return undefined
 }
 
-/** Names of drawn repositories that only a machine or a key tells, and what may be made of them. */
+/**
+ * Matches the variables of random repositories that depend on a machine or a vault key, and those derived from them.
+ */
 const unknownVariablePattern = /v_address|v_secret|ansible_default_ipv4|\b(?:mine|one)\b|\{\{ a \}\}/
 
-/** Placeholders are any text; branches of an open condition are one of them. */
+/**
+ * Builds a regular expression in which a placeholder matches any text and an unresolved condition matches any one of
+ * its branches.
+ */
 function buildPattern(rendered: string): RegExp {
   let source = ''
   let offset = 0
@@ -40,7 +44,7 @@ function buildPattern(rendered: string): RegExp {
     offset = match.index + match[0].length
     if (match[0].startsWith('{{')) source += '([\\s\\S]*?)'
     else {
-      // Ansible takes out the line break behind it.
+      // Ansible removes the line break after a statement tag.
       if (rendered[offset] === '\n') offset++
       source += statementToPattern(match[0])
     }

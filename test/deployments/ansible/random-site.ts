@@ -1,13 +1,15 @@
 /**
- * Drawn repositories for Ansible: an inventory in one of its forms, variables at every level of precedence, and a
- * template with what real ones use. The same number gives the same repository. Secrets and facts have two values each:
- * what differs between the two is what files cannot tell.
+ * Generator of random Ansible repositories: an INI or YAML inventory, variables at every precedence level, and
+ * templates with the constructs that real ones use.
+ *
+ * The same seed gives the same repository. Secrets and facts have two values each, so any output that differs between
+ * the two cannot be known from the files.
  */
 
 export interface RandomSite {
   readonly inventory: string
   readonly templates: readonly string[]
-  /** `secret` is what stands in for encrypted values; without one they are encrypted. */
+  /** Returns the files by path. `secret` replaces the encrypted values; without it, they stay encrypted. */
   readonly files: (secret: string | undefined) => ReadonlyMap<string, string>
   readonly hosts: readonly string[]
 }
@@ -187,7 +189,7 @@ function generateVariables({ pick, chance }: GeneratorContext, probability: numb
   return `---\n${chosen.join('\n')}\n`
 }
 
-/** Lines of a template, with conditions and loops around some. */
+/** Generates lines of a template, some of them inside conditions and loops. */
 function generateBody(context: GeneratorContext, depth: number): string {
   const { random, pick, chance } = context
   const count = 2 + Math.floor(random() * (depth > 1 ? 7 : 3))

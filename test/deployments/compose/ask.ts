@@ -1,4 +1,7 @@
-/** Asks compose-go for the effective services of drawn projects, and compares them with what is read here. */
+/**
+ * Conformance runner for Compose: compares the services that compose-go resolves for random projects with those that
+ * Foretell reads.
+ */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -53,7 +56,10 @@ function readServices(files: readonly SourceFile[]): Readonly<Record<string, Ser
   ) as never
 }
 
-/** A variable of the caller is no value there, and a placeholder here. */
+/**
+ * Lists the fields that differ. A variable inherited from the caller's environment has no value in compose-go and is a
+ * placeholder in Foretell.
+ */
 function diffServices(expected: Service, actual: Service): readonly string[] {
   const mismatches: string[] = []
   const compare = (field: string, want: unknown, got: unknown) => {

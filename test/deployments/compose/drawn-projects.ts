@@ -1,4 +1,7 @@
-/** Compose projects drawn by chance from what people write: the same ones for the same seed. */
+/**
+ * Generator of random Compose projects, built from constructs that real projects use. The same seed gives the same
+ * project.
+ */
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 
 type Picker = <T>(items: readonly T[]) => T

@@ -1,8 +1,11 @@
-/** Answers of the real entry point, kept as numbers of lines: most of them are the same in many files. */
+/**
+ * Storage format for the recorded results of the real entry point. Files are stored as indexes into a table of lines,
+ * because most lines repeat in many files.
+ */
 import { join } from 'node:path'
 
 export interface EntryPointResult {
-  /** Whether the script comes to its end; else the container stops. */
+  /** Whether the script runs to completion. If it does not, the container stops. */
   readonly starts: boolean
   readonly yaml: string
   readonly rackdc: string

@@ -1,7 +1,9 @@
 /**
- * Runs the real docker-entrypoint.sh on every drawn environment, and says where the kept answers differ; with
- * UPDATE=1 it writes them anew. Without the script, what is said here is compared with the kept answers. The script is no part of this project: `-- entry-point PATH` names a copy of
- * github.com/docker-library/cassandra.
+ * Conformance runner for the official image's entry point.
+ *
+ * Runs the real docker-entrypoint.sh on every random environment and reports where the recorded results differ. With
+ * UPDATE=1, it records them again. The script is not part of this project: `-- entry-point PATH` points to a copy from
+ * github.com/docker-library/cassandra. Without the script, Foretell's output is compared with the recorded results.
  */
 import { spawnSync } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'

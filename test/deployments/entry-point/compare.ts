@@ -1,4 +1,6 @@
-/** What is said here of drawn environments, beside the real script's own answers. */
+/**
+ * Compares Foretell's model of the entry point with the recorded results of the real script for random environments.
+ */
 import { readFileSync } from 'node:fs'
 import type { CassandraContainer, Container } from '../../../server/src/core/deployments/image/container.ts'
 import { simulateContainerStart } from '../../../server/src/core/deployments/image/start-container.ts'
@@ -34,7 +36,7 @@ function simulateStartup({ yaml, rackdc, environment }: EntryPointInput): Cassan
   return result
 }
 
-/** Differences of one environment, in a line. */
+/** Describes the mismatch for one environment, or returns undefined if there is none. */
 function describeMismatch(input: EntryPointInput, expected: EntryPointResult): string | undefined {
   const { cassandraYaml, rackdc, faults } = simulateStartup(input)
   const unreadableValues = faults.filter(fault => fault.kind === 'value-mangled' && fault.actualValue === undefined)
@@ -44,7 +46,7 @@ function describeMismatch(input: EntryPointInput, expected: EntryPointResult): s
   const environmentJson = JSON.stringify(input.environment)
   if (!expected.starts)
     return unreadableValues.length > 0 ? undefined : `the container stops, and nothing is said: ${environmentJson}`
-  // Where nothing can be read, the value is written as it was meant.
+  // If the real output is unreadable, Foretell renders the intended value instead.
   if (unreadableValues.length > 0)
     return isReadable && expected.rackdc === rackdc?.text ? `said without need: ${environmentJson}` : undefined
   const actual = cassandraYaml!.text.replaceAll('${address of the container}', '203.0.113.99')
@@ -61,7 +63,7 @@ function formatFirstDifference(actual: string, expected: string): string {
   return `  ours ${JSON.stringify(actual.split('\n')[lineIndex])}\n  real ${JSON.stringify(lines[lineIndex])}`
 }
 
-/** One line for each environment that comes out otherwise. */
+/** Returns one message for each environment whose result differs from the recorded one. */
 export function diffRecordedResults(): readonly string[] {
   const results = unpackResults(readFileSync(recordedResultsPath, 'utf8'))
   if (results.length !== entryPointInputs.length)

@@ -1,6 +1,8 @@
 /**
- * Drawn environments for the official image's entry point, over configuration files that it likes more or less: the
- * same ones each time, so that only the real script's answers are kept.
+ * Random environments for the official image's entry point, combined with configuration files that it handles more or
+ * less well.
+ *
+ * The seed is fixed, so only the results of the real script need to be recorded.
  */
 
 export interface EntryPointInput {
@@ -26,7 +28,7 @@ endpoint_snitch: SimpleSnitch
 const yamlVariants = [
   defaultYaml,
   defaultYaml,
-  // Lines that only look like those that are written.
+  // Lines that only resemble those that the script rewrites.
   `#cluster_name: none
   # num_tokens: 4
 cluster_name : 'kept'
@@ -34,7 +36,7 @@ seed_provider: [{class_name: SimpleSeedProvider, parameters: [{seeds: "a"}]}]
 #  listen_address: a
 endpoint_snitch: "SimpleSnitch" # here
 start_rpc: false`,
-  // Lines that are there twice, and Windows' ends of lines.
+  // Duplicate lines and Windows line endings.
   defaultYaml.replaceAll('\n', '\r\n'),
   `${defaultYaml}  - seeds: "x" - seeds: y\ncluster_name: again\n# cluster_name: and again\n`,
 ]

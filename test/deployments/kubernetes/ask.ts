@@ -1,8 +1,10 @@
 /**
- * `npm run conformance:deployments -- kubernetes`: asks k8ssandra-operator, cass-operator and the config builder what
- * they make of drawn resources. They come as sources only: ask-operators/main.go is built inside of
- * k8ssandra-operator's, and FORETELL_OPERATORS names the program. `--count 500 --seed 1`; with UPDATE=1 the first answers
- * are committed.
+ * Conformance runner for Kubernetes operators: `npm run conformance:deployments -- kubernetes`.
+ *
+ * Runs k8ssandra-operator, cass-operator and the config builder on random resources. They are only available as source
+ * code: build ask-operators/main.go inside the source tree of k8ssandra-operator, and set FORETELL_OPERATORS to the
+ * executable. The default options are `--count 500 --seed 1`. With UPDATE=1, the results for the first seeds are
+ * recorded.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,6 @@
-/** A resource, as the operators render it and as it is rendered here: one line for each difference. */
+/**
+ * Compares Foretell's rendering of an operator resource with the operators' own, and returns one line per difference.
+ */
 import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { getDefaultYamlFiles } from '../../../server/src/core/catalog/shipped-files.ts'
 import type { DeployedNode } from '../../../server/src/core/deployments/deployment.ts'
@@ -15,8 +17,9 @@ export interface RecordedPod {
   readonly name: string
   readonly rack: string
   readonly seed: boolean
-  /** Of the first pod of each rack. */
+  /** The settings of cassandra.yaml. Only recorded for the first pod of each rack. */
   readonly yaml: Settings | null
+  /** The content of cassandra-rackdc.properties. */
   readonly place: string
   readonly jvm: readonly string[] | null
   readonly env: readonly string[] | null
@@ -32,7 +35,7 @@ export type RecordedResource =
       }
     }
 
-/** An answer without what the image ships: short enough to be kept. */
+/** Removes the settings that equal the image defaults, which makes the result small enough to commit. */
 export function stripDefaults(seed: number, recorded: RecordedResource): RecordedResource {
   const defaults = readDefaultSettings(seed)
   return mapSettings(recorded, yaml => {
@@ -42,6 +45,7 @@ export function stripDefaults(seed: number, recorded: RecordedResource): Recorde
   })
 }
 
+/** Reverses `stripDefaults`. */
 export function restoreDefaults(seed: number, recorded: RecordedResource): RecordedResource {
   const defaults = readDefaultSettings(seed)
   return mapSettings(recorded, yaml =>
@@ -82,7 +86,7 @@ function comparePod(pod: RecordedPod, node: DeployedNode): readonly string[] {
   const mismatches = isSeed === pod.seed ? [] : [`is ${isSeed ? 'a' : 'no'} seed`]
   if (!pod.yaml) return mismatches
   const actual = toJsonValue(parseYamlDocument(node.cassandraYaml!).root) as Settings
-  // Tokens that an operator works out come with files of each pod, which the builder does not know.
+  // Tokens that an operator computes arrive in per-pod files, which the config builder does not see.
   const settings = new Set([...Object.keys(pod.yaml), ...Object.keys(actual)].filter(name => name !== 'initial_token'))
   return [
     ...mismatches,
@@ -113,7 +117,10 @@ function diffLines(label: string, want: readonly string[], got: readonly string[
   return expected === actual ? [] : [`${label}: ${actual}, not ${expected}`]
 }
 
-/** Addresses of the pod are unknown here. Numbers arrive as texts, which Cassandra takes for the same. */
+/**
+ * Formats a value for comparison. Pod addresses are unknown to Foretell. Numbers can arrive as strings, which Cassandra
+ * treats as equal.
+ */
 function normalizeValue(value: JsonValue | undefined): string {
   if (value === undefined) return 'absent'
   if (Array.isArray(value)) return `[${value.map(normalizeValue).join()}]`

@@ -1,6 +1,6 @@
 /**
- * Drawn resources of k8ssandra-operator and cass-operator, with settings at every level that is merged. The same number
- * gives the same resource.
+ * Generator of random k8ssandra-operator and cass-operator resources, with settings at every level that is merged. The
+ * same seed gives the same resource.
  */
 
 export type JsonValue = string | number | boolean | null | readonly JsonValue[] | { readonly [key: string]: JsonValue }
@@ -8,7 +8,7 @@ type Random = () => number
 
 export interface RandomResource {
   readonly resource: { readonly [key: string]: JsonValue }
-  /** The same, as an operator writes it. */
+  /** The resource as YAML, in the style that a user would write. */
   readonly text: string
 }
 
@@ -58,7 +58,7 @@ function pick<T>(random: Random, choices: readonly T[]): T {
   return choices[Math.floor(random() * choices.length)]!
 }
 
-/** Each with its own chance. */
+/** Generates an object that includes each field independently with the given probability. */
 function pickFields(random: Random, chance: number, fields: { readonly [name: string]: () => JsonValue }) {
   return Object.fromEntries(
     Object.entries(fields).flatMap(([name, generate]) => (random() < chance ? [[name, generate()]] : [])),
@@ -147,7 +147,9 @@ function generateCassandraDatacenter(random: Random): RandomResource['resource']
   }
 }
 
-/** In blocks and brackets, with quotes where they are needed, and sometimes where not. */
+/**
+ * Formats a value as YAML in a mix of block and flow style. Strings are quoted where needed, and sometimes where not.
+ */
 function formatYaml(value: JsonValue, random: Random, indent = ''): string {
   if (typeof value !== 'object' || value === null) return formatScalar(value, random)
   const entries = Object.entries(value)

@@ -1,6 +1,8 @@
 /**
- * Runs the scripts under bash with a cqlsh that only writes down what it is given, and says where the kept answers
- * differ; with UPDATE=1 it writes them anew.
+ * Conformance runner for CQL in shell scripts.
+ *
+ * Runs each script in bash with a stub cqlsh that only logs its input, and reports where the recorded results differ.
+ * With UPDATE=1, it records them again.
  */
 import { spawnSync } from 'node:child_process'
 import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,6 @@
-/** Scripts that hand CQL to cqlsh in the ways that people write them; `answers.json` has what really arrives there. */
+/**
+ * Shell scripts that pass CQL to cqlsh in the ways that real scripts do. `answers.json` records what cqlsh receives.
+ */
 const createKeyspace = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};"
 
 export const cqlshScripts: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 /**
- * Completion in cassandra.yaml: keys, values, units, names and blocks; on empty lines, in half-typed lines and in
- * broken files.
+ * Tests completion of keys, values, units, names and blocks in cassandra.yaml, on empty lines, on incomplete lines and
+ * in files with syntax errors.
  */
 import { describe, expect, test } from 'vitest'
 import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
@@ -14,7 +14,7 @@ import { parseFixture } from '../../fixture.ts'
 
 const preamble = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 
-/** At `$0` of a node's file in a cluster of two datacenters. */
+/** Returns the completions at `$0` in the file of a node in a two-datacenter cluster. */
 function complete(body: string, series: VersionSeries = '5.0'): readonly CompletionItem[] {
   const fixture = parseFixture(
     `#- cassandra: ${series}\n#- cluster: 2x3\n#- dc1/db1/cassandra.yaml\n${preamble}${body}`,
@@ -31,8 +31,8 @@ const labels = (body: string, series?: VersionSeries) => complete(body, series).
 const findItem = (body: string, label: string, series?: VersionSeries) =>
   complete(body, series).find(item => item.label === label)
 
-describe('keys', () => {
-  test('of the release that are not there yet, on an empty line', () => {
+describe('key completion', () => {
+  test('offers the keys of the version that are not set yet on an empty line', () => {
     const keys = labels('max_hint_window: 3h\n$0\n')
     expect(keys).toContain('phi_convict_threshold')
     expect(keys).not.toContain('cluster_name')
@@ -41,7 +41,7 @@ describe('keys', () => {
     expect(labels('$0\n', '3.11')).toContain('max_hint_window_in_ms')
     expect(labels('$0\n', '3.11')).not.toContain('max_hint_window')
   })
-  test('carry type, default and prose; deprecated ones come last', () => {
+  test('shows the type, default and description, and ranks deprecated keys last', () => {
     const phi = findItem('$0\n', 'phi_convict_threshold')!
     expect(phi.detail).toBe('number · 8')
     expect(phi.documentation).toContain('failure detector')
@@ -52,14 +52,14 @@ describe('keys', () => {
     const minDeprecatedRank = Math.min(...items.filter(({ deprecated }) => deprecated).map(({ rank }) => rank ?? 0))
     expect(minDeprecatedRank).toBeGreaterThan(maxCurrentRank)
   })
-  test('in a half-typed line, and inside of a key that has its colon', () => {
+  test('replaces a partial key, with or without a colon after it', () => {
     const partial = findItem('phi_con$0\n', 'phi_convict_threshold')!
     expect(getSpanText(partial.replace)).toBe('phi_con')
     const inside = findItem('phi_con$0x: 8\n', 'phi_convict_threshold')!
     expect(getSpanText(inside.replace)).toBe('phi_conx')
     expect(inside.insertText).toBe('phi_convict_threshold')
   })
-  test('of nested blocks, also in lists and in broken files', () => {
+  test('offers nested keys, including in lists and in files with syntax errors', () => {
     expect(labels('client_encryption_options:\n  enabled: true\n  $0\n')).toContain('keystore')
     expect(labels('client_encryption_options:\n  enabled: true\n  $0\n')).not.toContain('enabled')
     expect(labels('client_encryption_options:\n  enabled: true\n  $0\n')).not.toContain('internode_encryption')
@@ -76,20 +76,20 @@ describe('keys', () => {
     expect(labels('startup_checks:\n  $0\n')).toContain('check_data_resurrection')
     expect(labels('startup_checks:\n  check_data_resurrection:\n    $0\n')).toContain('heartbeat_file')
   })
-  test('dotted, where the release takes them', () => {
+  test('offers dotted keys in versions that accept them', () => {
     expect(labels('server_encryption_options.inter$0\n')).toContain('server_encryption_options.internode_encryption')
     expect(labels('server_encryption_options.inter$0\n', '3.11')).not.toContain(
       'server_encryption_options.internode_encryption',
     )
   })
-  test('by the block that YAML reads there, not by the line above', () => {
+  test('uses the enclosing YAML block rather than the previous line', () => {
     const body = 'server_encryption_options:\n  inter$0\n  keystore: x\nmax_hint_window: 3h\n'
     expect(labels(body), 'the half-written line hides no key below it').not.toContain('keystore')
     expect(labels('num_tokens: 16\nph$0\nmax_hint_window: 3h\n')).not.toContain('max_hint_window')
     expect(labels('seed_provider:\n  - class_name: x\n  $0\n'), 'no key stands where a dash has to').toEqual([])
     expect(labels('memtable: # words\n  # more\n\n  $0\n')).toEqual(['configurations'])
   })
-  test('in an empty file, and in the first line', () => {
+  test('works in an empty file and on the first line', () => {
     const completeFile = (text: string) => {
       const fixture = parseFixture(`#- cassandra: 5.0\n#- db1/cassandra.yaml\n${text}`)
       return getCompletions(buildSnapshot(fixture), fixture.cursor!.file.path, fixture.cursor!.offset)
@@ -101,14 +101,14 @@ describe('keys', () => {
       'num_tokens',
     )
   })
-  test('nowhere else', () => {
+  test('offers nothing in a comment or at an invalid indentation', () => {
     expect(labels('# phi$0\n')).toEqual([])
     expect(labels('num_tokens: 16 # phi$0\n')).toEqual([])
     expect(labels('num_tokens: 16\n    ph$0\n')).toEqual([])
   })
 })
 
-describe('values', () => {
+describe('value completion', () => {
   test.each([
     ['words of an enum', 'internode_compression: $0\n', ['all', 'none', 'dc']],
     ['nested words', 'server_encryption_options:\n  internode_encryption: $0\n', ['all', 'none', 'dc', 'rack']],
@@ -148,27 +148,27 @@ describe('values', () => {
   ])('%s', (_, body, expected) => {
     expect(labels(body)).toEqual(expected)
   })
-  test('seeds, each by its own, with the node behind it', () => {
+  test('completes one seed at a time and shows its node', () => {
     const body =
       'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.20.1.11,10.$0"\n'
     const seed = findItem(body, '10.20.2.11')!
     expect(seed.detail).toContain('db4')
     expect(getSpanText(seed.replace)).toBe('10.')
   })
-  test('a quantity replaces its number', () => {
+  test('replaces the number when it completes a quantity', () => {
     expect(getSpanText(findItem('max_hint_window: 3$0\n', '3h')!.replace)).toBe('3')
   })
 })
 
-describe('blocks', () => {
-  /** A snippet as it stands when every stop is left as it is. */
+describe('block snippets', () => {
+  /** Expands a snippet with the default value of every tab stop. */
   const expandSnippet = (snippet: string) =>
     snippet
       .replace(/\$\{\d+\|([^,|]*)[^|]*\|\}/g, '$1')
       .replace(/\$\{\d+:([^}]*)\}/g, '$1')
       .replace(/\$\d/g, '')
 
-  test('hold the seeds of the workspace', () => {
+  test('include the seeds of the workspace', () => {
     const body = '$0\n'
     const fixture = parseFixture(`#- cassandra: 5.0\n#- cluster: 2x3\n#- dc1/db9/cassandra.yaml\n${preamble}${body}`)
     const items = getCompletions(buildSnapshot(fixture), fixture.cursor!.file.path, fixture.cursor!.offset)
@@ -180,7 +180,7 @@ describe('blocks', () => {
   const cases = allVersionSeries.flatMap(series =>
     settingsWithSnippet.filter(key => acceptsSetting(series, key)).map(key => [series, key] as const),
   )
-  test.each(cases)('of %s are taken by Cassandra as they are: %s', (series, key) => {
+  test.each(cases)('are valid with their defaults in Cassandra %s: %s', (series, key) => {
     const block = expandSnippet(getSettingSnippet(key, series, '10.0.0.1')!)
     const requiredSettings = [
       'cluster_name: prod',
@@ -203,7 +203,7 @@ describe('blocks', () => {
   })
 })
 
-test('answers at every place of a file that is cut anywhere', () => {
+test('does not throw on a file that is truncated at any point', () => {
   const text = `${preamble}seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "a,b"\nserver_encryption_options: {internode_encryption: all, keystore: x}\nmax_hint_window: 3h # so\n`
   for (let length = preamble.length; length <= text.length; length += 3) {
     const snapshot = buildSnapshot(parseFixture(`#- cassandra: 5.0\n#- cassandra.yaml\n${text.slice(0, length)}`))

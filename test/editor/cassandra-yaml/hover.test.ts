@@ -1,6 +1,6 @@
 /**
- * Hovers of cassandra.yaml: every key of every stock file is documented; values, differences and numbers of this
- * cluster; no secret.
+ * Tests hovers in cassandra.yaml. Every key of every default file is documented; hovers show the values, differences
+ * and estimates of the current cluster; secrets never appear.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -27,7 +27,7 @@ function* walkEntries(node: YamlNode | undefined): Iterable<YamlEntry> {
   if (node?.kind === 'sequence') for (const item of node.items) yield* walkEntries(item)
 }
 
-test.each(stockFiles)('every key of the stock file of %s, %s, is documented', (version, name) => {
+test.each(stockFiles)('documents every key in the default file of %s, %s', (version, name) => {
   const series = version.startsWith('trunk') ? '6.0' : version.split('.').slice(0, 2).join('.')
   const text = readFileSync(join(stockFolder, version, name), 'utf8')
   const snapshot = buildSnapshot(parseFixture(`#- cassandra: ${series}\n#- cassandra.yaml\n${text}`))
@@ -36,7 +36,7 @@ test.each(stockFiles)('every key of the stock file of %s, %s, is documented', (v
   expect(entries.length).toBeGreaterThan(60)
   const undocumented = entries.filter(({ key }) => {
     const markdown = getHover(snapshot, 'cassandra.yaml', key.span.start + 1)?.markdown
-    // A name and a type alone document nothing.
+    // A name and a type alone do not count as documentation.
     return markdown === undefined || !/\n\n[A-Z`][^\n]+\./.test(markdown)
   })
   expect(undocumented.map(({ key }) => key.text)).toEqual([])
@@ -50,8 +50,8 @@ function hovered(text: string): string | undefined {
 
 const preamble = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 
-describe('a hover', () => {
-  test('says meaning, type, default, bounds, releases and other names', () => {
+describe('hover on a setting', () => {
+  test('shows the type, value, default, versions, other names and source', () => {
     const markdown = hovered(`#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}max_hint_w$0indow: 6h\n`)!
     expect(markdown).toContain('**max_hint_window** · duration (ms, s, m, h, d)')
     expect(markdown).toContain('Here **6 h**')
@@ -60,7 +60,7 @@ describe('a hover', () => {
     expect(markdown).toContain('Called `max_hint_window_in_ms` in 3.11 and 4.0')
     expect(markdown).toContain('Source: ')
   })
-  test('names the class of a setting that is one, and both forms of a save period', () => {
+  test('shows the class of a class-valued setting, and both forms of a save period', () => {
     expect(
       hovered(
         `#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}authentica$0tor:\n  class_name: PasswordAuthenticator\n`,
@@ -70,14 +70,14 @@ describe('a hover', () => {
     expect(period).toContain('duration (s, m, h, d), or a number of seconds')
     expect(period).toContain('Here **0**')
   })
-  test('follows old names inside of blocks', () => {
+  test('resolves legacy names in nested blocks', () => {
     const markdown = hovered(
       `#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}server_encryption_options:\n  enable_legacy_ssl_stor$0age_port: false\n`,
     )
     expect(markdown).toContain('Old name of `legacy_ssl_storage_port_enabled`, which stands in its place from 4.1')
     expect(markdown).toContain('ssl_storage_port besides storage_port')
   })
-  test('says what 0 stands for, and that there is no default', () => {
+  test('explains a computed default, or says that there is none', () => {
     const markdown = hovered(`#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}memtable_flush_wri$0ters:\n`)
     expect(markdown).toContain('Default in 5.0: 2 with one data folder, else 1 for each folder')
     expect(hovered(`#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}initial_to$0ken: 1\n`)).toContain(
@@ -89,24 +89,24 @@ describe('a hover', () => {
       'Marked for removal',
     )
   })
-  test('on the value is that of its key', () => {
+  test('shows the same content on the value as on the key', () => {
     expect(hovered(`#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}max_hint_window: 6$0h\n`)).toContain(
       '**max_hint_window**',
     )
   })
-  test('names the unit of an old name, and what it became', () => {
+  test('shows the unit of a legacy name and its replacement', () => {
     const markdown = hovered(`#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}max_hint_wind$0ow_in_ms: 10800000\n`)!
     expect(markdown).toContain('whole number, in milliseconds')
     expect(markdown).toContain('Old name of `max_hint_window`')
     expect(markdown).toContain('Here **3 h**')
   })
-  test('says which releases have a key that this one refuses, and its name here', () => {
+  test('shows which versions have a rejected key, and its name in this version', () => {
     const markdown = hovered(`#- cassandra: 3.11\n#- cassandra.yaml\n${preamble}max_hint_wi$0ndow: 3h\n`)!
     expect(markdown).toContain('Cassandra 3.11 refuses this key')
     expect(markdown).toContain('it calls it `max_hint_window_in_ms`')
     expect(markdown).toContain('It is of 4.1 and later')
   })
-  test('accuses no key that one of the possible releases has, nor one of another product', () => {
+  test('does not call a key rejected if a candidate version has it or the file is for another product', () => {
     const hoverWith = (rest: string) => hovered(`#- cassandra.yaml\n${preamble}start_r$0pc: false\n${rest}`)
     const newerSettings = 'max_hint_window: 3h\nread_request_timeout: 5s\n'
     expect(hoverWith('max_hint_window: 3h\n')).not.toContain('refuses')
@@ -116,10 +116,10 @@ describe('a hover', () => {
     expect(hoverWith(newerSettings + scylla)).toContain('Of 3.11 only')
     expect(hoverWith(newerSettings + scylla)).not.toContain('refuses')
   })
-  test('is silent about keys that no release has', () => {
+  test('shows nothing for a key that no version has', () => {
     expect(hovered(`#- cassandra.yaml\n${preamble}gossip_inter$0val: 1s\n`)).toBeUndefined()
   })
-  test('speaks of nested options, dotted keys and parameters', () => {
+  test('documents nested options, dotted keys and parameters', () => {
     expect(
       hovered(
         `#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}server_encryption_options:\n  internode_enc$0ryption: dc\n`,
@@ -151,7 +151,7 @@ describe('a hover', () => {
         hovered(`#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}client_encryption_options:\n  ${line}\n`),
       ).not.toContain('hunter')
   })
-  test('tells the seconds of a phi threshold', () => {
+  test('shows the detection time for a phi threshold', () => {
     const markdown = hovered(
       '#- cluster: 1x3\n#- dc1/db1/cassandra.yaml\ncluster_name: prod\npartitioner: Murmur3Partitioner\nphi_convict_thres$0hold: 12\n',
     )!
@@ -159,7 +159,7 @@ describe('a hover', () => {
     expect(markdown).toContain('8: 18.4 s')
     expect(markdown).toContain('Must be between 5 and 16')
   })
-  test('tells what the other nodes have', () => {
+  test('shows the values on the other nodes', () => {
     const nodeYaml =
       'cluster_name: prod\nlisten_address: 10.20.1.11\nnum_tokens: 16\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.20.1.11,10.20.1.12"\n'
     const otherNodeYaml = nodeYaml.replace('listen_address: 10.20.1.11', 'listen_address: 10.20.1.13').replace('{', '')
@@ -177,7 +177,7 @@ describe('a hover', () => {
       ),
     ).toMatch(/On 2 other nodes of prod: \*\*(?:8|9)\*\* \(db\d\), \*\*(?:8|9)\*\* \(db\d\)/)
   })
-  test('tells neighbours and outages of the datacenter for num_tokens', () => {
+  test('shows neighbor counts and expected datacenter outages for num_tokens', () => {
     const files = Array.from({ length: 96 }, (_, i) => {
       const address = `10.20.1.${i + 1}`
       const text = `cluster_name: prod\nnum_to${i === 0 ? '$0' : ''}kens: 256\nlisten_address: ${address}\nendpoint_snitch: GossipingPropertyFileSnitch\npartitioner: Murmur3Partitioner\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.20.1.1,10.20.1.2"\n`
@@ -186,10 +186,10 @@ describe('a hover', () => {
     const markdown = hovered(`#- cassandra: 5.0\n${files.join('')}`)!
     expect(markdown).toContain('| 1 | 3.9 |')
     expect(markdown).toContain('| 16 | 40.6 |')
-    // The published digits: 11.952217 outages at 256 tokens and 50 failures of a node in a century.
+    // The published figure is 11.952217 outages, for 256 tokens and 50 failures per node per century.
     expect(markdown).toContain('| **256** | 64 | 12 |')
   })
-  test('tells what a number means with what foretell.yaml says of links and outages', () => {
+  test('relates a value to the links and outages in foretell.yaml', () => {
     const projectConfig =
       '#- foretell.yaml\ncassandra: "5.0"\nnetwork:\n  links: [{ between: [dc1, dc2], roundTrip: 80ms, rate: 1Gbit/s }]\nlongestOutage: 6h\n'
     const nodeYaml =
@@ -214,13 +214,13 @@ describe('a hover', () => {
       '20 % of the declared 1000 Mbit/s between dc1 and dc2',
     )
   })
-  test('tells what the start works out, where the heap is known', () => {
+  test('shows the value computed at startup when the heap size is known', () => {
     const text = `#- cassandra: 4.0\n#- db1/jvm-server.options\n-Xmx8G\n-Xms8G\n#- db1/cassandra.yaml\n${preamble}memtable_heap_spa$0ce_in_mb:\n`
     expect(hovered(text)).toContain('Here **2 GiB**, as it is not set')
   })
 })
 
-test('no hover shows a secret anywhere, and every hover lies on its word', () => {
+test('no hover shows a secret or spans more than one line', () => {
   const text = `${preamble}server_encryption_options:\n  keystore_password: hunter2hunter2\n  truststore_password: "hunter2hunter2"\nauthenticator: PasswordAuthenticator\nseed_provider:\n  - class_name: X\n    parameters:\n      - password: hunter2hunter2\n        seeds: a\n`
   const snapshot = buildSnapshot(parseFixture(`#- cassandra: 5.0\n#- cassandra.yaml\n${text}`))
   for (let offset = 0; offset <= text.length; offset++) {

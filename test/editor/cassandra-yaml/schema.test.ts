@@ -1,4 +1,4 @@
-/** The schema of each release takes the file that the release ships, and refuses what it does not know. */
+/** Tests that the JSON Schema of each version accepts that version's default files and rejects unknown keys. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import Ajv from 'ajv/dist/2020.js'
@@ -19,20 +19,20 @@ describe.each(allVersionSeries)('%s', series => {
   const validate = new Ajv({ strict: false, allErrors: true }).compile(buildSettingsSchema(series))
 
   test.each(defaultFiles.filter(([folder]) => parseSeries(folder) === series))(
-    'takes the file of %s/%s',
+    'accepts the default file %s/%s',
     (folder, name) => {
       validate(parse(readFileSync(join(stockFolder, folder, name), 'utf8'), { version: '1.1' }))
       expect(validate.errors ?? []).toEqual([])
     },
   )
-  test('refuses an unknown key and a wrong type', () => {
+  test('rejects an unknown key and a wrong type', () => {
     expect(validate({ cluster_name: 'prod', num_tokens: 16 })).toBe(true)
     expect(validate({ cluster_nam: 'prod' })).toBe(false)
     expect(validate({ num_tokens: 'many' })).toBe(false)
   })
 })
 
-test('renames are there, deprecated', () => {
+test('includes legacy names as deprecated properties', () => {
   const { properties } = buildSettingsSchema('4.1') as unknown as {
     properties: Record<string, { deprecated?: boolean; description?: string }>
   }
@@ -43,6 +43,6 @@ test('renames are there, deprecated', () => {
   expect(properties.max_hint_window?.deprecated).toBeUndefined()
 })
 
-test('files of several releases are looked at', () => {
+test('the default files cover several versions', () => {
   expect(new Set(defaultFiles.map(([folder]) => parseSeries(folder))).size).toBeGreaterThan(3)
 })

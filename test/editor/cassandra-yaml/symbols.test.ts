@@ -1,6 +1,4 @@
-/**
- * What is drawn into a cassandra.yaml: the outline, computed values and readable numbers, and the options of a block.
- */
+/** Tests the outline, inlay hints (computed values and readable numbers) and signature help in cassandra.yaml. */
 import { describe, expect, test } from 'vitest'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { getDocumentSymbols } from '../../../server/src/core/editor/document-symbols.ts'
@@ -14,7 +12,7 @@ import { parseFixture } from '../../fixture.ts'
 
 const preamble = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 
-/** `line text` of each hint of db1's cassandra.yaml. */
+/** Lists the inlay hints in the cassandra.yaml of db1, each as `line:column text`. */
 function listHints(text: string): readonly string[] {
   const snapshot = buildSnapshot(parseFixture(text))
   const { file } = snapshot.parsed.get('db1/cassandra.yaml')!
@@ -24,8 +22,8 @@ function listHints(text: string): readonly string[] {
   )
 }
 
-describe('hints', () => {
-  test('say what an empty or left-out setting comes to, where heap and folders are known', () => {
+describe('inlay hints', () => {
+  test('show the computed value of an empty or omitted setting when heap and directories are known', () => {
     const yaml = `${preamble}memtable_heap_space:\nconcurrent_compactors:\n# file_cache_size: 512MiB\n# max_mutation_size: 1MiB\n`
     expect(listHints(`#- cassandra: 5.0\n#- db1/jvm-server.options\n-Xmx8G\n#- db1/cassandra.yaml\n${yaml}`)).toEqual([
       '3:21 = 2 GiB',
@@ -34,20 +32,20 @@ describe('hints', () => {
       '6:26 not set: 16 MiB',
     ])
   })
-  test('say how, where the machine is not known', () => {
+  test('show the formula when the machine is unknown', () => {
     expect(
       listHints(
         `#- cassandra: 5.0\n#- db1/cassandra.yaml\n${preamble}memtable_heap_space:\n# file_cache_size: 512MiB\n`,
       ),
     ).toEqual(['3:21 a quarter of the heap'])
   })
-  test('take cores and memory from foretell.yaml', () => {
+  test('use the core count from foretell.yaml', () => {
     const yaml = `${preamble}concurrent_compactors:\ndata_file_directories: [/a, /b, /c, /d]\n`
     expect(
       listHints(`#- foretell.yaml\ncassandra: "5.0"\nnodes:\n  db1:\n    cores: 3\n#- db1/cassandra.yaml\n${yaml}`),
     ).toEqual(['3:23 = 3'])
   })
-  test('read large old numbers, and leave small ones alone', () => {
+  test('convert large values of legacy settings to readable units and skip small ones', () => {
     const yaml = `${preamble}max_hint_window_in_ms: 10800000\nread_request_timeout_in_ms: 5000\ncommitlog_total_space_in_mb: 8192\nstream_throughput_outbound_megabits_per_sec: 200 # old\nphi_convict_threshold: 10\ncommitlog_segment_size_in_mb: 32\n`
     expect(listHints(`#- cassandra: 3.11\n#- db1/cassandra.yaml\n${yaml}`)).toEqual([
       '3:32 = 3 h',
@@ -56,7 +54,7 @@ describe('hints', () => {
       '7:26 23.0 s until a silent node counts as down',
     ])
   })
-  test('read large quantities, too', () => {
+  test('convert large quantities to readable units', () => {
     expect(
       listHints(
         `#- cassandra: 5.0\n#- db1/cassandra.yaml\n${preamble}max_hint_window: 10800000ms\nmax_hints_file_size: 128MiB\n`,
@@ -72,7 +70,7 @@ function formatOutline(symbols: readonly DocumentSymbol[], depth = 0): readonly 
   ])
 }
 
-test('the outline has keys and blocks with their values, and no secret', () => {
+test('the outline lists keys and blocks with their values, except secrets', () => {
   const text = `${preamble}data_file_directories:\n  - /a\n  - /b\nclient_encryption_options:\n  enabled: true\n  keystore_password: hunter2hunter2\nseed_provider:\n  - class_name: SimpleSeedProvider\n    parameters:\n      - seeds: 10.0.0.1\n`
   const snapshot = buildSnapshot(parseFixture(`#- cassandra: 5.0\n#- db1/cassandra.yaml\n${text}`))
   expect(formatOutline(getDocumentSymbols(snapshot, 'db1/cassandra.yaml'))).toEqual([
@@ -100,7 +98,7 @@ function describeSignature(body: string): string | undefined {
   )
 }
 
-test('the signature of a block names its options and explains the one at the cursor', () => {
+test('signature help lists the options of a block and documents the one at the cursor', () => {
   expect(describeSignature('client_encryption_options:\n  optional: $0\n')).toMatch(
     /^client_encryption_op \| optional \| true or false\. Takes unencrypted connections/,
   )
@@ -114,7 +112,7 @@ test('the signature of a block names its options and explains the one at the cur
   expect(describeSignature('$0\n')).toBeUndefined()
 })
 
-test('nothing that is drawn, said or offered shows a secret', () => {
+test('no outline, inlay hint, hover, completion or signature help shows a secret', () => {
   const text = `${preamble}client_encryption_options:
   keystore_password: hunter2hunter2
   truststore_pasword: hunter2hunter2

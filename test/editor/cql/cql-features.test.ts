@@ -1,4 +1,4 @@
-/** What the editor shows and offers in CQL files. */
+/** Tests the editor features for CQL files. */
 
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/in-slices.ts'
@@ -18,7 +18,7 @@ import { buildSnapshot } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 import { unwrap } from '../../unwrap.ts'
 
-/** A cluster of two datacenters of three nodes, and a schema with the cursor at `$0`. */
+/** Opens a schema, with the cursor at `$0`, in a cluster of two datacenters with three nodes each. */
 function openSchema(schema: string) {
   const fixture = parseFixture(`#- cluster: 2x3\n#- schema.cql\n${schema}\n`)
   const snapshot = buildSnapshot(fixture)
@@ -84,7 +84,7 @@ test.each([
   expect(completionLabels(createShop + schema)).toEqual(labels)
 })
 
-test('completion of a text in quotes replaces what is between them', () => {
+test('completion inside a string replaces the text between the quotes', () => {
   const { snapshot, path, offset, file } = openSchema(
     `${createShop}ALTER KEYSPACE shop WITH replication = {'class': 'Netw$0Strategy'};`,
   )
@@ -92,7 +92,7 @@ test('completion of a text in quotes replaces what is between them', () => {
   expect(file.text.slice(first!.replace.start, first!.replace.end)).toBe('NetwStrategy')
 })
 
-test('completion begins statements with the datacenters of the workspace', () => {
+test('the CREATE KEYSPACE snippet lists the datacenters of the workspace', () => {
   const { snapshot, path, offset } = openSchema(`${createShop}$0`)
   const create = getCompletions(snapshot, path, offset).find(({ label }) => label === 'CREATE KEYSPACE')
   expect(create?.insertText).toBe(
@@ -100,7 +100,7 @@ test('completion begins statements with the datacenters of the workspace', () =>
   )
 })
 
-test('signature help shows the part of the map at the cursor', () => {
+test('signature help highlights the map entry at the cursor', () => {
   const { snapshot, path, offset } = openSchema(
     `${createShop}ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': $0};`,
   )
@@ -111,13 +111,13 @@ test('signature help shows the part of the map at the cursor', () => {
   expect(getCqlSignatureHelp(snapshot, path, createShop.length + 3)).toBeUndefined()
 })
 
-test('inlay hints sum up the final replication', () => {
+test('inlay hints summarize the final replication', () => {
   const { snapshot, path, file } = openSchema(createShop.trim())
   const hints = getInlayHints(snapshot, path, { file, start: 0, end: file.text.length })
   expect(hints.map(({ text }) => text)).toEqual(['RF 6 = 3 + 3, quorum 4'])
 })
 
-test('a datacenter is defined in the rackdc files', () => {
+test('the definition of a datacenter is in the rackdc files', () => {
   const { snapshot, path, offset } = openSchema(
     "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'd$0c2': 3};",
   )
@@ -132,7 +132,7 @@ test('a datacenter is defined in the rackdc files', () => {
   )
 })
 
-test('renaming a datacenter covers the schema and the rackdc files', () => {
+test('renaming a datacenter edits the schema and the rackdc files', () => {
   const { snapshot, path, offset } = openSchema(
     "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'd$0c2': 3};",
   )
@@ -141,14 +141,14 @@ test('renaming a datacenter covers the schema and the rackdc files', () => {
   expect(edits.length).toBe(4)
 })
 
-test('renaming a keyspace covers every statement that names it', () => {
+test('renaming a keyspace edits every statement that names it', () => {
   const { snapshot, path, offset } = openSchema(
     `${createShop}USE sh$0op;\nCREATE TABLE shop.carts (id int PRIMARY KEY);\nDROP TABLE shop.carts;`,
   )
   expect(unwrap(runToCompletion(computeRename(snapshot, path, offset, 'store'))).edits.length).toBe(4)
 })
 
-test('the keyspace at an offset is that of the statement', () => {
+test('finds the keyspace of the statement at an offset', () => {
   const { snapshot, path, offset } = openSchema(`${createShop}USE shop;\nCREATE TABLE car$0ts (id int PRIMARY KEY);`)
   expect(findKeyspaceAtOffset(snapshot, path, offset)?.name).toBe('shop')
 })
@@ -158,14 +158,14 @@ const script = parseCql({
   text: "/* of\n   the shop */\ncreate   keyspace Shop with\n  replication={'class' : 'NetworkTopologyStrategy','dc1':3 } and durable_writes=true;\nUSE shop;\nCREATE TABLE carts (\n  id int PRIMARY KEY\n);\n",
 })
 
-test('the outline has keyspaces and tables', () => {
+test('the outline lists keyspaces and tables', () => {
   expect(getCqlSymbols(script).map(({ kind, name }) => `${kind} ${name}`)).toEqual([
     'keyspace shop',
     'table shop.carts',
   ])
 })
 
-test('long statements and comments fold', () => {
+test('multi-line statements and comments can be folded', () => {
   expect(getCqlFoldingRanges(script).map(({ kind, span }) => `${kind} ${getSpanText(span).slice(0, 12)}`)).toEqual([
     'comment /* of\n   the',
     'region create   key',
@@ -173,7 +173,7 @@ test('long statements and comments fold', () => {
   ])
 })
 
-test('formatting writes keyspace statements evenly, and again changes nothing', () => {
+test('formatting normalizes keyspace statements and is idempotent', () => {
   const formatted = applyEdits(script.file, formatKeyspaceStatements(script, '5.0'))
   expect(formatted).toContain(
     "CREATE KEYSPACE Shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = true;\n",
@@ -181,13 +181,13 @@ test('formatting writes keyspace statements evenly, and again changes nothing', 
   expect(formatKeyspaceStatements(parseCql({ path: 'a.cql', text: formatted }), '5.0')).toEqual([])
 })
 
-test('formatting leaves comments and refused statements alone', () => {
+test('formatting skips statements that contain comments or are invalid', () => {
   const text =
     "create keyspace a with /* why */ replication={'class':'SimpleStrategy','replication_factor':1};\ncreate keyspace b with replication={'class':'SimpleStrategy',};\n"
   expect(formatKeyspaceStatements(parseCql({ path: 'a.cql', text }), '5.0')).toEqual([])
 })
 
-test('semantic tokens tell keyspaces from datacenters', () => {
+test('semantic tokens distinguish keyspaces, datacenters, properties, tables and types', () => {
   const tokens = getCqlSemanticTokens(script, '5.0').map(({ kind, span }) => `${kind} ${getSpanText(span)}`)
   expect(tokens).toContain('namespace Shop')
   expect(tokens).toContain("enumMember 'dc1'")

@@ -1,4 +1,4 @@
-/** What foretell.yaml is offered at the cursor (`$0`): the first words, and what one of them writes. */
+/** Tests completion in foretell.yaml at the cursor (`$0`): the first items offered and the text that they insert. */
 import { expect, test } from 'vitest'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
@@ -82,7 +82,7 @@ test.each([
   ['dc1 ', ['reaches', 'rebuilds']],
   ['shop survives any 1 rack for 6h ', []],
   ['shop falls ', []],
-])('a promise goes on after %j', (prefix, expected) => {
+])('completes an assertion after %j', (prefix, expected) => {
   expect(labels(`assertions:\n  - ${prefix}$0`)).toEqual(expected)
   if (expected.length > 0) expect(labels(`assertions: ["${prefix}$0`)).toEqual(expected)
 })
@@ -94,13 +94,13 @@ test.each([
   ['workloads:\n  - keyspace: shop\n    clients: $0', 'dc1', '', /^\[dc1\]$/],
   ['assertions:\n  - shop surv$0', 'survives', 'surv', /^survives$/],
   ['rules:\n  seeds/too-few: $0', 'off', '', /^"off"$/],
-])('%j: %s stands for %j', (text, label, replaced, insertText) => {
+])('%j: %s replaces %j', (text, label, replaced, insertText) => {
   const item = complete(text).find(candidate => candidate.label === label)!
   expect(getSpanText(item.replace)).toBe(replaced)
   expect(item.insertText).toMatch(insertText)
 })
 
-test('answers at every place of a file that is cut anywhere, on the line of the cursor', () => {
+test('replaces only text around the cursor on its line, at every offset of a complete or truncated file', () => {
   const fixture = parseFixture(`${preamble}cassandra: "5.0"
 network: { links: [{ between: [dc1, "dc2"], roundTrip: 8ms }] }
 workloads:

@@ -1,4 +1,4 @@
-/** What foretell.yaml says at the cursor (`$0`). */
+/** Tests hovers in foretell.yaml at the cursor (`$0`). */
 import { expect, test } from 'vitest'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { buildSnapshot } from '../../check.ts'
@@ -35,11 +35,11 @@ test.each([
   ['shop QUORUM from dc1 survives$0 any 1 datacenter', /^\*\*Not kept\*\*: .*dc2/],
   ['shop LOCAL_QUORUM from d$0c1 survives any 1 rack', /^\*\*Kept\.\*\* (?:.|\n)*---\n\nDatacenter \*\*dc1\*\*/],
   ['every datacenter reaches$0 every other', /^\*\*Cannot be told\*\*: no WireGuard file/],
-])('the truth of "%s"', (assertion, expected) => {
+])('shows the result of the assertion "%s"', (assertion, expected) => {
   expect(hover(`assertions:\n  - ${assertion}`)).toMatch(expected)
 })
 
-test('a link names the requests that wait for it, and how long at least', () => {
+test('hover on a link lists the requests that cross it and their minimum latency', () => {
   const link = 'network: { links: [{ between: [dc1, dc2], round$0Trip: 80ms }] }'
   const workload = (serial: string) => `workloads: [{ keyspace: shop, serial: ${serial}, clients: [dc1] }]`
   expect(hover(`${link}\n${workload('SERIAL')}`)).toContain(

@@ -1,6 +1,8 @@
 /**
- * Everything that has a name in a sample gets another one: then nothing is found that was not found before, and the old
- * name, given back, makes the very files of before. What keeps its name says why.
+ * Round-trip test of rename on every named entity in the samples.
+ *
+ * A rename must not change the findings, and renaming back must restore the original files exactly. A rejected rename
+ * must give a reason.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -14,10 +16,10 @@ import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts
 
 const samplesFolder = join(import.meta.dirname, '../../../samples')
 
-/** What is refused, sample by sample; all else gets its new name. */
+/** The expected rejections for each sample. Every other rename must succeed. */
 const expectedRejections: Readonly<Record<string, readonly RegExp[]>> = {
   'ansible-mesh': [
-    // The template makes seeds of the hosts that are not in it.
+    // The template selects as seeds the hosts that are not in this rack.
     /^More depends on the name r3 than the places that spell it: node n1 would change/,
   ],
   'k8ssandra-two-datacenters': [
@@ -32,7 +34,7 @@ const expectedRejections: Readonly<Record<string, readonly RegExp[]>> = {
   'one-sided-mesh': [/^This key follows from the PrivateKey in .*wg0.conf/],
 }
 
-/** Their folders are revisions of one cluster, which no workspace holds side by side. */
+/** Samples whose folders are revisions of one cluster, which would never be in the same workspace. */
 const revisionSamples = new Set(['adding-a-datacenter', 'rolling-upgrade', 'upgrade'])
 
 test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sample)))(
@@ -63,7 +65,7 @@ function expectRoundTrip(before: Snapshot, target: RenameTarget, newName: string
   const label = `${target.kind} ${target.name} → ${newName}`
   const after = runToCompletion(before.withEdits(edits))
   expect(listFindings(after), label).toEqual(listFindings(before))
-  // Nothing before it in its file moves it.
+  // The earliest edit keeps its offset, because no other edit precedes it in its file.
   const first = edits.reduce((a, b) => (a.span.start <= b.span.start ? a : b))
   const offset = first.span.start + (first.newText.startsWith('"') ? 1 : 0)
   const reverted = runToCompletion(computeRename(after, first.span.file.path, offset, target.name))!
@@ -92,12 +94,12 @@ function analyzeFiles(files: readonly SourceFile[]): Snapshot {
   return workspace.snapshot()
 }
 
-/** Rule and file of every finding, of all severities. */
+/** Lists the file and rule of every finding, at all severities. */
 function listFindings({ findings }: Snapshot): readonly string[] {
   return findings.map(({ rule, span }) => `${span.file.path} ${rule}`).sort()
 }
 
-/** Each thing once, at the first word that names it. */
+/** Yields each renameable entity once, at the first word that names it. */
 function* listRenameTargets(snapshot: Snapshot, rejections: Set<string>) {
   const seen = new Map<object | undefined, Set<string>>()
   for (const [path, { file }] of snapshot.parsed)
@@ -118,7 +120,7 @@ function* listRenameTargets(snapshot: Snapshot, rejections: Set<string>) {
     }
 }
 
-/** Behind the old one in every order, so that nothing is found in another order. */
+/** Returns a new name that sorts after the old one in every ordering, so that the order of findings does not change. */
 function createNewName({ kind, name }: RenameTarget): string {
   if (kind === 'address') return name.replace(/\d+$/, lastOctet => String(Number(lastOctet) + 100))
   if (kind === 'key') return 'hSDwCYkwp1R0i33ctD73Wg2/Og0mOBr066SpjqqbTmo='

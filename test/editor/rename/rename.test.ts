@@ -1,4 +1,7 @@
-/** Renames where the names are hard: what is written, `old → new` place by place, or why nothing is. */
+/**
+ * Tests difficult renames. Each test checks either the edits, as `old → new` per location, or the reason for rejecting
+ * the rename.
+ */
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/in-slices.ts'
 import { findReferences } from '../../../server/src/core/editor/definition.ts'
@@ -55,7 +58,7 @@ ${first.replace('$0', '').replaceAll(':', '\\:')}=dc1:r1
 ${second.replaceAll(':', '\\:')}=dc1:r2
 `
 
-test('an IPv6 address, with its tunnels, routes, seeds and topology files', () => {
+test('renames an IPv6 address in tunnels, routes, seeds and topology files', () => {
   expect(rename(twoNodeMesh('fd00::$01', 'fd00::2'), 'fd00::9')).toEqual([
     'db1/cassandra-topology.properties:1 fd00\\:\\:1 → fd00\\:\\:9',
     'db1/cassandra.yaml:2 fd00::1 → fd00::9',
@@ -74,7 +77,7 @@ test.each([
   ['10.0.0.1', 'fd00::1 is an IPv6 address: another IPv6 address can take its place.'],
   ['db9', 'db9 is no IP address.'],
   ['::1', '::1 is the machine itself: a node needs an address of its own.'],
-])('an address to %s', (newName, reason) => {
+])('rejects renaming an address to %s', (newName, reason) => {
   expect(rename(twoNodeMesh('fd00::$01', 'fd00::2'), newName)).toBe(reason)
 })
 
@@ -86,7 +89,7 @@ SELECT shop.street FROM "shop".orders;
 GRANT SELECT ON KEYSPACE shop TO reader;
 `
 
-test('a keyspace that needs quotes gets them in CQL, and foretell.yaml follows', () => {
+test('quotes a new keyspace name in CQL if needed, and updates foretell.yaml', () => {
   const projectConfig = `#- foretell.yaml
 workloads: [{ keyspace: shop, read: ONE, write: ONE, clients: [dc1] }]
 assertions: [shop survives any 1 node]
@@ -119,7 +122,7 @@ assertions:
   - shop LOCAL_QUORUM from dc1 survives rack dc1/r1 and node db1
 `
 
-test('a datacenter wherever foretell.yaml names it', () => {
+test('renames a datacenter everywhere in foretell.yaml', () => {
   const edits = rename(configuredCluster, '1st') as readonly string[]
   expect(edits.filter(edit => edit.startsWith('foretell'))).toEqual([
     'foretell.yaml:11 dc1 → "1st"',
@@ -132,14 +135,14 @@ test('a datacenter wherever foretell.yaml names it', () => {
   expect(edits).toHaveLength(10)
 })
 
-test('what an edit would break is told', () => {
+test('rejects a name that is taken, and renaming a node whose name comes from its path', () => {
   expect(rename(configuredCluster, 'dc2')).toBe('There is a datacenter dc2 already: the two would become one.')
   expect(rename(configuredCluster.replace('d$0c1', 'dc1').replace('db1: {', 'd$0b1: {'), 'db9')).toBe(
     'db1 has its name from the path dc1/db1/cassandra.yaml: rename the folder, and foretell.yaml follows.',
   )
 })
 
-test('a datacenter of a schema that is for no known cluster follows as well', () => {
+test('renames a datacenter when the workspace also has a schema of no known cluster', () => {
   const unassignedSchema = `#- tests/schema.cql
 CREATE KEYSPACE checks WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `
@@ -147,7 +150,7 @@ CREATE KEYSPACE checks WITH replication = {'class': 'NetworkTopologyStrategy', '
   expect(edits).toContain('schema.cql:1 dc1 → ams')
 })
 
-test('references of a keyspace are in data and grants, too', () => {
+test('references to a keyspace include data statements and grants', () => {
   const fixture = parseFixture(`#- cluster: 1x3\n${schema}`)
   const { file, offset } = fixture.cursor!
   const lines = findReferences(buildSnapshot(fixture), file.path, offset).map(
@@ -156,7 +159,7 @@ test('references of a keyspace are in data and grants, too', () => {
   expect(lines).toEqual([0, 1, 2, 3, 4])
 })
 
-test('references of an address are in tunnels, hooks and comments, too', () => {
+test('references to an address include tunnels, hooks and topology files', () => {
   const fixture = parseFixture(twoNodeMesh('10.20.1.$01', '10.20.1.2'))
   const { file, offset } = fixture.cursor!
   const references = findReferences(buildSnapshot(fixture), file.path, offset)
@@ -192,17 +195,20 @@ ${extraLines}volumes:
   ${name.replace('$0', '')}:
 `
 
-test.each(['d$0b1', 'cass$0andra'])('a service %s, where others reach it, and nothing else of its name', name => {
-  const oldName = name.replace('$0', '')
-  expect(rename(composeFixture(name), 'ring1')).toEqual([
-    `compose.yaml:10 ${oldName} → ring1`,
-    `compose.yaml:12 ${oldName} → ring1`,
-    `compose.yaml:2 ${oldName} → ring1`,
-    `compose.yaml:5 ${oldName} → ring1`,
-  ])
-})
+test.each(['d$0b1', 'cass$0andra'])(
+  'renames service %s and the references to it, but not other uses of the word',
+  name => {
+    const oldName = name.replace('$0', '')
+    expect(rename(composeFixture(name), 'ring1')).toEqual([
+      `compose.yaml:10 ${oldName} → ring1`,
+      `compose.yaml:12 ${oldName} → ring1`,
+      `compose.yaml:2 ${oldName} → ring1`,
+      `compose.yaml:5 ${oldName} → ring1`,
+    ])
+  },
+)
 
-test('a service that has the name of its program, user and image', () => {
+test('renames a service that has the same name as its program, user and image', () => {
   const extraLines = `    command: cassandra -f
     healthcheck:
       test: ["CMD", "cqlsh", "cassandra", "-u", "cassandra", "-e", "describe keyspaces"]
@@ -232,7 +238,7 @@ test.each([
     composeFixture('d$0b1', '  db2:\n    image: cassandra:5.0\n    environment: { CASSANDRA_SEEDS: db1 }\n'),
   ],
   ['of an inventory', inventoryFixture('d$0b1\ndb2')],
-])('a name that is tried leaves every place %s where it was', (_, text) => {
+])('computing a rename does not move the node spans %s', (_, text) => {
   const fixture = parseFixture(text)
   const { file, offset } = fixture.cursor!
   const snapshot = buildSnapshot(fixture)
@@ -245,7 +251,7 @@ test.each([
   )
 })
 
-test('a service takes no data along', () => {
+test('warns that a renamed service leaves its anonymous volumes behind', () => {
   const { file, offset } = parseFixture(composeFixture('d$0b1')).cursor!
   const result = runToCompletion(
     computeRename(buildSnapshot(parseFixture(composeFixture('d$0b1'))), file.path, offset, 'ring1'),
@@ -253,7 +259,7 @@ test('a service takes no data along', () => {
   expect(result).toMatchObject({ value: { warning: expect.stringContaining('a volume without a name stays') } })
 })
 
-test('a service from where another one waits for it', () => {
+test('renames a service from a depends_on entry', () => {
   expect(rename(composeFixture('db1').replace('      db1: {', '      d$0b1: {'), 'ring1')).toHaveLength(4)
 })
 
@@ -264,15 +270,15 @@ test.each([
     composeFixture('cass$0andra', '    command: sh -c "wait-for cassandra && exec cassandra"\n'),
     'cassandra may mean something else in compose.yaml, line 14: rename it by hand.',
   ],
-])('a service to %s', (newName, text, reason) => {
+])('rejects renaming a service to %s', (newName, text, reason) => {
   expect(rename(text, newName)).toBe(reason)
 })
 
-test('a host of an inventory, in every group', () => {
+test('renames an inventory host in every group', () => {
   expect(rename(inventoryFixture('d$0b1\ndb2'), 'ring1')).toEqual(['hosts:2 db1 → ring1', 'hosts:5 db1 → ring1'])
 })
 
-test('hosts whose names come from elsewhere say from where', () => {
+test('rejects renaming a host that comes from a range or has a host_vars file', () => {
   expect(rename(inventoryFixture('db[1:$03]'), 'ring1')).toBe('hosts, line 2, makes the name db1 from db[1:3].')
   expect(rename(inventoryFixture('d$0b1\ndb2', '#- host_vars/db1.yml\nrack: r1\n'), 'ring1')).toBe(
     'host_vars/db1.yml belongs to db1 by its own name: rename both by hand.',
@@ -301,7 +307,7 @@ spec:
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'east': 3};
 `
 
-test('a datacenter of pods follows its variable, and the pods keep their names', () => {
+test('renames the datacenter of pods through its variable, but rejects renaming the pods', () => {
   expect(rename(statefulSet.replace('value: east', 'value: ea$0st'), 'west')).toEqual([
     'cassandra.yaml:16 east → west',
     'schema.cql:1 east → west',

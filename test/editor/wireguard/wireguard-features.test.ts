@@ -1,6 +1,6 @@
 /**
- * The editor's features in WireGuard files: hovers, blocks to complete, definitions, names, lenses; and no secret in
- * any of them.
+ * Tests editor features in WireGuard files (hover, completion, definitions, inlay hints, code lenses) and that none of
+ * them shows a secret.
  */
 import { describe, expect, test } from 'vitest'
 import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
@@ -33,18 +33,18 @@ const formatSpan = (span: Span) =>
   `${span.file.path}:${offsetToPosition(span.file, span.start).line + 1} ${getSpanText(span)}`
 
 describe('hover', () => {
-  test('on a peer says which node it is, its MTU and what is wrong with the tunnel', () => {
+  test('on a peer shows its node, the MTU and the problems of the tunnel', () => {
     const markdown = getHover(snapshot, path, findOffset('[Peer]'))!.markdown
     expect(markdown).toContain('**db2** · dc1/r2 · 10.20.1.12')
     expect(markdown).toContain('the preshared keys differ')
     expect(markdown).toContain('MTU 1420 here, 1380 there')
     expect(markdown).toContain('1500 less 60 leaves 1440')
   })
-  test('on a key says what it is for', () => {
+  test('on a key documents the key', () => {
     expect(getHover(snapshot, path, findOffset('ListenPort'))!.markdown).toContain('UDP port')
     expect(getHover(snapshot, path, findOffset('PrivateKey'))!.markdown).toContain('aAie12XC…')
   })
-  test('nowhere in any file shows a secret', () => {
+  test('never shows a secret in any file', () => {
     for (const [filePath, { file }] of snapshot.parsed)
       for (let offset = 0; offset <= file.text.length; offset += 3)
         expect(getHover(snapshot, filePath, offset)?.markdown ?? '').not.toMatch(/foretellExampleKey/)
@@ -52,7 +52,7 @@ describe('hover', () => {
 })
 
 describe('completion', () => {
-  test('offers the block of a host that is not listed', () => {
+  test('offers a Peer section for a host that is not listed yet', () => {
     const items = getCompletions(snapshot, path, text.length)
     const block = items.find(({ label }) => label === '[Peer] db3')!
     expect(block.insertText).toBe(
@@ -65,7 +65,7 @@ describe('completion', () => {
       'foretellExampleKey',
     )
   })
-  test('takes a key and an endpoint from the other hosts, where private keys are in no file', () => {
+  test('takes public keys and endpoints from other hosts when no file has a private key', () => {
     const complete = (block: string) => {
       const files = mesh.replaceAll(/^PrivateKey.*\n/gm, '').replace('#- dc1/db2/wg0.conf', `${block}\n$&`)
       const fixture = parseFixture(files)
@@ -75,14 +75,14 @@ describe('completion', () => {
     expect(complete('[Peer]\nPublicKey = $0')).toEqual([exampleKeys[2].public])
     expect(complete(`[Peer]\nPublicKey = ${exampleKeys[2].public}\nEndpoint = $0`)).toEqual(['192.0.2.3:51820'])
   })
-  test('knows values', () => {
+  test('offers the values of PersistentKeepalive', () => {
     const items = getCompletions(snapshot, path, text.indexOf('25', text.indexOf('PersistentKeepalive')))
     expect(items.map(({ label }) => label)).toEqual(['25', 'off'])
   })
 })
 
 describe('definition and references', () => {
-  test('of a public key are the other file and every block for it', () => {
+  test('resolve a public key to its interface and to every Peer section that uses it', () => {
     expect(findDefinition(snapshot, path, findOffset(exampleKeys[1].public))!.targets.map(formatSpan)).toEqual([
       'dc1/db2/wg0.conf:1 [Interface]',
     ])
@@ -92,7 +92,7 @@ describe('definition and references', () => {
       'dc1/db3/wg0.conf',
     ])
   })
-  test('of an address are the interface and the prefixes that carry it', () => {
+  test('resolve an address to its interface and to the prefixes that route it', () => {
     expect(findDefinition(snapshot, path, findOffset('10.20.1.12/32'))!.targets.map(formatSpan)).toEqual([
       'dc1/db2/wg0.conf:3 10.20.1.12/24',
     ])
@@ -104,15 +104,15 @@ describe('definition and references', () => {
   })
 })
 
-describe('in the text', () => {
-  test('a name stands behind each block', () => {
+describe('annotations and outline', () => {
+  test('an inlay hint shows the host name after each Peer header', () => {
     expect(
       getInlayHints(snapshot, path, { file: parsed.file, start: 0, end: text.length }).map(
         ({ text: label, span }) => `${offsetToPosition(span.file, span.start).line + 1} ${label}`,
       ),
     ).toEqual(['7 db2'])
   })
-  test('lenses lose the tunnel', () => {
+  test('code lenses simulate an outage of the node or the tunnel', () => {
     expect(
       getCodeLenses(snapshot, path).map(({ title, command }) => `${title} ${JSON.stringify(command?.arguments[0])}`),
     ).toEqual([
@@ -120,7 +120,7 @@ describe('in the text', () => {
       'Simulate outage of this tunnel… {"lose":["tunnel:db1/db2"],"cluster":"prod"}',
     ])
   })
-  test('the outline names hosts, and no secret', () => {
+  test('the outline shows host names and no secrets', () => {
     const symbols = getDocumentSymbols(snapshot, 'dc1/db2/wg0.conf')
     expect(symbols.map(({ name, detail }) => `${name} ${detail ?? ''}`.trim())).toEqual([
       'Interface of db2',

@@ -1,4 +1,6 @@
-/** A small cluster with a file of every format, and a client that can do everything. */
+/**
+ * Fixtures for the protocol probes: a small cluster with a file of every format, and a client with full capabilities.
+ */
 import type { ClientCapabilities } from 'vscode-languageserver'
 import { exampleHostConfig } from '../../example-mesh.ts'
 import { createTwoDcFiles } from '../two-datacenters.ts'
@@ -21,7 +23,7 @@ export function createFilesOfEveryFormat(): Record<string, string> {
   }
 }
 
-/** One file of each format. */
+/** The path of one file of each format. */
 export const pathByFormat = {
   'cassandra.yaml': 'dc1/db11/cassandra.yaml',
   rackdc: 'dc1/db11/cassandra-rackdc.properties',

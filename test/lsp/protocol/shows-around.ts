@@ -1,4 +1,4 @@
-/** Requests about the workspace, and what the server does by itself; each is true when it is as it should be. */
+/** Probes for workspace requests and for messages that the server initiates. Each returns true if the feature works. */
 import { isDeepStrictEqual } from 'node:util'
 import {
   CancellationTokenSource,
@@ -14,7 +14,7 @@ import { type LspSession, type LspSessionOptions, startLspSession } from '../con
 import { createFilesOfEveryFormat, pathByFormat } from './every-format.ts'
 import type { Probes } from './shows-in-documents.ts'
 
-/** With another client. */
+/** Runs a probe in a separate session with other client options. */
 async function withClient(options: LspSessionOptions, probe: (lsp: LspSession) => Promise<boolean>): Promise<boolean> {
   const lsp = await startLspSession(createFilesOfEveryFormat(), options)
   const passed = await probe(lsp)
@@ -108,7 +108,7 @@ export const workspaceProbes: Probes = {
   'positionEncoding utf-8, utf-16, utf-32': async lsp => {
     const checkEncoding = async (encoding: string, column: number) =>
       withClient({ capabilities: { general: { positionEncodings: [encoding] } } }, async session => {
-        // Three letters that are 9 bytes, 4 units and 3 characters.
+        // The three characters in the comment are 9 UTF-8 bytes, 4 UTF-16 code units and 3 code points.
         const text = '-- two lines\n/*é€😀*/ USE shop;\n'
         await session.open('new.cql', text)
         const start = { line: 1, character: column }

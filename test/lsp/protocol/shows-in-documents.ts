@@ -1,4 +1,7 @@
-/** Requests about documents that show what the server does; each is true when it is answered as it should be. */
+/**
+ * Probes for text document requests. Each sends a request to a running server and returns true if the response is
+ * correct.
+ */
 import type {
   CodeAction,
   CodeLens,
@@ -21,7 +24,7 @@ import type {
 import { getPosition, type LspSession } from '../conversation.ts'
 import { pathByFormat } from './every-format.ts'
 
-/** Files of every format are there; see every-format.ts. */
+/** Probes by feature name. The session has a file of every format; see every-format.ts. */
 export type Probes = Readonly<Record<string, (lsp: LspSession) => Promise<boolean>>>
 
 const locate = (lsp: LspSession, path: string, word: string, offset = 1) => ({
@@ -34,7 +37,7 @@ const selectAll = (lsp: LspSession, path: string) => ({
 })
 const options = { tabSize: 2, insertSpaces: true }
 
-/** A word of each format of which something is to be said. */
+/** A word in each format that has hover text. */
 const hoverWords = {
   'cassandra.yaml': 'num_tokens',
   rackdc: 'dc1',
@@ -46,7 +49,7 @@ const hoverWords = {
   'foretell.yaml': 'seeds/too-few',
 } as const
 
-/** Where something can be written in each format: behind this word, in a text that is opened with it. */
+/** Text to append to the file of each format, so that completions are available at its end. */
 const completionPrefixes = {
   'cassandra.yaml': 'phi_',
   rackdc: 'prefer',
@@ -220,7 +223,7 @@ export const documentProbes: Probes = {
   },
 }
 
-/** Of a file with an old name. */
+/** Requests the code actions for a file that has a deprecated setting name. */
 async function requestActions(lsp: LspSession, only?: readonly string[]): Promise<CodeAction[]> {
   const path = pathByFormat['cassandra.yaml']
   await lsp.open(path, `${lsp.disk.get(path)}max_hint_window_in_ms: 10800000\n`)

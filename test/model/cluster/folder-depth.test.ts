@@ -1,4 +1,4 @@
-/** Moving a whole workspace into a subfolder changes neither its clusters and nodes nor its findings. */
+/** Tests that moving a whole workspace into a subfolder does not change its clusters, nodes or findings. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'

@@ -1,4 +1,4 @@
-/** Which nodes form one cluster. Every fixture is also checked in a subfolder. */
+/** Tests how nodes are grouped into clusters. Every fixture is also checked in a subfolder. */
 import { describe, expect, test } from 'vitest'
 import { analyzeGrouping, createNodeFixture } from './grouping-fixtures.ts'
 
@@ -24,7 +24,7 @@ describe('per-node files', () => {
     ['blue/', 'green/', '10.0.0'],
     ['prod-', 'staging-', '10.0.0'],
     ['4.1/', '5.0/', '10.0.1'],
-  ])('%s and %s are two clusters with one name (second network %s)', (first, second, network) => {
+  ])('%s and %s are two clusters with the same name (second network %s)', (first, second, network) => {
     const { sizes, errors, names } = analyzeGrouping(
       threeNodes(first, '10.0.0', '10.0.0.1,10.0.0.2'),
       threeNodes(second, network, `${network}.1,${network}.2`),
@@ -34,7 +34,7 @@ describe('per-node files', () => {
     expect(new Set(names).size).toBe(2)
   })
 
-  test('one file for each environment is one cluster each', () => {
+  test('one file per environment makes one cluster per environment', () => {
     const prod = createNodeFixture('prod/cassandra.yaml', '10.0.0.1', '10.0.0.1')
     expect(analyzeGrouping(prod, createNodeFixture('staging/cassandra.yaml', '10.0.1.1', '10.0.1.1')).sizes).toEqual([
       1, 1,
@@ -54,14 +54,14 @@ describe('per-node files', () => {
     expect(errors).toContain('seeds/islands')
   })
 
-  test('a sibling with a misspelled cluster name stays in the cluster that it seeds', () => {
+  test('a sibling with a misspelled cluster name stays in the cluster of its seed', () => {
     const typo = createNodeFixture('db4/cassandra.yaml', '10.0.0.4', '10.0.0.1', 'shpo')
     expect(analyzeGrouping(threeNodes('', '10.0.0', '10.0.0.1'), typo).errors).toEqual([
       'identity/cluster-name-differs',
     ])
   })
 
-  test('a private address that another project also uses does not connect them', () => {
+  test('a private address that two projects use does not merge their clusters', () => {
     const otherProject = createNodeFixture('search/es1/cassandra.yaml', '10.0.0.9', '10.0.0.1,10.0.0.9', 'search')
     expect(analyzeGrouping(threeNodes('shop/', '10.0.0', '10.0.0.1'), otherProject).sizes).toEqual([1, 3])
   })
@@ -102,7 +102,7 @@ describe('the default seed', () => {
     ['shop', '127.0.0.1:7000'],
     ['shop', 'localhost'],
     ['Test Cluster', '127.0.0.1'],
-  ])('on the network, %s with seed %s is one cluster that does not start', (name, seed) => {
+  ])('nodes of %s on the network with seed %s are one cluster that does not start', (name, seed) => {
     const { sizes, findings } = analyzeGrouping(threeNodes('', '10.0.0', seed, name))
     expect(sizes).toEqual([3])
     expect(findings.filter(({ rule }) => rule.startsWith('seeds/')).map(({ message }) => message)).toEqual([
@@ -111,7 +111,7 @@ describe('the default seed', () => {
     ])
   })
 
-  test.each(['shop', 'Test Cluster'])('one node of %s that kept it is reported alone', name => {
+  test.each(['shop', 'Test Cluster'])('a single node of %s that still has it is the only one reported', name => {
     const forgotten = createNodeFixture('db4/cassandra.yaml', '10.0.0.4', '127.0.0.1', name)
     const { sizes, findings } = analyzeGrouping(threeNodes('', '10.0.0', '10.0.0.1,10.0.0.2', name), forgotten)
     expect(sizes).toEqual([4])
@@ -153,7 +153,7 @@ db2 ansible_host=10.0.0.2
   })
 })
 
-describe('compose files', () => {
+describe('Compose files', () => {
   const service = (name: string, seeds: string, datacenter = 'dc1', extra = '') => `  ${name}:
     image: cassandra:4.1
     environment:
@@ -186,7 +186,7 @@ ${extra}`
     expect(analyzeGrouping(current, alternative).sizes).toEqual([2, 2])
   })
 
-  test('one per datacenter that seed each other by name are one cluster', () => {
+  test('for different datacenters that seed each other by name are one cluster', () => {
     const site = (dc: string) => [1, 2].map(n => service(`${dc}${n}`, 'east1,west1', dc))
     expect(
       analyzeGrouping(stack('compose.a.yml', ...site('east')), stack('compose.b.yml', ...site('west'))),
@@ -196,7 +196,7 @@ ${extra}`
     })
   })
 
-  test('one per datacenter that forgot each other are one cluster with an error', () => {
+  test('for different datacenters that do not seed each other are one cluster with an error', () => {
     const site = (dc: string) => stack(`${dc}/compose.yaml`, service('a', 'a', dc), service('b', 'a', dc))
     expect(analyzeGrouping(site('east'), site('west'))).toMatchObject({ sizes: [4], errors: ['seeds/islands'] })
   })
@@ -206,7 +206,7 @@ ${extra}`
     ['db1.lan', (n: number) => `      CASSANDRA_BROADCAST_ADDRESS: db${n}.lan\n`],
     ['db1', (n: number) => `    hostname: db${n}\n`],
     ['10.0.0.1', () => ''],
-  ])('one per host with the seed %s are one cluster', (seed, identity) => {
+  ])('for different hosts with the seed %s are one cluster', (seed, identity) => {
     const hosts = [1, 2, 3].map(n => stack(`host${n}/compose.yaml`, service('cassandra', seed, 'dc1', identity(n))))
     expect(analyzeGrouping(...hosts).sizes).toEqual([3])
   })
@@ -246,7 +246,7 @@ spec:
     expect(analyzeGrouping(...copies).sizes).toEqual([2, 2, 2])
   })
 
-  test('workloads that seed themselves are alternatives in different folders, and islands in one', () => {
+  test('workloads that seed themselves are alternatives in different folders, and seed islands in the same folder', () => {
     const sets = (first: string, second: string) => [
       statefulSet(first, 'ring', 'ring-0.ring'),
       statefulSet(second, 'store', 'store-0.store'),

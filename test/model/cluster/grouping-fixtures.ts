@@ -6,7 +6,7 @@ import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../../fixture.ts'
 
-/** A complete cassandra.yaml at `path`. */
+/** Returns the fixture text of a complete cassandra.yaml at `path`. */
 export function createNodeFixture(path: string, address: string, seeds: string, clusterName = 'shop'): string {
   return `#- ${path}
 cluster_name: '${clusterName}'
@@ -29,7 +29,10 @@ function analyze(files: readonly SourceFile[], prefix: string): Snapshot {
   return workspace.snapshot()
 }
 
-/** Nodes are identified by path, because a file at the root has no folder to take its name from. */
+/**
+ * Summarizes the analysis of files moved under `prefix`. Nodes are identified by path, because a file at the root has
+ * no folder to take its name from.
+ */
 export function summarizeAtDepth(files: readonly SourceFile[], prefix: string) {
   const { clusters, findings, omitted } = analyze(files, prefix)
   const stripPrefix = (path: string) => path.replaceAll(prefix, '')

@@ -1,4 +1,4 @@
-/** Files and containers that look like nodes but are not, and the real nodes that resemble them. */
+/** Tests files and containers that look like nodes but are not, and the real nodes that resemble them. */
 import { describe, expect, test } from 'vitest'
 import { analyzeGrouping, createNodeFixture } from './grouping-fixtures.ts'
 
@@ -60,7 +60,7 @@ services:
   test.each([
     [8080, []],
     [7000, [1]],
-  ])('in a pod is decided by container port %i', (port, sizes) => {
+  ])('in a pod is classified by container port %i', (port, sizes) => {
     const pod = `#- pod.yaml
 apiVersion: v1
 kind: Pod
@@ -184,13 +184,18 @@ describe('a leftover folder', () => {
     ['db2.bak', '10.0.0.2', [2]],
     ['decommissioned/db3', '10.0.0.3', [2]],
     ['backup1', '10.0.0.3', [3]],
-  ])('%s on %s next to per-node files', (folder, address, sizes) => {
-    const live = [1, 2].map(n => createNodeFixture(`db${n}/cassandra.yaml`, `10.0.0.${n}`, '10.0.0.1'))
-    expect(analyzeGrouping(...live, createNodeFixture(`${folder}/cassandra.yaml`, address, '10.0.0.1'))).toMatchObject({
-      sizes,
-      errors: [],
-    })
-  })
+  ])(
+    '%s on %s next to per-node files is a node only if its name does not mark it as retired',
+    (folder, address, sizes) => {
+      const live = [1, 2].map(n => createNodeFixture(`db${n}/cassandra.yaml`, `10.0.0.${n}`, '10.0.0.1'))
+      expect(
+        analyzeGrouping(...live, createNodeFixture(`${folder}/cassandra.yaml`, address, '10.0.0.1')),
+      ).toMatchObject({
+        sizes,
+        errors: [],
+      })
+    },
+  )
 })
 
 describe('a file that a script turns into several nodes', () => {
@@ -244,7 +249,7 @@ describe('a file that a script turns into several nodes', () => {
     })
   })
 
-  test('is a template by its placeholders when the script is not in the workspace', () => {
+  test('is recognized as a template by its placeholders when the script is not in the workspace', () => {
     expect(analyzeGrouping(createNodeFixture('conf/cassandra.yaml', '', 'SEED_LIST', 'CLUSTER_NAME')).sizes).toEqual([])
   })
 

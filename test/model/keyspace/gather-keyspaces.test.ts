@@ -1,4 +1,6 @@
-/** Schema files run in order: what keyspaces and tables they leave, and what the server says of each statement. */
+/**
+ * Tests running schema files in order: the resulting keyspaces and tables, and the server's response to each statement.
+ */
 import { describe, expect, test } from 'vitest'
 import { parseVersion } from '../../../server/src/core/catalog/release.ts'
 import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
@@ -30,8 +32,8 @@ const getFactors = (
 
 const formatNtsMap = (rest: string) => `{'class': 'NetworkTopologyStrategy'${rest}}`
 
-describe('sequence', () => {
-  test('the last ALTER wins, and the finding is at its statement', () => {
+describe('a sequence of statements', () => {
+  test('uses the last ALTER, and locates the keyspace at that statement', () => {
     const keyspace = parseKeyspace(
       `CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 1")};\nALTER KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 3")};`,
     )
@@ -40,14 +42,14 @@ describe('sequence', () => {
     expect(keyspace.statements.map(({ applied }) => applied)).toEqual([true, true])
   })
 
-  test('IF NOT EXISTS changes nothing that is there', () => {
+  test('does not change an existing keyspace with IF NOT EXISTS', () => {
     const keyspace = parseKeyspace(
       `CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 1")};\nCREATE KEYSPACE IF NOT EXISTS a WITH replication = ${formatNtsMap(", 'dc1': 3")};`,
     )
     expect(getFactors(keyspace)).toEqual({ dc1: 1 })
   })
 
-  test('files run in the order of their names, numbers as numbers', () => {
+  test('runs files in natural order of their names', () => {
     const keyspaces = collect({
       'V10__last.cql': `ALTER KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 5")};`,
       'V2__more.cql': `ALTER KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 3")};`,
@@ -57,7 +59,7 @@ describe('sequence', () => {
     expect(getFactors(keyspaces[0]!)).toEqual({ dc1: 5 })
   })
 
-  test('a dropped keyspace is gone; files that undo are no part of the sequence', () => {
+  test('removes a dropped keyspace, and ignores teardown and rollback files', () => {
     const create = `CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 1")};`
     expect(collect({ '1.cql': create, '2.cql': 'DROP KEYSPACE a;' })).toEqual([])
     expect(collect({ 'schema.cql': create, 'teardown.cql': 'DROP KEYSPACE a;' })).toHaveLength(1)
@@ -69,7 +71,7 @@ describe('sequence', () => {
     ).toEqual({ dc2: 2 })
   })
 
-  test('a refused statement changes nothing', () => {
+  test('ignores a rejected statement', () => {
     const keyspace = parseKeyspace(
       `CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 1")};\nALTER KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 'three'")};\nALTER KEYSPACE a WITH replication = {'class': 'X',};`,
     )
@@ -77,7 +79,7 @@ describe('sequence', () => {
     expect(keyspace.statements.map(({ applied }) => applied)).toEqual([true, false, false])
   })
 
-  test('durable_writes alone leaves the replication', () => {
+  test('keeps the replication when ALTER sets only durable_writes', () => {
     const keyspace = parseKeyspace(
       `CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 3")};\nALTER KEYSPACE a WITH durable_writes = 'no';`,
     )
@@ -86,33 +88,33 @@ describe('sequence', () => {
   })
 })
 
-describe('replication as a release reads it', () => {
-  test('replication_factor expands from 4.0 on', () => {
+describe('replication options by Cassandra version', () => {
+  test('replication_factor expands to all datacenters in 4.0 and later', () => {
     const text = `CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 1, 'replication_factor': 2")};`
     expect(getFactors(parseKeyspace(text))).toEqual({ dc1: 1, dc2: 2 })
   })
 
-  test('entries of 0 stay in 3.x and go in 4.0', () => {
+  test('an RF of 0 is kept in 3.x and dropped in 4.0 and later', () => {
     const text = `CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 1, 'dc2': 0")};`
     expect(getFactors(parseKeyspace(text, '3.11'), '3.11')).toEqual({ dc1: 1, dc2: 0 })
     expect(getFactors(parseKeyspace(text), '5.0')).toEqual({ dc1: 1 })
   })
 
-  test('ALTER with replication_factor keeps the datacenters that are there', () => {
+  test('ALTER with replication_factor keeps the RF of existing datacenters', () => {
     const keyspace = parseKeyspace(
       `CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 1")};\nALTER KEYSPACE a WITH replication = ${formatNtsMap(", 'replication_factor': 3")};`,
     )
     expect(getFactors(keyspace)).toEqual({ dc1: 1, dc2: 3 })
   })
 
-  test('from SimpleStrategy without datacenters the old factor expands', () => {
+  test('ALTER from SimpleStrategy without datacenters expands the old RF', () => {
     const keyspace = parseKeyspace(
       `CREATE KEYSPACE a WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};\nALTER KEYSPACE a WITH replication = ${formatNtsMap('')};`,
     )
     expect(getFactors(keyspace)).toEqual({ dc1: 2, dc2: 2 })
   })
 
-  test('transient copies are counted apart', () => {
+  test('transient replicas are counted separately', () => {
     const { replication } = parseKeyspace(`CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': '3/1'")};`)
     expect(replication.kind === 'network-topology' && knownValue(replication.factors[0]!.rf)).toEqual({
       total: 3,
@@ -120,7 +122,7 @@ describe('replication as a release reads it', () => {
     })
   })
 
-  test('what a template fills in is unknown', () => {
+  test('a template placeholder makes the RF unknown', () => {
     const { replication } = parseKeyspace(
       `CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': {{ factor }}, '{{ dc }}': 3")};`,
     )
@@ -131,7 +133,7 @@ describe('replication as a release reads it', () => {
   })
 })
 
-test('tables belong to the keyspace in use, and their last options count', () => {
+test('tables belong to the keyspace selected by USE, and their latest options apply', () => {
   const keyspace = parseKeyspace(`CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 3")};
 USE a;
 CREATE TABLE t (id int PRIMARY KEY) WITH gc_grace_seconds = 60;
@@ -146,7 +148,7 @@ DROP TABLE gone;`)
   expect(keyspace.tables[0]!.options.get('comment')?.value).toBe('x')
 })
 
-describe('verdicts', () => {
+describe('keyspace statement validation', () => {
   const nodes = new Map([
     ['dc1', 3],
     ['dc2', 2],
@@ -188,11 +190,11 @@ describe('verdicts', () => {
       ['bad-durable-writes'],
     ],
     [`CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 3")} AND durable_writes = 'off';`, '3.11', []],
-  ] as const)('%s in %s', (text, series, expected) => {
+  ] as const)('validates %s in Cassandra %s', (text, series, expected) => {
     expect(listErrorKinds(text, series)).toEqual(expected)
   })
 
-  test('more copies than nodes is a warning for each datacenter', () => {
+  test('warns about each datacenter whose RF exceeds its node count', () => {
     expect(
       validate(`CREATE KEYSPACE a WITH replication = ${formatNtsMap(", 'dc1': 3, 'dc2': 3")};`, '5.0').warnings,
     ).toEqual([{ kind: 'factor-exceeds-nodes', datacenter: 'dc2', rf: 3, nodes: 2 }])

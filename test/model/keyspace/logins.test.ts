@@ -1,4 +1,4 @@
-/** The consistency level and keyspace that logins depend on, by version and setting. */
+/** Tests the consistency level and keyspace that logins depend on, by version and setting. */
 import { expect, test } from 'vitest'
 import { findLogins } from '../../../server/src/core/model/keyspace/logins.ts'
 import { buildSnapshot } from '../../check.ts'

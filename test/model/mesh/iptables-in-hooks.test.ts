@@ -1,4 +1,4 @@
-/** Firewall commands in hooks, read in order. */
+/** Tests the evaluation, in order, of iptables commands in WireGuard hooks. */
 import { describe, expect, test } from 'vitest'
 import { parseIpAddress } from '../../../server/src/core/ip/ip-network.ts'
 import { evaluateFirewall } from '../../../server/src/core/model/mesh/iptables-in-hooks.ts'
@@ -12,7 +12,7 @@ const evaluateHooks = (...hooks: string[]) =>
     sources,
   ).kind
 
-describe('TCP 7000 on wg0', () => {
+describe('firewall result for TCP port 7000 on wg0', () => {
   test.each([
     ['nothing is said', [], 'passes'],
     ['everything is dropped', ['iptables -A INPUT -i %i -j DROP'], 'blocked'],

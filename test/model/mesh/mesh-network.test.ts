@@ -1,5 +1,6 @@
 /**
- * Who reaches whom over tunnels: one hop, gateways, nodes behind gateways, what does not come up, what nobody knows.
+ * Tests reachability over tunnels: direct tunnels, gateways, nodes behind gateways, tunnels that do not come up, and
+ * unknown routes.
  */
 import { describe, expect, test } from 'vitest'
 import { canNodesCommunicate } from '../../../server/src/core/analysis/network/reach-after-loss.ts'
@@ -46,12 +47,12 @@ describe('a mesh of nodes', () => {
     ],
     ['has another address in AllowedIPs', { 1: { peers: { 2: { AllowedIPs: '10.20.1.99/32' } } } }],
     ['lost its prefix to a later peer', { 1: { peers: { 3: { AllowedIPs: '10.20.1.13/32, 10.20.1.12/32' } } } }],
-  ])('loses the pair that %s', (_, changes) => {
+  ])('disconnects a pair that %s', (_, changes) => {
     const { canReach } = buildFixtureNetwork(exampleMesh(3, changes as never, true))
     expect([canReach('db1', 'db2'), canReach('db1', 'db3'), canReach('db2', 'db3')]).toEqual([false, true, true])
   })
 
-  test('goes over a node that routes on, and back', () => {
+  test('routes through a forwarding node in both directions', () => {
     const { describeRoute, canReach } = buildFixtureNetwork(
       exampleMesh(
         3,
@@ -66,7 +67,7 @@ describe('a mesh of nodes', () => {
     expect(canReach('db1', 'db3')).toBe(true)
   })
 
-  test('a peer without a file here is taken at its word', () => {
+  test('assumes that a peer without a file is reachable', () => {
     const { network, describeRoute } = buildFixtureNetwork(
       exampleMesh(
         3,
@@ -81,7 +82,7 @@ describe('a mesh of nodes', () => {
     expect(network.assumptions.join()).toContain('is not in these files')
   })
 
-  test('addresses outside every tunnel network go over the underlay', () => {
+  test('uses the underlay for addresses outside every tunnel network', () => {
     const separateNetwork = exampleMesh(3, {}, true).replaceAll(
       /(Address|AllowedIPs) = 10\.20\.1\.1/g,
       '$1 = 10.99.0.1',
@@ -89,17 +90,17 @@ describe('a mesh of nodes', () => {
     expect(buildFixtureNetwork(separateNetwork).describeRoute('db1', 'db2')).toBe('underlay')
   })
 
-  test('without WireGuard files there is no network', () => {
+  test('has no network without WireGuard files', () => {
     expect(buildFixtureNetwork('#- cluster: 1x3').network).toBe(undefined)
   })
 })
 
-/** A mesh with the files of its nodes written out, so that a test can change them. */
+/** Expands the `cluster` shorthand of a fixture into node files, so that a test can edit them. */
 const expandCluster = (text: string) =>
   text.replace(/^#- cluster: 1x(\d)\n/, (_, count) =>
     [...healthyCluster(1, Number(count))].map(([path, file]) => `#- ${path}\n${file}`).join(''),
   )
-/** Example files with their keys loaded by a hook, as they should be. */
+/** Replaces the private keys in example files with a hook that loads them, as recommended. */
 const removePrivateKeys = (text: string) =>
   text.replaceAll(/^PrivateKey = .*$/gm, 'PostUp = wg set %i private-key /etc/wireguard/private.key')
 const useHostPrefixes = (text: string) => text.replaceAll(/^(Address = .*)\/24$/gm, '$1/32')
@@ -113,14 +114,14 @@ describe('a tunnel address', () => {
     ['of IPv6', toIpv6(expandCluster(missingTunnel))],
     ['where no private key is in the files', removePrivateKeys(useHostPrefixes(missingTunnel))],
     ['without routes', useHostPrefixes(exampleMesh(3, { 1: { interface: { Table: 'off' }, peers: { 2: {} } } }, true))],
-  ])('is reached through a tunnel or not at all: %s', (_, text) => {
+  ])('is reachable only through a tunnel: %s', (_, text) => {
     const { canReach, network } = buildFixtureNetwork(text)
     expect(canReach('db1', 'db3')).toBe(false)
     expect(canReach('db2', 'db3')).toBe(true)
     expect(network.assumptions.join()).not.toContain('reachable')
   })
 
-  test('is reached without Table where a hook adds the route', () => {
+  test('is reachable with Table = off when a hook adds the route', () => {
     const hook = 'ip route add 10.20.1.0/24 dev %i'
     const routed = exampleMesh(3, { 1: { interface: { Table: 'off', PostUp: hook } } }, true)
     expect(buildFixtureNetwork(useHostPrefixes(routed)).canReach('db1', 'db3')).toBe(true)
@@ -133,7 +134,7 @@ describe('peers without private keys', () => {
     ['the address with host bits', { ...wholeNetwork, AllowedIPs: '10.20.1.12/24' }],
     ['the endpoint', { ...wholeNetwork, Endpoint: 'db2.example.org:51820' }],
     ['the comment', wholeNetwork],
-  ])('are told by %s', (clue, change) => {
+  ])('are identified by %s', (clue, change) => {
     const mesh = exampleMesh(2, { 1: { peers: { 2: change } } }, true)
     const text = clue === 'the comment' ? mesh.replace('[Peer]', '# db2\n[Peer]') : mesh
     const { describeRoute, network } = buildFixtureNetwork(removePrivateKeys(text))
@@ -142,7 +143,7 @@ describe('peers without private keys', () => {
   })
 })
 
-describe('a proven fault cuts a node off', () => {
+describe('a node is unreachable when', () => {
   const drop = 'iptables -A INPUT -i %i -p tcp --dport 7000 -j DROP'
   test.each([
     ['wg refuses its file', { peers: { 2: { PersistentKeepalive: '25s' } } }, 'rejected'],
@@ -155,7 +156,7 @@ describe('a proven fault cuts a node off', () => {
     expect(network.assumptions.join()).toContain(assumption)
   })
 
-  test('its address is another node’s', () => {
+  test('another node has the same address', () => {
     const text = expandCluster(exampleMesh(3, {}, true)).replace(
       'listen_address: 10.20.1.13',
       'listen_address: 10.20.1.12',
@@ -165,7 +166,7 @@ describe('a proven fault cuts a node off', () => {
     expect(network.assumptions.join()).toContain('same address')
   })
 
-  test('it does not listen where others dial it', () => {
+  test('it does not listen on its broadcast address', () => {
     const text = expandCluster(exampleMesh(3, {}, true)).replace(
       'listen_address: 10.20.1.13',
       'listen_address: 172.16.0.3\nbroadcast_address: 10.20.1.13',
@@ -182,7 +183,7 @@ describe('nodes behind gateways', () => {
     `#- gw${n}/wg0.conf\n[Interface]\nPrivateKey = foretellExampleKeyOfDb${n}///////////////////A=\nAddress = 10.255.0.${n}/24\nListenPort = 51820\n[Peer]\nPublicKey = ${['aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=', 'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8='][peer - 1]}\nAllowedIPs = 10.255.0.${peer}/32, 10.20.${peer}.0/24\n${hasEndpoint ? `Endpoint = 192.0.2.${peer}:51820\n` : ''}`
   const cluster = [...files].map(([path, text]) => `#- ${path}\n${text}`).join('')
 
-  test('send over the one gateway that carries them, and no further than a broken tunnel', () => {
+  test('route through their gateway, and are cut off when its tunnel cannot come up', () => {
     const { describeRoute, canReach, network } = buildFixtureNetwork(
       `${cluster}${createGateway(1, 2)}${createGateway(2, 1)}`,
     )

@@ -1,4 +1,4 @@
-/** Meshes from files: who is whose peer, how hosts are called, what stays unknown. */
+/** Tests building meshes from WireGuard files: peer resolution, host names, and what remains unknown. */
 import { x25519 } from '@noble/curves/ed25519.js'
 import { describe, expect, test } from 'vitest'
 import { buildMeshes } from '../../../server/src/core/model/mesh/build-mesh.ts'
@@ -13,7 +13,7 @@ const emptyConfig = {
   links: [],
 } as unknown as ProjectConfig
 
-/** A key from a number; not a good one, but a valid one. */
+/** Derives a valid but insecure key from a number. */
 function createTestKey(seed: number): string {
   return Buffer.from(Array.from({ length: 32 }, (_, i) => (seed * 37 + i * 11 + (seed ^ i)) & 255)).toString('base64')
 }
@@ -34,8 +34,8 @@ const createInterface = (keySeed: number, address: string, ...peers: (readonly [
     ),
   ].join('\n')
 
-describe('public halves', () => {
-  test('are those of X25519', () => {
+describe('public keys', () => {
+  test('are derived with X25519', () => {
     for (let seed = 0; seed < 20; seed++) {
       const secret = createTestKey(seed)
       expect(derivePublicKey(secret)).toBe(
@@ -47,7 +47,7 @@ describe('public halves', () => {
 })
 
 describe('meshes', () => {
-  test('a peer is the file with the private half of its key', () => {
+  test('resolve a peer to the file with the matching private key', () => {
     const [mesh, ...others] = buildTestMeshes({
       'hosts/db1/wg0.conf': createInterface(1, '10.0.0.1', [2, '10.0.0.2/32'], [3, '10.0.0.3/32']),
       'hosts/db2/wg0.conf': createInterface(2, '10.0.0.2', [1, '10.0.0.1/32']),
@@ -65,7 +65,7 @@ describe('meshes', () => {
     expect(others[0]!.tunnels).toHaveLength(1)
   })
 
-  test('without private keys addresses tell, within one tree', () => {
+  test('resolve peers by address within one directory tree when there are no private keys', () => {
     const createKeylessInterface = (address: string, peer: string, key: number) =>
       `[Interface]\nAddress = ${address}/24\nPostUp = wg set %i private-key /etc/wireguard/key\n[Peer]\nPublicKey = ${derivePublicKey(createTestKey(key))}\nAllowedIPs = ${peer}/32`
     const meshes = buildTestMeshes({
@@ -77,7 +77,7 @@ describe('meshes', () => {
     expect(meshes[0]!.interfaces[0]!.peers[0]!.matchedBy).toBe('likely')
   })
 
-  test('interfaces of one folder are one host unless they are peers', () => {
+  test('treat the interfaces in one folder as one host unless they are peers of each other', () => {
     const [mesh] = buildTestMeshes({
       'gw1/etc/wireguard/wg0.conf': createInterface(1, '10.0.0.1', [3, '10.0.0.3/32']),
       'gw1/etc/wireguard/wg-dc2.conf': createInterface(2, '10.1.0.1', [3, '10.1.0.3/32']),
@@ -93,7 +93,7 @@ describe('meshes', () => {
     expect(peeredMesh!.hosts.map(({ name }) => name)).toEqual(['wg0', 'wg1'])
   })
 
-  test('a block with an address of ours and a stranger’s key was meant for us', () => {
+  test('record a peer with a known address but an unknown key as misdirected', () => {
     const [mesh] = buildTestMeshes({
       'hosts/db1/wg0.conf': createInterface(1, '10.0.0.1', [7, '10.0.0.2/32']),
       'hosts/db2/wg0.conf': createInterface(2, '10.0.0.2', [1, '10.0.0.1/32']),
@@ -103,7 +103,7 @@ describe('meshes', () => {
     ).toEqual([['db1', 'db2', 'address']])
   })
 
-  test('of equal prefixes the last peer keeps them', () => {
+  test('assign a duplicate prefix to the last peer', () => {
     const [mesh] = buildTestMeshes({
       'wg0.conf': createInterface(1, '10.0.0.1', [2, '10.9.0.1/16'], [3, '10.9.0.0/16, 10.8.0.0/16']),
     })
@@ -113,7 +113,7 @@ describe('meshes', () => {
     ])
   })
 
-  test('hooks add addresses', () => {
+  test('include the addresses that hooks add to the interface', () => {
     const [mesh] = buildTestMeshes({
       'wg0.conf':
         '[Interface]\nPostUp = /sbin/ip addr add dev %i 169.254.7.6/32 peer 169.254.6.7/32\nPostUp = ip -6 a add fd00::1/64 dev eth0\n',

@@ -1,4 +1,7 @@
-/** Addresses that Cassandra takes from an interface: the WireGuard file of that name tells them. */
+/**
+ * Tests that an address which Cassandra takes from a network interface is resolved from the WireGuard file of that
+ * name.
+ */
 import { describe, expect, test } from 'vitest'
 import { knownValue } from '../../../server/src/core/source/fact.ts'
 import { buildSnapshot, getFindings } from '../../check.ts'
@@ -19,17 +22,17 @@ describe('listen_interface', () => {
     ['IPv6 where there is nothing else', 'listen_interface: wg0', 'Address = fd00:20::11/64', 'fd00:20::11'],
     ['nothing of another interface', 'listen_interface: eth0', 'Address = 10.20.1.11/24', undefined],
     ['nothing of several', 'listen_interface: wg0', 'Address = 10.20.1.11/24, 10.20.1.12/24', undefined],
-  ])('gives %s', (_, setting, address, expected) => {
+  ])('resolves to %s', (_, setting, address, expected) => {
     const { listen, effectiveBroadcast } = resolveAddresses(setting, address)
     expect([knownValue(listen), knownValue(effectiveBroadcast)]).toEqual([expected, expected])
   })
 
-  test('gives clients theirs by rpc_interface', () => {
+  test('has a counterpart for clients in rpc_interface', () => {
     expect(knownValue(resolveAddresses('rpc_interface: wg0', 'Address = 10.20.1.11/24').rpc)).toBe('10.20.1.11')
   })
 })
 
-test('datacenters that meet in a mesh by interface are encrypted, and a hole in it is seen', () => {
+test('nodes that listen on a mesh interface count as encrypted, and a missing tunnel is reported', () => {
   const createNode = (n: number, peers: readonly number[]) => `#- dc${n}/db${n}/cassandra.yaml
 cluster_name: prod
 listen_interface: wg0

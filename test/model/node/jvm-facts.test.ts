@@ -1,4 +1,4 @@
-/** Heap, collector and properties of a node, from all its JVM files. */
+/** Tests the heap size, garbage collector and system properties that are derived from all JVM files of a node. */
 
 import { expect, test } from 'vitest'
 import { formatBytes } from '../../../server/src/core/format/words.ts'
@@ -23,7 +23,7 @@ function summarizeJvm(files: Readonly<Record<string, string>>, version = '4.1') 
   }
 }
 
-test('sizes as Java reads them', () => {
+test('parses memory sizes as Java does', () => {
   expect(['4G', '512m', '1024', '2g', '4GB', '', '-1', '1.5G'].map(parseJvmSize)).toEqual([
     2 ** 32,
     2 ** 29,
@@ -36,7 +36,7 @@ test('sizes as Java reads them', () => {
   ])
 })
 
-test('the last -Xmx counts, MAX_HEAP_SIZE stands in for it', () => {
+test('uses the last -Xmx, or MAX_HEAP_SIZE if there is none', () => {
   expect(summarizeJvm({ 'jvm-server.options': '-Xmx4G\n-Xmx8G' }).heap).toBe('8 GiB')
   expect(summarizeJvm({ 'cassandra-env.sh': 'MAX_HEAP_SIZE="6G"\nHEAP_NEWSIZE="800M"' }).heap).toBe('6 GiB')
   expect(summarizeJvm({ 'jvm-server.options': '-XX:+UseG1GC' }).heap).toBe('absent')
@@ -44,21 +44,21 @@ test('the last -Xmx counts, MAX_HEAP_SIZE stands in for it', () => {
   expect(summarizeJvm({ 'jvm-server.options': '-Xmx{{ heap }}' }).heap).toBe('unknown')
 })
 
-test('files of the server only, of its release only', () => {
+test('reads only the server option files that the Cassandra version uses', () => {
   expect(
     summarizeJvm({ 'jvm-server.options': '-Xss1m', 'jvm-clients.options': '-Xmx1G', 'jvm.options': '-Xmx2G' }).flags,
   ).toEqual(['-Xss1m'])
   expect(summarizeJvm({ 'jvm-server.options': '-Xss1m', 'jvm.options': '-Xmx2G' }, '3.11').flags).toEqual(['-Xmx2G'])
 })
 
-test('files of several Javas are one answer only when they agree, or when the Java is declared', () => {
+test('needs the Java version in foretell.yaml when the files for different Java versions disagree', () => {
   const perJavaFiles = { 'jvm8-server.options': '-XX:+UseConcMarkSweepGC', 'jvm11-server.options': '-XX:+UseG1GC' }
   expect(summarizeJvm(perJavaFiles).collector).toBe('unknown')
   expect(summarizeJvm({ ...perJavaFiles, 'foretell.yaml': 'java: 11' }).collector).toBe('G1')
   expect(summarizeJvm({ ...perJavaFiles, 'foretell.yaml': 'nodes: { db1: { java: 8 } }' }).collector).toBe('CMS')
 })
 
-test('properties of options and script, the last one counts', () => {
+test('collects system properties from option files and from unconditional lines of cassandra-env.sh', () => {
   expect(
     summarizeJvm({
       'jvm-server.options': '-Dcassandra.a=1\n-Dcassandra.b',

@@ -1,4 +1,6 @@
-/** Where a node stands, by its snitch: what Cassandra's own classes would find in the same files. */
+/**
+ * Tests that each snitch resolves the same datacenter and rack as Cassandra's own classes would from the same files.
+ */
 import { expect, test } from 'vitest'
 import { type LocationInputs, resolveNodeLocation } from '../../../server/src/core/model/node/location.ts'
 import { absent, type Fact, known, unknown } from '../../../server/src/core/source/fact.ts'
@@ -34,7 +36,7 @@ test.each<[string, string]>([
   ['dc=dc1 # first\nrack=r1', '"dc1 # first" "r1" rackdc'],
   ['dc={{ dc }}\nrack=r1', 'unknown "r1" rackdc'],
   ['dc=dc1\ndc_suffix=_x\nrack=r1', '"dc1" "r1" rackdc'],
-])('GossipingPropertyFileSnitch with %j', (text, expected) => {
+])('GossipingPropertyFileSnitch resolves %j', (text, expected) => {
   expect(locate(gossiping, { rackdc: rackdc(text) })).toBe(expected)
 })
 
@@ -50,17 +52,17 @@ test.each<[string, string]>([
   ['10.20.3.4=A:a\n10.20.3.4=B:b', '"B" "b" topology'],
   ['db7.example=DC1:RAC1\ndefault=DC9:r9', 'unknown unknown unknown'],
   ['10.20.3.5=DC1:RAC1', 'unknown unknown unknown'],
-])('PropertyFileSnitch with %j', (text, expected) => {
+])('PropertyFileSnitch resolves %j', (text, expected) => {
   expect(locate('PropertyFileSnitch', { topology: topology(text) })).toBe(expected)
 })
 
-test('an IPv6 address stands in a topology file with its colons escaped', () => {
+test('matches an IPv6 address with escaped colons in a topology file', () => {
   expect(
     locate('PropertyFileSnitch', { topology: topology('fd00\\:\\:1=DC1:RAC1'), broadcast: known('fd00::1') }),
   ).toBe('"DC1" "RAC1" topology')
 })
 
-test('snitches that need no file', () => {
+test('ignores the rackdc file for snitches that do not take the location from it', () => {
   expect(locate('SimpleSnitch', { rackdc: rackdc('dc=dc9\nrack=r9') })).toBe('"datacenter1" "rack1" simple-snitch')
   expect(locate('RackInferringSnitch')).toBe('"20" "3" rack-inferring')
   expect(locate('RackInferringSnitch', { broadcast: known('fd00::1') })).toBe('unknown unknown unknown')
@@ -68,19 +70,19 @@ test('snitches that need no file', () => {
   expect(locate('com.example.OurSnitch', { rackdc: rackdc('dc=dc1\nrack=r1') })).toBe('unknown unknown unknown')
 })
 
-test('6.0 asks a location provider', () => {
+test('uses the location provider in 6.0', () => {
   const provider = (name: string) => ({ locationProvider: known(name), rackdc: rackdc('dc=dc1\nrack=r1') })
   expect(locate(absent, provider('RackDCFileLocationProvider'))).toBe('"dc1" "r1" rackdc')
   expect(locate(absent, provider('SimpleLocationProvider'))).toBe('"datacenter1" "rack1" simple-snitch')
 })
 
-test('a missing file, an unknown snitch and no cassandra.yaml', () => {
+test('handles a missing rackdc file, an unknown snitch and a missing cassandra.yaml', () => {
   expect(locate(gossiping)).toBe('unknown unknown unknown')
   expect(locate(unknown('a placeholder'), { rackdc: rackdc('dc=dc1\nrack=r1') })).toBe('unknown unknown unknown')
   expect(locate(absent, { rackdc: rackdc('dc=dc1\nrack=r1') })).toBe('"dc1" "r1" rackdc')
 })
 
-test('foretell.yaml fills in what no file says, and files count', () => {
+test("falls back to foretell.yaml only for what the node's files do not specify", () => {
   const config = { datacenter: located('dc7', emptySpan), rack: located('r7', emptySpan) }
   expect(locate('Ec2Snitch', { config })).toBe('"dc7" "r7" foretell')
   expect(locate(gossiping, { config, rackdc: rackdc('dc=dc1\nrack=r1') })).toBe('"dc1" "r1" rackdc')

@@ -1,9 +1,9 @@
-/** What is a node or a host of its own, what is not, how it is called, and what people are told of the rest. */
+/** Tests which files count as a node or host, how nodes are named, and how the other files are reported to the user. */
 import { describe, expect, test } from 'vitest'
 import { buildSnapshot, checkOnly, getFindings } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 
-/** A whole cassandra.yaml. */
+/** Returns a complete cassandra.yaml. */
 const createYaml = (address: string, cluster = 'shop') => `cluster_name: ${cluster}
 num_tokens: 16
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
@@ -20,7 +20,7 @@ seed_provider:
 
 const analyze = (text: string) => buildSnapshot(parseFixture(text))
 
-describe('a fragment', () => {
+describe('a cassandra.yaml fragment', () => {
   const fragments = `#- conf/cassandra_encryption.yaml
 transparent_data_encryption_options:
   enabled: true
@@ -32,7 +32,7 @@ authenticator: PasswordAuthenticator
 authorizer: CassandraAuthorizer
 authenticator_user: u
 `
-  test('is no node, and nothing is missing in it', () => {
+  test('is not a node and causes no findings about missing settings', () => {
     const { nodes, findings, omitted } = analyze(fragments)
     expect(nodes).toEqual([])
     expect(findings).toEqual([])
@@ -42,7 +42,7 @@ authenticator_user: u
     ])
   })
 
-  test('does not change how the node beside it is called', () => {
+  test('does not affect the name of the node next to it', () => {
     expect(
       analyze(`#- hosts/db1/cassandra.yaml\n${createYaml('10.0.0.1')}#- hosts/db1/cassandra-auth.yaml
 authenticator: PasswordAuthenticator
@@ -52,9 +52,9 @@ authorizer: CassandraAuthorizer
   })
 })
 
-describe('files of unit tests', () => {
+describe('test resource files', () => {
   const createModule = (name: string) => `#- ${name}/src/test/resources/cassandra.yaml\n${createYaml('127.0.0.1')}`
-  test('are no cluster, with each other or with anybody', () => {
+  test('do not form or join a cluster', () => {
     const { clusters, findings, omitted } = analyze(
       `${createModule('core')}${createModule('search')}#- deploy/db1/cassandra.yaml\n${createYaml('10.0.0.1')}`,
     )
@@ -63,7 +63,7 @@ describe('files of unit tests', () => {
     expect(omitted.notNodes.map(({ why }) => why)).toEqual(['lies among test resources', 'lies among test resources'])
   })
 
-  test('still hear what Cassandra refuses', () => {
+  test('are still checked for settings that Cassandra rejects', () => {
     checkOnly(
       'settings',
       `#- cassandra: 4.1
@@ -74,13 +74,13 @@ ${createYaml('127.0.0.1')}concurrent_reads: many
     )
   })
 
-  test('are a cluster where a foretell.yaml lies beside them', () => {
+  test('form a cluster when a foretell.yaml is next to them', () => {
     const text = `#- testdata/prod/foretell.yaml\ncassandra: "4.1"\n#- testdata/prod/db1/cassandra.yaml\n`
     expect(analyze(`${text}${createYaml('10.0.0.1')}`).nodes).toHaveLength(1)
   })
 })
 
-test('the file that the nodes below it were made from is none of them', () => {
+test('a base file above per-node files is not a node', () => {
   const { nodes, clusters, omitted } = analyze(`#- cassandra/base_cassandra.yaml
 ${createYaml('localhost')}#- cassandra/10-138-0-3/cassandra.yaml
 ${createYaml('10.138.0.3')}#- cassandra/10-138-0-4/cassandra.yaml
@@ -90,7 +90,7 @@ ${createYaml('10.138.0.4')}`)
   expect(omitted.notNodes.map(({ file }) => file)).toEqual(['cassandra/base_cassandra.yaml'])
 })
 
-test('a collection of files as releases ship them is no nodes', () => {
+test('three or more default files of different versions are not nodes', () => {
   const countNodes = (count: number) => {
     const files = Array.from(
       { length: count },
@@ -114,7 +114,7 @@ Address = 10.9.0.1/24
 PublicKey = lvi2IClLaDrGAS3QBE9fQjoGL2se7KrS9KT5QMX6wAI=
 AllowedIPs = 10.9.0.2/32
 `
-  test('of peers only are parts of another file', () => {
+  test('with only peer sections are fragments of another file', () => {
     const text = `${server}#- clients/a/server.a.conf
 [Peer]
 PublicKey = lvi2IClLaDrGAS3QBE9fQjoGL2se7KrS9KT5QMX6wAI=
@@ -126,7 +126,7 @@ AllowedIPs = 10.9.0.2/32
     expect(getFindings('mesh', text)).toEqual([])
   })
 
-  test('of AmneziaWG are not refused for its keys', () => {
+  test('are not rejected for AmneziaWG keys', () => {
     const keys = 'Jc = 4\nJmin = 40\nJmax = 70\nS1 = 15\nS2 = 20\nH1 = 1\nH2 = 2\nH3 = 3\nH4 = 4\n'
     const text = server.replace('Address', `${keys}Address`)
     expect(getFindings('wireguard/refused-line', text)).toEqual([])
@@ -135,7 +135,7 @@ AllowedIPs = 10.9.0.2/32
   })
 })
 
-test('numbered rackdc files beside one cassandra.yaml are a node each', () => {
+test('numbered rackdc files next to one cassandra.yaml make one node each', () => {
   const rackdcFiles = [1, 2, 3].map(rack => `#- files/cassandra-rackdc.properties.${rack}\ndc=east\nrack=r${rack}\n`)
   const shared = createYaml('10.0.0.1')
     .replace('listen_address: 10.0.0.1', 'listen_address:')
@@ -147,7 +147,7 @@ test('numbered rackdc files beside one cassandra.yaml are a node each', () => {
   expect(findings.filter(({ severity }) => severity === 'error').map(({ message }) => message)).toEqual([])
 })
 
-describe('a node is called', () => {
+describe('a node is named', () => {
   test.each([
     ['after its folder', 'hosts/db1/conf/cassandra.yaml', '10.0.0.1', 'db1'],
     ['not after a folder that is called after its content', 'templates/cassandra.yaml', '10.0.0.1', '10.0.0.1'],
@@ -157,7 +157,7 @@ describe('a node is called', () => {
   })
 })
 
-test('what is not read is told with its reason', () => {
+test('lists each skipped file with a reason', () => {
   const { omitted } = analyze(`#- foretell.yaml
 exclude: [attic/**]
 #- attic/cassandra.yaml

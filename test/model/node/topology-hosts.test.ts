@@ -1,4 +1,7 @@
-/** Keys of cassandra-topology.properties, as Java's resolver and Cassandra's reader of ports take them. */
+/**
+ * Tests that the keys of cassandra-topology.properties are parsed as Java's resolver and Cassandra's port parser would
+ * parse them.
+ */
 import { expect, test } from 'vitest'
 import { parseTopologyKey } from '../../../server/src/core/model/node/topology-hosts.ts'
 

@@ -1,4 +1,4 @@
-/** What foretell.yaml declares, what is refused in it, and its JSON Schema. */
+/** Tests the parsing and validation of foretell.yaml, and its JSON Schema. */
 import Ajv from 'ajv/dist/2020.js'
 import { expect, test } from 'vitest'
 import { readForetellYaml } from '../../../server/src/core/model/project-config/foretell-yaml.ts'
@@ -48,7 +48,7 @@ suppress: [{ rule: seeds/too-few, entity: dc3, until: 2027-01-31, reason: second
 baseline: .foretell-baseline.json
 `
 
-test('everything of the documentation is declared', () => {
+test('reads every documented key', () => {
   const config = parseConfig(fullConfig)
   expect(config.problems).toEqual([])
   expect(config.release).toMatchObject({ stated: true, series: '5.0' })
@@ -99,14 +99,14 @@ test('everything of the documentation is declared', () => {
   })
 })
 
-test('a release keeps its text: 5.0 is no 5', () => {
+test('reads a version as text, so that 5.0 does not become 5', () => {
   expect(parseConfig('cassandra: 5.0').release?.series).toBe('5.0')
   expect(parseConfig('cassandra: 4.1').release?.series).toBe('4.1')
   expect(parseConfig('cassandra: 4.1.10').release).toMatchObject({ series: '4.1', patch: 10 })
   expect(parseConfig('cassandra: 3.0').release).toMatchObject({ series: '3.11', isVersion30: true })
 })
 
-test('what is not accepted is told at its place, and the rest counts', () => {
+test('reports an invalid value at its span and keeps the rest', () => {
   expect(listProblems('cassandra: "2.1"\njava: 17')).toEqual([['"2.1"', expect.stringContaining('a release')]])
   expect(parseConfig('cassandra: "2.1"\njava: 17').java).toBe(17)
   expect(listProblems('nodes: { db1: { memori: 3GiB, cores: many } }')).toEqual([
@@ -123,12 +123,12 @@ test('what is not accepted is told at its place, and the rest counts', () => {
   expect(listProblems('constructor: 1\n__proto__: 2')).toHaveLength(2)
 })
 
-test('an empty file and keys without a value declare nothing', () => {
+test('accepts an empty file and keys without a value', () => {
   expect(listProblems('')).toEqual([])
   expect(listProblems('nodes:\nexclude:\nnetwork: { links: }')).toEqual([])
 })
 
-test('text that is no YAML gives problems, not a crash', () => {
+test('does not throw on invalid YAML', () => {
   for (const text of [
     '{',
     ':',
@@ -143,7 +143,7 @@ test('text that is no YAML gives problems, not a crash', () => {
     expect(parseConfig(text).nodes.size).toBe(0)
 })
 
-test('durations, sizes and rates', () => {
+test('parses durations, sizes and rates', () => {
   expect([
     parseConfigDuration('80ms'),
     parseConfigDuration('1.5h'),
@@ -162,7 +162,7 @@ test('durations, sizes and rates', () => {
   ])
 })
 
-test('the JSON Schema accepts what is accepted and refuses an unknown key', () => {
+test('the JSON Schema accepts a valid config and rejects unknown keys and invalid values', () => {
   const validate = new Ajv({ strict: false }).compile(createForetellJsonSchema() as object)
   expect(
     validate({ cassandra: '5.0', nodes: { db1: { memory: '64GiB' } }, workloads: [{ keyspace: 'shop', read: 'ONE' }] }),
@@ -171,18 +171,18 @@ test('the JSON Schema accepts what is accepted and refuses an unknown key', () =
   expect(validate({ nodes: { db1: { memory: 'much' } } })).toBe(false)
 })
 
-test('entries of a list that are refused take no other with them, and move no place', () => {
+test('keeps the other entries of a list, with their spans, when some entries are invalid', () => {
   const text = 'assertions:\n  - [a]\n  - [b]\n  - shop ALL survives any 1 node\n'
   expect(listProblems(text).map(([spanText]) => spanText)).toEqual(['[a]', '[b]'])
   expect(parseConfig(text).assertions.map(({ span }) => getSpanText(span))).toEqual(['shop ALL survives any 1 node'])
 })
 
-test('an entry whose needed value is refused is said once, and the rest of the file counts', () => {
+test('reports an invalid required value once and keeps the rest of the file', () => {
   const text = 'java: 17\nnetwork: { links: [{ between: a }] }\n'
   expect(listProblems(text)).toHaveLength(1)
   expect(parseConfig(text).java).toBe(17)
 })
 
-test('30,000 unknown keys are read', () => {
+test('handles 30,000 unknown keys', () => {
   expect(listProblems(Array.from({ length: 30_000 }, (_, i) => `key${i}: 1\n`).join(''))).toHaveLength(30_000)
 })

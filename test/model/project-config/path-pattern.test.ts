@@ -1,4 +1,4 @@
-/** Globs of foretell.yaml: what they match, which parts they name, and that nobody can hang us with one. */
+/** Tests the glob patterns of foretell.yaml: matching, named captures, and resistance to catastrophic backtracking. */
 import { describe, expect, test } from 'vitest'
 import { getProjectConfig } from '../../../server/src/core/model/project-config/foretell-yaml.ts'
 import {
@@ -23,9 +23,11 @@ test.each([
   ['*/wg0.conf', 'a/b/wg0.conf', false],
   ['a.b', 'axb', false],
   ['{1}/x', 'a/x', true],
-])('%s and %s: %s', (pattern, path, matches) => expect(matchesAnyPathPattern(path, [pattern], '')).toBe(matches))
+])('matching %s against %s gives %s', (pattern, path, matches) =>
+  expect(matchesAnyPathPattern(path, [pattern], '')).toBe(matches),
+)
 
-describe('named parts', () => {
+describe('named captures', () => {
   test.each([
     ['{datacenter}/{node}/**', 'dc1/db1/conf/cassandra.yaml', { datacenter: 'dc1', node: 'db1' }],
     ['{datacenter}-{node}.yaml', 'us-east-db1.yaml', { datacenter: 'us-east', node: 'db1' }],
@@ -33,10 +35,10 @@ describe('named parts', () => {
     ['{node}/{node}.yaml', 'db1/db1.yaml', { node: 'db1' }],
     ['{node}/{node}.yaml', 'db1/db2.yaml', undefined],
     ['hosts/{node}', 'hosts/', undefined],
-  ])('%s of %s', (pattern, path, expected) => expect(getCaptures(pattern, path)).toEqual(expected))
+  ])('are extracted by %s from %s', (pattern, path, expected) => expect(getCaptures(pattern, path)).toEqual(expected))
 })
 
-test('a pattern of stars is answered, however long the name', () => {
+test('matches patterns with many wildcards against a very long path without hanging', () => {
   const name = `${'a'.repeat(4000)}/${'a'.repeat(4000)}`
   for (const pattern of [`${'*a'.repeat(200)}b`, `${'**/'.repeat(200)}b`, `${'{n}a'.repeat(20)}b`])
     expect(matchesAnyPathPattern(name, [pattern], '')).toBe(false)
@@ -49,7 +51,7 @@ test.each([
   ['../other/**', 'a pattern below the folder of this file'],
   ['C:/conf/**', 'a pattern below the folder of this file'],
   ['!db1', 'a pattern of what is meant'],
-])('%s is a finding at its place', (pattern, expectedForm) => {
+])('reports the invalid pattern %s at its span', (pattern, expectedForm) => {
   const text = `exclude: ['${pattern}', 'attic/**']\n`
   const { exclude, problems } = getProjectConfig(parseForetellYaml({ path: 'foretell.yaml', text }))
   expect(exclude).toEqual(['attic/**'])

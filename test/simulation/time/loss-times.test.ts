@@ -1,4 +1,7 @@
-/** How long a loss has to be paid for: hints, a second loss, what helps, more reads, longer ways; and when nothing is told. */
+/**
+ * Tests the estimates for an outage: hint size and delivery, a second outage, remedies, extra reads and higher latency.
+ * Also tests when no estimate is given.
+ */
 
 import { describe, expect, test } from 'vitest'
 import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
@@ -9,7 +12,7 @@ import { unwrap } from '../../unwrap.ts'
 
 interface FixtureOptions {
   readonly workload?: string
-  /** Lines in the cassandra.yaml of these nodes. */
+  /** Lines to append to the cassandra.yaml of the given nodes. */
   readonly settings?: { readonly lines: string; readonly nodes: readonly string[] }
 }
 
@@ -38,8 +41,8 @@ const writes = ', writesPerSecond: 1000, meanWriteSize: 300B'
 const twoHours = { lose: ['dc:dc2'], forSeconds: 7200 }
 const withDc1Settings = (lines: string, nodes = ['db1', 'db2', 'db3']) => ({ settings: { lines, nodes } })
 
-describe('hints of a lost datacenter', () => {
-  test('take longer back than in', () => {
+describe('hints for a datacenter that is down', () => {
+  test('take longer to deliver than the outage lasted', () => {
     const { times, failure } = simulateOutage({ workload: writes }, twoHours)
     expect(times).toEqual([
       'By the end of the outage, about 2.3 GB of hints are stored on each node in dc1.',
@@ -54,14 +57,14 @@ describe('hints of a lost datacenter', () => {
     expect(failure.timeline.at(-1)).toMatchObject({ event: 'hints-delivered' })
   })
 
-  test('of an unknown time are told by the hour', () => {
+  test('are estimated per hour when the duration is unknown', () => {
     const { times } = simulateOutage({ workload: writes }, { lose: ['dc:dc2'] })
     expect(times).toEqual([
       'For each hour that datacenter dc2 is down, hint delivery takes at least 61 min, because hinted_handoff_throttle is divided by the 5 other nodes.',
     ])
   })
 
-  test('that are full are a repair owed, and the time is named', () => {
+  test('need a repair when hint storage fills up, and the time until then is reported', () => {
     const { toDo, failure } = simulateOutage(
       { workload: writes, ...withDc1Settings('max_hints_size_per_host: 100MiB') },
       twoHours,
@@ -73,7 +76,7 @@ describe('hints of a lost datacenter', () => {
     expect(failure.numbers.map(({ what }) => what)).toContain('repairOwed')
   })
 
-  test('that only some nodes keep are a repair owed at once', () => {
+  test('need a repair from the start when only some nodes store them', () => {
     const { toDo, failure } = simulateOutage(
       { workload: writes, ...withDc1Settings('hinted_handoff_enabled: false', ['db2']) },
       twoHours,
@@ -84,7 +87,7 @@ describe('hints of a lost datacenter', () => {
     expect(failure.timeline[0]).toMatchObject({ after: 0, event: 'hints-stop' })
   })
 
-  test('that nobody keeps have no times', () => {
+  test('get no time estimates when no node stores them', () => {
     const { times, toDo } = simulateOutage(
       { workload: writes, ...withDc1Settings('hinted_handoff_enabled: false') },
       twoHours,
@@ -94,12 +97,12 @@ describe('hints of a lost datacenter', () => {
   })
 })
 
-describe('what is not declared', () => {
-  test('gives no numbers at all', () => {
+describe('write load in foretell.yaml', () => {
+  test('gives no estimates when it is missing', () => {
     const { failure, times } = simulateOutage({}, twoHours)
     expect([failure.numbers, times]).toEqual([[], []])
   })
-  test('in half is asked for, and never filled in', () => {
+  test('is reported as unknown, not guessed, when it is incomplete', () => {
     const { failure, times } = simulateOutage({ workload: ', writesPerSecond: 1000' }, twoHours)
     expect(times).toEqual([])
     expect(failure.unknown).toContainEqual({
@@ -109,7 +112,7 @@ describe('what is not declared', () => {
   })
 })
 
-test('a second loss is not hinted while old hints wait', () => {
+test('a second outage gets no hints while old hints are pending', () => {
   const workload = ', writesPerSecond: 5000, meanWriteSize: 300B'
   const { times } = simulateOutage({ workload }, twoHours)
   expect(times).toContain(
@@ -119,15 +122,15 @@ test('a second loss is not hinted while old hints wait', () => {
   expect(simulateOutage({ workload, ...nonPersistent }, twoHours).times.join()).not.toContain('second outage')
 })
 
-test('the copies that are left answer more reads', () => {
+test('the remaining replicas serve more reads', () => {
   expect(simulateOutage({}, { lose: ['node:db2'] }).times).toEqual([
     'Expect about 50 % more LOCAL_QUORUM reads of keyspace shop on db1 and db3, on average.',
   ])
-  // Where reads stop, nobody answers more.
+  // When reads fail, no replica gets extra load.
   expect(simulateOutage({}, { lose: ['node:db2', 'node:db3'] }).times).toEqual([])
 })
 
-test('requests whose near copies are gone have farther to go', () => {
+test('latency increases when the nearest replicas are down', () => {
   const schema = "'dc1': 1, 'dc2': 1, 'dc3': 1"
   const text = `
 #- cluster: 3x3
@@ -150,8 +153,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${s
   )
 })
 
-test('a number comes with what gives it again', () => {
-  // 2 × 780 MB ÷ (1 MiB/s ÷ 5) are 7,400 s.
+test('an estimate includes its formula and inputs', () => {
+  // 2 × 780 MB ÷ (1 MiB/s ÷ 5) is about 7,400 s.
   expect(simulateOutage({ workload: writes }, twoHours).failure.numbers[1]).toMatchObject({
     title: 'Hint delivery after an outage of 2 h',
     told: 'at least 2 h',
@@ -167,24 +170,24 @@ test('a number comes with what gives it again', () => {
   ])
 })
 
-describe('a link', () => {
+describe('a link between datacenters', () => {
   const describeLinkUsage = (workload: string, ...lose: string[]) =>
     simulateOutage({ workload }, { lose }).failure.links.map(({ from, to, told }) => `${from} → ${to}: ${told}`)
 
-  test('carries one copy of each write, whatever the factor behind it', () => {
+  test('carries each write once, regardless of the remote RF', () => {
     expect(describeLinkUsage(writes)).toEqual(['dc1 → dc2: about 300 kB/s'])
     expect(describeLinkUsage(writes, 'node:db4')).toEqual(describeLinkUsage(writes))
   })
-  test('to what is lost carries nothing', () => {
+  test('carries nothing when the datacenter at either end is down', () => {
     expect(describeLinkUsage(writes, 'dc:dc2')).toEqual([])
     expect(describeLinkUsage(`${writes}, failover: [dc2]`, 'dc:dc1')).toEqual([])
   })
-  test('has no number without a write size', () => {
+  test('has no estimate without a write size', () => {
     expect(describeLinkUsage(', writesPerSecond: 1000')).toEqual([])
   })
 })
 
-test('with a copy in each rack the mate of a lost node answers no more', () => {
+test("with one replica per rack, the other node in a failed node's rack gets no extra reads", () => {
   const { snapshot } = createClusterState(readSampleFiles('two-hours-apart'))
   const { numbers } = unwrap(buildFailureReport(snapshot, { lose: ['node:db1'] })).report.clusters[0]!
   expect(numbers.at(-1)).toMatchObject({ told: 'about 25 %', nodes: ['db2', 'db3', 'db5', 'db6'] })

@@ -1,4 +1,7 @@
-/** CQL files: recognised by content, cut into statements, read forgivingly; an answer for any text. */
+/**
+ * Tests the CQL parser: detection by content, statement splitting, error-tolerant parsing, and robustness on arbitrary
+ * text.
+ */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
@@ -13,7 +16,7 @@ import { validateCqlSyntax, validateCqlText } from '../../../server/src/core/val
 
 const parse = (text: string) => parseCql({ path: 'a.cql', text })
 
-describe('recognition', () => {
+describe('CQL detection', () => {
   test.each([
     ['a keyspace', 'CREATE KEYSPACE a WITH replication = {};'],
     ['a broken keyspace statement', 'create keyspace a replication = {'],
@@ -25,7 +28,7 @@ describe('recognition', () => {
     ],
     ['a keyspace in use', 'USE shop;\n'],
     ['after a foreign preamble', '# made by hand\nALTER KEYSPACE a WITH durable_writes = true;'],
-  ])('%s is CQL', (_, text) => {
+  ])('detects %s as CQL', (_, text) => {
     expect(looksLikeCql(text)).toBe(true)
   })
 
@@ -46,13 +49,13 @@ describe('recognition', () => {
     ['data alone', "INSERT INTO t (id) VALUES ('create keyspace');"],
     ['a comment alone', '-- CREATE KEYSPACE a\n'],
     ['nothing', ''],
-  ])('%s is not', (_, text) => {
+  ])('does not detect %s as CQL', (_, text) => {
     expect(looksLikeCql(text)).toBe(false)
   })
 })
 
-describe('statements', () => {
-  test('quotes, comments, $$ and batches hide semicolons', () => {
+describe('statement splitting', () => {
+  test('ignores semicolons in quotes, comments, $$ strings and batches', () => {
     const text = `-- a; b
 CREATE TABLE a (id int PRIMARY KEY) WITH comment = 'it''s; here';
 CREATE FUNCTION f(x int) RETURNS NULL ON NULL INPUT RETURNS int LANGUAGE java AS $$ return x; $$;
@@ -64,7 +67,7 @@ BEGIN BATCH INSERT INTO a (id) VALUES (1); DELETE FROM a WHERE id = 2; APPLY BAT
     expect(statements[3]!.closed).toBe(false)
   })
 
-  test('cqlsh commands end with their line and tell the level that follows', () => {
+  test('ends a cqlsh command at the line break and reads its consistency level', () => {
     const { statements } = parse("CONSISTENCY LOCAL_QUORUM\nSERIAL CONSISTENCY LOCAL_SERIAL\nSOURCE 'a.cql'\nUSE a;")
     expect(
       statements.map(statement =>
@@ -73,7 +76,7 @@ BEGIN BATCH INSERT INTO a (id) VALUES (1); DELETE FROM a WHERE id = 2; APPLY BAT
     ).toEqual([['consistency', 'LOCAL_QUORUM'], ['serial consistency', 'LOCAL_SERIAL'], ['source', undefined], 'use'])
   })
 
-  test('words that objects of JavaScript have are no kinds', () => {
+  test('does not mistake Object.prototype members for statement kinds', () => {
     expect(parse('CREATE constructor x; DROP __proto__ y; USE z;').statements.map(({ kind }) => kind)).toEqual([
       'other',
       'other',
@@ -81,13 +84,13 @@ BEGIN BATCH INSERT INTO a (id) VALUES (1); DELETE FROM a WHERE id = 2; APPLY BAT
     ])
   })
 
-  test('data statements are only extents', () => {
+  test('records only the extents of data statements', () => {
     const parsed = parse("INSERT INTO a (b) VALUES ('x;y');\nselect * from a;\nUSE a;")
     expect(parsed.statements.map(({ kind }) => kind)).toEqual(['use'])
     expect(parsed.dataExtents).toEqual([0, 0, 33, 33, 34, 50])
   })
 
-  test('plain INSERTs are cut where a careful reading cuts them', () => {
+  test('the fast path splits INSERT statements like the general path', () => {
     const fragment = fc.constantFrom(
       "'a'",
       "'it''s'",
@@ -114,15 +117,15 @@ BEGIN BATCH INSERT INTO a (id) VALUES (1); DELETE FROM a WHERE id = 2; APPLY BAT
     fc.assert(
       fc.property(fc.array(fragment, { maxLength: 30 }), fragments => {
         const rest = fragments.join('')
-        // A tab after the word keeps the careful way; a blank takes the quick one.
+        // A tab after the keyword forces the general path, and a space takes the fast path.
         expect(splitCqlStatements(`INSERT ${rest}`)).toEqual(splitCqlStatements(`INSERT\t${rest}`))
       }),
     )
   })
 })
 
-describe('reading', () => {
-  test('a keyspace statement', () => {
+describe('statement parsing', () => {
+  test('parses a keyspace statement', () => {
     const [statement] = parse(
       `CREATE KEYSPACE IF NOT EXISTS Shop WITH replication = {'class': $$SimpleStrategy$$, 'replication_factor': 3} AND DURABLE_WRITES = false;`,
     ).statements as CqlKeyspaceStatement[]
@@ -139,7 +142,7 @@ describe('reading', () => {
     ])
   })
 
-  test('a table: columns, keys and options', () => {
+  test('parses the columns, keys and options of a table', () => {
     const [table] = parse(
       `CREATE TABLE shop."Carts" (id uuid, day date, item frozen<map<text, int>>, note text static, PRIMARY KEY ((id, day), item)) WITH CLUSTERING ORDER BY (item DESC) AND gc_grace_seconds = 60 AND compaction = {'class': 'LeveledCompactionStrategy'};`,
     ).statements as CqlTableStatement[]
@@ -156,7 +159,7 @@ describe('reading', () => {
     expect(table!.properties.map(({ name }) => name.value)).toEqual(['gc_grace_seconds', 'compaction'])
   })
 
-  test('roles tell their datacenters', () => {
+  test('parses the datacenters of a role', () => {
     const [role] = parse(
       "CREATE ROLE a WITH PASSWORD = 'x' AND LOGIN = true AND ACCESS TO DATACENTERS {'dc1', 'dc2'};",
     ).statements
@@ -171,7 +174,7 @@ describe('reading', () => {
     "CREATE KEYSPACE <%= @name %> WITH replication = {'class': 'SimpleStrategy', 'replication_factor': <%= @rf %>};",
     "CREATE KEYSPACE @@NAME@@ WITH replication = {'class': 'SimpleStrategy', 'replication_factor': ${RF}};",
     "CREATE KEYSPACE <keyspace name> WITH replication = {'class': 'SimpleStrategy', 'replication_factor': <rf>};",
-  ])('placeholders are unknown, not wrong: %s', text => {
+  ])('treats placeholders as unknown, not as errors: %s', text => {
     const [statement] = parse(text).statements as CqlKeyspaceStatement[]
     expect(statement!.placeholder).toBe(true)
     expect(statement!.name?.placeholder).toBe(true)
@@ -181,7 +184,7 @@ describe('reading', () => {
   })
 })
 
-describe('grammar', () => {
+describe('syntax validation', () => {
   test.each([
     ["CREATE KEYSPACE a WITH replication = {'class': 'X',};", ',', 'no comma'],
     ["CREATE KEYSPACE a WITH replication = {class: 'X'};", 'class', "'class'"],
@@ -203,7 +206,7 @@ describe('grammar', () => {
     }
   })
 
-  test('what a release has not yet, it refuses', () => {
+  test('accepts syntax only in the versions that support it', () => {
     const acceptanceBySeries = (text: string) =>
       (['3.11', '4.0', '4.1', '5.0', '6.0'] as const)
         .map(series => (validateCqlText(text, series).accepted ? 'a' : 'r'))
@@ -218,7 +221,7 @@ describe('grammar', () => {
   })
 })
 
-test('consistency clauses are found outside quotes', () => {
+test('finds consistency clauses outside quotes', () => {
   const text =
     "INSERT INTO a (b) VALUES ('USING CONSISTENCY ONE') USING CONSISTENCY QUORUM; SELECT * FROM a WITH CL = ONE;"
   expect(
@@ -229,14 +232,14 @@ test('consistency clauses are found outside quotes', () => {
   ])
 })
 
-test('a cut goes through words and numbers, not into letters', () => {
+test('the tokenizer stops at the end offset, even inside a word or number', () => {
   expect(tokenizeCql('CREATE KEYSPACE', 0, 10).map(({ text }) => text)).toEqual(['create', 'key'])
   expect(tokenizeCql('1234567', 0, 3).map(({ text }) => text)).toEqual(['123'])
 })
 
 describe('token trees', () => {
   const buildTree = (text: string) => buildTokenTree(text, { from: 0, start: 0, end: text.length })
-  /** What the group holds that a text's first bracket opens, without its brackets. */
+  /** Returns the tokens of the group that the first bracket in the text opens, joined by spaces. */
   const firstGroup = (text: string) => {
     const { tokens } = buildTree(text)
     const openIndex = tokens.findIndex(isOpeningBracket)
@@ -246,14 +249,14 @@ describe('token trees', () => {
       .join(' ')
   }
 
-  test('any closing bracket closes the innermost group, a semicolon all of them', () => {
+  test('any closing bracket closes the innermost group, and a semicolon closes all groups', () => {
     expect(firstGroup('a {b (c) [d]} e')).toBe('{ b ( c ) [ d ] }')
     expect(firstGroup('a {b (c] d) e')).toBe('{ b ( c ] d )')
     expect(firstGroup('a {b (c; d} e')).toBe('{ b ( c ;')
     expect(firstGroup('a {b (c')).toBe('{ b ( c')
   })
 
-  test('what stands between tokens is blanks and comments', () => {
+  test('only whitespace and comments lie between tokens', () => {
     const text = "/* a */ CREATE -- b\nKEYSPACE 'x' // c\n;"
     const { tokens, comments } = buildTree(text)
     const elements = [...tokens, ...comments].sort((a, b) => a.start - b.start)
@@ -265,18 +268,18 @@ describe('token trees', () => {
     expect(comments.map(({ start, end }) => text.slice(start, end))).toEqual(['/* a */', '-- b\n', '// c\n'])
   })
 
-  test('a million brackets are answered, too', () => {
+  test('handles a million nested brackets', () => {
     const [statement] = parse(`CREATE KEYSPACE a WITH b = ${'{'.repeat(1_000_000)}`).statements
     expect(statement && validateCqlSyntax(statement, '5.0').accepted).toBe(false)
   })
 
-  test('statements that may hold a password keep no tokens', () => {
+  test('keeps no tokens for statements that may contain a password', () => {
     const { statements } = parse("CREATE ROLE a WITH PASSWORD = 'x';\nLOGIN a 'x'\nUSE b;")
     expect(statements.map(statement => 'tree' in statement)).toEqual([false, false, true])
   })
 })
 
-describe('any text', () => {
+describe('arbitrary text', () => {
   const word = fc.constantFrom(
     'CREATE',
     'KEYSPACE',
@@ -321,7 +324,7 @@ describe('any text', () => {
     fc.array(word, { maxLength: 60 }).map(words => words.join('')),
   )
 
-  test('is parsed, with places inside it and in order', () => {
+  test('is parsed into ordered statements with spans inside the text', () => {
     fc.assert(
       fc.property(anyText, content => {
         const parsed = parse(content)
@@ -339,7 +342,7 @@ describe('any text', () => {
     )
   })
 
-  test('is cut into tokens that do not overlap', () => {
+  test('is split into tokens that do not overlap', () => {
     fc.assert(
       fc.property(anyText, content => {
         let previousEnd = 0

@@ -1,4 +1,7 @@
-/** JVM option files and cassandra-env.sh: which flags the start scripts hand to Java, and where they stand. */
+/**
+ * Tests the parsers for JVM option files and cassandra-env.sh: the flags that the start scripts pass to Java, and their
+ * spans.
+ */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
@@ -16,7 +19,7 @@ const listAssignments = (text: string) =>
   ])
 const listFlags = (text: string) => parseScript(text).flags.map(flag => [flag.text, flag.unconditional])
 
-test('lines, comments and lines that the start script skips', () => {
+test('skips comments and marks the lines that the start script ignores', () => {
   const parsed = parseOptions('# heap\n-Xms4G\r\n-Xmx4G\n\n  -Xmn1G\nXX:+UseG1GC\n#-Xss256k\n')
   expect(parsed.lines.map(line => [getSpanText(line.span), line.passedToJvm])).toEqual([
     ['-Xms4G', true],
@@ -27,13 +30,13 @@ test('lines, comments and lines that the start script skips', () => {
   expect(parsed).toMatchObject({ java: 11, audience: 'server', template: false })
 })
 
-test('the name says which Java and who reads it', () => {
+test('derives the Java version and the audience from the file name', () => {
   expect(parseOptions('', 'jvm.options')).toMatchObject({ java: undefined, audience: 'server' })
   expect(parseOptions('', 'jvm8-clients.options')).toMatchObject({ java: 8, audience: 'clients' })
   expect(parseOptions('', 'jvm17-server.options.j2')).toMatchObject({ java: 17, audience: 'server', template: true })
 })
 
-test('lines under a template condition are not certain', () => {
+test('marks lines inside a template condition as uncertain', () => {
   const parsed = parseOptions('{% if g1 %}\n-XX:+UseG1GC\n{% endif %}\n-Xmx{{ heap }}\n-Xss1m')
   expect(parsed.lines.map(line => [line.text, line.unconditional, line.placeholder])).toEqual([
     ['-XX:+UseG1GC', false, false],
@@ -43,7 +46,7 @@ test('lines under a template condition are not certain', () => {
   expect(parsed.template).toBe(true)
 })
 
-test('assignments and flags of a script', () => {
+test('parses the assignments and flags of a script', () => {
   expect(listAssignments('MAX_HEAP_SIZE="4G"\n#HEAP_NEWSIZE="800M"\nexport JMX_PORT=7199\nX=$Y')).toEqual([
     ['MAX_HEAP_SIZE', '4G', 'known', true],
     ['JMX_PORT', '7199', 'known', true],
@@ -60,7 +63,7 @@ test('assignments and flags of a script', () => {
   expect(getSpanText(parsed.flags[0]!.span)).toBe('-Dcassandra.replace_address=10.0.0.1')
 })
 
-test('a placeholder without quotes is unknown as a whole', () => {
+test('treats an unquoted placeholder as one unknown value', () => {
   const { assignments, flags } = parseEnvironmentScript({
     path: 'cassandra-env.sh.j2',
     text: 'MAX_HEAP_SIZE={{ heap.size }}\nJVM_OPTS="$JVM_OPTS -Xms${MAX_HEAP_SIZE}"\n',
@@ -69,7 +72,7 @@ test('a placeholder without quotes is unknown as a whole', () => {
   expect(flags.map(({ placeholder }) => placeholder)).toEqual([true])
 })
 
-test('conditions on variables of the script are followed, others are "maybe"', () => {
+test('evaluates conditions on known variables and marks other branches as uncertain', () => {
   const jmxScript = (local: string) => `
 if [ "x$LOCAL_JMX" = "x" ]; then
     LOCAL_JMX=${local}
@@ -96,13 +99,13 @@ fi`
   ])
 })
 
-test('a function is defined, not called; what it sets is not certain', () => {
+test('does not count a function definition as a call, and marks its assignments as uncertain', () => {
   const parsed = parseScript('configure()\n{\n  A=1\n}\nconfigure_jmx 7199\n')
   expect(parsed.calls.map(call => call.name)).toEqual(['configure_jmx'])
   expect(parsed.assignments.map(assignment => assignment.unconditional)).toEqual([false])
 })
 
-test('more flags than a call stack holds', () => {
+test('parses 200,000 flags without overflowing the stack', () => {
   expect(parseScript(`JVM_OPTS="${'-a '.repeat(200_000)}"`).flags).toHaveLength(200_000)
 })
 
@@ -139,7 +142,7 @@ const anyText = fc.string({
   maxLength: 60,
 })
 
-test('any text is answered, with places inside it', () => {
+test('parses arbitrary text and keeps spans inside it', () => {
   fc.assert(
     fc.property(anyText, text => {
       const parsed = parseScript(text)

@@ -1,4 +1,4 @@
-/** Properties files are read as java.util.Properties reads them, and every part has its place. */
+/** Tests that properties files are parsed as java.util.Properties parses them, with a span for every part. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
@@ -58,11 +58,11 @@ test.each<[string, [string, string][]]>([
   expect(parsePairs(text)).toEqual(expected)
 })
 
-test('the last of two equal keys counts, and keys are case-sensitive', () => {
+test('the last duplicate key wins, and keys are case-sensitive', () => {
   expect(findPropertyEntry(parse('dc=a\nDC=b\ndc=c'), 'dc')?.value).toBe('c')
 })
 
-test('a malformed escape ends the reading, as in Java, and says where', () => {
+test('stops at a malformed escape, as Java does, and reports its span', () => {
   const parsed = parse('dc=a\nrack=\\u12\nprefer_local=true')
   expect(parsed.entries.map(entry => entry.key)).toEqual(['dc'])
   expect(parsed.problems.map(problem => [problem.kind, getSpanText(problem.span)])).toEqual([
@@ -70,7 +70,7 @@ test('a malformed escape ends the reading, as in Java, and says where', () => {
   ])
 })
 
-test('every part has its place', () => {
+test('records the spans of the key, the value and the entry', () => {
   const [dc, rack] = parse('# places\n dc =  dc1 \nrack=ra\\\n  ck').entries
   expect([getSpanText(dc!.keySpan), getSpanText(dc!.valueSpan), getSpanText(dc!.span)]).toEqual([
     'dc',
@@ -80,7 +80,7 @@ test('every part has its place', () => {
   expect([getSpanText(rack!.keySpan), getSpanText(rack!.valueSpan)]).toEqual(['rack', 'ra\\\n  ck'])
 })
 
-test('placeholders are unknown values; a whole-line expression may bring any key', () => {
+test('treats placeholders as unknown, and a whole-line expression as possibly setting any key', () => {
   expect(parse('dc={{ dc }}\nrack=r1').entries.map(entry => entry.placeholder)).toEqual([true, false])
   expect(parse('dc={{ dc }}\nrack=r1')).toMatchObject({ template: false, keysMayBeElsewhere: false })
   expect(parse('# {{ managed }}\ndc=dc1')).toMatchObject({ template: false, keysMayBeElsewhere: false })
@@ -89,7 +89,7 @@ test('placeholders are unknown values; a whole-line expression may bring any key
   expect(parse('dc=a', 'cassandra-rackdc.properties.j2').template).toBe(true)
 })
 
-test('a merge conflict is the only thing said of its file', () => {
+test('reports only the merge conflict in a conflicted file', () => {
   const parsed = parse('dc=a\n<<<<<<< HEAD\nrack=b\n=======\nrack=c\n>>>>>>> other\n')
   expect(parsed.entries).toEqual([])
   expect(parsed.problems.map(problem => problem.kind)).toEqual(['merge-conflict'])
@@ -121,7 +121,7 @@ const anyText = fc.string({
   maxLength: 60,
 })
 
-test('any text is answered, with places inside it', () => {
+test('parses arbitrary text and keeps spans inside it', () => {
   fc.assert(
     fc.property(anyText, text => {
       const parsed = parse(text)

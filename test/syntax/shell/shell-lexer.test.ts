@@ -1,4 +1,4 @@
-/** The shell lexer and the command parser. The expected word boundaries are those of Bash. */
+/** Tests the shell lexer and the command parser. The expected word boundaries are those of Bash. */
 import { expect, test } from 'vitest'
 import { wholeFileText } from '../../../server/src/core/source/placed-text.ts'
 import { parseEnvironmentScript } from '../../../server/src/core/syntax/jvm/environment-script.ts'

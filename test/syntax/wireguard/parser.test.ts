@@ -1,4 +1,4 @@
-/** The WireGuard parser: places, merged sections, placeholders, names, and an answer to anything. */
+/** Tests the WireGuard parser: spans, merged sections, placeholders, peer names, and robustness on arbitrary text. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { knownValue } from '../../../server/src/core/source/fact.ts'
@@ -11,8 +11,8 @@ const privateKey = 'foretellExampleKeyOfDb1///////////////////A='
 const publicKey = 'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8='
 const parse = (text: string, path = 'wg0.conf') => parseWireGuard({ path, text })
 
-describe('reading', () => {
-  test('sections merge, the last single value counts, lists grow', () => {
+describe('parsing', () => {
+  test('merges repeated sections, keeps the last single value and appends to lists', () => {
     const parsed = parse(
       `[Interface]\r\nListenPort = 1\r\nAddress = 10.0.0.1/24\r\n[Peer]\nPublicKey = ${publicKey}\nAllowedIPs = 10.0.0.2\nAllowedIPs=10.0.0.3/32, fd00::3\n[interface] # again\nlistenport = 2\nADDRESS = fd00::1/64\n`,
     )
@@ -27,7 +27,7 @@ describe('reading', () => {
     expect(parsed.errors).toEqual([])
   })
 
-  test('secrets leave only their place', () => {
+  test('stores only the span of a secret', () => {
     const parsed = parse(
       `[Interface]\nPrivateKey = ${privateKey}\n[Peer]\nPublicKey = ${publicKey}\nPresharedKey = ${privateKey}\n`,
     )
@@ -37,7 +37,7 @@ describe('reading', () => {
     expect(serialized).not.toContain(privateKey.slice(0, 12))
   })
 
-  test('a spoiled secret is not quoted either', () => {
+  test('does not quote a malformed secret in errors', () => {
     const parsed = parse(
       `[Interface]\nPrivateKey = ${privateKey.slice(1)}\nPrivateKeys = ${privateKey}\n${privateKey}\nPrivateKey: ${privateKey}\n`,
     )
@@ -47,7 +47,7 @@ describe('reading', () => {
     )
   })
 
-  test('parts of an endpoint have their places, blanks or not', () => {
+  test('records the host and port spans of an endpoint, with or without spaces', () => {
     for (const text of ['192.0.2.7:51820', '192.0.2.7 : 51820', '[2001:db8::7]:51820']) {
       const endpoint = knownValue(parse(`[Peer]\nPublicKey = ${publicKey}\nEndpoint = ${text}\n`).peers[0]!.endpoint)!
       expect(getSpanText(endpoint.portSpan)).toBe('51820')
@@ -55,7 +55,7 @@ describe('reading', () => {
     }
   })
 
-  test('inet_aton forms, services and cut ports are read as glibc reads them', () => {
+  test('parses inet_aton forms, service names and truncated ports as glibc does', () => {
     const parseEndpointLine = (text: string) =>
       knownValue(parse(`[Peer]\nPublicKey = ${publicKey}\nEndpoint = ${text}\n`).peers[0]!.endpoint)
     expect(parseEndpointLine('192.0.2:51820')).toMatchObject({ form: 'short-ipv4', address: { bits: 0xc0000002n } })
@@ -72,13 +72,13 @@ describe('reading', () => {
       expect(parseEndpointLine(invalid), invalid).toBe(undefined)
   })
 
-  test('wg-quick does not know a header with blanks, wg does', () => {
+  test('wg accepts a section header with spaces, but wg-quick does not', () => {
     const parsed = parse('[ Interface ]\nListenPort = 1\nAddress = 10.0.0.1/24\n')
     expect(parsed.errors.map(({ kind, word }) => `${kind} ${word}`)).toEqual(['spaced-section Address'])
     expect(knownValue(parsed.interface.listenPort)).toBe(1)
   })
 
-  test('a hook is cut at # by old tools alone', () => {
+  test('keeps both the whole hook command and the part before # that old tools run', () => {
     const [hook] = parse('[Interface]\nPostUp = echo "a#b" # c\n').interface.hooks
     expect(hook).toMatchObject({ command: 'echo "a', fullCommand: 'echo "a#b" # c' })
   })
@@ -93,13 +93,13 @@ describe('reading', () => {
     '[Insert client public key]',
     '...',
     'xxxx',
-  ])('%s is a value to be filled in', value => {
+  ])('treats %s as a placeholder', value => {
     const parsed = parse(`[Interface]\nPrivateKey = ${value}\n[Peer]\nPublicKey = ${value}\nAllowedIPs = 10.0.0.2/32\n`)
     expect(parsed.errors).toEqual([])
     expect(parsed.peers[0]!.publicKey.kind).toBe('unknown')
   })
 
-  test('templates may leave lines out or repeat them', () => {
+  test('notes that a template may omit or repeat lines', () => {
     const parsed = parse(
       '{% for p in peers %}\n[Peer]\n# {{ p.name }}\nPublicKey = {{ p.key }}\n{% if p.host %}\nEndpoint = {{ p.host }}:51820\n{% endif %}\n{% endfor %}\n',
       'wg0.conf.j2',
@@ -107,7 +107,7 @@ describe('reading', () => {
     expect(parsed).toMatchObject({ template: true, linesMayBeElsewhere: true, errors: [] })
   })
 
-  test('peers are named by comments, never by keys', () => {
+  test('takes the peer name from a comment, but never from a key', () => {
     const readPeerName = (comment: string) =>
       parse(`[Interface]\n${comment}\n[Peer]\nPublicKey = ${publicKey}\n`).peers[0]!.name
     expect(readPeerName('# db2')).toBe('db2')
@@ -118,20 +118,20 @@ describe('reading', () => {
     expect(readPeerName(`# PrivateKey = ${privateKey}`)).toBe(undefined)
   })
 
-  test('a conflict hides everything else', () => {
+  test('reports only the merge conflict in a conflicted file', () => {
     const parsed = parse('[Interface]\n<<<<<<< HEAD\nMTU = 1\n=======\nMTU = 2\n>>>>>>> x\n')
     expect(parsed.problems.map(({ kind }) => kind)).toEqual(['merge-conflict'])
     expect(validateWgSetconf(parsed, undefined).accepted).toBe(false)
   })
 })
 
-test('tools are compared by their numbers', () => {
+test('compares wireguard-tools versions numerically', () => {
   expect(isWgToolsAtLeast(undefined, '1.0.20250521')).toBe(false)
   expect(isWgToolsAtLeast('v1.0.20260223', '1.0.20250521')).toBe(true)
   expect(isWgToolsAtLeast('1.1', '1.0.20260223')).toBe(true)
 })
 
-describe('recognition', () => {
+describe('file detection', () => {
   test.each([
     ['hosts/db1/wg0.conf', '', true],
     ['wg12.conf.j2', '', true],
@@ -146,7 +146,7 @@ describe('recognition', () => {
   })
 })
 
-describe('any text', () => {
+describe('arbitrary text', () => {
   const fragment = fc.constantFrom(
     '[Interface]',
     '[Peer]',
@@ -184,7 +184,7 @@ describe('any text', () => {
     fc.array(fc.oneof(fragment, fc.string({ maxLength: 4 })), { maxLength: 60 }).map(parts => parts.join('')),
   )
 
-  test('is answered, with places inside it', () => {
+  test('is parsed with all spans inside the text', () => {
     fc.assert(
       fc.property(anyText, text => {
         const parsed = parse(text)
@@ -202,7 +202,7 @@ describe('any text', () => {
     )
   })
 
-  test('of one enormous line is answered, too', () => {
+  test('is parsed even with extremely long lines', () => {
     const parsed = parse(`[Peer]\nAllowedIPs = ${'10.0.0.1/32,'.repeat(100_000)}\n${'x'.repeat(2_000_000)}\n`)
     expect(parsed.longLines).toHaveLength(2)
   })

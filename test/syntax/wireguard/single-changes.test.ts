@@ -1,6 +1,8 @@
 /**
- * One change to a good file, and what the tools of 2021 and 2026 said: at loading, and where the file decides, when the
- * interface came up.
+ * Conformance test for single changes to a valid WireGuard file, against recorded results of wireguard-tools from 2021
+ * and 2026.
+ *
+ * It compares the result of loading the file and, where only the file determines it, of bringing the interface up.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -25,8 +27,11 @@ interface ChangeCase {
   readonly id: string
   readonly category: string
   readonly text: string
+  /** The exit status of `wg setconf` from 2021. */
   readonly setconf: string
+  /** The exit status of `wg-quick up`. */
   readonly up: string
+  /** The exit status of `wg setconf` from 2026. */
   readonly head: string
 }
 
@@ -42,7 +47,10 @@ const cases: ChangeCase[] = readFileSync(
     return { id, category, text: buildConfig(changes.split(' ⏎ ')), setconf, up, head }
   })
 
-/** The good file with lines in the place of those of their key; after a PublicKey they are a second peer's. */
+/**
+ * Builds the valid file, with each changed line replacing the line that has the same key. Lines after a PublicKey
+ * belong to a second peer.
+ */
 function buildConfig(changes: readonly string[]): string {
   const lines = changes.map(line =>
     line.replaceAll('\\t', '\t').replace(/\{(\w+)\}/g, (match, name: string) => keysByName[name] ?? match),
@@ -75,7 +83,7 @@ function buildConfig(changes: readonly string[]): string {
   ].join('\n')
 }
 
-/** The machine decides: a name that had no resolver there. */
+/** Checks whether the result depends on the machine: the endpoint is a name that the test machine could not resolve. */
 const dependsOnResolver = (text: string) =>
   /Endpoint = (?:[A-Za-z]\S*|192\.0\.2\.256):/.test(text) && !/localhost|udp:|fe80/.test(text)
 
@@ -85,10 +93,10 @@ describe('single changes', () => {
   test.each([
     ['1.0.20210914', (testCase: ChangeCase) => testCase.setconf],
     ['1.0.20260223', (testCase: ChangeCase) => testCase.head],
-  ] as const)('loading with %s', (tools, getExitStatus) => {
+  ] as const)('accepts the same files as wireguard-tools %s', (tools, getExitStatus) => {
     const mismatches = loadable.flatMap(testCase => {
-      // A bad SaveConfig stops wg-quick; a minus sign is read by new tools and then refused by the device of the
-      // laboratory.
+      // An invalid SaveConfig stops wg-quick. New tools accept a minus sign, but the device in the lab then rejected
+      // it.
       const accepted = getExitStatus(testCase) === '0' || (tools === '1.0.20260223' && testCase.id === 'A42')
       const result = validateWgSetconf(parseWireGuard({ path: 'wgt0.conf', text: testCase.text }), tools)
       return result.accepted === accepted
@@ -101,12 +109,12 @@ describe('single changes', () => {
     expect(mismatches).toEqual([])
   })
 
-  test('what ip(8) refuses when the interface comes up is an error', () => {
+  test('reports an error for values that ip(8) rejects when the interface comes up', () => {
     const applicable = loadable.filter(
       ({ category, setconf }) => ['address', 'mtu', 'table'].includes(category) && setconf === '0',
     )
-    // M16 comes up without its address. T08: a name that no table had there; T21: a route of the machine; Q22 takes the
-    // default route away.
+    // M16 comes up without its address. T08 names a routing table that the test machine did not have. T21 depends on a
+    // route of that machine. Q22 removes the default route.
     const excludedIds = new Set(['M16', 'T08', 'T21', 'Q22'])
     const mismatches = applicable.flatMap(({ id, text, up }) => {
       if (excludedIds.has(id)) return []

@@ -1,11 +1,14 @@
-/** Which texts count as a cassandra.yaml: also what is broken beyond recognition, never what other programs call so. */
+/**
+ * Tests the detection of cassandra.yaml. Even a badly damaged file counts, but another program's file with the same
+ * name never does.
+ */
 import { describe, expect, test } from 'vitest'
 import { parseFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { check } from '../../check.ts'
 
 const detectKind = (text: string, path = 'conf/cassandra.yaml') => parseFile({ path, text }).kind
 
-describe('of exactly that name', () => {
+describe('a file named exactly cassandra.yaml', () => {
   test.each([
     ['empty', ''],
     ['blank lines', '\n\n  \n'],
@@ -31,19 +34,19 @@ describe('of exactly that name', () => {
     ['compose', 'services:\n  db:\n    image: cassandra\n'],
     ['a template of Helm', '{{ toYaml .Values.cassandra }}\n'],
     ['a flow', '{"cluster_name": "x"}'],
-  ])('not %s', (_, text) => {
+  ])('is ignored when it is %s', (_, text) => {
     expect(detectKind(text)).toBe('unrecognised')
   })
 })
 
-test('an empty file is refused for what it lacks', () => {
+test('reports the missing settings of an empty file', () => {
   check('#- conf/cassandra.yaml\n# nothing yet\n#^^^^^^^^^^^^ error[settings/missing-key]: sets nothing\n')
 })
 
-test('bytes are refused as YAML', () => {
+test('reports binary content as unreadable YAML', () => {
   check('#- conf/cassandra.yaml\nELF\x01\x02\n#  ^ error[syntax/yaml-unreadable]\n')
 })
 
-test('words alone are refused as YAML', () => {
+test('reports a bare line of text as unreadable YAML', () => {
   check('#- conf/cassandra.yaml\n../shared/cassandra.yaml\n#^^^^^^^^^^^^^^^^^^^^^^^ error[syntax/yaml-unreadable]\n')
 })

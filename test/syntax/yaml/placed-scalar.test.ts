@@ -1,9 +1,9 @@
-/** Each character of a scalar's text knows where it stands, whatever its style. */
+/** Tests that every character of a YAML scalar maps back to its source, in every scalar style. */
 import { expect, test } from 'vitest'
 import { toMappedScalar } from '../../../server/src/core/syntax/yaml/placed-scalar.ts'
 import { parseYamlDocument } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 
-/** The text as it is put together, each copied piece in brackets. */
+/** Formats the segments of a scalar's text, with each verbatim segment in brackets. */
 function formatSegments(source: string): string {
   const { root } = parseYamlDocument({ path: 'a.yaml', text: source })
   const value = root?.kind === 'mapping' ? root.entries[0]!.value : undefined

@@ -1,4 +1,4 @@
-/** YAML as SnakeYAML reads it: trees, places, refusals, and what is saved of a broken file. */
+/** Tests that YAML is parsed as SnakeYAML parses it: trees, spans and errors, and recovery in a malformed file. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
@@ -21,7 +21,7 @@ function toPlainValue(node: YamlNode | undefined): PlainValue {
 }
 const parse = (text: string) => parseYamlDocument({ path: 'cassandra.yaml', text })
 
-describe('trees', () => {
+describe('syntax trees', () => {
   test.each<[string, PlainValue]>([
     ['a: 1\nb:\n- x\n-\n- - y\nc: {d: e, f}\n', { a: '1', b: ['x', null, ['y']], c: { d: 'e', f: null } }],
     [
@@ -43,7 +43,7 @@ describe('trees', () => {
     expect(toPlainValue(root)).toEqual(expected)
   })
 
-  test('every scalar knows its place', () => {
+  test('records the span of every scalar', () => {
     const text = "a: 'x y'\nb:\n  - c: 12\n"
     const spanTexts: string[] = []
     const visit = (node: YamlNode | undefined): void => {
@@ -60,12 +60,12 @@ describe('trees', () => {
   })
 })
 
-describe('several documents in a file', () => {
+describe('multi-document files', () => {
   const text = 'a: 1\n---\nb: |\n  ---\n  x\n--- # third\n\tno\n---\nc: [*a, 2]\nd: 3\n'
   const file = { path: 'all.yaml', text }
   const documents = splitYamlDocuments(text).map(range => parseYamlDocument(file, { range }))
 
-  test('each has its own tree', () => {
+  test('parses each document into its own tree', () => {
     expect(documents.map(({ root }) => toPlainValue(root))).toEqual([
       { a: '1' },
       { b: '---\nx\n' },
@@ -73,7 +73,7 @@ describe('several documents in a file', () => {
       { c: [null, '2'], d: '3' },
     ])
   })
-  test('what is refused in one leaves the others alone', () => {
+  test('an error in one document does not affect the others', () => {
     expect(documents.map(({ problems }) => problems.map(({ kind }) => kind))).toEqual([
       [],
       [],
@@ -81,13 +81,13 @@ describe('several documents in a file', () => {
       ['undefined-alias'],
     ])
   })
-  test('places are those of the whole file', () => {
+  test('spans are relative to the whole file', () => {
     const root = documents[3]!.root!
     expect(text.slice(root.span.start, root.span.end)).toBe('c: [*a, 2]\nd: 3')
   })
 })
 
-describe('refusals', () => {
+describe('syntax errors', () => {
   test.each([
     ['a: b: c\n', 'second-colon'],
     ['a:\tb\n', 'tab-as-blank'],
@@ -107,19 +107,19 @@ describe('refusals', () => {
     expect(parse(text).problems.map(problem => problem.kind)).toContain(kind)
   })
 
-  test('of a key that stands twice only the last value has its tag looked up', () => {
+  test('checks the tag of only the last value of a duplicate key', () => {
     expect(parse('a:\n  b: !foo c\n  b: d\na: 1\n').problems).toEqual([])
     expect(parse('a: b\na: !foo c\n').problems).toHaveLength(1)
   })
 
-  test('what follows a broken line keeps its meaning', () => {
+  test('recovers after a malformed line', () => {
     const { root, problems } = parse('a: 1\nb: {c: d\ne: 2\nf: "g\nh: 3\n')
     expect(problems).toHaveLength(2)
     expect(toPlainValue(root)).toMatchObject({ a: '1', e: '2', h: '3' })
   })
 })
 
-describe('scalars of SnakeYAML', () => {
+describe('SnakeYAML scalar types', () => {
   test.each([
     ['yes', 'bool'],
     ['y', 'str'],
@@ -133,11 +133,11 @@ describe('scalars of SnakeYAML', () => {
     ['', 'null'],
     ['2001-01-01', 'timestamp'],
     ['10s', 'str'],
-  ])('%s is %s', (text, type) => {
+  ])('resolves %s as %s', (text, type) => {
     expect(resolveImplicitType(text, 'snake-1')).toBe(type)
     expect(resolveImplicitType(text, 'snake-2')).toBe(type)
   })
-  test('1e3 is a number to both, a bare underscore number only to neither', () => {
+  test('both versions resolve 1e3 as a float, and SnakeYAML 2 resolves 0_ as a string', () => {
     expect([
       resolveImplicitType('1e3', 'snake-1'),
       resolveImplicitType('1e3', 'snake-2'),
@@ -153,7 +153,7 @@ describe('scalars of SnakeYAML', () => {
     ['08', undefined],
     ['1.5', undefined],
     ['', undefined],
-  ])('the whole number %s', (text, value) => {
+  ])('parses %s as an integer', (text, value) => {
     expect(parseYamlInteger(text)).toBe(value)
   })
   test.each([
@@ -163,16 +163,16 @@ describe('scalars of SnakeYAML', () => {
     ['0x1p3', 8],
     ['1:30.5', 90.5],
     ['abc', undefined],
-  ])('the number %s', (text, value) => {
+  ])('parses %s as a float', (text, value) => {
     expect(parseYamlFloat(text)).toBe(value)
   })
-  test('booleans in any case, anything else is nothing', () => {
+  test('parses booleans case-insensitively and returns null for anything else', () => {
     expect([parseYamlBoolean('YeS'), parseYamlBoolean('off'), parseYamlBoolean('1')]).toEqual([true, false, null])
   })
 })
 
 describe('templates', () => {
-  test('placeholders make values unknown and break nothing', () => {
+  test('placeholders make values unknown and cause no errors', () => {
     const text =
       'cluster_name: {{ name }}\nseeds: "{{ a }},{{ b }}"\n{% if x %}\nnum_tokens: 16\n{% endif %}\nlisten_address: $IP\nport: 7000\n'
     const yaml = parseCassandraYaml({ path: 'cassandra.yaml.j2', text })
@@ -183,20 +183,20 @@ describe('templates', () => {
       .map(entry => entry.key.text)
     expect(placeholderKeys).toEqual(['cluster_name', 'seeds', 'listen_address'])
   })
-  test('an expression on a line of its own may bring any key', () => {
+  test('an expression on its own line may set any key', () => {
     expect(
       parseCassandraYaml({ path: 'cassandra.yaml', text: 'num_tokens: 16\n{{ more | to_nice_yaml }}\n' })
         .keysMayBeElsewhere,
     ).toBe(true)
     expect(parseCassandraYaml({ path: 'cassandra.yaml', text: 'num_tokens: {{ n }}\n' }).keysMayBeElsewhere).toBe(false)
   })
-  test('a placeholder in a comment does not count', () => {
+  test('ignores a placeholder in a comment', () => {
     expect(parseCassandraYaml({ path: 'cassandra.yaml', text: 'num_tokens: 16 # ${N}\n# {{ x }}\n' })).toMatchObject({
       template: false,
       problems: [],
     })
   })
-  test('a value that is generated on the lines below is unknown', () => {
+  test('a value that the following template lines generate is unknown', () => {
     const yaml = parseCassandraYaml({
       path: 'cassandra.yaml',
       text: 'data_file_directories:\n{% for d in dirs %}\n{% endfor %}\nnum_tokens: 16\n',
@@ -205,7 +205,7 @@ describe('templates', () => {
   })
 })
 
-test('any text is answered, with places inside of it', () => {
+test('parses arbitrary text and keeps spans inside it', () => {
   const fragment = fc.constantFrom(
     'a',
     ': ',
@@ -246,7 +246,7 @@ test('any text is answered, with places inside of it', () => {
   )
 })
 
-test('hostile texts take no more than linear time', () => {
+test('parses pathological input in linear time', () => {
   for (const text of [
     '['.repeat(200_000),
     'a: '.repeat(50_000),

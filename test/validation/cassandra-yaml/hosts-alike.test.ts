@@ -24,7 +24,7 @@ function listErrors(text: string, series: VersionSeries, cache?: BlockCache): st
   )
 }
 
-test.each(allVersionSeries)('%s refuses a setting behind a healthy host as it refuses it alone', series => {
+test.each(allVersionSeries)('%s reports the same errors for a setting with and without cached results', series => {
   const cache = createBlockCache(2)
   expect(listErrors(validYaml, series)).toEqual([])
   for (const key of listTopLevelSettings(series))

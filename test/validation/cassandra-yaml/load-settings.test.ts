@@ -1,6 +1,7 @@
 /**
- * What the loader makes of a value, beyond taking or refusing it (test/conformance/cassandra-yaml has those answers):
- * the value itself, and what a template's placeholder leaves unknown.
+ * Tests the values that the settings loader produces, and which parts a template placeholder leaves unknown.
+ *
+ * test/conformance/cassandra-yaml covers whether a value is accepted or rejected.
  */
 import { describe, expect, test } from 'vitest'
 import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
@@ -19,7 +20,7 @@ function load(text: string, series: VersionSeries, path = 'cassandra.yaml') {
   const yaml = parseCassandraYaml({ path, text: `${text}\n` })
   return { ...loadSettingEntries(yaml.root?.entries ?? [], series), errors: findLoadErrors(yaml, series) }
 }
-/** What a key became; its refusals where it was refused. */
+/** Returns the loaded value of the first key, and asserts that loading reported no errors. */
 function loadFirstValue(text: string, series: VersionSeries, path?: string): LoadedValue | undefined {
   const { fields, errors } = load(text, series, path)
   expect(errors).toEqual([])
@@ -30,14 +31,14 @@ const getFieldValues = (value: LoadedValue | undefined) =>
 const listErrors = (text: string, series: VersionSeries) =>
   load(text, series).errors.map(({ kind, path }) => `${kind} ${path}`)
 
-describe('a list where a class is wanted is the arguments of a constructor', () => {
+describe('a list in place of an object is treated as constructor arguments', () => {
   test.each<[string, unknown]>([
     ['paxos_purge_grace_period: [10, SECONDS]', 10000],
     ['paxos_purge_grace_period: ["10m"]', 600000],
     ['internode_application_receive_queue_capacity: [4, MEBIBYTES]', 4194304],
     ['compaction_throughput: [24, MEBIBYTES_PER_SECOND]', 25165824],
   ])('%s', (text, amount) => expect(loadFirstValue(text, '5.0')).toMatchObject({ kind: 'quantity', amount }))
-  test('a unit of another kind is none', () => {
+  test('rejects a unit of the wrong kind', () => {
     expect(listErrors('paxos_purge_grace_period: [10, MEBIBYTES]', '5.0')).toEqual([
       'wrong-type paxos_purge_grace_period',
     ])
@@ -55,7 +56,7 @@ describe('a list where a class is wanted is the arguments of a constructor', () 
     ['concurrent_compactors', '["5"]', 5],
     ['file_cache_round_up', '["TRUE"]', true],
     ['allocate_tokens_for_keyspace', '[]', ''],
-  ])("Java's own classes: %s: %s", (key, value, expected) => {
+  ])('built-in Java classes: %s: %s', (key, value, expected) => {
     expect(loadFirstValue(`${key}: ${value}`, '4.0')).toBe(expected)
   })
   test.each<[string, 'accepted' | 'refused']>([
@@ -68,7 +69,7 @@ describe('a list where a class is wanted is the arguments of a constructor', () 
     ['[{class_name: x, inherits: [q], parameters: [{r: s}]}]', 'accepted'],
     ['[]', 'accepted'],
     ['[b]', 'refused'],
-  ])('a class that inherits, as the jars of 4.1.10, 5.0.9 and 6.0-alpha2 answered: %s', (value, expected) => {
+  ])('an inheriting class matches the jars of 4.1.10, 5.0.9 and 6.0-alpha2: %s', (value, expected) => {
     for (const series of ['4.1', '5.0', '6.0'] as const)
       expect(listErrors(`memtable: {configurations: {a: ${value}}}`, series)).toHaveLength(
         expected === 'accepted' ? 0 : 1,
@@ -82,7 +83,7 @@ describe('a placeholder satisfies every type', () => {
     ['authenticator: ["{{ name }}", {a: b}]'],
     ['num_tokens: {{ tokens }}'],
   ])('%s', text => expect(loadFirstValue(text, '5.0', 'cassandra.yaml.j2')).toBe(unknownValue))
-  test('its parameters alone are unknown', () => {
+  test('a placeholder for the parameters leaves the class name known', () => {
     const text = 'seed_provider: [{class_name: Own, parameters: "{{ parameters }}"}]'
     expect(getFieldValues(loadFirstValue(text, '5.0', 'cassandra.yaml.j2'))).toEqual({
       class_name: 'Own',
@@ -91,7 +92,7 @@ describe('a placeholder satisfies every type', () => {
   })
 })
 
-describe('old names are converted', () => {
+describe('conversion of legacy names', () => {
   test.each<[string, VersionSeries, unknown]>([
     ['cache_load_timeout_seconds: -1', '4.1', { kind: 'quantity', amount: 0 }],
     ['sstable_preemptive_open_interval_in_mb: -1', '4.1', null],
@@ -102,7 +103,7 @@ describe('old names are converted', () => {
     if (expected === null) expect(value).toBeNull()
     else expect(value).toMatchObject(expected as object)
   })
-  test.each(['.inf', '-.inf'])('what Java rounds beyond every bound is refused: %s', value => {
+  test.each(['.inf', '-.inf'])('rejects a value that Java rounds out of range: %s', value => {
     expect(listErrors(`commitlog_sync_group_window_in_ms: ${value}`, '5.0')).toEqual([
       'too-large commitlog_sync_group_window_in_ms',
     ])

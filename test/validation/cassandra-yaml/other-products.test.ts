@@ -1,4 +1,7 @@
-/** One key or one class of DataStax Enterprise tells it; what is copied from Scylla or old releases needs two. */
+/**
+ * Tests the detection of other products' files. One key or class identifies DataStax Enterprise. Scylla and old
+ * Cassandra versions need two keys, because single keys are often copied.
+ */
 import { expect, test } from 'vitest'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import { detectOtherProduct } from '../../../server/src/core/validation/cassandra-yaml/other-products.ts'
@@ -15,7 +18,7 @@ test.each([
   expect(detectOtherProduct(yaml)?.name).toBe(name)
 })
 
-test('placeholders in a block of parameters satisfy whatever is wanted', () => {
+test('placeholders in a parameters block satisfy any expected type', () => {
   checkOnly(
     'settings',
     `

@@ -1,6 +1,6 @@
 /**
- * A folder or a file that is named after a release decides between those that the keys leave, and never against the
- * keys.
+ * Tests version inference from folder and file names. A name selects among the versions that the keys allow, and never
+ * overrides the keys.
  */
 import { describe, expect, test } from 'vitest'
 import { listSeriesSince } from '../../../server/src/core/catalog/release.ts'
@@ -14,10 +14,10 @@ import { formatInferredVersionNote } from '../../../server/src/core/validation/c
 
 const infer = (path: string, text: string, siblings: readonly string[] = []) =>
   inferVersion(parseCassandraYaml({ path, text }), siblings)
-/** Every line knows these. */
+/** Settings that every version series has. */
 const commonSettings = 'cluster_name: prod\nnum_tokens: 16\nlisten_address: 10.0.0.1\n'
 
-describe('names of releases', () => {
+describe('versions in paths', () => {
   test.each([
     ['5.0/cassandra.yaml', '5.0'],
     ['conf/4.1.10/db1/cassandra.yaml', '4.1'],
@@ -28,7 +28,7 @@ describe('names of releases', () => {
     ['4.1.x/cassandra.yaml', '4.1'],
     ['hosts/db1/cassandra-4.1.yaml', '4.1'],
     ['4.0/then/5.0/cassandra.yaml', '5.0'],
-  ])('%s speaks of %s', (path, series) => expect(findVersionInPath(path)?.series).toBe(series))
+  ])('%s names version %s', (path, series) => expect(findVersionInPath(path)?.series).toBe(series))
 
   test.each([
     'cassandra.yaml',
@@ -40,11 +40,11 @@ describe('names of releases', () => {
     '4.10/cassandra.yaml',
     '4/cassandra.yaml',
     'rack-4.1/cassandra.yaml',
-  ])('%s speaks of none', path => expect(findVersionInPath(path)).toBeUndefined())
+  ])('%s names no version', path => expect(findVersionInPath(path)).toBeUndefined())
 })
 
 describe('inference', () => {
-  test('a name narrows what the keys leave open', () => {
+  test('a name narrows the candidates that the keys allow', () => {
     expect(infer('db1/cassandra.yaml', commonSettings).candidates.length).toBeGreaterThan(1)
     expect(infer('cassandra-4.0/db1/cassandra.yaml', commonSettings)).toMatchObject({
       stated: false,
@@ -52,13 +52,13 @@ describe('inference', () => {
       candidates: ['4.0'],
     })
   })
-  test('keys that contradict it stand', () => {
+  test('keys override a name that contradicts them', () => {
     const withNewName = `${commonSettings}read_request_timeout: 5s\n`
     const version = infer('3.11/cassandra.yaml', withNewName)
     expect(version.candidates).toEqual(infer('x/cassandra.yaml', withNewName).candidates)
     expect(version.candidates).not.toContain('3.11')
   })
-  test('so do the names of JVM files, and a marker comment', () => {
+  test('JVM file names and a marker comment override the name', () => {
     expect(infer('4.1/cassandra.yaml', commonSettings, ['4.1/jvm17-server.options']).candidates).toEqual(
       listSeriesSince('5.0'),
     )
@@ -67,7 +67,7 @@ describe('inference', () => {
       series: '4.0',
     })
   })
-  test('the evidence is said', () => {
+  test('the message names the evidence', () => {
     const fromPath = infer('cassandra-4.0/cassandra.yaml', commonSettings)
     expect(formatInferredVersionNote(fromPath)).toContain('taken for 4.0 from the name cassandra-4.0;')
     expect(formatInferredVersionNote(narrowVersions([fromPath, infer('x/cassandra.yaml', commonSettings)])!)).toContain(

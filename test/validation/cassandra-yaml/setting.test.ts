@@ -1,6 +1,8 @@
 /**
- * One setting through its three doors: as written, as loaded, as started. Whatever the release's name and spelling,
- * with the release's default where the file is silent, and unknown where nobody can tell.
+ * Tests the three accessors for a setting: raw (as written), loaded, and effective (after startup).
+ *
+ * They work with the name and syntax of any version, fall back to the version's default if the file omits the setting,
+ * and return unknown if the value cannot be determined.
  */
 
 import { describe, expect, test } from 'vitest'
@@ -27,7 +29,7 @@ const readLoaded = (yaml: ReturnType<typeof parse>, series: VersionSeries, name:
 const parseAsTemplate = (text: string) => parse(text, 'cassandra.yaml.j2')
 const getReason = (fact: Fact<unknown>) => (fact.kind === 'unknown' ? fact.reason : fact)
 
-describe('as started, by the newest name', () => {
+describe('effective value, looked up by the newest name', () => {
   test.each<[string, VersionSeries, string, unknown]>([
     ['read_request_timeout_in_ms: 7000', '3.11', 'read_request_timeout', 7000],
     ['read_request_timeout_in_ms: 7000', '4.1', 'read_request_timeout', 7000],
@@ -61,11 +63,11 @@ describe('as started, by the newest name', () => {
     expect(fact).toMatchObject({ kind: 'known', value: expected })
     expect(fact).toHaveProperty('span')
   })
-  test('of two the last counts', () => {
+  test('the last duplicate key wins', () => {
     expect(readEffective('num_tokens: 8\nnum_tokens: 16\n', '4.1', 'num_tokens')).toMatchObject({ value: 16 })
   })
-  test('an old name that is a setting of its own in a release is not the new one', () => {
-    // 4.1 has both; 5.0 makes one of them the old name of the other.
+  test('does not treat a legacy name as an alias in a version where it is a separate setting', () => {
+    // 4.1 has both settings. In 5.0, one is the legacy name of the other.
     expect(readEffective('keyspace_count_warn_threshold: 5000\n', '4.1', 'keyspaces_warn_threshold')).toEqual({
       kind: 'known',
       value: -1,
@@ -73,7 +75,7 @@ describe('as started, by the newest name', () => {
   })
 })
 
-describe('defaults have no place', () => {
+describe('defaults, which have no span', () => {
   test.each<[VersionSeries, string, unknown]>([
     ['3.11', 'read_request_timeout', 5000],
     ['5.0', 'read_request_timeout', 5000],
@@ -87,21 +89,21 @@ describe('defaults have no place', () => {
     expect(readEffective('cluster_name: x\n', series, name)).toEqual({ kind: 'known', value: expected })
     expect(getDefaultSetting(series, name)).toEqual({ kind: 'known', value: expected })
   })
-  test('a block that is set has the defaults of its class', () => {
+  test('a block that is set gets the defaults of its class', () => {
     const options = 'jmx_server_options: {remote: true}\n'
     expect(readEffective(options, '6.0', 'jmx_server_options.authenticate')).toEqual({ kind: 'known', value: false })
     expect(readEffective('cluster_name: x\n', '6.0', 'jmx_server_options.authenticate').kind).toBe('absent')
   })
-  test('sizes and durations inside of a block count in one unit', () => {
+  test('normalizes sizes inside a block to the base unit', () => {
     expect(knownValue(getDefaultSetting('5.0', 'sai_options'))).toMatchObject({ segment_write_buffer_size: 1073741824 })
   })
-  test('absent where the release has no such setting, or works it out', () => {
+  test('a setting is absent if the version lacks it or computes it', () => {
     expect(readEffective('cluster_name: x\n', '3.11', 'storage_compatibility_mode').kind).toBe('absent')
     expect(readEffective('cluster_name: x\n', '4.1', 'concurrent_compactors').kind).toBe('absent')
   })
 })
 
-describe('unknown', () => {
+describe('unknown values', () => {
   test.each<[string, VersionSeries, string, string]>([
     ['num_tokens: many', '4.1', 'num_tokens', 'num_tokens has a value that Cassandra refuses'],
     ['read_request_timeout: 7s', '4.0', 'read_request_timeout', 'read_request_timeout is no setting of 4.0'],
@@ -112,17 +114,17 @@ describe('unknown', () => {
       'server_encryption_options.internode_encryption',
       'Cassandra refuses a line beside server_encryption_options.internode_encryption',
     ],
-  ])('what the release refuses: %s, %s', (text, series, name, reason) => {
+  ])('is unknown if the version rejects it: %s, %s', (text, series, name, reason) => {
     expect(getReason(readEffective(`${text}\n`, series, name))).toBe(reason)
   })
-  test('beside what is refused in a block, what was loaded is known', () => {
+  test('keeps the loaded values of a block that has a rejected key', () => {
     const text = 'server_encryption_options: {internode_encryption: all, kyestore: x}\n'
     expect(readEffective(text, '4.1', 'server_encryption_options.internode_encryption')).toMatchObject({ value: 'all' })
     expect(readEffective(text, '4.1', 'server_encryption_options.keystore').kind).toBe('unknown')
   })
-  test('without a file', () =>
+  test('is unknown without a file', () =>
     expect(getReason(getEffectiveSetting(undefined, '4.1', 'num_tokens'))).toBe('no cassandra.yaml'))
-  test('a placeholder', () => {
+  test('is unknown if it is a placeholder', () => {
     const yaml = parseAsTemplate('cluster_name: {{ name }}\ndata_file_directories: ["{{ a }}", /b]\n')
     expect(getReason(getEffectiveSetting(yaml, '4.1', 'cluster_name'))).toBe('cluster_name is a placeholder')
     expect(getReason(getEffectiveSetting(yaml, '4.1', 'data_file_directories'))).toBe(
@@ -130,14 +132,14 @@ describe('unknown', () => {
     )
     expect(getReason(getRawSetting(yaml, '4.1', 'cluster_name'))).toBe('cluster_name is a placeholder')
   })
-  test('branches of a template', () => {
+  test('is unknown if several template branches set it', () => {
     const yaml = parseAsTemplate('{% if a %}\nnum_tokens: 8\n{% else %}\nnum_tokens: 16\n{% endif %}\n')
     const reason = 'num_tokens is set in several branches of the template'
     expect(getReason(getEffectiveSetting(yaml, '4.1', 'num_tokens'))).toBe(reason)
     expect(getReason(readLoaded(yaml, '4.1', 'num_tokens'))).toBe(reason)
     expect(getReason(getRawSetting(yaml, '4.1', 'num_tokens'))).toBe(reason)
   })
-  test('a template may bring any key', () => {
+  test('is unknown if a template may set any key', () => {
     const yaml = parseAsTemplate('{% include "more" %}\nsstable: {format: {}}\n')
     expect(getReason(getEffectiveSetting(yaml, '5.0', 'num_tokens'))).toBe('num_tokens may be set elsewhere')
     expect(getReason(getEffectiveSetting(yaml, '5.0', 'sstable.selected_format'))).toBe(
@@ -145,37 +147,37 @@ describe('unknown', () => {
     )
     expect(getReason(getRawSetting(yaml, '5.0', 'cluster_name'))).toBe('cluster_name may be set by the template')
   })
-  test('a file that cannot be read whole may hold it; an empty one holds nothing', () => {
+  test('is unknown in an unparsable file, but has its default in an empty one', () => {
     expect(getEffectiveSetting(parse('cluster_name: a: b\n'), '5.0', 'num_tokens').kind).toBe('unknown')
     expect(getEffectiveSetting(parse(''), '5.0', 'num_tokens')).toEqual({ kind: 'known', value: 1 })
   })
 })
 
-describe('as loaded', () => {
-  test('before the start fills in what is empty', () => {
+describe('loaded value', () => {
+  test('does not include the values that startup fills in', () => {
     expect(readLoaded(parse('cluster_name: x\n'), '5.0', 'num_tokens')).toEqual({ kind: 'absent' })
     expect(readLoaded(parse('num_tokens:\n'), '5.0', 'num_tokens')).toEqual({ kind: 'absent' })
     expect(getEffectiveSetting(parse('num_tokens:\n'), '5.0', 'num_tokens')).toMatchObject({ value: 1 })
   })
-  test('an old name is converted', () => {
+  test('converts a legacy name', () => {
     expect(readLoaded(parse('read_request_timeout_in_ms: 7000\n'), '4.1', 'read_request_timeout')).toMatchObject({
       value: { kind: 'quantity', amount: 7000 },
     })
   })
 })
 
-describe('as written', () => {
+describe('raw value', () => {
   test.each<[string, string, unknown]>([
     ['max_hint_window_in_ms: 10800000', 'max_hint_window', '10800000'],
     ['max_hint_window: 3h', 'max_hint_window', '3h'],
     ['max_hint_window: 3h\nmax_hint_window_in_ms: 1', 'max_hint_window', '1'],
     ['num_tokens: "0x10"', 'num_tokens', '0x10'],
   ])('%s', (text, name, expected) => {
-    // The same in every release.
+    // The raw text is the same in every version.
     for (const series of ['3.11', '6.0'] as const)
       expect(getRawSetting(parse(`${text}\n`), series, name)).toMatchObject({ kind: 'known', value: expected })
   })
-  test('the default, as the release writes it', () => {
+  test('falls back to the default in the syntax of the version', () => {
     expect(getRawSetting(parse('cluster_name:\n'), '5.0', 'cluster_name')).toEqual({
       kind: 'known',
       value: 'Test Cluster',
@@ -188,10 +190,10 @@ describe('as written', () => {
     ['authenticator: com.example.Own', 'com.example.Own'],
     ['authenticator: [{class_name: PasswordAuthenticator}]', 'PasswordAuthenticator'],
     ['authenticator: {class_name: PasswordAuthenticator, parameters: {a: b}}', 'PasswordAuthenticator'],
-  ])('a class: %s', (text, expected) => {
+  ])('reads a class name: %s', (text, expected) => {
     expect(getRawClassName(parse(`${text}\n`), '5.0', 'authenticator')).toMatchObject({ value: expected })
   })
-  test('a block is no text, and a block without a class names none', () => {
+  test('a block has no raw text, and a block without class_name has no class', () => {
     const yaml = parse('authenticator: {parameters: {a: b}}\n')
     expect(getReason(getRawSetting(yaml, '5.0', 'authenticator'))).toBe('authenticator is no plain value')
     expect(getRawClassName(yaml, '5.0', 'authenticator')).toEqual({ kind: 'absent' })
@@ -204,6 +206,6 @@ test.each<[string, VersionSeries, string, string]>([
   ['cluster_name: x', '5.0', 'max_hint_window', 'max_hint_window'],
   ['sstable.selected_format: big', '5.0', 'sstable.selected_format', 'sstable.selected_format'],
   ['sstable: {}', '5.0', 'sstable.selected_format', 'sstable.selected_format'],
-])('the name to show: %s, %s', (text, series, name, expected) => {
+])('chooses the display name: %s, %s', (text, series, name, expected) => {
   expect(getSettingDisplayName(parse(`${text}\n`), series, name)).toBe(expected)
 })

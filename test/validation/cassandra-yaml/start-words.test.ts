@@ -1,4 +1,4 @@
-/** How bounds are said: computed from them, so that a bound and its words cannot differ. */
+/** Tests the descriptions of allowed values. The text is generated from the bounds, so the two cannot disagree. */
 import { expect, test } from 'vitest'
 import { settingRanges } from '../../../server/src/core/validation/cassandra-yaml/start/ranges.ts'
 import {
@@ -26,14 +26,14 @@ test.each<[string, string, string]>([
   ['sai_options.segment_write_buffer_size', '5.0', 'at most 32768 MiB'],
   ['storage_port', '5.0', 'between 1 and 65535'],
   ['write_tombstone_warn_threshold', '6.0', '-1 or more'],
-])('%s in %s', (setting, series, expected) => {
+])('describes the range of %s in %s', (setting, series, expected) => {
   const range = settingRanges.find(
     candidate => candidate.setting === setting && (candidate.series as readonly string[]).includes(series),
   )
   expect(range && describeSettingRange(range)).toBe(expected)
 })
 
-test('words and names', () => {
+test('formats lists of allowed keywords and names', () => {
   expect(describeExpectedSetting({ kind: 'words', words: ['auto', 'direct'] })).toBe('auto or direct')
   expect(describeExpectedSetting({ kind: 'words', words: ['true', 'false', 'optional'] })).toBe(
     'true, false or optional',

@@ -1,6 +1,6 @@
 /**
- * Whether a promise holds in a cluster: by the analysis, with the smallest counterexample, or with the fact that is
- * missing.
+ * Evaluates an assertion from foretell.yaml against a cluster. A failed assertion comes with the smallest
+ * counterexample, and an undecided one with the fact that is missing.
  */
 import { resolveFailureUnits } from '../analysis/network/reachability.ts'
 import { memoize } from '../cache/memo.ts'
@@ -25,7 +25,7 @@ import {
 
 const getResultCache: (cluster: Cluster) => Map<string, AssertionResult> = memoize(() => new Map())
 
-/** Remembered by cluster and by what the promise says. */
+/** Evaluates an assertion. Results are cached by cluster and by the content of the assertion, ignoring its spans. */
 export function evaluateAssertion(cluster: Cluster, assertion: ValidAssertion): AssertionResult {
   const cache = getResultCache(cluster)
   const key = JSON.stringify(assertion, (name, value) => (name === 'span' ? undefined : value))
@@ -55,7 +55,7 @@ function evaluateUncached(cluster: Cluster, assertion: ValidAssertion): Assertio
   )
 }
 
-/** The smallest counterexample, else what is undecidable. */
+/** Returns the failure with the smallest counterexample, or else the first undecided result, or else `passed`. */
 function findWorstResult(results: readonly AssertionResult[]): AssertionResult {
   let smallest: Extract<AssertionResult, { kind: 'failed' }> | undefined
   for (const result of results)
@@ -75,7 +75,10 @@ function evaluateKeyspace(cluster: Cluster, keyspace: Keyspace, assertion: Survi
   return findWorstResult([...results, ...evaluateHintCoverage(cluster, keyspace, assertion)])
 }
 
-/** `for 6h`: hints hold everything that is written meanwhile, so that no repair is owed. */
+/**
+ * Checks a duration clause such as `for 6h`: hints must cover every write during the outage, so that no repair is
+ * needed.
+ */
 function evaluateHintCoverage(
   cluster: Cluster,
   { name }: Keyspace,
@@ -84,7 +87,7 @@ function evaluateHintCoverage(
   if (outageSeconds === undefined) return []
   const { topology, network } = projectCluster(cluster)
   const named = asserted.named.map(({ unit, name: unitName }) => toFailureUnit(unit, unitName.value))
-  // Any datacenter may be the one that no hints are kept for.
+  // Hints may be disabled for any one datacenter, so each is checked.
   const failures =
     asserted.any.length > 0
       ? topology.datacenters.map(datacenter => [toFailureUnit('datacenter', datacenter)])

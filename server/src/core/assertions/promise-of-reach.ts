@@ -1,6 +1,6 @@
 /**
- * Promises about who reaches whom. Routes never change after a loss, so a pair is cut by each single thing that its way
- * runs over.
+ * Evaluates assertions that nodes or datacenters can reach each other. Routes are static and do not change after a
+ * failure, so any single unit on the route between two nodes disconnects them.
  */
 
 import { canNodesCommunicate } from '../analysis/network/reach-after-loss.ts'
@@ -33,7 +33,7 @@ interface ClusterNetwork {
   readonly network: Network
 }
 
-/** Two nodes by index. */
+/** Two node indexes. */
 type NodePair = readonly [number, number]
 
 export function evaluateReachability(cluster: Cluster, assertion: ReachabilityAssertion): AssertionResult {
@@ -60,7 +60,7 @@ function* listNodePairs(
   topology: ClusterTopology,
   { clientDatacenters, to }: ReachabilityAssertion,
 ): Generator<NodePair> {
-  // "every datacenter reaches every other": pairs within one datacenter are not asked for.
+  // For "every datacenter reaches every other", pairs within one datacenter are not checked.
   const isCrossDatacenter = isDatacenter(topology, clientDatacenters) && isDatacenter(topology, to)
   const targets = resolveNodes(topology, to)
   for (const a of resolveNodes(topology, clientDatacenters))
@@ -81,7 +81,10 @@ function resolveNodes(topology: ClusterTopology, end: AssertedEndpoint): readonl
   return indexes.filter(i => topology.nodes[i]!.name === end.name.value)
 }
 
-/** Why a pair does not talk after a loss, or after that and one more thing of these kinds. */
+/**
+ * Returns a failed result if two nodes cannot communicate during `failure`, or during `failure` plus one more unit of
+ * the given kinds.
+ */
 function evaluatePair(
   mesh: ClusterNetwork,
   [a, b]: NodePair,
@@ -106,7 +109,10 @@ function evaluatePair(
   return undefined
 }
 
-/** One thing of a kind, not holding either node, whose loss cuts the way; undefined when there is none. */
+/**
+ * Finds a unit of the given kind whose failure cuts the route between two nodes. The unit contains neither of the two
+ * nodes.
+ */
 function findDisconnectingUnit(
   { topology, network }: ClusterNetwork,
   unit: AssertedUnit,
@@ -123,7 +129,9 @@ function findDisconnectingUnit(
   return findTransitUnit(topology, unit, chain, [from, to])
 }
 
-/** A node between two others, or its rack or datacenter where neither end is in it. */
+/**
+ * Finds a node that forwards traffic between two nodes, or its rack or datacenter if that contains neither of the two.
+ */
 function findTransitUnit(
   topology: ClusterTopology,
   unit: AssertedUnit,

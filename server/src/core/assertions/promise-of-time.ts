@@ -1,6 +1,7 @@
 /**
- * Promises about time: requests that stay in their datacenter, hints that are delivered and datacenters that are
- * rebuilt in time. Of the last two only a bound is known: they can be refuted, never proven.
+ * Evaluates assertions about time: that requests stay in their datacenter, that hints are delivered in time, and that a
+ * datacenter is rebuilt in time. Only a lower bound is known for delivery and rebuild times, so those assertions can be
+ * refuted but never proven.
  */
 import { resolveFailureUnits } from '../analysis/network/reachability.ts'
 import { getSerialReadLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
@@ -59,7 +60,10 @@ export function evaluateRebuild(cluster: Cluster, { failure, withinSeconds }: Re
   return minSeconds > withinSeconds ? createFailedResult(time, [name]) : { kind: 'unrefuted', detail: time }
 }
 
-/** Only local levels are sure to stay: at others a coordinator may ask any replica. */
+/**
+ * Evaluates an assertion that requests stay in the client's datacenter. Only local consistency levels guarantee that.
+ * At other levels a coordinator may contact any replica.
+ */
 export function evaluateLocality(cluster: Cluster, keyspace: Keyspace, assertion: LocalityAssertion): AssertionResult {
   const replication = getRingReplication(keyspace)
   if (!replication) return undecided(`the replication of ${keyspace.name} is not known`)

@@ -1,6 +1,7 @@
 /**
- * Whether a request survives every loss that a promise allows: any so many of a kind, the clients' own datacenter among
- * them, alone or together with others. The smallest counterexample is told.
+ * Evaluates whether a request survives every failure that an assertion allows. The assertion may allow any N units of a
+ * kind, including the client's own datacenter, either alone or combined with other units. A failed result reports the
+ * smallest counterexample.
  */
 
 import {
@@ -42,7 +43,7 @@ import {
   undecided,
 } from './things-of-a-promise.ts'
 
-/** A request of a promise on one keyspace. */
+/** A request that an assertion covers, on one keyspace. */
 export interface AssertedRequest extends RequestInCluster {
   readonly cluster: Cluster
   readonly keyspace: string
@@ -61,7 +62,7 @@ export function evaluateSurvival(context: AssertedRequest, { any, named }: Asser
     : evaluateByEnumeration(context, any, fixed)
 }
 
-// Any so many of one kind: by the smallest fatal sets
+// Any N units of one kind: decided by minimal cut sets
 
 const unitKindByUnit: { readonly [U in AssertedUnit]: FailureUnitKind } = {
   node: 'nodes',
@@ -93,7 +94,10 @@ function evaluateByCutSets(context: AssertedRequest, { count, unit }: UnitAllowa
   return evaluateSearchBounds(context, cutSets, { count, unit })
 }
 
-/** What the smallest fatal sets come to; kept where clients of a lost datacenter may be served elsewhere. */
+/**
+ * Turns the minimal cut sets into a result. Returns `passed` if the clients of a failed datacenter may still be served
+ * elsewhere.
+ */
 function evaluateCutSets(
   context: AssertedRequest,
   { size, sets }: MinimalCutSets & { readonly size: number },
@@ -110,10 +114,13 @@ function evaluateCutSets(
   return mayFailOver ? passed : reportUnnamedCutSet(context, size, unit)
 }
 
-/** In larger clusters one loss takes too long for trying many. */
+/** In larger clusters, simulating one failure takes too long to enumerate many of them. */
 const maxNodesToEnumerate = 100
 
-/** Kept unless a loss of that size may be fatal: for some tokens, or for the search did not come so far. */
+/**
+ * Passes unless a failure of the asserted size may be a cut set, either for some token assignment or because the search
+ * stopped at a smaller size.
+ */
 function evaluateSearchBounds(
   context: AssertedRequest,
   { size, atLeast }: MinimalCutSets,
@@ -126,7 +133,7 @@ function evaluateSearchBounds(
   return undecided(`${topology.nodes.length} nodes with tunnels to different others have too many losses to try`)
 }
 
-/** By replication, operation, levels and client datacenter. */
+/** Resilience rows, keyed by replication, operation, consistency levels and client datacenter. */
 const getRowCache: (cluster: Cluster) => Map<string, ResilienceRow | undefined> = memoize(() => new Map())
 
 function findResilienceRow({ cluster, projection, replication, request }: AssertedRequest): ResilienceRow | undefined {
@@ -145,14 +152,17 @@ function findResilienceRow({ cluster, projection, replication, request }: Assert
   return rows.get(key)
 }
 
-/** Counts of nodes and racks are what they seem. */
+/** Returns true if the known counts of nodes and racks are the real ones. */
 function areUnitsKnown(cluster: Cluster, unit: AssertedUnit): boolean {
   return (
     isClusterComplete(cluster) && (unit !== 'rack' || !cluster.datacenters.some(({ racksUnknown }) => racksUnknown))
   )
 }
 
-/** One thing that is fatal whatever else there is: certain in a cluster that is not wholly known, too. */
+/**
+ * Finds a single unit whose failure breaks the request regardless of the rest of the cluster. The result is certain
+ * even if the cluster is only partly known.
+ */
 function findSingleCutUnit({ cluster, projection, replication, request }: AssertedRequest, unit: AssertedUnit) {
   const { operation, level, commitLevel, client } = request
   const { paxos, version } = projection.simulated
@@ -193,7 +203,10 @@ function reportUnnamedCutSet(context: AssertedRequest, size: number, unit: Asser
   })
 }
 
-/** What takes every node of a datacenter; undefined where units of the kind cannot. */
+/**
+ * Lists the units that together contain every node of the client datacenter. Returns undefined if units of this kind
+ * cannot cover all of those nodes.
+ */
 function listClientUnits(
   { topology, network }: ClusterProjection,
   client: string,
@@ -210,12 +223,15 @@ function listClientUnits(
   return coversAllNodes ? nodes.map(({ name }) => ({ kind: unit, name })) : undefined
 }
 
-// Everything else: by trying
+// All other assertions: decided by enumerating failures
 
-/** So many losses are tried while somebody types. */
+/** The number of failures that can be simulated while the user is typing. */
 const maxEnumeratedFailures = 2000
 
-/** Every choice of up to so many of each kind, the smallest first, together with what is lost anyway. */
+/**
+ * Simulates every combination of up to N units of each kind, smallest first. The `fixed` units are down in every
+ * combination.
+ */
 function evaluateByEnumeration(
   context: AssertedRequest,
   allowances: readonly UnitAllowance[],
@@ -266,7 +282,7 @@ interface UnitPool {
   readonly units: readonly FailureUnit[]
 }
 
-/** Sets of `size` units in all, at most `number` from each pool. */
+/** Generates the sets of exactly `size` units that take at most `number` units from each pool. */
 function* enumerateChoices(
   [pool, ...otherPools]: readonly UnitPool[],
   size: number,
@@ -287,23 +303,24 @@ function* enumerateSubsets<T>(items: readonly T[], size: number, start = 0): Gen
       for (const rest of enumerateSubsets(items, size - 1, index + 1)) yield [items[index]!, ...rest]
 }
 
-/** What one certain loss does. */
+/** Evaluates the request during one specific failure. */
 function evaluateFailure(context: AssertedRequest, units: readonly FailureUnit[]): AssertionResult {
   const { cluster, projection } = context
   const { failure, unknownUnits } = resolveFailureUnits(projection.topology, projection.network, units)
-  // A tunnel that no traffic uses changes nothing.
+  // The failure of a tunnel that carries no traffic has no effect.
   if (unknownUnits.some(({ kind }) => kind !== 'tunnel'))
     return undecided(describeMissingTopology(cluster, projection, 'node'))
   const outcome = evaluateAvailability(context, failure)
   if (outcome.kind === 'unknown') return undecided(describeMissingFact(context))
   if (outcome.kind === 'served') return passed
-  // Where nodes are missing from the files, what fails with nothing lost says nothing of the loss.
+  // If nodes are missing from the files, a request that already fails with all nodes up proves nothing about this
+  // failure.
   if (!isClusterComplete(cluster) && evaluateAvailability(context, noFailure).kind !== 'served')
     return undecided(describeMissingTopology(cluster, projection, 'node'))
   return createFailedResult(context, { size: units.length, failedUnits: formatUnits(units), reason: outcome.reason })
 }
 
-/** What is not known, and would tell whether a request is served. */
+/** Describes the unknown fact that would decide whether the request succeeds. */
 function describeMissingFact({ projection, replication, request }: AssertedRequest): string {
   const { operation, level, client } = request
   const read = resolveRequest(projection.simulated, replication, { operation, level, datacenter: client })
@@ -314,7 +331,7 @@ function describeMissingFact({ projection, replication, request }: AssertedReque
 
 interface Counterexample {
   readonly size: number
-  /** In words. */
+  /** The failed units, as text. */
   readonly failedUnits: string
   readonly reason: string
 }

@@ -1,4 +1,7 @@
-/** Which requests a promise is about: what it says itself, and the declared workloads where it says nothing. */
+/**
+ * Lists the requests that an assertion covers. Whatever the assertion leaves open is taken from the workloads of the
+ * keyspace.
+ */
 
 import {
   type ConsistencyLevel,
@@ -68,7 +71,10 @@ const locateAnywhere = (datacenters: readonly string[]): ClientLocations => ({
   clientsUnknown: false,
 })
 
-/** Clients that the promise names go on from the failover of the workload that is theirs. */
+/**
+ * Returns the client and failover datacenters. Clients that the assertion names use the failover datacenters of their
+ * workload.
+ */
 function resolveClients(
   { clientDatacenters }: SurvivalAssertion | LocalityAssertion,
   workload: Workload | undefined,
@@ -83,7 +89,7 @@ interface OperationAtLevel {
   readonly level: ConsistencyLevel
 }
 
-/** Which use of a workload tells the level of an operation. */
+/** The kind of workload use that supplies the consistency level of each operation. */
 const useKindByOperation: { readonly [O in Operation]: WorkloadOperation } = {
   read: 'read',
   scan: 'read',
@@ -108,7 +114,7 @@ function listOperations(
   if (!operation)
     return uses.flatMap(use => use.kinds.map(kind => ({ operation: operationByUseKind[kind], level: use.level })))
   const matchingUses = uses.filter(({ kinds }) => kinds.includes(useKindByOperation[operation]))
-  // Conditional updates that nobody declares are usually those of one datacenter.
+  // Lightweight transactions that foretell.yaml does not declare usually stay within one datacenter.
   if (matchingUses.length === 0 && operation === 'lwt' && workload) return [{ operation, level: 'LOCAL_SERIAL' }]
   return matchingUses
     .map(use => ({ operation, level: use.level }))

@@ -1,4 +1,7 @@
-/** What promises name, and what can be said of them: names that exist, units that can be lost, verdicts. */
+/**
+ * The result of an assertion, and the lookups that all kinds of assertions share: the entities that an assertion names,
+ * whether they exist, and which facts are missing.
+ */
 import type { FailureUnit } from '../analysis/network/reachability.ts'
 import { findSystemKeyspace } from '../catalog/cql-replication.ts'
 import { formatList } from '../format/words.ts'
@@ -9,7 +12,7 @@ import type { Span } from '../source/span.ts'
 
 export type AssertionResult =
   | { readonly kind: 'holds' }
-  /** `size`: how many things it takes; 0: it fails as it is. */
+  /** `size` is the number of units in the counterexample. It is 0 if the assertion fails with all nodes up. */
   | {
       readonly kind: 'failed'
       readonly size: number
@@ -18,9 +21,9 @@ export type AssertionResult =
       readonly datacenters: readonly string[]
     }
   | { readonly kind: 'undecidable'; readonly missing: string }
-  /** Nothing known speaks against it, and nothing could prove it. */
+  /** No known fact contradicts the assertion, but it cannot be proven either. */
   | { readonly kind: 'unrefuted'; readonly detail: string }
-  /** It names something that is not in this cluster. */
+  /** The assertion names an entity that is not in this cluster. */
   | { readonly kind: 'elsewhere' }
 
 export const passed: AssertionResult = { kind: 'holds' }
@@ -32,7 +35,7 @@ export interface AssertedEntity {
   readonly span: Span
 }
 
-/** Everything that a promise names. */
+/** Lists every entity that an assertion names. */
 export function listAssertedEntities(assertion: ValidAssertion): readonly AssertedEntity[] {
   const entities: AssertedEntity[] = []
   const add = (
@@ -49,7 +52,10 @@ export function listAssertedEntities(assertion: ValidAssertion): readonly Assert
   return entities
 }
 
-/** Whether a cluster has something of that name; `unknown` where not everything of the kind is known. */
+/**
+ * Checks whether a cluster has an entity with this name. Returns `unknown` if the name is not found and some entities
+ * of the kind may be unknown.
+ */
 export function checkEntityExists(
   cluster: Cluster,
   unit: AssertedEntity['unit'],
@@ -65,7 +71,7 @@ export function checkEntityExists(
   return isClusterComplete(cluster) ? 'no' : 'unknown'
 }
 
-/** Names of one kind of thing, as promises name them. */
+/** Lists the names of all entities of one kind, as they are spelled in assertions. */
 export function listAssertableNames(cluster: Cluster, unit: AssertedEntity['unit']): readonly string[] {
   const datacenters = () => cluster.datacenters.map(({ name }) => name as string)
   const nodes = () => cluster.nodes.map(({ name }) => name as string)
@@ -96,7 +102,7 @@ export function toFailureUnit(unit: AssertedUnit, name: string): FailureUnit {
   return { kind: unit, name }
 }
 
-/** Why counts of nodes and racks are not what they seem. */
+/** Explains why the known counts of nodes and racks may not be the real ones. */
 export function describeMissingTopology(cluster: Cluster, projection: ClusterProjection, unit: AssertedUnit): string {
   const template = cluster.templates[0]
   const [unknown] = projection.unknown.filter(({ fact }) => unit === 'rack' || !fact.startsWith('rack of'))
@@ -105,6 +111,7 @@ export function describeMissingTopology(cluster: Cluster, projection: ClusterPro
   return 'not every node is here'
 }
 
+/** Explains why the token ring is unknown. */
 export function describeMissingTokens({ topology }: ClusterProjection): string {
   const names = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(({ name }) => name)
   if (names.length === 0) return 'the partitioner is not one whose ring is known'

@@ -21,8 +21,9 @@ export class GenerationalCache {
   private dependencies: Entry[] | undefined
 
   /**
-   * `compute` receives the outdated value, if there is one. `isValid` checks inputs that are only discovered during
-   * the computation, such as included files.
+   * Returns the cached value for the key if its inputs are identical, and computes it otherwise. `compute` receives the
+   * outdated value, if there is one. `isValid` checks inputs that are only discovered during the computation, such as
+   * included files.
    */
   getOrCompute<V>(
     key: string,
@@ -46,7 +47,7 @@ export class GenerationalCache {
     this.current = new Map()
   }
 
-  /** An independent cache that starts with the entries of the last completed generation. */
+  /** Returns an independent cache that starts with the entries of the last completed generation. */
   fork(includesKey?: (key: string) => boolean): GenerationalCache {
     const fork = new GenerationalCache()
     fork.previous = includesKey ? new Map([...this.previous].filter(([key]) => includesKey(key))) : this.previous

@@ -1,4 +1,7 @@
-/** The calculations by name, and how typed-in numbers reach them: what cannot be used is said, never filled in. */
+/**
+ * Entry point of the calculator: looks up a calculation by name, validates its JSON input and runs it. Invalid input is
+ * reported, never replaced with a guess.
+ */
 
 import * as z from 'zod/mini'
 import { lazy } from '../cache/memo.ts'
@@ -60,7 +63,7 @@ export function describeCalculations(): readonly CalculationDescription[] {
   })
 }
 
-/** Inputs of all calculations: a table of numbers may serve several. */
+/** The input names of all calculations. Each calculation accepts all of them, so one input file can serve several. */
 const getAllInputNames = lazy(
   () => new Set(Object.values(calculations).flatMap(({ getInputSchema }) => Object.keys(getInputSchema().def.shape))),
 )

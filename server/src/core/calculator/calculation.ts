@@ -1,6 +1,8 @@
 /**
- * What a calculation on typed-in numbers is: named inputs with their forms, bare answers for programs, and the same in
- * steps for people. The arithmetic itself is the analysis room's; defaults are those of the stated release.
+ * Types and input schemas shared by the calculations of `foretell calculate`.
+ *
+ * A calculation takes named inputs from the user, and returns raw values for programs and explanatory steps for people.
+ * The arithmetic is in the analysis module. Defaults are those of the given Cassandra version.
  */
 
 import * as z from 'zod/mini'
@@ -10,10 +12,10 @@ import { allVersionSeries, latestStableSeries, type VersionSeries } from '../cat
 import { knownValue } from '../source/fact.ts'
 import { getDefaultSetting } from '../validation/cassandra-yaml/setting/as-started.ts'
 
-/** A bare answer: null where there is none, or no limit. */
+/** A raw result value. Null means that there is no value or no limit. */
 export type CalculationValue = number | string | boolean | null | { readonly [name: string]: CalculationValue }
 
-/** One line for people: what it is, and the amount with its relation, its limit and its reason. */
+/** One line of explanation for people: a label, and an amount with its precision, limiting factor and reason. */
 export interface CalculationStep {
   readonly label: string
   readonly text: string
@@ -22,17 +24,20 @@ export interface CalculationStep {
 export interface CalculationResult {
   readonly values: { readonly [name: string]: CalculationValue }
   readonly steps: readonly CalculationStep[]
-  /** What was not typed in and taken from the release. */
+  /** Assumptions behind the result, such as the defaults used for omitted settings. */
   readonly assumptions: readonly string[]
 }
 
 export interface Calculation {
-  /** The inputs by name; what belongs to another calculation is passed over. */
+  /** Returns the schema of the named inputs. The schema ignores inputs that belong to another calculation. */
   readonly getInputSchema: () => z.ZodMiniObject
   readonly run: (inputs: unknown) => CalculationResult
 }
 
-/** Ties a calculation to the form of its inputs, which is made when it is needed: most runs calculate nothing. */
+/**
+ * Defines a calculation from its input schema and its function. The schema is built lazily, because most runs of the
+ * program calculate nothing.
+ */
 export function defineCalculation<Shape extends z.core.$ZodLooseShape>(
   createShape: () => Shape,
   run: (inputs: z.output<z.ZodMiniObject<Shape, z.core.$strip>>) => CalculationResult,
@@ -59,7 +64,7 @@ export const versionInput = z._default(
 )
 export const consistencyLevelInput = z.enum(consistencyLevels, `one of ${consistencyLevels.join(', ')}`)
 
-/** Settings that may be typed in, in the units of their names. */
+/** Creates the schema of the Cassandra settings that the user may override. Each key includes its unit. */
 export const createSettingsInput = () =>
   z._default(
     z.strictObject({
@@ -79,7 +84,7 @@ export const createSettingsInput = () =>
     {},
   )
 
-/** Settings as typed in, else as the release has them. */
+/** Falls back to the defaults of a Cassandra version for omitted settings, and records the numeric defaults it used. */
 export class SettingDefaults {
   readonly #line: VersionSeries
   readonly #taken: string[] = []
@@ -88,7 +93,10 @@ export class SettingDefaults {
     this.#line = series
   }
 
-  /** In milliseconds, bytes or bytes a second; 0 where the release has no such setting. `typed` in the same unit. */
+  /**
+   * Returns `override` if given, otherwise the default, or 0 if the version has no such setting. Both are in
+   * milliseconds, bytes or bytes per second.
+   */
   getNumber(override: number | undefined, name: string): number {
     if (override !== undefined) return override
     const value = knownValue(getDefaultSetting(this.#line, name))
@@ -97,12 +105,12 @@ export class SettingDefaults {
     return value
   }
 
-  /** False where the release has no such setting. */
+  /** Returns the default of a boolean setting, or false if the version has no such setting. */
   getBoolean(name: string): boolean {
     return knownValue(getDefaultSetting(this.#line, name)) === true
   }
 
-  /** What was not typed in, in words. */
+  /** Describes the defaults that were used. */
   get assumptions(): readonly string[] {
     const usedDefaults = this.#taken
     return usedDefaults.length === 0 ? [] : [`the defaults of Cassandra ${this.#line}: ${usedDefaults.join(', ')}`]

@@ -1,4 +1,4 @@
-/** Calculations on a whole cluster: load after a loss, answers that are stale, clocks that differ, cycles of repair. */
+/** Cluster-wide calculations: load after a failure, stale reads, clock skew and repair cycles. */
 
 import * as z from 'zod/mini'
 import { createTopology, type RingNode } from '../analysis/ring/cluster-shape.ts'
@@ -34,7 +34,7 @@ import {
 
 const tokenInput = z.string('a decimal token').check(z.refine(isDecimal, 'a decimal token, as text'))
 
-/** No longer than the tokens of any partitioner. */
+/** Checks for a decimal integer of at most 39 digits, which is enough for the tokens of any partitioner. */
 function isDecimal(text: string): boolean {
   const digits = text.startsWith('-') ? text.slice(1) : text
   return digits.length > 0 && digits.length < 40 && [...digits].every(char => char >= '0' && char <= '9')

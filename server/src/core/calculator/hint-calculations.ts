@@ -1,4 +1,4 @@
-/** Calculations on what an outage leaves to be delivered: hints, and logged batches. */
+/** Calculations for writes that are replayed after an outage: hints and logged batches. */
 
 import * as z from 'zod/mini'
 import {
@@ -45,7 +45,7 @@ export const hintsCalculation = defineCalculation(
     const coordinators = sum(writeDatacenters.map(name => Math.max(0, (nodes[name] ?? 0) - (lost[name] ?? 0))))
     const bytes = computeHintBytes(inputs.mutationBytes, gcGraceS)
     const enabled = overrides.hintsEnabled ?? true
-    /** Of all coordinators, for each lost node. */
+    /** For each down node, the bytes of hints per second that all coordinators together store. */
     const hintRates = Object.entries(lost).flatMap(([name, count]) => {
       const nodeCount = nodes[name] ?? 0
       const share = nodeCount > 0 ? Math.min(inputs.replication[name] ?? 0, nodeCount) / nodeCount : 0

@@ -1,6 +1,6 @@
 /**
- * Calculations on single requests: their floor, whether a timeout covers it, detours, and the time until a loss is
- * noticed.
+ * Calculations for single requests: minimum latency, whether that latency fits in a timeout, round trips over a detour,
+ * and the time to detect a failure.
  */
 import * as z from 'zod/mini'
 import {
@@ -68,7 +68,10 @@ function toDistances({ replication, links, intraMs, down, tokenAware }: RequestI
   }
 }
 
-/** A read at a serial level is a serial read, whatever it is called. */
+/**
+ * Builds the request from the inputs. A read at SERIAL or LOCAL_SERIAL is a serial read, even if the operation is
+ * `read`.
+ */
 function toTimedRequest({ operation, level, serial, paxos, clientDatacenter }: RequestInputs): TimedRequest {
   const serialLevel = level === 'SERIAL' || level === 'LOCAL_SERIAL' ? level : undefined
   return {

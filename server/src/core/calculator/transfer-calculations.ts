@@ -1,4 +1,7 @@
-/** Calculations on bytes that move: over links and tunnels, to a node that joins, and to those that take over. */
+/**
+ * Calculations for data transfer: traffic over links and tunnels, streaming to a joining node, and the data that the
+ * remaining nodes take over after a removal.
+ */
 import * as z from 'zod/mini'
 import { getTunnelOverhead } from '../analysis/network/tunnel-mtu.ts'
 import {

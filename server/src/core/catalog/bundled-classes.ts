@@ -1,23 +1,31 @@
 /**
- * Settings of cassandra.yaml that name a class, and which of Cassandra's own classes each of them takes: the start asks
- * which names it can make, an editor which to offer. Which classes a release brings along is in its catalogue, by role.
+ * The cassandra.yaml settings that name a class, and the bundled classes that each setting accepts.
+ *
+ * Startup validation uses them to decide which class names can be instantiated, and the editor uses them for
+ * completion. The catalog of each version lists its bundled classes by role.
  */
 import { isSince } from './release.ts'
 import type { VersionSeries } from './releases/release-lines.ts'
 import { getSettingsCatalog } from './settings-catalogue.ts'
 
 export interface ClassSetting {
-  /** The Java type that the class must be of: the catalogue lists bundled classes by it. */
+  /** The Java type that the class must implement. The catalog lists bundled classes under this name. */
   readonly role: string
-  /** Where Cassandra looks for a name without a package. */
+  /** The package in which Cassandra looks up an unqualified class name. */
   readonly package: string
-  /** Releases before this one do not find a name without its package. */
+  /** The first version series that resolves an unqualified class name. */
   readonly simpleNameSince?: VersionSeries
-  /** The files that Cassandra ships write the package, or a release needs it: so it is offered. */
+  /** Completion suggests the qualified name, because the default files use it or some version requires it. */
   readonly suggestQualified?: true
-  /** Bundled, yet the start cannot make them: they are abstract, or need arguments that only code has. */
+  /**
+   * Bundled classes that cannot be instantiated at startup: they are abstract, or need arguments that only code can
+   * supply.
+   */
   readonly uninstantiable?: readonly string[]
-  /** The start makes them, but they serve system tables: no cluster can use them, so they are not offered. */
+  /**
+   * Classes that can be instantiated but are meant for system tables. No cluster can use them, so completion omits
+   * them.
+   */
   readonly internal?: readonly string[]
 }
 
@@ -78,28 +86,31 @@ const classSettings: { readonly [setting: string]: ClassSetting } = {
   },
 }
 
-/** Settings whose few classes no role tells from others, as they are written. */
+/** The classes of settings that have no distinct role in the catalog, spelled as in cassandra.yaml. */
 const fixedClasses: { readonly [setting: string]: readonly string[] } = {
   key_provider: ['org.apache.cassandra.security.JKSKeyProvider'],
   logger: ['BinAuditLogger', 'FileAuditLogger', 'NoOpAuditLogger'],
 }
 
-/** Undefined for a setting that names no class of a role. */
+/** Returns the class requirements of a setting, or undefined if the setting does not name a class with a role. */
 export function findClassSetting(setting: string): ClassSetting | undefined {
   return Object.hasOwn(classSettings, setting) ? classSettings[setting] : undefined
 }
 
-/** Simple names of the bundled classes that the start of a release makes for a setting. */
+/** Returns the simple names of the bundled classes that a version series can instantiate for a setting. */
 export function listBundledClasses(series: VersionSeries, { role, uninstantiable }: ClassSetting): readonly string[] {
   return (getSettingsCatalog(series).bundled[role] ?? []).filter(name => !uninstantiable?.includes(name))
 }
 
-/** Whether a release finds a class by its simple name alone. */
+/** Returns whether a version series resolves a class by its simple name. */
 export function acceptsSimpleClassName(series: VersionSeries, { simpleNameSince }: ClassSetting): boolean {
   return simpleNameSince === undefined || isSince(series, simpleNameSince)
 }
 
-/** Names that an operator may choose from, as they are written; none for a setting that names no class. */
+/**
+ * Returns the class names to suggest for a setting, spelled as in cassandra.yaml. Empty if the setting does not name a
+ * class.
+ */
 export function listSuggestedClasses(series: VersionSeries, setting: string): readonly string[] {
   if (Object.hasOwn(fixedClasses, setting)) return fixedClasses[setting]!
   const classSetting = findClassSetting(setting)

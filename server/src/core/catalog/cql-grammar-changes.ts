@@ -1,45 +1,46 @@
-/** What the CQL grammar of keyspace and table statements gained or lost, with the first release line that has it. */
+/** Changes to the CQL grammar of keyspace and table statements, each with the version series that introduced it. */
 import { isSince } from './release.ts'
 import type { VersionSeries } from './releases/release-lines.ts'
 
-/** Constructs that came; a release before the one named refuses them. */
+/** Added constructs. Versions before the given series reject them. */
 const addedIn = {
   /** `ALTER KEYSPACE IF EXISTS`, `ALTER TABLE IF EXISTS`, `ADD IF NOT EXISTS`, `DROP IF EXISTS`, `RENAME IF EXISTS`. */
   'alter-if-exists': '4.1',
   'vector-type': '5.0',
   'masked-column': '5.0',
   'check-constraint': '6.0',
-  /** `NOT NULL` behind a column's type, in CREATE TABLE alone. */
+  /** `NOT NULL` after a column's type, in CREATE TABLE only. */
   'not-null-column': '6.0',
   'create-table-like': '6.0',
-  /** `""` where ALTER TABLE … ALTER names a column. */
+  /** `""` as the column name in ALTER TABLE … ALTER. */
   'altering-the-empty-column': '4.0',
-  /** The parser itself refuses a column, an order or a primary key that is given twice. */
+  /** The parser itself rejects a duplicate column, ordering or primary key. */
   'refuses-repeated-columns': '4.0',
   /** Terms with arithmetic and casts. */
   'term-arithmetic': '4.0',
 } as const satisfies Record<string, VersionSeries>
 
-/** Constructs that went; the release named and later ones refuse them. */
+/** Removed constructs. The given series and later ones reject them. */
 const removedIn = {
-  /** `CREATE SCHEMA` for `CREATE KEYSPACE`. */
+  /** `CREATE SCHEMA` as a synonym for `CREATE KEYSPACE`. */
   'schema-for-keyspace': '4.0',
 } as const satisfies Record<string, VersionSeries>
 
-/** Constraints of CHECK: those that are compared with a value, and those that stand alone. */
+/** CHECK constraints that are compared with a value. */
 export const comparisonConstraints: ReadonlySet<string> = new Set(['length', 'octet_length', 'regexp'])
+/** CHECK constraints that take no comparison. */
 export const unaryConstraints: ReadonlySet<string> = new Set(['json', 'not_null'])
 
 export type CqlConstruct = keyof typeof addedIn | keyof typeof removedIn
 
-/** Whether the grammar of a release line has a construct. */
+/** Returns whether the grammar of a version series includes a construct. */
 export function hasCqlConstruct(construct: CqlConstruct, series: VersionSeries): boolean {
   return construct in addedIn
     ? isSince(series, addedIn[construct as keyof typeof addedIn])
     : !isSince(series, removedIn[construct as keyof typeof removedIn])
 }
 
-/** Words behind CREATE, ALTER and DROP, those of ScyllaDB and DataStax Enterprise among them. */
+/** The words that can follow CREATE, ALTER and DROP, including those of ScyllaDB and DataStax Enterprise. */
 export const ddlObjectKeywords: ReadonlySet<string> = new Set(
   'table keyspace index type role user function aggregate trigger materialized custom columnfamily schema identity generated or search service service_level rls'.split(
     ' ',

@@ -1,9 +1,11 @@
 /**
- * What strategies, properties of keyspaces and options of tables are for, in our own words; by hand, after Apache
- * Cassandra's documentation (Data definition, Dynamo) and the classes TableParams and KeyspaceParams.
+ * Descriptions of replication strategies, keyspace properties and table options.
+ *
+ * The wording is original to this project. It is based on the Apache Cassandra documentation (Data definition, Dynamo)
+ * and the classes TableParams and KeyspaceParams.
  */
 
-/** By name as CQL writes it; a strategy by its class. */
+/** Keyed by the name used in CQL, or by class name for a strategy. */
 const descriptions: Readonly<Record<string, string>> = {
   NetworkTopologyStrategy:
     'A number of copies for each datacenter, on nodes of different racks where there are enough racks.',

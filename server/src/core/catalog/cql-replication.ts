@@ -1,5 +1,6 @@
 /**
- * What each release knows of replication: strategy classes, options, properties of keyspaces, names, default factors.
+ * Replication facts for each Cassandra version: strategy classes, options, keyspace properties, names and default
+ * replication factors.
  */
 
 import { isSince } from './release.ts'
@@ -7,7 +8,7 @@ import type { VersionSeries } from './releases/release-lines.ts'
 
 export const locatorPackage = 'org.apache.cassandra.locator.'
 
-/** How a strategy class fares in CREATE and ALTER KEYSPACE. */
+/** The status of a replication strategy class in CREATE KEYSPACE and ALTER KEYSPACE. */
 export type StrategyStatus =
   | 'usable'
   | 'internal'
@@ -19,7 +20,7 @@ export type StrategyStatus =
 
 interface StrategyHistory {
   readonly status: StrategyStatus
-  /** The fate before and from a line, where it changed. */
+  /** Later statuses, each with the version series from which it applies. */
   readonly changes?: readonly (readonly [VersionSeries, StrategyStatus])[]
 }
 
@@ -31,15 +32,18 @@ const strategies: Readonly<Record<string, StrategyHistory>> = {
   MetaStrategy: { status: 'not-found', changes: [['6.0', 'cluster-metadata']] },
 }
 
-/** The class of that package without its name; undefined for a class of another package, of which nothing is known. */
+/**
+ * Strips Cassandra's locator package from a class name. Returns undefined for a class in another package, about which
+ * nothing is known.
+ */
 export function getSimpleStrategyName(className: string): string | undefined {
   if (!className.includes('.')) return className
   return className.startsWith(locatorPackage) ? className.slice(locatorPackage.length) : undefined
 }
 
 /**
- * How a class (short or full name, exact case) fares in a release; `unknown` for classes of other packages than
- * Cassandra's and Java's.
+ * Returns the status of a strategy class (simple or qualified name, case-sensitive) in a version series. The status is
+ * `unknown` for classes outside the packages of Cassandra and Java.
  */
 export function getStrategyStatus(className: string, series: VersionSeries): StrategyStatus | 'unknown' {
   const name = getSimpleStrategyName(className)
@@ -51,7 +55,7 @@ export function getStrategyStatus(className: string, series: VersionSeries): Str
   return status
 }
 
-/** Class names that can be written, for completion and for "did you mean". */
+/** The strategies that users can choose, for completion and "did you mean" suggestions. */
 export const usableStrategies = ['NetworkTopologyStrategy', 'SimpleStrategy'] as const
 
 const keyspaceProperties: readonly (readonly [VersionSeries, string])[] = [
@@ -60,26 +64,26 @@ const keyspaceProperties: readonly (readonly [VersionSeries, string])[] = [
   ['6.0', 'fast_path'],
 ]
 
-/** The properties that CREATE and ALTER KEYSPACE take. */
+/** Returns the properties that CREATE KEYSPACE and ALTER KEYSPACE accept. */
 export function listKeyspaceProperties(series: VersionSeries): readonly string[] {
   return keyspaceProperties.filter(([since]) => isSince(series, since)).map(([, name]) => name)
 }
 
-/** Behaviours of replication that changed, with the first line that has them. */
+/** Changes in replication behavior, each with the version series that introduced it. */
 const behaviorSince = {
-  /** `total/transient`. */
+  /** Transient replication, written as `total/transient`. */
   'transient-factor': '4.0',
   /** `replication_factor` in NetworkTopologyStrategy expands to the datacenters known when the statement runs. */
   'expands-replication-factor': '4.0',
-  /** Entries of 0 are dropped; before, they stay and EACH_QUORUM counts them. */
+  /** Entries with RF 0 are dropped. Earlier versions keep them, and EACH_QUORUM counts them. */
   'drops-zero-factors': '4.0',
   'refuses-unknown-datacenter': '4.0',
-  /** A missing factor becomes `default_keyspace_rf`. */
+  /** A missing replication factor defaults to `default_keyspace_rf`. */
   'default-keyspace-factor': '4.1',
   'system-auth-names-every-datacenter': '4.1',
   'refuses-bad-durable-writes': '4.0',
   'warns-of-full-repair': '4.0',
-  /** NetworkTopologyStrategy without a datacenter is refused where nothing expands. */
+  /** NetworkTopologyStrategy without a datacenter is rejected, unless a replication factor is expanded. */
   'refuses-no-datacenter': '4.0',
   'minimum-factor-guardrail': '4.1',
   'maximum-factor-guardrail': '5.0',
@@ -91,10 +95,13 @@ export function hasReplicationBehavior(behavior: keyof typeof behaviorSince, ser
 }
 
 export interface SystemKeyspace {
-  /** `fixed`: no statement changes it. `replicated`: ALTER may. `virtual`: answers queries, holds nothing. */
+  /**
+   * `fixed`: no statement can change the keyspace. `replicated`: ALTER can change it. `virtual`: it can be queried but
+   * stores no data.
+   */
   readonly kind: 'fixed' | 'replicated' | 'virtual'
   readonly since: VersionSeries
-  /** SimpleStrategy's factor at first start; 4.1+: at least `default_keyspace_rf`. */
+  /** The SimpleStrategy replication factor at first startup. Since 4.1 it is at least `default_keyspace_rf`. */
   readonly defaultRf?: number
 }
 
@@ -110,7 +117,7 @@ export const systemKeyspaces: Readonly<Record<string, SystemKeyspace>> = {
   system_cluster_metadata: { kind: 'replicated', since: '6.0' },
 }
 
-/** Those whose copies an operator gives to every datacenter. */
+/** The system keyspaces that operators replicate to every datacenter. */
 export const replicatedSystemKeyspaces: readonly string[] = Object.entries(systemKeyspaces).flatMap(
   ([name, { defaultRf }]) => (defaultRf === undefined ? [] : [name]),
 )
@@ -120,14 +127,14 @@ export function findSystemKeyspace(name: string, series: VersionSeries): SystemK
   return keyspace && isSince(series, keyspace.since) ? keyspace : undefined
 }
 
-/** Longest name of a keyspace, in every line. */
+/** The maximum length of a keyspace name, in every version. */
 export const maxKeyspaceNameLength = 48
-/** Longest factor: Java's int. */
+/** The maximum replication factor, which is the largest Java int. */
 export const maxReplicationFactor = 2_147_483_647
 
-/** `durable_writes` texts, compared without case. */
+/** The accepted values of `durable_writes`, compared case-insensitively. */
 export const cqlTrueValues: ReadonlySet<string> = new Set(['true', '1', 'yes'])
 export const cqlFalseValues: ReadonlySet<string> = new Set(['false', '0', 'no'])
 
-/** Seconds; gc_grace_seconds where a table does not say. */
+/** The gc_grace_seconds of a table that does not set it. */
 export const defaultGcGraceSeconds = 864_000

@@ -1,35 +1,37 @@
 /**
- * Options inside of the maps that tables take: compaction by strategy, compression by compressor, caching and
- * auto_repair. Which release takes which, and which values, as the validators in its jars have them.
+ * The sub-options of map-valued table options: compaction (by strategy), compression (by compressor), caching and
+ * auto_repair.
+ *
+ * Records which options and values each version accepts, according to the validators in its jars.
  */
 import { isBefore, isSince } from './release.ts'
 import type { VersionSeries } from './releases/release-lines.ts'
 
-/** How a value is read; every value is a text to the validators. */
+/** The type of an option's value. Cassandra's validators receive every value as a string. */
 export type MapOptionType =
   | {
       readonly kind: 'integer'
       readonly min: number
       readonly max?: number
-      /** Takes 64 bits. */
+      /** Accepts 64-bit values. */
       readonly long?: true
-      /** Digits alone, without a sign. */
+      /** Accepts digits only, without a sign. */
       readonly unsigned?: true
-      /** Words that are taken, too, in any case. */
+      /** Keywords that are also accepted, case-insensitively. */
       readonly words?: readonly string[]
     }
   | { readonly kind: 'power-of-two'; readonly max: number }
-  /** Infinite where no bound is given. */
+  /** A missing bound is infinite. */
   | { readonly kind: 'number'; readonly min?: number; readonly max?: number }
   | { readonly kind: 'boolean' }
   | { readonly kind: 'words'; readonly words: readonly string[]; readonly ignoreCase?: true }
-  /** Bytes with a unit: `1GiB`. */
+  /** A size in bytes with a unit, such as `1GiB`. */
   | { readonly kind: 'size'; readonly min: number }
-  /** 0 to 1, or per cent. */
+  /** A fraction from 0 to 1, or a percentage. */
   | { readonly kind: 'share' }
-  /** `T4`, `L10`, `N`, numbers, or several with commas. */
+  /** `T4`, `L10`, `N`, a number, or a comma-separated list of them. */
   | { readonly kind: 'scaling' }
-  /** A setting's type (catalog/quantity.ts). */
+  /** A duration or size, parsed like a setting of the given type (see catalog/quantity.ts). */
   | { readonly kind: 'quantity'; readonly type: string }
   | { readonly kind: 'compress-ratio' }
   /** `dc1,dc2`, or each with a weight: `dc1:0,dc2:1`. */
@@ -39,7 +41,7 @@ export type MapOptionType =
 interface MapOption {
   readonly value: MapOptionType
   readonly since?: VersionSeries
-  /** The first line without it. */
+  /** The first version series that no longer has the option. */
   readonly until?: VersionSeries
 }
 
@@ -119,7 +121,7 @@ const strategies: Readonly<Record<string, MapOptions>> = {
 
 type OptionsBySeries = (series: VersionSeries) => ReadonlyMap<string, MapOptionType>
 
-/** What each release has of a table of options. */
+/** Returns a memoized function that selects the options available in a version series. */
 function indexBySeries(options: MapOptions): OptionsBySeries {
   const isAvailable = ({ since, until }: MapOption, series: VersionSeries) =>
     (!since || isSince(series, since)) && (!until || isBefore(series, until))
@@ -141,21 +143,22 @@ const optionsByStrategy = new Map(
   ]),
 )
 
-/** Options of a strategy of Cassandra's without its package, `class` left out. */
+/** Returns the options, except `class`, of a bundled compaction strategy given by its simple name. */
 export function getCompactionOptions(strategy: string, series: VersionSeries): ReadonlyMap<string, MapOptionType> {
   return optionsByStrategy.get(strategy)!(series)
 }
 
-/** What stands where one of the pair is not written. */
+/** The defaults that apply when only one option of a pair is set. */
 export const sizeTieredDefaults = { bucketLow: 0.5, bucketHigh: 1.5, minThreshold: 4, maxThreshold: 32 } as const
 
-/** A level may hold no more bytes than a long; refused since that line. */
+/** The first version series that rejects options under which the size of a level in bytes overflows a Java long. */
 export const levelSizeCheckSince: VersionSeries = '5.0'
+/** The exponent applied to `fanout_size` to compute the size of the highest level. */
 export const maxCompactionLevel = 8
-/** Of `sstable_size_in_mb` where it is not written, as the bound of levels counts it. */
+/** Returns the default of `sstable_size_in_mb` that the level size check assumes. */
 export const getLevelCheckSstableSize = (series: VersionSeries): number => (isSince(series, '6.0') ? 160 : 1)
 
-/** Of `target_sstable_size` where it is not written. `min_sstable_size` must be smaller than 70 % of it. */
+/** The default of `target_sstable_size`. `min_sstable_size` must be less than 70% of the target size. */
 export const defaultTargetSstableBytes = 1_073_741_824
 
 export const compressorPackage = 'org.apache.cassandra.io.compress.'
@@ -207,20 +210,20 @@ const optionsByCompressor = new Map(
   ]),
 )
 
-/** Options of a compressor of Cassandra's without its package, `class` left out. */
+/** Returns the options, except `class`, of a bundled compressor given by its simple name. */
 export function getCompressionOptions(compressor: string, series: VersionSeries): ReadonlyMap<string, MapOptionType> {
   return optionsByCompressor.get(compressor)!(series)
 }
 
 export const getCommonCompressionOptions = indexBySeries(commonCompressionOptions)
 
-/** Old names inside of a compression map, and the newer ones beside which they may not stand. */
+/** Legacy names in a compression map, each paired with the newer name that it cannot be combined with. */
 export const legacyCompressionNames = [
   ['chunk_length_kb', 'chunk_length_in_kb'],
   ['sstable_compression', 'class'],
 ] as const
 
-/** Chunks are as long where `chunk_length_in_kb` is not written, from 4.0 on. */
+/** The default of `chunk_length_in_kb` since 4.0. */
 export const defaultChunkLengthKb = 16
 
 export const getCachingOptions = indexBySeries({
@@ -241,10 +244,13 @@ export const getFastPathOptions = indexBySeries({
   size: intAtLeast(1),
 })
 
-/** Kinds of fast path that take no other option, and look at none. */
+/** The fast path kinds that take no further options and do not check any. */
 export const optionlessFastPaths: ReadonlySet<string> = new Set(['simple', 'inherit_keyspace', 'up'])
 
-/** Options of a map that a table takes; undefined where they depend on a class that is not Cassandra's own. */
+/**
+ * Returns the sub-options of a map-valued table option, or undefined if they depend on a class that is not bundled with
+ * Cassandra.
+ */
 export function findTableMapOptions(
   option: string,
   className: string | undefined,

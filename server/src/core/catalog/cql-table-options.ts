@@ -1,12 +1,15 @@
-/** Options of tables: which release takes which, and which values, as the servers answered. */
+/** CQL table options and the values that each version accepts, as observed on real servers. */
 
 import { isSince } from './release.ts'
 import type { VersionSeries } from './releases/release-lines.ts'
 
-/** How a value is read. `any`: not judged here. */
+/** The type of an option's value. Values of kind `any` are not validated here. */
 export type TableOptionType =
   | { readonly kind: 'integer'; readonly min?: number; readonly max?: number }
-  /** `above`: not that number itself. `unset`: also taken, and stands for the default, since a line. */
+  /**
+   * `exclusiveMin`: the minimum itself is rejected. `unset`: an extra value that means "use the default", and the first
+   * version series that accepts it.
+   */
   | {
       readonly kind: 'number'
       readonly min: number
@@ -17,7 +20,7 @@ export type TableOptionType =
   | { readonly kind: 'boolean' }
   | { readonly kind: 'text' }
   | { readonly kind: 'map' }
-  /** `unjudged`: what only the server can tell. */
+  /** `unchecked` matches values that only the server can validate. */
   | { readonly kind: 'words'; readonly words: readonly string[]; readonly unchecked?: RegExp }
   | { readonly kind: 'words-or-map'; readonly words: readonly string[] }
   | { readonly kind: 'speculation' }
@@ -26,20 +29,20 @@ export type TableOptionType =
 
 export interface TableOption {
   readonly since: VersionSeries
-  /** The first line without it. */
+  /** The first version series that no longer has the option. */
   readonly until?: VersionSeries
   readonly value: TableOptionType
-  /** What stands in its place, for the remedy. */
+  /** The option that replaces this one, for the suggested fix. */
   readonly successor?: string
-  /** 3.11 warns of it when it is not 0. */
+  /** Cassandra 3.11 warns when the option is not 0. */
   readonly deprecated?: true
 }
 
-/** The smallest chance that Cassandra's tables of Bloom filters hold; it is refused itself. */
+/** The smallest false positive chance in Cassandra's Bloom filter tables. This value itself is rejected. */
 const minFalsePositiveChance = 0.000_067_1
-/** What stands where a statement gives one of the two intervals alone. */
+/** The defaults that apply when a statement sets only one of `min_index_interval` and `max_index_interval`. */
 export const defaultIndexIntervals = { min: 128, max: 2048 } as const
-/** Modes of Accord for tests need a property of Java. */
+/** Accord's test modes, which require a Java system property. */
 const testModePattern = /^test_(?:unsafe|unsafe_writes|interop_read)$/i
 
 /** 20 years, in seconds. */
@@ -100,13 +103,13 @@ export function findTableOption(name: string): TableOption | undefined {
   return Object.hasOwn(tableOptions, name) ? tableOptions[name] : undefined
 }
 
-/** Whether a release takes an option of that name. */
+/** Returns whether a version series accepts a table option. */
 export function acceptsTableOption(name: string, series: VersionSeries): boolean {
   const option = findTableOption(name)
   return option !== undefined && isSince(series, option.since) && !(option.until && isSince(series, option.until))
 }
 
-/** Names that a release takes, for completion. */
+/** Returns the table options to suggest in completion for a version series. */
 export function listTableOptionNames(series: VersionSeries): readonly string[] {
   return Object.keys(tableOptions).filter(
     name => acceptsTableOption(name, series) && !['id', 'extensions', 'pending_drop'].includes(name),
@@ -128,18 +131,16 @@ export function listCompactionStrategies(series: VersionSeries): readonly string
     .map(([name]) => name)
 }
 
-/** Table names longer than 48 characters are refused before this line. */
+/** Versions before this series reject table names longer than 48 characters. */
 export const longTableNamesSince: VersionSeries = '4.0'
 
-/**
- * Options and classes that only ScyllaDB or DataStax Enterprise have: a schema with one of them is not for Cassandra.
- */
+/** Table options that only ScyllaDB or DataStax Enterprise have. A schema that uses one is not meant for Cassandra. */
 export const nonCassandraTableOptions: ReadonlySet<string> = new Set(
   'tombstone_gc in_memory paxos_grace_seconds per_partition_rate_limit synchronous_updates nodesync vertex_label edge_label'.split(
     ' ',
   ),
 )
-/** Of compaction and compression, without their packages. */
+/** The simple names of compaction and compression classes that only ScyllaDB or DataStax Enterprise have. */
 export const nonCassandraTableClasses: ReadonlySet<string> = new Set([
   'IncrementalCompactionStrategy',
   'InMemoryCompactionStrategy',

@@ -1,15 +1,19 @@
 /**
- * The words of CQL as each release's grammar has them, asked word by word of the parsers in the releases' jars (`npm
- * run conformance:cql`).
+ * The CQL keywords of each Cassandra version. Each word is tested against the parser in that version's jars (`npm run
+ * conformance:cql`).
  */
 
 import { isSince } from './release.ts'
 import { allVersionSeries, type VersionSeries } from './releases/release-lines.ts'
 
 /**
- * What a bare word is to a release's grammar. `identifier`: no keyword, an ordinary name. `unreserved`: a keyword that
- * may be a name. `unreserved-no-type`: may be a name, but not of a user type. `reserved`: never a name. `constant`:
- * true, false, NaN, Infinity.
+ * The class of an unquoted word in a version's grammar.
+ *
+ * - `identifier`: not a keyword.
+ * - `unreserved`: a keyword that can be used as a name.
+ * - `unreserved-no-type`: a keyword that can be used as a name, except for a user-defined type.
+ * - `reserved`: a keyword that can never be used as a name.
+ * - `constant`: true, false, NaN or Infinity.
  */
 export type CqlWordClass = 'identifier' | 'unreserved' | 'unreserved-no-type' | 'native-type' | 'reserved' | 'constant'
 
@@ -23,7 +27,7 @@ const unreserved =
   'aggregate all as called clustering compact contains custom exists filtering finalfunc frozen function functions group initcond input key keys keyspaces language like list login map nologin nosuperuser options partition password per permission permissions returns role roles sfunc static storage stype superuser trigger tuple type user users values'
 const unreservedNoType = 'cast count distinct json ttl writetime'
 
-/** Keywords that came later; before, they are ordinary identifiers. */
+/** Keywords added in later versions. Earlier versions treat them as ordinary identifiers. */
 const laterUnreserved: readonly (readonly [VersionSeries, string])[] = [
   [
     '4.0',
@@ -56,7 +60,7 @@ function buildKeywordMap(series: VersionSeries): ReadonlyMap<string, CqlWordClas
 
 const keywordCache = new Map<VersionSeries, ReadonlyMap<string, CqlWordClass>>()
 
-/** Every keyword of a release's grammar, lower case. */
+/** Returns all keywords of a version series, in lowercase, with their classes. */
 export function getCqlKeywords(series: VersionSeries): ReadonlyMap<string, CqlWordClass> {
   let classes = keywordCache.get(series)
   if (!classes) {
@@ -66,25 +70,28 @@ export function getCqlKeywords(series: VersionSeries): ReadonlyMap<string, CqlWo
   return classes
 }
 
-/** What a bare word, in lower case, is to the grammar of a release. */
+/** Classifies an unquoted lowercase word for a version series. */
 export function classifyCqlWord(word: string, series: VersionSeries): CqlWordClass {
   return getCqlKeywords(series).get(word) ?? 'identifier'
 }
 
-/** Whether a bare word can stand where a keyspace, table or column is named. */
+/** Returns whether an unquoted word can be used as a keyspace, table or column name. */
 export function canBeCqlIdentifier(word: string, series: VersionSeries): boolean {
   const wordClass = classifyCqlWord(word, series)
   return wordClass !== 'reserved' && wordClass !== 'constant'
 }
 
-/** A name as every release reads it: in quotes where one would read another name without them, or none. */
+/**
+ * Formats a name as a CQL identifier, quoting it if any version would reject it or read a different name without
+ * quotes.
+ */
 export function formatCqlIdentifier(name: string): string {
   const canBeUnquoted =
     /^[a-z][a-z0-9_]*$/.test(name) && allVersionSeries.every(series => canBeCqlIdentifier(name, series))
   return canBeUnquoted ? name : `"${name.replaceAll('"', '""')}"`
 }
 
-/** Bare words, compared as written, that no release takes as the name of a user type. */
+/** Unquoted words that no version accepts as the name of a user-defined type. The comparison is case-sensitive. */
 export const reservedTypeNames: ReadonlySet<string> = new Set([
   'byte',
   'complex',

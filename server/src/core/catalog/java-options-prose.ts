@@ -1,10 +1,11 @@
 /**
- * What options of Java and variables of cassandra-env.sh are for, in our own words; by hand. Flags after the
- * declarations in HotSpot's globals.hpp, gc_globals.hpp and g1_globals.hpp; variables after cassandra-env.sh itself,
- * which does the same in every release.
+ * Descriptions of JVM options and cassandra-env.sh variables.
+ *
+ * The wording is original to this project. Flags are based on the declarations in HotSpot's globals.hpp, gc_globals.hpp
+ * and g1_globals.hpp. Variables are based on cassandra-env.sh, which treats them the same way in every version.
  */
 
-/** `-XX` flags by name. */
+/** Descriptions of `-XX` flags, by name. */
 export const javaFlagDescriptions: { readonly [name: string]: string } = {
   UseG1GC: 'Collects garbage with G1.',
   UseConcMarkSweepGC: 'Collects the old generation with CMS, beside the running program.',
@@ -25,7 +26,7 @@ export const javaFlagDescriptions: { readonly [name: string]: string } = {
   MaxDirectMemorySize: 'Most memory for direct buffers of NIO, outside of the heap.',
 }
 
-/** Sizes that are written without `=`. */
+/** Descriptions of the size options, which take their value without `=`. */
 export const javaSizeDescriptions: { readonly [option: string]: string } = {
   '-Xms': 'Size of the heap at the start. cassandra-env.sh wants it together with -Xmx.',
   '-Xmx': 'Greatest size of the heap. cassandra-env.sh wants it together with -Xms.',

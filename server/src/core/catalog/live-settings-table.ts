@@ -1,6 +1,6 @@
 /**
  * Settings that a running node can be given, and how. Made from the sources of each release by
- * `UPDATE=1 npm run conformance:live-settings`. Do not edit: corrections go into taking-effect-table.ts.
+ * `UPDATE=1 npm run conformance:live-settings`. Do not edit: corrections go into setting-activation-table.ts.
  */
 import type { ActivationTable } from './taking-effect-table.ts'
 

@@ -1,11 +1,13 @@
 /**
- * What the options inside of blocks are for, in our own words: by class of options, by the class that reads parameters,
- * and by path. Written by hand; source: the class itself, as named in the key, in Apache Cassandra's code.
+ * Descriptions of the options nested inside cassandra.yaml settings, keyed by options class, by the class that reads
+ * the parameters, or by path.
+ *
+ * The wording is original to this project. The source of each entry is the Apache Cassandra class that its key names.
  */
 
 type Descriptions = { readonly [key: string]: string }
 
-/** By class of options; a nested class takes its outer class's words too. */
+/** Keyed by options class. A nested class also uses the descriptions of its outer class. */
 const optionDescriptions: { readonly [className: string]: Descriptions } = {
   ParameterizedClass: {
     class_name: 'The class, by its name; bundled ones mostly without their package.',
@@ -58,7 +60,7 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
     excluded_users: 'Not these users.',
   },
   FullQueryLoggerOptions: { log_dir: 'The folder of the log; it is emptied when logging starts.' },
-  /** Both logs write through the same code. */
+  /** The audit log and the full query log share this implementation. */
   BinLogOptions: {
     roll_cycle: 'How often a new file begins.',
     block: 'When the disk is too slow: requests wait (true), or entries are dropped.',
@@ -159,7 +161,7 @@ const baseClasses: { readonly [className: string]: readonly string[] } = {
   RepairRetrySpec: ['RetrySpec'],
 }
 
-/** By the class that reads the parameters. */
+/** Keyed by the class that reads the parameters. */
 const parameterDescriptions: { readonly [className: string]: Descriptions } = {
   SimpleSeedProvider: {
     seeds:
@@ -220,7 +222,7 @@ const parameterDescriptions: { readonly [className: string]: Descriptions } = {
   },
 }
 
-/** Free keys, by path from the top; `*` is any key. */
+/** Descriptions of free-form keys, by path from the top level. `*` matches any key. */
 const pathDescriptions: Descriptions = {
   'startup_checks.check_filesystem_ownership':
     'A file with a token in each data folder must show that the volume is the right one.',
@@ -246,7 +248,7 @@ function getOwn<T>(table: { readonly [name: string]: T }, name: string): T | und
   return Object.hasOwn(table, name) ? table[name] : undefined
 }
 
-/** What is written of an option of a class of options. */
+/** Returns the description of an option in an options class. */
 export function findOptionDescription(className: string, key: string): string | undefined {
   const outerClass = className.split('.')[0]!
   for (const name of [className, outerClass, ...(getOwn(baseClasses, className) ?? [])]) {
@@ -256,17 +258,17 @@ export function findOptionDescription(className: string, key: string): string | 
   return undefined
 }
 
-/** What is written of a parameter that a class reads, by the class's simple name. */
+/** Returns the description of a parameter, given the simple name of the class that reads it. */
 export function findParameterDescription(className: string, key: string): string | undefined {
   return getOwn(getOwn(parameterDescriptions, className) ?? {}, key)
 }
 
-/** Parameters that a class reads, as far as they are written of. */
+/** Returns the documented parameters of a class. */
 export function listClassParameters(className: string): readonly string[] {
   return Object.keys(getOwn(parameterDescriptions, className) ?? {})
 }
 
-/** What is written of a free key. */
+/** Returns the description of a free-form key. */
 export function findPathDescription(path: readonly string[]): string | undefined {
   const withWildcard = (index: number) => path.map((key, i) => (i === index ? '*' : key)).join('.')
   for (const pattern of [path.join('.'), ...path.map((_, i) => withWildcard(i)).slice(1)]) {
@@ -276,7 +278,7 @@ export function findPathDescription(path: readonly string[]): string | undefined
   return undefined
 }
 
-/** Keys that may stand below a path of free keys, as far as they are written of. */
+/** Returns the documented free-form keys directly below a path. */
 export function listFreeFormKeys(path: readonly string[]): readonly string[] {
   return Object.keys(pathDescriptions).flatMap(pattern => {
     const parts = pattern.split('.')

@@ -1,6 +1,7 @@
 /**
- * Durations, sizes and rates with their unit, as Cassandra 4.1 and later read them: units, their case, the least unit
- * and the bound of each kind.
+ * Parser for durations, data sizes and data rates with units, as in Cassandra 4.1 and later.
+ *
+ * It reproduces the case-sensitive units, and the minimum unit and upper bound of each type.
  */
 import { err, ok, type Result } from '../control-flow/result.ts'
 
@@ -8,9 +9,9 @@ export type QuantityKind = 'duration' | 'storage' | 'rate'
 
 export interface QuantityType {
   readonly kind: QuantityKind
-  /** The least unit that is taken; the bound counts in it. */
+  /** The smallest accepted unit, which is also the unit of `bound`. */
   readonly minUnit: string
-  /** First value that is too large, in the least unit. */
+  /** The exclusive upper bound, in `minUnit`. */
   readonly bound: bigint
 }
 
@@ -18,16 +19,16 @@ export interface Quantity {
   readonly kind: QuantityKind
   readonly quantity: bigint
   readonly unit: string
-  /** Milliseconds, bytes or bytes a second; fractions of milliseconds for smaller units. */
+  /** The value in milliseconds, bytes or bytes per second. Units below a millisecond give fractions. */
   readonly amount: number
 }
 
 const maxLong = 9223372036854775807n
 const maxInt = 2147483647n
 
-/** Classes of Cassandra's configuration → what they take. */
+/** The accepted values of each of Cassandra's quantity classes. */
 const quantityTypes: { readonly [type: string]: QuantityType } = {
-  // The abstract class itself stands as a type in some releases; nothing can be made of it.
+  // Some versions declare a setting with the abstract base class as its type, which cannot be instantiated.
   'DurationSpec.LongNanosecondsBound': { kind: 'duration', minUnit: 'ns', bound: maxLong },
   'DurationSpec.LongMicrosecondsBound': { kind: 'duration', minUnit: 'us', bound: maxLong },
   'DurationSpec.LongMillisecondsBound': { kind: 'duration', minUnit: 'ms', bound: maxLong },
@@ -43,13 +44,13 @@ const quantityTypes: { readonly [type: string]: QuantityType } = {
   'DataRateSpec.LongBytesPerSecondBound': { kind: 'rate', minUnit: 'B/s', bound: maxLong },
 }
 
-/** Nanoseconds, bytes or bytes a second of one unit, from the least to the greatest. */
+/** The size of each unit in nanoseconds, bytes or bytes per second, in ascending order. */
 const unitSizes: { readonly [K in QuantityKind]: { readonly [unit: string]: bigint } } = {
   duration: { ns: 1n, us: 1000n, ms: 1000000n, s: 1000000000n, m: 60000000000n, h: 3600000000000n, d: 86400000000000n },
   storage: { B: 1n, KiB: 1024n, MiB: 1048576n, GiB: 1073741824n },
   rate: { 'B/s': 1n, 'KiB/s': 1024n, 'MiB/s': 1048576n },
 }
-// `$` of Java also stands before one line break at the end.
+// In Java, `$` also matches before one trailing line break.
 const quantityPatterns: { readonly [K in QuantityKind]: RegExp } = {
   duration: /^(\d+)(d|h|s|ms|us|µs|ns|m)(?:\r\n|[\n\r\x85\u2028\u2029])?$/,
   storage: /^(\d+)(GiB|MiB|KiB|B)(?:\r\n|[\n\r\x85\u2028\u2029])?$/,
@@ -60,12 +61,12 @@ export function findQuantityType(type: string): QuantityType | undefined {
   return Object.hasOwn(quantityTypes, type) ? quantityTypes[type] : undefined
 }
 
-/** Every unit of a kind, from the least to the greatest. */
+/** Returns all units of a kind, in ascending order. */
 export function listUnits(kind: QuantityKind): readonly string[] {
   return Object.keys(unitSizes[kind])
 }
 
-/** Units that a type takes, from the least to the greatest. */
+/** Returns the units that a type accepts, in ascending order. */
 export function listAcceptedUnits(type: QuantityType): readonly string[] {
   const units = listUnits(type.kind)
   return units.slice(units.indexOf(type.minUnit))
@@ -93,14 +94,15 @@ export function createQuantity(quantity: bigint, unit: string, type: QuantityTyp
   return ok({ kind: type.kind, quantity, unit, amount: toBaseAmount(quantity, unit, type.kind) })
 }
 
-/** Milliseconds, bytes or bytes a second. */
+/** Converts a quantity to milliseconds, bytes or bytes per second. */
 export function toBaseAmount(quantity: bigint, unit: string, kind: QuantityKind): number {
   const size = unitSizes[kind][unit]!
   return kind === 'duration' ? Number(quantity * size) / 1e6 : Number(quantity * size)
 }
 
 /**
- * Shortest text of an amount (milliseconds, bytes, bytes a second) in whole units not smaller than the type's least.
+ * Formats an amount (milliseconds, bytes or bytes per second) in the largest unit that gives an integer, but no smaller
+ * than the type's minimum unit.
  */
 export function formatQuantity(amount: number, type: QuantityType): string {
   const base = type.kind === 'duration' ? BigInt(Math.round(amount * 1e6)) : BigInt(Math.round(amount))

@@ -1,11 +1,13 @@
 /**
- * What each key of cassandra-rackdc.properties is for, in our own words; by hand, after the snitches' classes and the
- * comments of the file that Cassandra ships.
+ * Descriptions of the keys in cassandra-rackdc.properties.
+ *
+ * The wording is original to this project. It is based on the snitch classes and the comments in Cassandra's default
+ * file.
  */
 export interface RackdcKey {
   readonly key: string
   readonly description: string
-  /** The class that reads it. */
+  /** The Cassandra classes that read the key. */
   readonly source: string
 }
 

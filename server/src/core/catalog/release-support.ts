@@ -1,15 +1,17 @@
 /**
- * Which lines get no more fixes, and since when. Three lines have support at a time: the release of a new one ends that
- * of the oldest (https://cassandra.apache.org/_/blog/Apache-Cassandra-3.0.x-and-3.11.x-End-of-Life-Announcement.html).
+ * End-of-support dates of Cassandra version series.
+ *
+ * Three series are supported at a time, so the release of a new series ends support for the oldest one
+ * (https://cassandra.apache.org/_/blog/Apache-Cassandra-3.0.x-and-3.11.x-End-of-Life-Announcement.html).
  */
 import type { VersionSeries } from './releases/release-lines.ts'
 
 export interface EndOfSupport {
-  /** `2024-09-05`. */
+  /** An ISO date, such as `2024-09-05`. */
   readonly date: string
-  /** The line whose release ended it. */
+  /** The series whose release ended support. */
   readonly endedBy: VersionSeries
-  /** The newest supported line that nodes can be upgraded to one by one. */
+  /** The newest supported series that a rolling upgrade can reach directly. */
   readonly upgradeTarget: VersionSeries
 }
 

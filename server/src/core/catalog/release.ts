@@ -1,22 +1,27 @@
-/** Release lines of Cassandra, and what is known of the release that a file is for. */
+/** The stated or inferred Cassandra version of a file, and comparisons between version series. */
 
 import { allVersionSeries, type VersionSeries } from './releases/release-lines.ts'
 
-/** A release that has no catalogue of its own, and the line that it is judged as. */
+/** A version that has no catalog of its own, and the series that it is checked as. */
 const legacyVersion = { version: '3.0', series: '3.11' } as const
 
 export interface CassandraVersion {
-  /** Named by `--cassandra`, foretell.yaml or a marker comment: verdicts are those of that line alone. */
+  /**
+   * Whether `--cassandra`, foretell.yaml or a marker comment specifies the version. If so, only that series is checked.
+   */
   readonly stated: boolean
-  /** The line that is shown; the one stated, or the newest stable of the candidates. */
+  /** The series to display: the stated one, or else the newest stable candidate. */
   readonly series: VersionSeries
-  /** Patch level, when stated (`4.0.13`). */
+  /** The patch version, if stated (13 for `4.0.13`). */
   readonly patch?: number
-  /** All lines that it may be, in order; exactly one when stated. A version-dependent finding must hold in each. */
+  /**
+   * All possible series, oldest first, or exactly one if the version is stated. A version-dependent finding must hold
+   * in all of them.
+   */
   readonly candidates: readonly VersionSeries[]
-  /** The segment of a path that decided between the candidates of the keys. */
+  /** The path segment that selected one of the candidates inferred from the file's keys. */
   readonly pathHint?: string
-  /** 3.0 is judged as 3.11, with one information. */
+  /** The stated version is 3.0. It is checked as 3.11, which one informational finding reports. */
   readonly isVersion30?: boolean
 }
 
@@ -24,14 +29,15 @@ export function isVersionSeries(text: string): text is VersionSeries {
   return (allVersionSeries as readonly string[]).includes(text)
 }
 
-/** Negative when `a` is older than `b`. */
+/** Compares two series. The result is negative if `a` is older than `b`. */
 export function compareSeries(a: VersionSeries, b: VersionSeries): number {
   return allVersionSeries.indexOf(a) - allVersionSeries.indexOf(b)
 }
 
 /**
- * What a line has, a newer one has too, unless somebody says that it ended: so a new release begins as the newest one
- * is.
+ * Returns whether `series` is `first` or newer.
+ *
+ * A feature is assumed to remain until its removal is recorded, so a newly added series starts out like the newest one.
  */
 export function isSince(series: VersionSeries, first: VersionSeries): boolean {
   return compareSeries(series, first) >= 0
@@ -41,7 +47,7 @@ export function isBefore(series: VersionSeries, end: VersionSeries): boolean {
   return compareSeries(series, end) < 0
 }
 
-/** From `first` on, up to the line before `end`. */
+/** Returns whether `series` is in the range from `first` (inclusive) to `end` (exclusive). */
 export function isBetween(series: VersionSeries, first: VersionSeries, end: VersionSeries): boolean {
   return isSince(series, first) && isBefore(series, end)
 }
@@ -59,7 +65,8 @@ export function listSeriesBetween(first: VersionSeries, end: VersionSeries): rea
 }
 
 /**
- * The value that holds in a line: that of the newest line in the table which is not newer. Undefined before the first.
+ * Creates a lookup for a table whose values apply from a series onward. The lookup returns the value of the newest
+ * entry that is not newer than the given series, or undefined before the first entry.
  */
 export function createSeriesLookup<T>(
   table: { readonly [L in VersionSeries]?: T },
@@ -73,17 +80,17 @@ export function createSeriesLookup<T>(
   return series => values.get(series)
 }
 
-/** Whatever the release is, it is so old. */
+/** Returns whether every candidate series of a version is older than `end`. */
 export function isCertainlyBefore({ candidates }: CassandraVersion, end: VersionSeries): boolean {
   return candidates.every(series => isBefore(series, end))
 }
 
-/** Whatever the release is, it is so new. */
+/** Returns whether every candidate series of a version is `first` or newer. */
 export function isCertainlySince({ candidates }: CassandraVersion, first: VersionSeries): boolean {
   return candidates.every(series => isSince(series, first))
 }
 
-/** `4.1`, `4.1.10`, `3.0` … as an operator writes it; undefined when it names no line that is judged. */
+/** Parses a version such as `4.1`, `4.1.10` or `3.0`. Returns undefined if Foretell does not support its series. */
 export function parseVersion(text: string): CassandraVersion | undefined {
   const match = /^v?(\d+\.\d+)(?:\.(\d+))?(?:[-.].*)?$/.exec(text.trim())
   if (!match) return undefined

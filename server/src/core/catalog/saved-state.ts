@@ -1,11 +1,16 @@
 /**
- * What a node that has joined does when its files no longer say what its data say: by release, as measured on restarted
- * nodes of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2.
+ * The behavior of a node that has joined a cluster when its configuration no longer matches the state saved in its
+ * data.
+ *
+ * Measured by restarting nodes of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2.
  */
 import { createSeriesLookup } from './release.ts'
 import type { VersionSeries } from './releases/release-lines.ts'
 
-/** `starts-empty`: it takes none of its data for its own. `keeps`: the edit has no effect. */
+/**
+ * `refuses`: the node will not start. `starts-empty`: it does not recognize any of its data. `keeps`: the change has no
+ * effect.
+ */
 export type MismatchBehavior = 'refuses' | 'starts-empty' | 'keeps'
 
 export type SavedProperty = 'cluster_name' | 'partitioner' | 'num_tokens' | 'datacenter' | 'rack'
@@ -22,7 +27,10 @@ export function getMismatchBehavior(series: VersionSeries, property: SavedProper
   return behaviors[property](series)!
 }
 
-/** What makes a node start in another datacenter or rack than its data say. */
+/**
+ * The system properties and startup checks that can let a node start in a different datacenter or rack than the saved
+ * one.
+ */
 export const locationStartupChecks = {
   datacenter: { property: 'cassandra.ignore_dc', startupCheck: 'check_dc' },
   rack: { property: 'cassandra.ignore_rack', startupCheck: 'check_rack' },

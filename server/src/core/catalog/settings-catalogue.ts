@@ -1,6 +1,9 @@
 /**
- * The settings of each release as its own jars have them: types, defaults, renames, enums. The data files beside this
- * one are generated (`npm run catalogue`); here is their shape and the questions that everybody asks of them.
+ * The catalog of cassandra.yaml settings for each version: types, defaults, renames and enums, extracted from that
+ * version's jars.
+ *
+ * The data files in releases/ are generated (`npm run catalogue`). This module defines their types and the common
+ * queries.
  */
 import { isSince } from './release.ts'
 import { catalogueData } from './releases/all-catalogues.ts'
@@ -15,37 +18,37 @@ export type CatalogValue =
   | { readonly [key: string]: CatalogValue }
 
 export interface PropertySchema {
-  /** Java type by its simple name; nested option classes and enums by the catalogue's names. */
+  /** The simple name of the Java type. Nested option classes and enums use their names in the catalog. */
   readonly type: string
-  /** Type arguments of a list, set or map; the element type of an array. */
+  /** The type arguments of a list, set or map, or the element type of an array. */
   readonly of?: readonly (string | null)[]
-  /** Missing when it is null: often computed at the start. */
+  /** Omitted if the default is null, which often means that it is computed at startup. */
   readonly default?: CatalogValue
-  /** Takes an empty value although its default is not null. */
+  /** Accepts an empty value even though the default is not null. */
   readonly nullable?: true
-  /** The release in which it was deprecated, or `true`. */
+  /** The version that deprecated the property, or `true`. */
   readonly deprecated?: true | string
   readonly readOnly?: true
-  /** Its getter fails before the start has applied the options; so an empty value is refused. */
+  /** The getter fails until startup has applied the options, so an empty value is rejected. */
   readonly unreadable?: true
-  /** Set through a method, which may check the value. */
+  /** The property is set through a method, which may validate the value. */
   readonly setter?: true
 }
 
 export interface PropertyRename {
-  /** The name that it has now. */
+  /** The current name. */
   readonly by: string
-  /** Missing: that of the new name. */
+  /** Omitted if the type is the same as under the current name. */
   readonly type?: string
   readonly converter?: string
   readonly deprecated?: true
 }
 
 export interface ClassSchema {
-  /** Parameter types of each constructor: they decide which YAML shapes are taken. */
+  /** The parameter types of each constructor, which determine the accepted YAML structures. */
   readonly constructors: readonly (readonly string[])[]
   readonly abstract?: true
-  /** A map by inheritance: takes any keys. */
+  /** The class extends a map, so it accepts any key. */
   readonly map?: true
   readonly properties: { readonly [name: string]: PropertySchema }
   readonly replaced?: { readonly [oldName: string]: PropertyRename }
@@ -53,25 +56,25 @@ export interface ClassSchema {
 
 export interface SettingsCatalog {
   readonly line: VersionSeries
-  /** The release that was read: `5.0.9`. */
+  /** The exact version that the catalog was extracted from, such as `5.0.9`. */
   readonly version: string
-  /** Fingerprint of the program that read it. */
+  /** A fingerprint of the program that extracted the catalog. */
   readonly madeBy: string
   readonly snakeYaml: string
   readonly classes: { readonly [name: string]: ClassSchema }
   readonly enums: { readonly [name: string]: readonly string[] }
-  /** Role (`IEndpointSnitch`) → classes that may be named without a package. */
+  /** The classes that can be named without a package, by role (such as `IEndpointSnitch`). */
   readonly bundled: { readonly [role: string]: readonly string[] }
-  /** Words and numbers that the start-up validation compares with. */
+  /** Names and numbers that startup validation compares values with. */
   readonly words: {
-    /** Options of CREATE TABLE and CREATE KEYSPACE that guardrails may name. */
+    /** The CREATE TABLE and CREATE KEYSPACE options that guardrails can name. */
     readonly tableOptions?: readonly string[]
     readonly keyspaceOptions?: readonly string[]
-    /** Where the start checks them: what the audit log may be narrowed to. */
+    /** The categories that the audit log can be filtered by, in versions that validate them at startup. */
     readonly auditCategories?: readonly string[]
-    /** Keyspaces of the system, which old thresholds count in. */
+    /** The number of system keyspaces, which legacy thresholds include in their count. */
     readonly systemKeyspaces?: number
-    /** Checks that may be configured, where the names are texts and no enum. */
+    /** The configurable startup checks, in versions where their names are strings rather than an enum. */
     readonly startupChecks?: readonly string[]
   }
 }
@@ -82,10 +85,10 @@ export function getSettingsCatalog(series: VersionSeries): SettingsCatalog {
   return catalogs[series]
 }
 
-/** The class that the top of cassandra.yaml fills. */
+/** The Java class that the top level of cassandra.yaml is loaded into. */
 export const rootConfigClass = 'Config'
 
-/** Own property, safe for names such as `constructor` and `toString`. */
+/** Returns an own property, which is safe for names such as `constructor` and `toString`. */
 function getOwn<T>(table: { readonly [name: string]: T } | undefined, name: string): T | undefined {
   return table !== undefined && Object.hasOwn(table, name) ? table[name] : undefined
 }
@@ -98,25 +101,28 @@ export function findEnumConstants(series: VersionSeries, name: string): readonly
   return getOwn(catalogs[series].enums, name)
 }
 
-/** From 4.1 on `a.b: value` at the top sets `b` inside `a`. */
+/** Returns whether a top-level `a.b: value` sets `b` inside `a`, as it does since 4.1. */
 export function acceptsDottedKeys(series: VersionSeries): boolean {
   return isSince(series, '4.1')
 }
 
 export interface ResolvedProperty {
-  /** The name that the release keeps the value under; equals the name asked for unless that is an old one. */
+  /**
+   * The name under which the version stores the value. It differs from the requested name only if that is a legacy
+   * name.
+   */
   readonly name: string
   readonly property: PropertySchema
-  /** How an old name's value becomes the new one's; missing for a present name. */
+  /** The conversion from a legacy name's value to the current one. Omitted for a current name. */
   readonly renamed?: PropertyRename
-  /** Type that the value must have as written. */
+  /** The type that the value must have in the file. */
   readonly type: string
   readonly of?: readonly (string | null)[]
 }
 
 const propertyCache = new Map<VersionSeries, Map<string, Map<string, ResolvedProperty>>>()
 
-/** A key of a class as the release's loader finds it; undefined when it refuses the key. */
+/** Resolves a key of a class as the version's YAML loader does. Returns undefined if the loader rejects the key. */
 export function findConfigProperty(
   series: VersionSeries,
   className: string,
@@ -146,7 +152,8 @@ function resolveProperty(schema: ClassSchema, key: string): ResolvedProperty | u
 }
 
 /**
- * Path of property classes for a top-level key, dotted where the line allows it; undefined when some step is unknown.
+ * Resolves a top-level key to a path of properties, splitting it at dots if the series allows that. Returns undefined
+ * if any segment is unknown.
  */
 export function findPropertyPath(series: VersionSeries, key: string): readonly ResolvedProperty[] | undefined {
   const direct = findConfigProperty(series, rootConfigClass, key)
@@ -155,7 +162,7 @@ export function findPropertyPath(series: VersionSeries, key: string): readonly R
   const steps: ResolvedProperty[] = []
   let className = rootConfigClass
   for (const segment of splitLikeJava(key)) {
-    // Inside a dotted key the loader does not look at old names.
+    // The loader does not resolve legacy names inside a dotted key.
     const property = getOwn(findClassSchema(series, className)?.properties, segment)
     if (!property) return undefined
     steps.push({ name: segment, property, type: property.type, ...(property.of ? { of: property.of } : {}) })
@@ -164,19 +171,19 @@ export function findPropertyPath(series: VersionSeries, key: string): readonly R
   return steps.length > 0 ? steps : undefined
 }
 
-/** As Java's `split("\\.")`: empty parts at the end do not count. */
+/** Splits a key like Java's `split("\\.")`, which drops trailing empty strings. */
 function splitLikeJava(key: string): string[] {
   const parts = key.split('.')
   while (parts.length > 0 && parts.at(-1) === '') parts.pop()
   return parts
 }
 
-/** Whether a line takes the key at the top. */
+/** Returns whether a version series accepts a top-level key. */
 export function acceptsSetting(series: VersionSeries, key: string): boolean {
   return findPropertyPath(series, key) !== undefined
 }
 
-/** The lines that take a key at the top, in order. */
+/** Returns the version series that accept a top-level key, oldest first. */
 export function listSeriesWithSetting(key: string): readonly VersionSeries[] {
   return allVersionSeries.filter(series => acceptsSetting(series, key))
 }
@@ -184,7 +191,7 @@ export function listSeriesWithSetting(key: string): readonly VersionSeries[] {
 export interface LegacySettingName {
   readonly name: string
   readonly renamed: PropertyRename
-  /** The first line in which it is an old name. */
+  /** The first version series in which the name is a legacy name. */
   readonly since: VersionSeries
 }
 
@@ -198,12 +205,12 @@ function collectRenames(): Map<string, LegacySettingName> {
   return result
 }
 
-/** What became of an old top-level name; undefined for a name that was never replaced. */
+/** Returns the rename of a legacy top-level name, or undefined if the name was never replaced. */
 export function findSettingRename(name: string): LegacySettingName | undefined {
   return renamesByLegacyName.get(name)
 }
 
-/** The newest name of a top-level setting, through every rename. */
+/** Returns the latest name of a top-level setting, following all renames. */
 export function getLatestSettingName(name: string): string {
   let current = name
   for (let step = 0; step < 10; step++) {
@@ -227,7 +234,7 @@ function collectAliases(): Map<string, string[]> {
   return result
 }
 
-/** All names that a setting has had, the newest first. */
+/** Returns all names that a setting has had, starting with the latest. */
 export function listSettingAliases(name: string): readonly string[] {
   const latest = getLatestSettingName(name)
   return aliasesByLatestName.get(latest) ?? [latest]
@@ -235,14 +242,17 @@ export function listSettingAliases(name: string): readonly string[] {
 
 const settingNameCache = new Map<VersionSeries, Map<string, string | undefined>>()
 
-/** The name under which a line knows a setting, its present name if it has several; undefined when it has none. */
+/**
+ * Returns the name of a setting in a version series, preferring the current name to a legacy one. Returns undefined if
+ * the series lacks the setting.
+ */
 export function findSettingNameInSeries(series: VersionSeries, name: string): string | undefined {
   let cache = settingNameCache.get(series)
   if (!cache) {
     cache = new Map()
     settingNameCache.set(series, cache)
   }
-  // Names come from files too: what no release has is not remembered.
+  // Names also come from user files, so unknown names must not grow the cache without limit.
   if (!cache.has(name)) {
     const resolvedName = resolveSettingName(series, name)
     if (resolvedName === undefined && cache.size > 5000) return undefined
@@ -260,7 +270,7 @@ function resolveSettingName(series: VersionSeries, name: string): string | undef
   )
 }
 
-/** Every key that a line takes at the top: present names, then old ones. */
+/** Returns all top-level keys that a version series accepts: current names first, then legacy names. */
 export function listTopLevelSettings(series: VersionSeries): readonly string[] {
   const schema = catalogs[series].classes[rootConfigClass]!
   return [

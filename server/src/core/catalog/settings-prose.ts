@@ -1,7 +1,9 @@
 /**
- * What settings are for, in our own words: what it does; then when to change it, and what clusters over several
- * datacenters and tunnels need. By newest name, with the class of Cassandra or the page of its documentation that says
- * so. Written by hand; the generator of the catalogue never touches it.
+ * Descriptions of cassandra.yaml settings, keyed by their latest name.
+ *
+ * Each entry says what the setting does, and may add advice on when to change it and what multi-datacenter clusters and
+ * tunnels need. Its source is a Cassandra class or documentation page. The wording is original to this project, and the
+ * catalog generator never changes it.
  */
 
 export interface SettingDoc {
@@ -10,7 +12,7 @@ export interface SettingDoc {
   readonly source: string
 }
 
-/** Where it is said, by how names begin; the first that fits. */
+/** The source of each description, by a pattern of setting names. The first match wins. */
 const sources: readonly (readonly [RegExp, string])[] = [
   [
     /^(?:num_tokens|initial_token|allocate_tokens)/,
@@ -655,7 +657,7 @@ const settingDocs: { readonly [name: string]: readonly [what: string, advice?: s
   ],
 }
 
-/** Things that guardrails limit: `NAME_warn_threshold` warns of them, `NAME_fail_threshold` refuses them. */
+/** The subjects of guardrails. `NAME_warn_threshold` warns about them and `NAME_fail_threshold` rejects them. */
 const guardrailSubjects: { readonly [name: string]: string } = {
   collection_size: 'collections that are larger, all elements together',
   collection_list_size: 'lists that are larger',
@@ -711,7 +713,7 @@ function describeGuardrail(name: string): string | undefined {
   return `${guardrailActions[match[2]!]} ${guardrailSubjects[match[1]!]}.`
 }
 
-/** What is written of a setting, by its newest name. */
+/** Returns the documentation of a setting, given its latest name. */
 export function findSettingDoc(latestName: string): SettingDoc | undefined {
   const [description, advice] = (Object.hasOwn(settingDocs, latestName) ? settingDocs[latestName] : undefined) ?? [
     describeGuardrail(latestName),

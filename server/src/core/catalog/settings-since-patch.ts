@@ -1,6 +1,8 @@
 /**
- * Settings that came within a line: the first patch release that has each. Read off the release tags of Apache
- * Cassandra up to February 2025; the jars of one release cannot tell.
+ * Settings that were added in a patch release, with the first patch version of each series that has them.
+ *
+ * The data comes from Apache Cassandra's release tags up to February 2025, because the jars of a single release do not
+ * contain this history.
  */
 import type { VersionSeries } from './releases/release-lines.ts'
 
@@ -45,7 +47,7 @@ const firstPatchBySetting: { readonly [setting: string]: { readonly [L in Versio
   vector_type_enabled: { '5.0': 1 },
 }
 
-/** The patch level from which a line has the setting; undefined when it always had it. */
+/** Returns the first patch version of a series that has a setting, or undefined if the series has always had it. */
 export function findFirstPatchWithSetting(series: VersionSeries, setting: string): number | undefined {
   return Object.hasOwn(firstPatchBySetting, setting) ? firstPatchBySetting[setting]![series] : undefined
 }

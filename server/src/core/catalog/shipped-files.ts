@@ -1,20 +1,25 @@
-/** The configuration that each release ships, which images start with: settings alone, without comments. */
+/**
+ * The default configuration files of each Cassandra version, without comments. Container images start from these files.
+ */
 import { allVersionSeries, type VersionSeries } from './releases/release-lines.ts'
 import data from './releases/shipped-files.json'
 
 interface DefaultYamlFiles {
-  /** cassandra.yaml. */
+  /** The text of the default cassandra.yaml. */
   readonly usual: string
-  /** cassandra_latest.yaml, from 5.0 on. */
+  /** The text of cassandra_latest.yaml, which exists since 5.0. */
   readonly latest?: string
 }
 const filesBySeries: { readonly [series: string]: DefaultYamlFiles } = data
 
-/** A release that is newer than this data ships what the newest known one does. */
+/**
+ * Returns the default YAML files of a version series. A series that is newer than the data gets the files of the newest
+ * known one.
+ */
 export function getDefaultYamlFiles(series: VersionSeries): DefaultYamlFiles {
   const candidates = allVersionSeries.slice(0, allVersionSeries.indexOf(series) + 1).reverse()
   return filesBySeries[candidates.find(candidate => filesBySeries[candidate]) ?? allVersionSeries[0]!]!
 }
 
-/** cassandra-rackdc.properties, the same in every release. */
+/** The default cassandra-rackdc.properties, which is the same in every version. */
 export const defaultRackdcText = 'dc=dc1\nrack=rack1\n'

@@ -1,8 +1,12 @@
 /**
- * When a node that runs takes up an edited setting, where no program can read it from the sources: rows here go before
- * those of live-settings-table.ts, and what is in neither is read at the next start. A command of nodetool or a method
- * of JMX changes it at once, until the next start. `saved`: compared with the node's data. `npm run
- * conformance:sources` looks the commands up in the sources of each release; `npm run lab:changes` restarts nodes.
+ * Table of when a changed setting takes effect, for the cases that cannot be derived from Cassandra's source code.
+ *
+ * These rows override those of live-settings-table.ts. A setting in neither table takes effect at the next restart. A
+ * nodetool command or JMX method changes the value immediately, until the next restart. `saved` means that the value is
+ * compared with the one in the node's data.
+ *
+ * `npm run conformance:sources` looks up the commands in the source code of each version, and `npm run lab:changes`
+ * restarts nodes.
  */
 import type { VersionSeries } from './releases/release-lines.ts'
 
@@ -15,11 +19,14 @@ type ActivationMethod =
   | `nodetool ${string}`
   | `${string}MBean${string}`
 
-/** By newest name, nested ones dotted, and the release from which it holds. */
+/**
+ * Keyed by the latest setting name (dotted for nested settings), then by the version series from which the entry
+ * applies.
+ */
 export type ActivationTable = Readonly<Record<string, { readonly [L in VersionSeries]?: ActivationMethod }>>
 
 export const activationOverrides: ActivationTable = {
-  // More than one node's start is concerned: its data, its neighbours, its clients.
+  // These changes involve more than a restart of one node: they affect its data, its peers or its clients.
   allocate_tokens_for_keyspace: { '3.11': 'ignored' },
   allocate_tokens_for_local_replication_factor: { '4.0': 'ignored' },
   authenticator: { '3.11': 'ordered' },
@@ -46,7 +53,7 @@ export const activationOverrides: ActivationTable = {
   storage_compatibility_mode: { '5.0': 'ordered' },
   storage_port: { '3.11': 'ordered' },
   transient_replication_enabled: { '4.0': 'ordered' },
-  // The command changes the running thing, and leaves Config as it is.
+  // These commands change the running component and leave Cassandra's Config object unchanged.
   concurrent_counter_writes: { '4.0': 'nodetool setconcurrency CounterMutationStage' },
   concurrent_reads: { '4.0': 'nodetool setconcurrency ReadStage' },
   concurrent_writes: { '4.0': 'nodetool setconcurrency MutationStage' },
@@ -56,7 +63,7 @@ export const activationOverrides: ActivationTable = {
   seed_provider: { '4.0': 'nodetool reloadseeds' },
   start_native_transport: { '3.11': 'nodetool enablebinary or disablebinary' },
   start_rpc: { '3.11': 'nodetool enablethrift or disablethrift' },
-  // Without its option the command sets another limit, or counts megabits where the file counts MiB.
+  // Without the option, the command sets a different limit, or takes megabits where the file uses MiB.
   entire_sstable_inter_dc_stream_throughput_outbound: { '4.1': 'nodetool setinterdcstreamthroughput -e' },
   entire_sstable_stream_throughput_outbound: { '4.1': 'nodetool setstreamthroughput -e' },
   inter_dc_stream_throughput_outbound: {

@@ -1,4 +1,4 @@
-/** When a running node takes up an edited setting, and the command that changes it at once. */
+/** Looks up when a changed setting takes effect on a running node, and the command that applies it immediately. */
 import { liveSettings } from './live-settings-table.ts'
 import { createSeriesLookup } from './release.ts'
 import type { VersionSeries } from './releases/release-lines.ts'
@@ -7,11 +7,14 @@ import { activationOverrides } from './taking-effect-table.ts'
 
 export interface SettingActivation {
   readonly when: 'live' | 'restart' | 'saved' | 'ordered' | 'ignored' | 'loses-data'
-  /** For what is live: `nodetool setmaxhintwindow`, `JMX: FailureDetectorMBean.setPhiConvictThreshold`. */
+  /**
+   * The command for a `live` setting, such as `nodetool setmaxhintwindow` or `JMX:
+   * FailureDetectorMBean.setPhiConvictThreshold`.
+   */
   readonly command?: string
 }
 
-/** Of a setting by any of its names, nested ones dotted. */
+/** Returns when a change to a setting takes effect. Accepts any name of the setting, dotted for a nested one. */
 export function getSettingActivation(series: VersionSeries, name: string): SettingActivation {
   const [topLevelName = '', ...nested] = name.split('.')
   const latestName = getLatestSettingName(topLevelName)

@@ -1,10 +1,10 @@
-/** What lies between two releases when a running cluster goes from one to the other. */
+/** Requirements for a rolling upgrade from one Cassandra version series to another. */
 import { isBefore, isSince } from './release.ts'
 import type { VersionSeries } from './releases/release-lines.ts'
 
 /**
- * A release that all nodes must reach first: 5.0 and later speak to nodes of 4.0 and later only. Undefined where the
- * way is free.
+ * Returns the series that all nodes must reach first, or undefined if a direct upgrade is possible. Cassandra 5.0 and
+ * later can only communicate with nodes of 4.0 and later.
  */
 export function findIntermediateSeries(from: VersionSeries, target: VersionSeries): VersionSeries | undefined {
   return isBefore(from, '4.0') && isSince(target, '5.0') ? '4.1' : undefined

@@ -1,14 +1,14 @@
-/** What each key of a WireGuard file is for, in our own words; by hand. */
+/** Descriptions of the keys in a WireGuard configuration file. The wording is original to this project. */
 
 export interface WireGuardKeyDoc {
   readonly key: string
   readonly section: 'Interface' | 'Peer'
-  /** Who reads it. */
+  /** The program that reads the key. */
   readonly tool: 'wg' | 'wg-quick'
   readonly description: string
-  /** How a value looks. */
+  /** An example value, or a description of one. */
   readonly example: string
-  /** May stand several times: values add up. */
+  /** The key can be repeated, and its values accumulate. */
   readonly repeatable?: boolean
 }
 

@@ -1,4 +1,7 @@
-/** Above an edited line, while a revision is compared with: what running nodes make of it, and the way back. */
+/**
+ * Code lenses for edited lines during a comparison with a base revision. Each shows the effect of the edit on running
+ * nodes and offers fixes that revert it.
+ */
 
 import { msg } from '../format/say.ts'
 import type { Fix } from '../rules/rule.ts'
@@ -7,13 +10,16 @@ import { type ChangeGroup, listAffectedNodes } from './change-rows.ts'
 
 export interface ChangeLens {
   readonly span: Span
-  /** `Refused at the next start of db1`. */
+  /** For example, `Refused at the next start of db1`. */
   readonly title: string
   readonly rule: string
   readonly fixes: readonly Fix[]
 }
 
-/** One for each place of what rules about changes say; findings of the files as they are have their own marks. */
+/**
+ * Builds one lens for each occurrence of a finding from a change rule. Findings about the current files already have
+ * their own diagnostics.
+ */
 export function buildChangeLenses(groups: readonly ChangeGroup[]): readonly ChangeLens[] {
   return groups.flatMap(({ kind, title, rows }) =>
     rows

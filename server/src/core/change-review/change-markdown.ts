@@ -1,6 +1,7 @@
 /**
- * What an edit does as one comment of a pull request: the verdict first, a row for each cause, the worst first, the
- * rest folded away. The same edit gives the same text, and never more than a comment may have.
+ * Renders a change report as a single pull request comment. The summary comes first, then one row per cause with the
+ * most serious first, then the rest in collapsed sections. The same edit always produces the same text, and the text
+ * never exceeds the size limit of a comment.
  */
 
 import { escapeMarkdownText, formatCodeSpan } from '../format/names-as-data.ts'
@@ -11,7 +12,7 @@ import { toOneBasedRange } from '../source/range-from-one.ts'
 import type { ChangeReport } from './change-report.ts'
 import { type ChangeRow, describeStreamedAmount, groupChanges, summarizeChangeReport } from './change-rows.ts'
 
-/** GitHub refuses comments of more than 65,536 characters. */
+/** GitHub rejects comments of more than 65,536 characters. */
 const maxCommentLength = 60_000
 
 export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: string) => string): string {

@@ -1,7 +1,7 @@
 /**
- * What an edit does to running clusters: what differs and when it takes effect, findings that are new and mended,
- * losses that are survived no more or from now on, and data that has to move. What `foretell diff` prints in every
- * format.
+ * The change report, which `foretell diff` prints in every format. It describes the effect of an edit on running
+ * clusters: the changes and when they take effect, new and fixed findings, changes in failure tolerance, and the data
+ * that has to move.
  */
 
 import type { Change } from '../changes/change.ts'
@@ -22,12 +22,12 @@ export interface ChangeReport {
   readonly fixed: readonly Finding[]
   readonly resilience: readonly ResilienceChange[]
   readonly moved: readonly MovedData[]
-  /** What the edit is a step of. */
+  /** The procedures that the edit is a step of. */
   readonly procedures: readonly RecognizedProcedure[]
   readonly unknown: readonly MissingFact[]
 }
 
-/** `today` is `YYYY-MM-DD`: suppressions expire by it. */
+/** Compares two snapshots. `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
 export function buildChangeReport(before: Snapshot, after: Snapshot, today: string | undefined): ChangeReport {
   const { comparison, added, fixed } = compareRevisions(before, after, today)
   const { clusters } = comparison

@@ -1,6 +1,7 @@
 /**
- * An edit as a reviewer reads it: one row for each cause, in groups by when a running cluster takes it up, the worst
- * first. What a finding says of a change is its row; changes that nothing is said of are told in numbers.
+ * Groups a change report for review: one row per cause, grouped by when the change takes effect on a running cluster,
+ * with the most serious group first. A change that has a finding is shown as that finding. Any other change is shown
+ * with its old and new value.
  */
 
 import { type Change, type ChangeEffect, changeEffects } from '../changes/change.ts'
@@ -17,15 +18,15 @@ import type { Span } from '../source/span.ts'
 import type { ChangeReport } from './change-report.ts'
 
 export interface ChangeRow {
-  /** What a rule says; missing where none speaks of the change. */
+  /** Absent if no rule reports the change. */
   readonly finding?: Finding
-  /** The finding's words, else what differs: `phi_convict_threshold: 12 → 6 on db1 and db2`. */
+  /** The finding's message, or else the difference: `phi_convict_threshold: 12 → 6 on db1 and db2`. */
   readonly text: string
   readonly span: Span
 }
 
 export interface ChangeGroup {
-  /** `state`: findings that no change explains. */
+  /** The `state` group holds findings that no change explains. */
   readonly kind: ChangeEffect | 'state'
   readonly title: string
   readonly rows: readonly ChangeRow[]
@@ -41,7 +42,10 @@ const groupTitles: { readonly [T in ChangeEffect]: string } = {
   ignored: 'Has no effect on nodes that have joined',
 }
 
-/** Groups without rows are left out; findings of the state that no change explains come last. */
+/**
+ * Groups the changes and new findings of a report. Empty groups are omitted, and findings that no change explains come
+ * last.
+ */
 export function groupChanges({ changes, added }: ChangeReport): readonly ChangeGroup[] {
   const reported = new Set<Change>()
   const groups = new Map<ChangeEffect | 'state', ChangeRow[]>(
@@ -78,7 +82,10 @@ const sectionNames: { readonly [K in Change['kind']]?: string } = {
   'java-option': 'The start of Java',
 }
 
-/** The setting at the top that a change is in, or the program that it is for; of anything else its own name. */
+/**
+ * Returns the top-level setting that contains a change, or the program that the change configures. Any other change is
+ * its own section.
+ */
 const getSection = ({ kind, key }: Change) =>
   kind === 'setting' ? key.split('.')[0]! : (sectionNames[kind] ?? `${kind} ${key}`)
 
@@ -89,7 +96,7 @@ function refersToNode({ rule, occurrences }: Finding, node: Node): boolean {
   )
 }
 
-/** Names of the settings at the top that a finding speaks of. */
+/** Lists the top-level settings that a finding refers to. */
 function listTopLevelSettings({ occurrences }: Finding): readonly string[] {
   const allEntities = occurrences.flatMap(({ entities, relatedEntities }) => [...entities, ...relatedEntities])
   return [...new Set(allEntities.flatMap(entity => (entity.kind === 'setting' ? [entity.name.split('.')[0]!] : [])))]
@@ -100,7 +107,7 @@ function chooseGroup({ rule, effect, severity }: Finding, change: Change | undef
   if (!rule.startsWith('change/')) return 'state'
   if (effect === 'loses-data') return 'loses-data'
   const changeEffect = change?.takesEffect ?? 'ordered'
-  // What needs care is not filed under what takes effect by itself.
+  // A change with a warning is not listed among those that take effect without further care.
   const isRoutine = changeEffect === 'restart' || changeEffect === 'live' || changeEffect === 'ignored'
   return isRoutine && severity === 'warning' ? 'ordered' : changeEffect
 }
@@ -110,7 +117,10 @@ function getLineKey(span: Span): string {
   return `${offsetToPosition(file, start).line} ${file.path}`
 }
 
-/** Changes of one setting on the same nodes: one in full, several by name. */
+/**
+ * Describes changes to one section on the same nodes. A single change is described in full, and several are listed by
+ * name.
+ */
 function describeChanges(changes: readonly Change[]): string {
   const [first] = changes as readonly [Change]
   if (changes.length === 1) return describeChange(first)
@@ -118,7 +128,9 @@ function describeChanges(changes: readonly Change[]): string {
   return msg`${getSection(first)} changes${first.nodes.length > 0 ? msg` on ${first.nodes}` : ''}: ${names}.`
 }
 
-/** `max_hint_window: 3h → 30m on db1 and 5 more`, and how it takes effect sooner. */
+/**
+ * Describes one change, such as `max_hint_window: 3h → 30m on db1 and 5 more`, with the command that applies it sooner.
+ */
 function describeChange({ kind, nodes, key, before, after, command }: Change): string {
   const onNodes = nodes.length > 0 ? msg` on ${nodes}` : ''
   switch (kind) {
@@ -139,12 +151,12 @@ function describeChange({ kind, nodes, key, before, after, command }: Change): s
   }
 }
 
-/** Whether there is nothing to tell. */
+/** Returns true if the report has nothing to show. */
 export function isEmptyChangeReport({ added, fixed, changes, resilience }: ChangeReport): boolean {
   return [added, fixed, changes, resilience].every(list => list.length === 0)
 }
 
-/** What the edit comes to, in one sentence. */
+/** Summarizes the effect of the edit in one sentence. */
 export function summarizeChangeReport(report: ChangeReport): string {
   const { added, resilience, procedures } = report
   const rejected = added.filter(({ effect }) => effect === 'refuses')
@@ -166,14 +178,15 @@ export function summarizeChangeReport(report: ChangeReport): string {
   return regressions.length > 0 ? 'After this edit the cluster survives less.' : 'Nothing speaks against this edit.'
 }
 
-/** Names of the nodes that places of findings speak of. */
+/** Lists the names of the nodes that the given occurrences of findings refer to. */
 export function listAffectedNodes(occurrences: readonly Occurrence[]): readonly string[] {
   const allEntities = occurrences.flatMap(({ entities, relatedEntities }) => [...entities, ...relatedEntities])
   return [...new Set(allEntities.flatMap(entity => (entity.kind === 'node' ? [entity.name as string] : [])))]
 }
 
 /**
- * How much has to stream, for people: `39 % of its data`, `3 times its data`; undefined for nothing and the unknown.
+ * Describes how much of a keyspace has to stream: `39 % of its data`, `3 times its data`. Returns undefined if the
+ * amount is negligible or unknown.
  */
 export function describeStreamedAmount({ copies }: MovedData): string | undefined {
   if (copies === null || copies < 0.005) return undefined

@@ -1,4 +1,7 @@
-/** The lines that a release may be, for what only a running cluster shows: nobody runs a preview without saying so. */
+/**
+ * Lists the version series that a running node may have, for checks that only apply to a live cluster. Preview versions
+ * are left out unless they are the only candidates, because a project that runs a preview states so.
+ */
 import type { CassandraVersion } from '../catalog/release.ts'
 import { previewSeries, type VersionSeries } from '../catalog/releases/release-lines.ts'
 

@@ -1,25 +1,32 @@
 /**
- * One difference between two models as a person would list it: what was, what is, on which nodes, and when a running
- * cluster takes it up. `foretell diff` prints these; procedures are recognised by them.
+ * One difference between two revisions, as a reviewer would list it: the old value, the new value, the affected nodes,
+ * and when the change takes effect in a running cluster. `foretell diff` prints changes, and procedures are recognized
+ * from them.
  */
 import type { Node } from '../model/node/node.ts'
 import type { Span } from '../source/span.ts'
 
 /**
- * The worst first: the next start is refused; the node starts without its data; nodes, clients or datacenters have to
- * follow in an order; data has to stream; at the next start; at once by a command; never by a node that has joined.
+ * The ways in which a change takes effect, most severe first:
+ * - `refused`: the node will not start.
+ * - `loses-data`: the node starts without its data.
+ * - `ordered`: nodes, clients or datacenters must follow in a specific order.
+ * - `moves-data`: data has to be streamed.
+ * - `restart`: at the next start.
+ * - `live`: immediately, through a command.
+ * - `ignored`: never, on a node that has already joined.
  */
 export const changeEffects = ['refused', 'loses-data', 'ordered', 'moves-data', 'restart', 'live', 'ignored'] as const
 export type ChangeEffect = (typeof changeEffects)[number]
 
 export type ChangeKind =
-  /** Of cassandra.yaml; `key` is its newest name, dotted where it is nested. */
+  /** A setting of cassandra.yaml. `key` is its newest name, with dots if it is nested. */
   | 'setting'
-  /** `key` is `datacenter` or `rack`. */
+  /** The location of a node. `key` is `datacenter` or `rack`. */
   | 'place'
   /** `key` is the flag without its value: `-Xmx`, `-Dcassandra.join_ring`. */
   | 'java-option'
-  /** `key` is `release`. */
+  /** The Cassandra version. `key` is `release`. */
   | 'release'
   | 'node-added'
   | 'node-removed'
@@ -27,25 +34,25 @@ export type ChangeKind =
   | 'keyspace-added'
   | 'keyspace-removed'
   | 'replication'
-  /** Of a table; `key` is `keyspace.table option`. */
+  /** `key` has the form `keyspace.table option`. */
   | 'table-option'
-  /** Of an interface or a peer; `key` is `wg0 MTU`, `wg0 Endpoint of db2`, `wg0 peer db7`. */
+  /** A key of an interface or a peer. Examples of `key`: `wg0 MTU`, `wg0 Endpoint of db2`, `wg0 peer db7`. */
   | 'wireguard'
 
 export interface Change {
   readonly kind: ChangeKind
-  /** Those of `after`, for what is removed those of `before`. */
+  /** The nodes in the new revision, or in the old revision if they were removed. */
   readonly nodes: readonly Node[]
   readonly key: string
-  /** As a person would write it; undefined where there is none, or where it is a secret or unknown. */
+  /** The value for display. Undefined if it is absent, secret or unknown. */
   readonly before: string | undefined
   readonly after: string | undefined
   readonly takesEffect: ChangeEffect
-  /** What makes it take effect without a restart: `nodetool setmaxhintwindow`. */
+  /** The command that applies the change without a restart, such as `nodetool setmaxhintwindow`. */
   readonly command?: string
-  /** What would make a node start all the same. */
+  /** The option that would let the node start anyway. */
   readonly override?: string
   readonly span: Span
-  /** Which of the two models has the place. */
+  /** The revision that contains the span. */
   readonly side: 'before' | 'after'
 }

@@ -1,11 +1,11 @@
-/** Which WireGuard interface of a mesh is which after an edit. */
+/** Matches the WireGuard interfaces of a mesh between two revisions. */
 
 import { memoize } from '../cache/memo.ts'
 import type { MeshInterface } from '../model/mesh/mesh.ts'
 import { type ChangedCluster, findPreviousNode } from './comparison.ts'
 import { matchByKeys, type Pair } from './pair-up.ts'
 
-/** None where the mesh is the same; ends that are the same are left out. */
+/** Lists the pairs of interfaces whose file changed. Empty if the mesh is unchanged. */
 export const listChangedInterfaces: (change: ChangedCluster) => readonly Pair<MeshInterface>[] = memoize(change => {
   const [oldMesh, newMesh] = [change.before.mesh, change.after.mesh]
   if (!oldMesh || !newMesh || oldMesh === newMesh) return []

@@ -1,4 +1,4 @@
-/** How many copies a keyspace has in each datacenter before an edit and after it. */
+/** Compares the replication factors of a keyspace between two revisions, by datacenter. */
 
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../model/keyspace/factors.ts'
@@ -6,12 +6,15 @@ import type { Pair } from './pair-up.ts'
 
 export interface ChangedFactor {
   readonly datacenter: string
-  /** 0: the keyspace leaves the datacenter out. */
+  /** 0 if the replication does not list the datacenter. */
   readonly before: number
   readonly after: number
 }
 
-/** Of keyspaces that are placed by datacenter both times; undefined for others, and where a factor is not known. */
+/**
+ * Lists the datacenters whose replication factor changed. Returns undefined unless both revisions use
+ * NetworkTopologyStrategy and all factors are known.
+ */
 export function listChangedFactors({ before, after }: Pair<Keyspace>): readonly ChangedFactor[] | undefined {
   if (before === after) return []
   if (before.replication.kind !== 'network-topology' || after.replication.kind !== 'network-topology') return undefined

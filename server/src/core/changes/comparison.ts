@@ -1,6 +1,6 @@
 /**
- * Two models of the same clusters, before and after an edit: which node, cluster and keyspace of one is which of the
- * other. What differs between them is worked out from this, file by file beside it.
+ * Matches the nodes, clusters and keyspaces of two revisions of the same project. The other modules in this folder
+ * compute the differences from this matching.
  */
 
 import { memoize } from '../cache/memo.ts'
@@ -11,19 +11,19 @@ import type { Node } from '../model/node/node.ts'
 import { matchNodes } from './match-nodes.ts'
 import { type Matching, matchByKeys, type Pair } from './pair-up.ts'
 
-/** What a comparison looks at of a model. */
+/** The part of a model that a comparison uses. */
 export type Revision = Pick<Model, 'clusters' | 'nodes' | 'templates'>
 
-/** A cluster that both models have: what rules about changes are shown. */
+/** A cluster that exists in both revisions. It is the subject of the rules that check changes. */
 export interface ChangedCluster {
   readonly kind: 'changed-cluster'
   readonly before: Cluster
   readonly after: Cluster
-  /** In the order of the cluster as it is after the edit. */
+  /** In the node order of the new revision. */
   readonly nodes: readonly Pair<Node>[]
-  /** They have yet to join. */
+  /** Nodes that have not joined the cluster yet. */
   readonly added: readonly Node[]
-  /** Of `before`; they run on, whatever the files say. */
+  /** Nodes of the old revision. They keep running even though the files no longer describe them. */
   readonly removed: readonly Node[]
   readonly keyspaces: Matching<Keyspace>
 }
@@ -32,7 +32,7 @@ export interface Comparison {
   readonly before: Revision
   readonly after: Revision
   readonly clusters: readonly ChangedCluster[]
-  /** Clusters that only one of the two has. */
+  /** Clusters that exist in only one of the two revisions. */
   readonly addedClusters: readonly Cluster[]
   readonly removedClusters: readonly Cluster[]
   /** Files that stand for an unknown number of nodes. */
@@ -75,7 +75,7 @@ export function compareModels(before: Revision, after: Revision): Comparison {
   }
 }
 
-/** The node as it was; undefined for one that is new. */
+/** Finds the same node in the old revision. Returns undefined for an added node. */
 export function findPreviousNode(change: ChangedCluster, node: Node): Node | undefined {
   return getPreviousNodes(change).get(node)
 }

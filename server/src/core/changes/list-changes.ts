@@ -1,4 +1,7 @@
-/** Everything that differs between two models, one entry for each cause, in the order in which a reviewer needs it. */
+/**
+ * Lists all differences between two revisions, with one entry per cause, in the order that is most useful to a
+ * reviewer.
+ */
 
 import { memoize } from '../cache/memo.ts'
 import { getSettingActivation, type SettingActivation } from '../catalog/taking-effect.ts'
@@ -14,7 +17,7 @@ import type { Pair } from './pair-up.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from './saved-state.ts'
 import { listSettingChanges, type SettingChange } from './setting-changes.ts'
 
-/** The worst first; within one class in the order of the files. */
+/** Lists all changes, most severe first. Changes with the same effect are in file order. */
 export const listChanges: (comparison: Comparison) => readonly Change[] = memoize(comparison => {
   const changes = [
     ...comparison.clusters.flatMap(listClusterChanges),
@@ -23,7 +26,7 @@ export const listChanges: (comparison: Comparison) => readonly Change[] = memoiz
   return changeEffects.flatMap(effect => changes.filter(change => change.takesEffect === effect))
 })
 
-/** Changes of one cluster, each once for all nodes that have it. */
+/** Lists the changes of one cluster. A change that several nodes share is listed once. */
 export const listClusterChanges: (cluster: ChangedCluster) => readonly Change[] = memoize(cluster => [
   ...mergeIdenticalChanges(cluster.nodes.flatMap(listNodeChanges)),
   ...cluster.added.map(node => createMembershipChange('node-added', node)),
@@ -74,7 +77,7 @@ function toSettingChange(node: Node, change: SettingChange, conflict: SavedState
   }
 }
 
-/** What is compared with the data and does not differ from them changes nothing. */
+/** A setting that is checked against the node's saved state has no effect if it does not conflict with that state. */
 const getSettingEffect = ({ when: effect }: SettingActivation): ChangeEffect =>
   effect === 'saved' ? 'ignored' : effect
 
@@ -162,7 +165,7 @@ function diffReplication({ before, after }: Pair<Keyspace>): readonly Change[] {
   ]
 }
 
-/** `ams: 3, fra: 3`, `3 anywhere`; undefined where it is not known. */
+/** Formats the replication of a keyspace as `ams: 3, fra: 3` or `3 anywhere`. Returns undefined if it is unknown. */
 export function formatKeyspaceReplication(keyspace: Keyspace): string | undefined {
   const { replication } = keyspace
   const formatRf = ({ total, transient }: { readonly total: number; readonly transient: number }) =>
@@ -187,7 +190,7 @@ export function formatKeyspaceReplication(keyspace: Keyspace): string | undefine
   }
 }
 
-/** What several nodes have alike is one change of all of them, at its first place. */
+/** Merges identical changes on several nodes into one change, which keeps the span of the first. */
 function mergeIdenticalChanges(changes: readonly Change[]): readonly Change[] {
   const byCause = new Map<string, Change & { readonly nodes: Node[] }>()
   for (const change of changes) {

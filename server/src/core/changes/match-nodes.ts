@@ -1,6 +1,7 @@
 /**
- * Which node of one model is which of another: by address, by its tokens, by name, by its file. A renamed folder or a
- * moved tree is no change, and neither is a node that gets another address under its old name.
+ * Matches the nodes of two revisions by address, tokens, name and file, in that order. Renaming a folder or moving a
+ * directory tree therefore does not count as replacing nodes, and neither does giving a node a new address under its
+ * old name.
  */
 
 import { isLoopback } from '../ip/ip-network.ts'
@@ -19,7 +20,7 @@ export function matchNodes(before: readonly Node[], after: readonly Node[]): Mat
     node => joinKey(getClusterName(node), node.name),
     node => node.name,
     node => node.yaml?.file.path,
-    // A node on a loopback address that is named after it gets another name when it moves into a folder.
+    // A node that is named after its loopback address gets a different name when its files move into a folder.
     node => joinKey(getClusterName(node), knownValue(node.addresses.effectiveBroadcast)),
   ])
 }
@@ -30,13 +31,13 @@ function joinKey(...parts: readonly (string | undefined)[]): string | undefined 
 
 const getClusterName = ({ clusterName }: Node) => knownValue(clusterName)
 
-/** Everybody is at home on a loopback address. */
+/** Returns the broadcast address, unless it is a loopback address, which every host has. */
 function getAddressKey({ addresses }: Node): string | undefined {
   const address = knownValue(addresses.effectiveBroadcast)
   return address === undefined || isLoopback(address) ? undefined : address
 }
 
-/** No two nodes of a cluster have one token. */
+/** Returns the tokens as a key. They identify a node, because no two nodes of a cluster share a token. */
 function getTokenKey({ tokens, yamlIsShared }: Node): string | undefined {
   if (tokens.kind !== 'known' || yamlIsShared || tokens.value.length === 0) return undefined
   return [...tokens.value].sort((a, b) => (a < b ? -1 : 1)).join()

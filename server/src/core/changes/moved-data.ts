@@ -1,4 +1,4 @@
-/** How much data has to move after an edit: ranges that get replicas which do not hold them yet. */
+/** Computes how much data must be streamed after a change, from the token ranges that get new replicas. */
 import { placeReplicas, type ReplicaPlacement } from '../analysis/replicas/replica-placement.ts'
 import { getReplicationKey, type RingReplication } from '../analysis/ring/cluster-shape.ts'
 import { ringWidth, type TokenRing } from '../analysis/ring/token-ring.ts'
@@ -11,13 +11,13 @@ import { buildRingChange, type RingChange } from './saved-tokens.ts'
 
 export interface MovedData {
   readonly keyspace: string
-  /** Share of the ring, 0 to 1, with at least one replica that does not hold it yet; null with unknown tokens. */
+  /** The share of the ring, from 0 to 1, that has at least one new replica. Null if the tokens are unknown. */
   readonly ringShare: number | null
-  /** What has to stream, in whole copies of the keyspace. */
+  /** The amount of data to stream, in multiples of one full replica of the keyspace. */
   readonly copies: number | null
 }
 
-/** Of every keyspace that is there before and after and is placed on the ring. */
+/** Computes the moved data of every keyspace that exists in both revisions and is replicated on the token ring. */
 export const computeMovedData: (change: ChangedCluster) => readonly MovedData[] = memoize(change => {
   const rings = buildRingChange(change)
   const cache = new Map<string, Omit<MovedData, 'keyspace'>>()
@@ -44,7 +44,7 @@ function getRingReplications(pair: Pair<Keyspace>): readonly [RingReplication, R
     : undefined
 }
 
-/** Both rings are walked together, from one token of either to the next. */
+/** Walks both rings together, from each token of either ring to the next. */
 function compareRings(
   { before, after, previousIndexes }: RingChange,
   oldReplication: RingReplication,
@@ -59,12 +59,12 @@ function compareRings(
     if (missing > 0) ringShare += share
     copies += missing * share
   }
-  // Sums of many shares: what differs in the twelfth digit is nothing.
+  // The totals are sums of many shares, so a difference in the twelfth digit is a rounding error.
   const round = (value: number) => Math.round(value * 1e12) / 1e12
   return { ringShare: round(ringShare), copies: round(copies) }
 }
 
-/** Replicas of a range that did not hold it. */
+/** Counts the replicas of a range that did not store the range before. */
 function countNewReplicas(
   {
     oldPlacement,
@@ -91,7 +91,7 @@ function countNewReplicas(
 
 interface CommonRange {
   readonly share: number
-  /** Position whose range holds it, in each of the rings. */
+  /** The position that owns this range in each of the two rings. */
   readonly oldPosition: number
   readonly newPosition: number
 }
@@ -105,7 +105,7 @@ function* listCommonRanges(before: TokenRing, after: TokenRing): Generator<Commo
   const lastBefore = before.tokens[before.tokens.length - 1]!
   const lastAfter = after.tokens[after.tokens.length - 1]!
   const last = lastBefore > lastAfter ? lastBefore : lastAfter
-  // Behind the last token of either and before the first lies one range, which wraps.
+  // One range wraps around, from the last token of either ring to the first.
   let from = first
   yield { share: 1 - Number(last - first) / width, oldPosition: 0, newPosition: 0 }
   while (from < last) {

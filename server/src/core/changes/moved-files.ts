@@ -1,4 +1,7 @@
-/** Files that only have another path: the same node's, or the same text, or the only ones of their name. */
+/**
+ * Detects files that were moved or renamed between two revisions. Two files match if they belong to the same node, have
+ * the same name and text, or are the only ones of their name and kind.
+ */
 import type { Node } from '../model/node/node.ts'
 import { baseName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -7,7 +10,7 @@ import { matchByKeys, type Pair } from './pair-up.ts'
 
 type Files = ReadonlyMap<string, ParsedFile>
 
-/** Paths before the edit → paths after it, of files that moved. */
+/** Maps the old path of each moved file to its new path. */
 export function findMovedFiles(
   { clusters, templates }: Comparison,
   before: Files,

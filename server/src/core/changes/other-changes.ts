@@ -1,6 +1,6 @@
 /**
- * What differs outside of cassandra.yaml: options of Java, options of tables, WireGuard. As with settings, order,
- * spelling and units are no change, and secrets have no value.
+ * Compares configuration outside cassandra.yaml: JVM options, table options and WireGuard keys. As with settings,
+ * differences in order, spelling and units are ignored, and the values of secrets are never reported.
  */
 
 import { addToGroup } from '../collections/groups.ts'
@@ -18,7 +18,7 @@ import type { Change, ChangeEffect } from './change.ts'
 import { matchByKeys, type Pair } from './pair-up.ts'
 
 interface OptionValue {
-  /** Equal for what means the same. */
+  /** Equal for values that are equivalent. */
   readonly normalized: string
   readonly display: string | undefined
   readonly span: Span
@@ -31,7 +31,7 @@ function diffOptions<T>({ before, after }: Pair<T>, read: (item: T) => ReadonlyM
   return [...new Set([...newOptions.keys(), ...oldOptions.keys()])].flatMap(key => {
     const [oldValue, newValue] = [oldOptions.get(key), newOptions.get(key)]
     if (oldValue?.normalized === newValue?.normalized) return []
-    // Beside a value, one that is not shown would read as not set.
+    // Show both values or neither, because a hidden value next to a visible one would look as if it were not set.
     const isShown = [oldValue, newValue].every(
       option =>
         !option ||
@@ -69,7 +69,7 @@ function collectJvmOptions(node: Node): ReadonlyMap<string, OptionValue> {
     const key = java === undefined ? redactJvmFlag(name) : `${redactJvmFlag(name)} (Java ${java})`
     options.set(key, { normalized, display: redactJvmFlag(text) === text ? value : undefined, span })
   }
-  // MAX_HEAP_SIZE comes to the same flag.
+  // MAX_HEAP_SIZE sets the same flag.
   if (maxHeapBytes.kind === 'known' && maxHeapBytes.span)
     options.set('-Xmx', {
       normalized: String(maxHeapBytes.value),
@@ -119,7 +119,10 @@ function collectTableOptions({ options, gcGraceSeconds, name }: Table): Readonly
   return values
 }
 
-/** `ordered`: the other end has to follow. Keys of wg-quick, the rest, are read when the interface comes up. */
+/**
+ * The effect of changing each WireGuard key. `ordered` means that the peer must be changed too. All other keys belong
+ * to wg-quick, which reads them when the interface comes up.
+ */
 const effectByWireGuardKey: { readonly [K in WireGuardKey]?: ChangeEffect } = {
   PrivateKey: 'ordered',
   PublicKey: 'ordered',
@@ -151,7 +154,7 @@ export function listWireGuardChanges(interfaces: Pair<MeshInterface>): readonly 
       { key: 'peer', before: undefined, after: undefined, [side]: 'set', span: peer.section.header, side },
       ` ${getPeerName(peer)}`,
     )
-  // Peers that templates fill in cannot be told apart.
+  // Peers whose public key comes from a template cannot be matched.
   const isKnown = ({ section }: MeshPeer) => section.publicKey.kind === 'known'
   return [
     ...diffOptions(interfaces, iface => collectWireGuardValues(iface.file.interface.settings, iface.publicKey)).map(
@@ -170,7 +173,10 @@ export function listWireGuardChanges(interfaces: Pair<MeshInterface>): readonly 
 const getPeerName = ({ remote, section }: MeshPeer) =>
   remote?.host.name ?? section.allowedIps[0]?.text ?? 'without addresses'
 
-/** Secrets never leave the parser: a private key is told by its public half, a preshared one only by being there. */
+/**
+ * Collects the values of one section. Secrets never leave the parser, so a private key is compared by its public key,
+ * and a preshared key only by its presence.
+ */
 function collectWireGuardValues(
   settings: readonly WireGuardSetting[],
   publicKey = '',

@@ -1,4 +1,4 @@
-/** Things of two lists that are the same thing: told by the first key that is unique on both sides. */
+/** Matches the items of two lists, using the first key that is unique in both lists. */
 
 export interface Pair<T> {
   readonly before: T
@@ -12,7 +12,10 @@ export interface Matching<T> {
   readonly removed: readonly T[]
 }
 
-/** `keys`: the surest first; a thing without such a key answers undefined. The very same object is the same thing. */
+/**
+ * Pairs the items of `before` and `after`. Identical objects always match. `keys` are tried in order, most reliable
+ * first, and return undefined for an item that has no such key.
+ */
 export function matchByKeys<T>(
   before: readonly T[],
   after: readonly T[],
@@ -45,7 +48,7 @@ export function matchByKeys<T>(
   }
 }
 
-/** Things by their key, without those that share one. */
+/** Indexes items by key, leaving out all items that share a key. */
 function indexUnique<T>(items: readonly T[], getKey: (item: T) => string | undefined): ReadonlyMap<string, T> {
   const byKey = new Map<string, T | undefined>()
   for (const item of items) {

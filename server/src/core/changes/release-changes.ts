@@ -1,4 +1,4 @@
-/** Nodes that run another release after an edit, and where that is stated. */
+/** Finds the nodes whose Cassandra version differs between two revisions, and the span that states the new version. */
 
 import { compareSeries } from '../catalog/release.ts'
 import type { VersionSeries } from '../catalog/releases/release-lines.ts'
@@ -17,7 +17,10 @@ export interface VersionChange {
   readonly span: Span
 }
 
-/** One for each pair of lines; none where either release is only guessed. */
+/**
+ * Lists one change for each pair of old and new version series. Nodes whose version is only inferred in either revision
+ * are skipped.
+ */
 export function listVersionChanges({ after: cluster, nodes }: ChangedCluster): readonly VersionChange[] {
   const groups = new Map<string, Pair<Node>[]>()
   for (const pair of nodes) {
@@ -38,7 +41,7 @@ export function listVersionChanges({ after: cluster, nodes }: ChangedCluster): r
   })
 }
 
-/** In foretell.yaml, where that says it; else that of the node. */
+/** Returns the span in foretell.yaml that states the version, or else the span of the node. */
 function getVersionSpan({ config, name }: Cluster, node: Node): Span {
   const nodeSpan = node.config.release ? node.config.span : undefined
   const clusterConfig = config.clusters.get(name)

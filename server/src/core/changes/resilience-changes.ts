@@ -1,4 +1,4 @@
-/** Which losses break a keyspace before an edit and after it: only what differs. */
+/** Compares the sizes of each keyspace's minimal cut sets between two revisions, and lists those that differ. */
 
 import {
   computeResilienceRows,
@@ -20,10 +20,13 @@ export interface ResilienceChange {
   readonly level: string
   readonly clientDatacenter: string
   readonly unit: FailureUnitKind
-  /** How many must be lost to break it; 0: nothing, null: no number of them does. */
+  /**
+   * The number of units that must fail to break the request. 0 if it fails with all nodes up, and null if no number of
+   * them breaks it.
+   */
   readonly before: number | null
   readonly after: number | null
-  /** Without tokens a size is that of the worst ring. */
+  /** False if the tokens are unknown, in which case a size is that of the worst-case ring. */
   readonly isExact: boolean
 }
 
@@ -63,7 +66,10 @@ function findReplicationKey(keyspaces: readonly SimulatedKeyspace[], name: strin
 const getRowKey = ({ keyspace, operation, level, clientDatacenter }: ResilienceRow) =>
   JSON.stringify([keyspace, operation, level, clientDatacenter])
 
-/** Of lightweight transactions those that commit at the level that goes with theirs. */
+/**
+ * Of the rows for lightweight transactions, accepts only those whose commit level is the default for their serial
+ * level.
+ */
 const hasDefaultCommitLevel = ({ operation, level, commitLevel }: ResilienceRow) =>
   commitLevel === getDefaultCommitLevel(operation, level).commitLevel
 

@@ -1,6 +1,7 @@
 /**
- * What a node's data say to an edit of its files: its cluster, partitioner, number of tokens and place are saved when
- * it joins, and compared at each start. Unknown facts are no conflict.
+ * Finds conflicts between a node's edited files and the state saved in its data directory. A node saves its cluster
+ * name, partitioner, token count, datacenter and rack when it joins, and checks them at every start. An unknown value
+ * never counts as a conflict.
  */
 
 import { memoize } from '../cache/memo.ts'
@@ -20,15 +21,15 @@ import type { Pair } from './pair-up.ts'
 
 export interface SavedStateConflict {
   readonly fact: SavedProperty
-  /** What the data say, and what the files say now. */
+  /** The value in the saved state, and the value that the files now have. */
   readonly saved: string
   readonly configured: string
-  /** `accepted`: an option lets the node start all the same. */
+  /** How the node reacts at startup. `accepted` means that an option lets it start despite the conflict. */
   readonly reaction: MismatchBehavior | 'accepted'
-  /** Where the new value stands, and where the old one stood; undefined for a default. */
+  /** The spans of the new and the old value. Undefined for a default. */
   readonly span: Span | undefined
   readonly previousSpan: Span | undefined
-  /** The option that lets it start, written or not. */
+  /** The option that lets the node start, whether or not it is set. */
   readonly override: string | undefined
 }
 
@@ -53,7 +54,7 @@ function checkSavedFact(
 ): readonly SavedStateConflict[] {
   if (saved.kind !== 'known' || configured.kind !== 'known' || saved.value === configured.value) return []
   const reactions = new Set(listRunningSeries(node.version).map(series => getMismatchBehavior(series, fact)))
-  // Where releases differ, what the shown one does.
+  // If the candidate versions behave differently, use the version that is shown to the user.
   const reaction = reactions.size === 1 ? [...reactions][0]! : getMismatchBehavior(node.version.series, fact)
   const isOverridden = (fact === 'datacenter' || fact === 'rack') && isStartupCheckDisabled(node, fact)
   return [
@@ -79,7 +80,10 @@ function isStartupCheckDisabled(node: Node, fact: 'datacenter' | 'rack'): boolea
 const getNumTokens = (node: Node): Fact<number> =>
   node.yaml?.root ? getNumberSetting(node, 'num_tokens') : { kind: 'unknown', reason: 'no cassandra.yaml' }
 
-/** As many as the ring shows, else as the node was told to take; unknown where the files say the same as before. */
+/**
+ * Returns the token count that the node has saved: the number of its known tokens, or else its old `num_tokens`. If
+ * `num_tokens` did not change, returns the current value, so that there is no conflict.
+ */
 function getSavedTokenCount(before: Node, after: Node): Fact<number> {
   const oldNumTokens = getNumTokens(before)
   if (knownValue(oldNumTokens) === knownValue(getNumTokens(after))) return getNumTokens(after)

@@ -1,6 +1,6 @@
 /**
- * The ring after an edit: a node that has joined keeps the tokens that it has, whatever its files ask for, and those
- * that come own theirs once they have joined.
+ * Builds the token ring that results from a change. A node that has already joined keeps its saved tokens regardless of
+ * its files, and an added node owns its configured tokens once it has joined.
  */
 import type { SimulatedCluster } from '../analysis/failure/cluster-view.ts'
 import { createTopology, type RingNode } from '../analysis/ring/cluster-shape.ts'
@@ -10,7 +10,7 @@ import type { Node } from '../model/node/node.ts'
 import { type ClusterProjection, projectCluster } from '../simulation/cluster-projection.ts'
 import { type ChangedCluster, findPreviousNode } from './comparison.ts'
 
-/** The cluster after the edit as the analysis sees it. */
+/** Returns the new revision of the cluster as the analysis layer uses it, with the saved tokens of existing nodes. */
 export const projectChangedCluster: (change: ChangedCluster) => SimulatedCluster = memoize(change => {
   const projection = projectCluster(change.after)
   const nodes = projection.topology.nodes.map((ringNode, index) => {
@@ -25,21 +25,24 @@ export const projectChangedCluster: (change: ChangedCluster) => SimulatedCluster
   return { ...simulated, topology, ...(ring.kind === 'ring' ? { ring: ring.ring } : {}) }
 })
 
-/** An initial_token in a file of several nodes can be that of one of them at most. */
+/**
+ * Returns the known tokens of a node. An initial_token in a file that several nodes share is ignored, because at most
+ * one of them can own it.
+ */
 function findOwnTokens({ tokens, yamlIsShared, yaml }: Node): readonly bigint[] | undefined {
   if (tokens.kind !== 'known' || (yamlIsShared && tokens.span?.file === yaml?.file)) return undefined
   return tokens.value
 }
 
-/** Whose data is where: rings of all nodes before and after, those that join counted as if they had. */
+/** The token rings of all nodes before and after a change. Joining nodes are treated as if they had joined. */
 export interface RingChange {
   readonly before: TokenRing
   readonly after: TokenRing
-  /** Of a node of `after`, by its place in the shape, that in `before`; -1 for a new one. */
+  /** For each node index in the new topology, the index of the same node in the old one, or -1 for an added node. */
   readonly previousIndexes: Int32Array
 }
 
-/** Undefined where the tokens or places of some node are not known. */
+/** Builds both rings. Returns undefined if the tokens or the location of any node are unknown. */
 export const buildRingChange: (change: ChangedCluster) => RingChange | undefined = memoize(change => {
   const oldProjection = projectCluster(change.before)
   const newProjection = projectCluster(change.after)
@@ -74,7 +77,7 @@ function buildRing(
   return ring.kind === 'ring' ? ring.ring : undefined
 }
 
-/** Whether nothing that decides where data lie, or who reaches whom, differs. */
+/** Returns true if two clusters agree in everything that determines replica placement and reachability. */
 export function hasSameLayout(a: SimulatedCluster, b: SimulatedCluster): boolean {
   if (a === b) return true
   const isSameNode = (left: RingNode, right: RingNode | undefined) =>

@@ -1,6 +1,6 @@
 /**
- * Settings of a node that are other ones after an edit: as it runs with them, so that units, old names, short names of
- * classes, written defaults, comments and order are no change.
+ * Compares the effective cassandra.yaml settings of a node between two revisions. Differences in units, old setting
+ * names, short class names, explicit defaults, comments and order are not changes.
  */
 
 import { memoize } from '../cache/memo.ts'
@@ -18,17 +18,17 @@ import { toSimpleClassName } from '../validation/cassandra-yaml/setting/as-writt
 import type { Pair } from './pair-up.ts'
 
 export interface SettingChange {
-  /** Newest name, dotted where it is nested. */
+  /** The newest name of the setting, with dots if it is nested. */
   readonly name: string
-  /** As a person would write it; undefined where nothing is set, and for secrets and what a template fills in. */
+  /** The value for display. Undefined if it is not set, is a secret, or comes from a template. */
   readonly before: string | undefined
   readonly after: string | undefined
-  /** The line that says it now, else the one that said it before. */
+  /** The entry in the new revision, or in the old revision if the entry was removed. */
   readonly span: Span
   readonly side: 'before' | 'after'
 }
 
-/** In the order of the file as it is after the edit, then what was taken away. */
+/** Lists the changed settings in the order of the new file, followed by the removed settings. */
 export const listSettingChanges: (pair: Pair<Node>) => readonly SettingChange[] = memoize(pair => {
   const { before, after } = pair
   if (!before.yaml?.root || !after.yaml?.root) return []
@@ -59,9 +59,10 @@ interface EntryPair {
 function isUnchanged({ before, after }: Pair<Node>, name: string, { oldEntry, newEntry }: EntryPair): boolean {
   const [a, b] = [getSetting(before, name), getSetting(after, name)]
   if (a.kind !== 'unknown' && b.kind !== 'unknown') return isEqual(a, b, name)
-  // What a template fills in is the same where the template is.
+  // A value that comes from a template is unchanged if the template text is unchanged.
   if (oldEntry && newEntry && serializeYaml(oldEntry.value) === serializeYaml(newEntry.value)) return true
-  // Releases that a node may be read it differently, or its own refuses the name: one that reads both tells.
+  // The candidate versions may read the setting differently, or the node's version may reject its name. Any version
+  // that can read both values decides.
   return allVersionSeries.some(series => {
     const facts = [
       getEffectiveSetting(before.yaml, series, name),
@@ -76,13 +77,16 @@ function isEqual(a: Fact<SettingValue>, b: Fact<SettingValue>, name: string): bo
   return normalizeValue(a.value, name) === normalizeValue(b.value, name)
 }
 
-/** Every setting that a file writes, blocks by what they hold. The last of several counts. */
+/**
+ * Collects every setting in a file, with nested mappings flattened to dotted names. The last of several duplicates
+ * wins.
+ */
 const collectEntries = memoize((yaml: ParsedCassandraYaml): ReadonlyMap<string, YamlEntry> => {
   const entries = new Map<string, YamlEntry>()
   const add = (entry: YamlEntry, parent: string) => {
     const { key, value } = entry
     const name = parent === '' ? getLatestSettingName(key.text) : `${parent}.${key.text}`
-    // A class with its parameters is one value.
+    // A class with its parameters counts as one value.
     const isBlock = value?.kind === 'mapping' && !value.entries.some(inner => inner.key.text === 'class_name')
     if (isBlock) for (const inner of value.entries) add(inner, name)
     else entries.set(name, entry)
@@ -91,10 +95,13 @@ const collectEntries = memoize((yaml: ParsedCassandraYaml): ReadonlyMap<string, 
   return entries
 })
 
-/** Texts that are lists. */
+/** Settings whose string value is a comma-separated list. */
 const listSettings: ReadonlySet<string> = new Set(['initial_token', 'seeds'])
 
-/** One spelling for what means the same: order says nothing in lists of places, levels or names. */
+/**
+ * Normalizes a value so that equivalent values are equal. Order is irrelevant in lists of locations, consistency levels
+ * and names.
+ */
 function normalizeValue(value: SettingValue, name?: string): string {
   if (typeof value === 'string' && listSettings.has(name ?? ''))
     return value

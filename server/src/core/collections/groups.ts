@@ -1,4 +1,6 @@
-/** Things by what they have in common. A list that is copied for each of its members costs the square of its length. */
+/**
+ * Grouping of items by key. Groups grow in place, because copying an array for each new member takes quadratic time.
+ */
 
 export function addToGroup<K, V>(groups: Map<K, V[]>, key: K, item: V): void {
   const group = groups.get(key)
@@ -6,7 +8,7 @@ export function addToGroup<K, V>(groups: Map<K, V[]>, key: K, item: V): void {
   else groups.set(key, [item])
 }
 
-/** Groups keep the order of their first members. */
+/** Groups items by key. The groups are ordered by their first members. */
 export function groupBy<K, V>(items: Iterable<V>, getKey: (item: V) => K): ReadonlyMap<K, readonly V[]> {
   const groups = new Map<K, V[]>()
   for (const item of items) addToGroup(groups, getKey(item), item)

@@ -1,11 +1,12 @@
 /**
- * Long work in slices: whoever runs it can do something else between two of them, tell how far it is, or give it up.
+ * Cooperative tasks: long computations written as generators. Between two steps, the caller can do other work, report
+ * progress or cancel the task.
  */
 
-/** Gives what comes next, in an operator's words, before each slice. */
+/** A computation that yields a progress message for the user before each step, and then returns its result. */
 export type Task<A> = Generator<string, A>
 
-/** For whoever has nothing else to do meanwhile. */
+/** Runs a task without pausing and returns its result. */
 export function runToCompletion<A>(task: Task<A>): A {
   for (;;) {
     const step = task.next()

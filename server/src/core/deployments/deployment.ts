@@ -1,6 +1,7 @@
 /**
- * What a compose file, a manifest, an operator's resource or an inventory declares: nodes with the files that they will
- * start with. Readers of each form answer with these; whoever goes on from here does not ask which form it was.
+ * The common model for what a Compose file, Kubernetes manifest, operator resource or Ansible inventory declares:
+ * nodes, and the files that they will start with. Every reader returns these types, so later stages do not depend on
+ * the kind of deployment.
  */
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { RenderedFile } from '../source/rendered-file.ts'
@@ -19,74 +20,83 @@ export type DeploymentKind =
   | 'shell'
   | 'source'
 
-/** Where a setting of cassandra.yaml is written that nobody has written yet. */
+/** The place where a cassandra.yaml setting that is not set yet should be added. */
 export type SettingsLocation =
-  /** The file that is mounted, or the template. */
+  /** The mounted file or the template. */
   | { readonly kind: 'file'; readonly path: string }
-  /** Nowhere yet: a file has to be mounted. Some settings have variables. */
+  /**
+   * There is no such place yet, so a file must be mounted. The settings in `variables` have environment variables
+   * instead.
+   */
   | { readonly kind: 'mount'; readonly variables: ReadonlySet<string> }
-  /** A variable that begins so, with the setting's name in capitals. */
+  /** An environment variable named `prefix` followed by the setting's name in upper case. */
   | { readonly kind: 'variable'; readonly prefix: string; readonly variables: ReadonlySet<string> }
-  /** A field of the resource. */
+  /** A field of the operator resource. */
   | { readonly kind: 'field'; readonly name: string }
 
 export interface DeployedNode {
-  /** Service (`-N` with replicas), pod, or host of the inventory. */
+  /** The name of the service (with `-N` for replicas), pod or inventory host. */
   readonly name: string
-  /** Where it is declared; findings about the node as a whole belong there. */
+  /** The declaration of the node. Findings about the node as a whole are reported here. */
   readonly span: Span
-  /** `4.1`, or with its patch `4.1.8`; missing where nothing says it for certain. */
+  /** The Cassandra version, such as `4.1` or `4.1.8`. Undefined if it is not known for certain. */
   readonly version?: Located<string>
   /**
-   * What it starts with: rendered, or a file of the workspace as it is. What only the machine knows stands there as a
-   * placeholder (`${address of the container}`), which every parser takes for unknown.
+   * The cassandra.yaml that the node starts with: a rendered file, or an unchanged file of the workspace. A value that
+   * is only known at run time appears as a placeholder, such as `${address of the container}`, which every parser
+   * treats as unknown.
    */
   readonly cassandraYaml?: SourceFile
   /** cassandra-rackdc.properties. */
   readonly rackdc?: SourceFile
   /** cassandra-topology.properties. */
   readonly topology?: SourceFile
-  /** jvm*.options, by their own names at the end of their paths. */
+  /** The jvm*.options files. Each path ends with the file's real name. */
   readonly jvmOptions?: readonly SourceFile[]
   /** cassandra-env.sh. */
   readonly environmentScript?: SourceFile
   readonly wireguard?: readonly SourceFile[]
-  /** Literal addresses that others may name it by, beside those of its files. */
+  /** IP addresses that other nodes may use for this node, in addition to those in its files. */
   readonly addresses?: readonly string[]
-  /** Names that others reach it by, in lower case: service, alias, pod by DNS. Several nodes may share one. */
+  /** Lower-case names that resolve to the node: service name, alias or pod DNS name. Several nodes may share a name. */
   readonly hostNames?: readonly string[]
-  /** Groups of hosts that it is in, where they are listed. */
+  /** The inventory groups of the host, with the spans of their declarations. */
   readonly groups?: readonly Located<string>[]
-  /** Nodes with an equal text here run on one machine, and talk to each other inside of it. */
+  /** Nodes with the same value run on one machine, and their traffic does not leave it. */
   readonly machine?: string
-  /** Who reaches its port for clients, where its addresses do not tell: a network of pods or hosts, or one machine. */
+  /**
+   * Where clients can connect from, if the node's addresses do not show it: a network of pods or hosts, or one machine.
+   */
   readonly clientScope?: 'network' | 'machine'
-  /** Nobody here knows what its image makes of its variables: they are taken to mean what their names say. */
+  /** The image's handling of variables is unknown, so each variable is assumed to do what its name suggests. */
   readonly isAssumed?: boolean
   readonly settingsLocation?: SettingsLocation
-  /** Declared, but not running: an operator's `stopped`. */
+  /** The node is declared but not running, as with an operator's `stopped` field. */
   readonly isStopped?: boolean
   readonly faults?: readonly DeploymentFault[]
 }
 
-/** What is wrong with the declaration itself, whatever Cassandra makes of the result. Rules find the words. */
+/**
+ * A problem in the declaration itself, regardless of how Cassandra handles the resulting files. Rules supply the
+ * messages.
+ */
 export type DeploymentFault =
-  /** An entry point writes the value without quotes: another value arrives, or nothing that can be read. */
+  /** The entrypoint writes the value unquoted, so Cassandra reads a different value or cannot parse it. */
   | {
       readonly kind: 'value-mangled'
       readonly span: Span
       readonly variable: string
       readonly actualValue: string | undefined
     }
-  /** The entry point has to write into a file that is mounted read-only. */
+  /** The entrypoint must write to a file that is mounted read-only. */
   | {
       readonly kind: 'read-only-mount'
       readonly span: Span
       readonly target: string
-      /** It cannot be mounted otherwise. */
+      /** The source cannot be mounted as writable. */
       readonly isAlwaysReadOnly: boolean
     }
-  /** The image knows no such variable; `instead` is its name for the same. */
+  /** The image does not read this variable. `alternative` is the image's equivalent variable. */
   | {
       readonly kind: 'variable-without-effect'
       readonly span: Span
@@ -94,7 +104,8 @@ export type DeploymentFault =
       readonly alternative: string | undefined
     }
   /**
-   * The command goes past the entry point: no variable has an effect. `missing`: the path that it calls is not there.
+   * The command bypasses the entrypoint, so no variable has an effect. `missingPath` is set if the command calls a path
+   * that does not exist.
    */
   | {
       readonly kind: 'entry-point-bypassed'
@@ -103,7 +114,7 @@ export type DeploymentFault =
       readonly variables: readonly string[]
     }
   | { readonly kind: 'fewer-nodes-than-racks'; readonly span: Span; readonly nodes: number; readonly racks: number }
-  /** The operator refuses a section of a resource that is for other releases, or for another server. */
+  /** The operator rejects a section of the resource that is meant for other versions or for another server type. */
   | {
       readonly kind: 'section-refused'
       readonly span: Span
@@ -111,23 +122,26 @@ export type DeploymentFault =
       readonly version: Located<string>
       readonly alternative: string | undefined
     }
-  /** A name that the operator refuses: no label of Kubernetes, or one with a hyphen, by which it tells names apart. */
+  /**
+   * The operator rejects the name: it is not a valid Kubernetes label, or it contains a hyphen, which the operator uses
+   * as a separator.
+   */
   | {
       readonly kind: 'name-refused'
       readonly span: Span
       readonly name: string
       readonly allowed: 'label' | 'without-hyphen'
     }
-  /** Said for one datacenter, and taken for nothing said: what is said for the whole cluster stays. */
+  /** A datacenter's override is treated as unset, so the cluster-wide value stays in effect. */
   | {
       readonly kind: 'override-ignored'
       readonly span: Span
       readonly setting: string
       readonly clusterValue: Located<string>
     }
-  /** The operator sets this setting by itself, whatever is written for it. */
+  /** The operator overwrites this setting, whatever the resource specifies. */
   | { readonly kind: 'setting-overwritten'; readonly span: Span; readonly setting: string }
-  /** Two cluster names come to one name of Kubernetes objects, and share their seeds. */
+  /** Two cluster names map to the same Kubernetes object name, so the clusters share their seeds. */
   | {
       readonly kind: 'names-collide'
       readonly span: Span
@@ -135,42 +149,42 @@ export type DeploymentFault =
       readonly sharedName: string
     }
 
-/** Something that is declared beside the nodes, and is none. */
+/** A service or workload that is declared alongside the nodes but is not a Cassandra node. */
 export interface NonNode {
   readonly name: string
   readonly span: Span
-  /** In a few words: `runs only cqlsh`. */
+  /** A short phrase, such as `runs only cqlsh`. */
   readonly reason: string
 }
 
 export interface Deployment {
   readonly kind: DeploymentKind
   /**
-   * Deployments that may be one cluster: a compose project's folder, an inventory, an operator's cluster. Nodes of
-   * different scopes are never one cluster because of an equal name of a service or host.
+   * Identifies deployments that may form one cluster: a Compose project's folder, an inventory or an operator's
+   * cluster. Nodes in different scopes are never merged into one cluster just because a service or host name matches.
    */
   readonly scope: string
   readonly nodes: readonly DeployedNode[]
   readonly nonNodes: readonly NonNode[]
-  /** CQL that runs on its nodes and stands inside other files. */
+  /** CQL that runs on the nodes and is embedded in other files. */
   readonly schemas: readonly RenderedFile[]
   /**
-   * Paths of files that its nodes are made from, or that only serve it: mounted, copied into the image, templates. None
-   * of them is a node by itself.
+   * The paths of the files that the nodes are built from or that only serve this deployment: mounted files, files
+   * copied into the image, and templates. None of them counts as a node by itself.
    */
   readonly usedPaths: ReadonlySet<string>
-  /** Datacenters of the same cluster that are named here, and declared somewhere else. */
+  /** Datacenters of the same cluster that are named here but declared elsewhere. */
   readonly otherDatacenters?: readonly string[]
-  /** Seeds are named that are none of its nodes: the cluster may be larger than what is declared. */
+  /** Some seeds are not among the declared nodes, so the cluster may be larger than the declaration. */
   readonly mayHaveOtherNodes?: boolean
-  /** Its reader gave up, and it stands for all that this one would have found. */
+  /** Set if a reader threw an error. This deployment then stands in for everything that the reader would have found. */
   readonly readError?: { readonly error: unknown; readonly span: Span }
 }
 
-/** What readers look at: the files that one foretell.yaml speaks of, or none. */
+/** The input of the deployment readers: the files covered by one foretell.yaml, or those covered by none. */
 export interface DeploymentSources {
   readonly byPath: ReadonlyMap<string, SourceFile>
-  /** Paths below a folder, or of all files for the empty one, in path order. */
+  /** Lists the paths under a folder, sorted. The empty string lists all files. */
   readonly listPaths: (folder: string) => readonly string[]
   /** Keeps the results for each project, resource or host while its inputs are unchanged. */
   readonly cache: GenerationalCache

@@ -1,4 +1,4 @@
-/** All deployments that files declare, whatever their form. */
+/** Collects the deployments of every kind that a set of files declares. */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import { isInFolder, type SourceFile } from '../source/source-file.ts'
@@ -19,7 +19,9 @@ const readers = [
   { kind: 'source', scope: 'source files', read: findEmbeddedSchemas },
 ] as const
 
-/** A reader that throws costs its own deployments, and leaves one with its `failure`. */
+/**
+ * Runs all readers. A reader that throws loses only its own deployments, and leaves a single one with `readError` set.
+ */
 export function collectDeployments(files: readonly SourceFile[], cache: GenerationalCache): readonly Deployment[] {
   const sources = createSources(files, cache)
   return readers.flatMap(({ kind, scope, read }): readonly Deployment[] => {

@@ -1,15 +1,15 @@
 /**
- * A few lines can declare more nodes than any machine has memory for. Then none of them is made: a part of a cluster
- * would be judged for what it lacks.
+ * Limits the number of declared nodes, because a few lines can declare more nodes than fit in memory. Over the limit no
+ * nodes are created, since a partial cluster would get findings for the nodes that it lacks.
  */
 import type { Span } from '../source/span.ts'
 import type { DeployedNode } from './deployment.ts'
 
 export const maxDeclaredNodes = 10_000
 
-/** Caught by `gatherDeployments`. */
+/** Caught by `collectDeployments`. */
 export class TooManyNodesError extends Error {
-  /** The declaration that went over the limit. */
+  /** The declaration that exceeded the limit. */
   readonly span: Span
   constructor(span: Span) {
     super('too many nodes')
@@ -17,7 +17,7 @@ export class TooManyNodesError extends Error {
   }
 }
 
-/** As `map`, of declarations that make nodes. Throws TooManyNodes as soon as they are too many together. */
+/** Maps declarations that create nodes. Throws `TooManyNodesError` as soon as their total exceeds the limit. */
 export function mapWithinNodeLimit<T, R>(
   declarations: readonly T[],
   read: (declaration: T) => R,
@@ -33,7 +33,7 @@ export function mapWithinNodeLimit<T, R>(
   })
 }
 
-/** As `mapWithinLimit`, for what has nodes or is nothing. */
+/** Like `mapWithinNodeLimit`, for results that have `nodes`. Undefined results are dropped. */
 export function readWithinNodeLimit<T, R extends { readonly nodes: readonly DeployedNode[] }>(
   declarations: readonly T[],
   read: (declaration: T) => R | undefined,

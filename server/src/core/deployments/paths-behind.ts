@@ -1,8 +1,11 @@
-/** The files of the workspace that a deployment is made from. */
+/** Lists the workspace files that a deployment is built from. */
 import { listOriginFiles } from '../source/rendered-file.ts'
 import type { Deployment } from './deployment.ts'
 
-/** Those that declare it, and those that its nodes start with or are rendered from. */
+/**
+ * Returns the paths of the files that declare the deployment, and of those that its nodes start with or are rendered
+ * from.
+ */
 export function listDeploymentPaths({ nodes, nonNodes, schemas, usedPaths, readError }: Deployment): readonly string[] {
   const rendered = [
     ...schemas,

@@ -1,4 +1,7 @@
-/** What a shell script does to a cassandra.yaml before it reaches the nodes: substitutions, copies and mounts. */
+/**
+ * Parser for shell scripts that provision a cassandra.yaml. It finds the substitutions, copies and mounts that happen
+ * before the file reaches the nodes.
+ */
 import { memoize } from '../cache/memo.ts'
 import { wholeFileText } from '../source/placed-text.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
@@ -16,13 +19,13 @@ export interface ProvisioningScript {
   readonly substitutions: readonly Substitution[]
   /** Paths of cassandra.yaml files as the script writes them, without a leading variable such as `$PWD/`. */
   readonly paths: readonly string[]
-  /** Those of the paths that it mounts into several containers or copies to several hosts. */
+  /** The paths that the script mounts into several containers or copies to several hosts. */
   readonly sharedPaths: readonly string[]
 }
 
 const maxScriptLength = 200_000
 
-/** Undefined for a file that is not a shell script or does not name a cassandra.yaml. */
+/** Returns undefined for a file that is not a shell script or does not name a cassandra.yaml. */
 export const parseProvisioningScript = memoize((file: SourceFile): ProvisioningScript | undefined => {
   if (!/\.(?:sh|bash)$/i.test(file.path) || file.text.length > maxScriptLength) return undefined
   if (!/cassandra/i.test(file.text) || !/\.ya?ml/.test(file.text)) return undefined
@@ -45,7 +48,7 @@ export const parseProvisioningScript = memoize((file: SourceFile): ProvisioningS
 
 const isVariable = (word: string): boolean => word.includes('$')
 
-/** `docker run --name "$1"`, typically in a function that is called once for each node. */
+/** Detects `docker run --name "$1"`, typically in a function that is called once for each node. */
 function hasVariableName(words: readonly string[]): boolean {
   const option = words.findIndex(word => word.startsWith('--name'))
   return option >= 0 && /\$\{?\d/.test(words[option + (words[option] === '--name' ? 1 : 0)] ?? '')
@@ -65,7 +68,7 @@ function findYamlPaths(words: readonly string[]): readonly string[] {
     .map(path => (path.startsWith('$') ? path.slice(path.indexOf('/') + 1) : path))
 }
 
-/** The `s` commands of sed and perl, also inside a remote command such as `ssh host "sed …"`. */
+/** Finds the `s` commands of sed and perl, also inside a remote command such as `ssh host "sed …"`. */
 function findSubstitutions(words: readonly string[]): readonly Substitution[] {
   const text = words.join(' ')
   if (!/\b(?:sed|perl)\b/.test(text)) return []

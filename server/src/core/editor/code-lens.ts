@@ -1,4 +1,7 @@
-/** Code lenses: what a keyspace survives, and *Simulate failure…* on keyspaces, datacenters, racks and nodes. */
+/**
+ * Code lenses: the failures that a keyspace tolerates, and *Simulate failure…* on keyspaces, datacenters, racks and
+ * nodes.
+ */
 
 import { pluralize } from '../format/words.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
@@ -14,7 +17,7 @@ import { listNodeDeclarations, type NodeDeclaration } from './deployments/declar
 import type { CodeLens, EditorCommand } from './editor-types.ts'
 import { getWireGuardCodeLenses } from './wireguard/annotations.ts'
 
-/** In the order of their places. */
+/** Returns the code lenses of a file, in source order. */
 export function getCodeLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return []
@@ -22,7 +25,7 @@ export function getCodeLenses(snapshot: Snapshot, path: string): readonly CodeLe
   const lenses: CodeLens[] = []
   for (const keyspace of snapshot.keyspaces)
     if (resolveOrigin(keyspace.nameSpan).file.path === path && !isDeploymentDefault(keyspace.nameSpan)) {
-      // A schema that several clusters share has lenses for those whose findings it shows.
+      // A schema that several clusters share has lenses only for the clusters whose findings it shows.
       const clusters = snapshot.reportingClusters.get(keyspace.nameSpan.file)
       if (!clusters) lenses.push(...createKeyspaceLenses(keyspace, ''))
       else if (clusters.includes(keyspace.cluster!))
@@ -43,7 +46,8 @@ function createKeyspaceLenses(keyspace: Keyspace, prefix: string): readonly Code
   if (cluster)
     lenses.push({
       span,
-      // It takes a while in a big cluster: editors that can ask once the lens is on the screen.
+      // The title is slow to compute for a large cluster, so editors that support it resolve the lens once it is
+      // visible.
       get title() {
         return prefix + (summarizeKeyspaceTolerance(keyspace) ?? 'Show failure tolerance…')
       },
@@ -67,8 +71,8 @@ function createKeyspaceLenses(keyspace: Keyspace, prefix: string): readonly Code
 }
 
 /**
- * On services, resources, hosts and their groups: one lens a place, however many nodes it makes; and on each datacenter
- * where it is declared, or named first.
+ * Creates the lenses on the services, resources, hosts and groups of a deployment: one per declaration, however many
+ * nodes it declares. Each datacenter also gets a lens where it is declared or first named.
  */
 function createDeploymentLenses(cluster: Cluster, path: string): readonly CodeLens[] {
   if (cluster.nodes.length < 2) return []
@@ -120,7 +124,7 @@ function createNodeLenses(
   kind: 'rackdc' | 'cassandra-yaml',
 ): readonly CodeLens[] {
   const cluster = snapshot.clusters.find(candidate => candidate.nodes.includes(node))
-  // Losing the only node there is needs no foretelling.
+  // There is nothing to simulate in a single-node cluster.
   if (!cluster || cluster.nodes.length < 2) return []
   const lenses = kind === 'rackdc' ? createRackDcLenses(cluster, node, path) : []
   const span = kind === 'rackdc' ? lenses[0]?.span : findNodeSpan(node, path)
@@ -133,7 +137,7 @@ function createNodeLenses(
   return [...lenses, simulate, ...(kind === 'cassandra-yaml' ? createSeedLenses(cluster, node, span) : [])]
 }
 
-/** How many seed lists name the node. */
+/** Creates a lens that counts the seed lists that contain the node. */
 function createSeedLenses(cluster: Cluster, node: Node, span: Span): readonly CodeLens[] {
   const entries = [...getSeedMap(cluster).editableLists.values()].flatMap(
     list => list.find(({ target }) => target === node) ?? [],
@@ -143,7 +147,7 @@ function createSeedLenses(cluster: Cluster, node: Node, span: Span): readonly Co
   return [{ span, title: `In the seed list of ${pluralize(entries.length, 'node')}`, locations }]
 }
 
-/** How many keyspaces of the workspace's schemas keep replicas in a datacenter. */
+/** Creates a lens that counts the keyspaces of the workspace's schemas that have replicas in a datacenter. */
 function createKeyspaceCountLens(cluster: Cluster, datacenter: string, span: Span): readonly CodeLens[] {
   const keyspaces = cluster.keyspaces.filter(
     keyspace => !keyspace.isSystem && (getReplicationFactors(keyspace)?.get(datacenter)?.total ?? 0) > 0,
@@ -153,7 +157,10 @@ function createKeyspaceCountLens(cluster: Cluster, datacenter: string, span: Spa
   return [{ span, title: `Holds replicas of ${pluralize(keyspaces.length, 'keyspace')}`, locations }]
 }
 
-/** On the names of a rackdc file: its datacenter and its rack, where there are others. */
+/**
+ * Creates the lenses on the datacenter and the rack in a rackdc file. An outage is offered only if there is more than
+ * one datacenter or rack.
+ */
 function createRackDcLenses(cluster: Cluster, node: Node, path: string): readonly CodeLens[] {
   const { datacenter, rack } = node.location
   const datacenterName = knownValue(datacenter)
@@ -179,7 +186,10 @@ function createRackDcLenses(cluster: Cluster, node: Node, path: string): readonl
   return lenses
 }
 
-/** The address that others know the node by, where the file says it; else where the file names the node. */
+/**
+ * Finds the span of the address that other nodes use for the node, if the file sets it, or else the span that names the
+ * node.
+ */
 function findNodeSpan({ addresses, span }: Node, path: string): Span | undefined {
   return (
     findFactSpan(addresses.broadcast, path) ??
@@ -188,7 +198,7 @@ function findNodeSpan({ addresses, span }: Node, path: string): Span | undefined
   )
 }
 
-/** Where a file states a fact; undefined when another one does. */
+/** Returns the span of a fact, or undefined if the fact comes from another file. */
 function findFactSpan(fact: Fact<unknown>, path: string): Span | undefined {
   return fact.kind === 'known' && fact.span?.file.path === path ? fact.span : undefined
 }

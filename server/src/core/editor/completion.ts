@@ -1,4 +1,4 @@
-/** Completion: which feature answers for which kind of file. */
+/** Completion entry point: dispatches to the provider for each kind of file. */
 
 import { containsRedactedKey, redactKeysInName } from '../source/hidden-secret.ts'
 import { mapEditToSource } from '../source/rendered-file.ts'
@@ -16,7 +16,7 @@ import { queryRenderedFiles } from './through-rendering.ts'
 import { getWireGuardCompletions } from './wireguard/completion.ts'
 
 export function getCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
-  // A half-written `dc=` is a datacenter without a name.
+  // An incomplete `dc=` declares a datacenter with an empty name.
   return collectCompletions(snapshot, path, offset).filter(
     ({ label }) => label !== '' && !containsRedactedKey(redactKeysInName(label)),
   )
@@ -32,7 +32,7 @@ function collectCompletions(snapshot: Snapshot, path: string, offset: number): r
   return renderedItems ?? (parsed?.kind === 'unrecognised' ? getVariableCompletions(snapshot, parsed.file, offset) : [])
 }
 
-/** Those that replace text which stands in the workspace as it is. */
+/** Completes in a rendered file, and keeps only the items that replace text that appears verbatim in the workspace. */
 function completeInRenderedFile(snapshot: Snapshot, file: ParsedFile, offset: number): CompletionItem[] | undefined {
   const items = completeInFile(snapshot, file, offset).flatMap(item => {
     const edit = mapEditToSource({ span: item.replace, newText: '' })

@@ -1,4 +1,4 @@
-/** Where a name at the cursor is defined, where else it stands, and what a rename would change. */
+/** Go to definition and find references for the name at the cursor. */
 
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -24,7 +24,7 @@ export function findDefinition(snapshot: Snapshot, path: string, offset: number)
   )
 }
 
-/** Where something is said to be; where nothing says so, every place. */
+/** Targets the defining occurrences, or every occurrence if none is a definition. */
 function createDefinition(
   originSpan: Span,
   occurrences: readonly { readonly span: Span; readonly isDefinition: boolean }[],
@@ -33,7 +33,10 @@ function createDefinition(
   return { originSpan, targets: (definitions.length > 0 ? definitions : occurrences).map(({ span }) => span) }
 }
 
-/** Every place of the thing at the cursor, this one included. Addresses are looked for in the text of `files`. */
+/**
+ * Finds every reference to the entity at the cursor, including the one at the cursor. Addresses are also searched for
+ * in the text of `files`.
+ */
 export function findReferences(
   snapshot: Snapshot,
   path: string,

@@ -1,4 +1,4 @@
-/** Words of a file that lead somewhere: names of rules to their pages, paths to files of the workspace. */
+/** Document links: from rule ids to their documentation, and from paths to files of the workspace. */
 
 import { getRuleDocsUrl } from '../help/documentation-address.ts'
 import { findRuleById } from '../help/rule-page.ts'
@@ -8,10 +8,10 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { DocumentLink } from './editor-types.ts'
 
-/** More words than this are no configuration that a person reads. */
+/** A longer file is unlikely to be configuration that people read. */
 const maxFileLength = 1_000_000
 
-/** In the order of the file. */
+/** Returns the links of a file, in source order. */
 export function getDocumentLinks(snapshot: Snapshot, path: string): readonly DocumentLink[] {
   const parsed = snapshot.parsed.get(path)
   if (!parsed || parsed.file.text.length > maxFileLength) return []
@@ -25,7 +25,7 @@ export function getDocumentLinks(snapshot: Snapshot, path: string): readonly Doc
   return links
 }
 
-/** Rules are named in foretell.yaml and in comments that suppress them. */
+/** Links a rule id. Rule ids appear in foretell.yaml and in suppression comments. */
 function findRuleLink({ kind, file }: ParsedFile, word: string, index: number): Omit<DocumentLink, 'span'> | undefined {
   const rule = word.includes('/') ? findRuleById(word) : undefined
   if (!rule) return undefined
@@ -34,7 +34,7 @@ function findRuleLink({ kind, file }: ParsedFile, word: string, index: number): 
   return { url: getRuleDocsUrl(rule.id), tooltip: rule.title }
 }
 
-/** A file beside this one, or at that path below the workspace's root. */
+/** Links a path that is relative to the current file or to the workspace root. */
 function findFileLink({ parsed }: Snapshot, path: string, word: string): Omit<DocumentLink, 'span'> | undefined {
   if (word.startsWith('/')) return undefined
   const target = [joinPath(dirName(path), word), joinPath('', word)].find(

@@ -1,4 +1,4 @@
-/** Outline of a file: which feature answers for which kind of file. */
+/** Document symbols (the outline) entry point: dispatches to the provider for each kind of file. */
 
 import { isSecretValue, redactMessage } from '../source/hidden-secret.ts'
 import type { Span } from '../source/span.ts'
@@ -15,7 +15,7 @@ export function getDocumentSymbols(snapshot: Snapshot, path: string): readonly D
   return parsed ? collectSymbols(parsed, snapshot).map(redactSymbol) : []
 }
 
-/** A key may be pasted where a name belongs. */
+/** Redacts a symbol, because a secret key can be pasted where a name belongs. */
 function redactSymbol(symbol: DocumentSymbol): DocumentSymbol {
   const { name, detail, children } = symbol
   return {
@@ -40,7 +40,7 @@ function collectSymbols(parsed: ParsedFile, snapshot: Snapshot): readonly Docume
         name: key,
         kind: parsed.kind === 'topology' ? 'node' : 'setting',
         span,
-        // An editor refuses an outline in which a name lies outside its thing.
+        // Editors reject an outline in which a name lies outside the range of its symbol.
         nameSpan: isWithin(keySpan, span) ? keySpan : span,
         children: [],
         ...(value && !isSecretValue(key, value) ? { detail: value } : {}),
@@ -56,7 +56,7 @@ function collectSymbols(parsed: ParsedFile, snapshot: Snapshot): readonly Docume
   }
 }
 
-/** Deeper than this nothing in a configuration is worth an outline. */
+/** Deeper levels of a configuration file are not useful in an outline. */
 const maxDepth = 4
 
 function listMappingSymbols(mapping: YamlMapping, depth: number): readonly DocumentSymbol[] {
@@ -80,7 +80,7 @@ function listChildSymbols(node: YamlNode, depth: number): readonly DocumentSymbo
   return []
 }
 
-/** A line of options is its own name. */
+/** Creates the symbol for a line of options, with the text of the line as its name. */
 function createLineSymbol(line: string, span: Span): DocumentSymbol {
   return { name: line, kind: 'setting', span, nameSpan: span, children: [] }
 }

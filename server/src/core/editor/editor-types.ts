@@ -1,12 +1,14 @@
 /**
- * What features answer with: plain data in an editor's words, designed for an imaginary ideal client. Places are spans;
- * nothing here knows a protocol. Every feature is a function `(snapshot or parsed file, path, offset) → one of these`,
- * total: no answer is `undefined` or `[]`.
+ * Result types of the editor features. They are plain data in LSP's terms, but use spans and do not depend on any
+ * protocol or client.
+ *
+ * Every feature is a function `(snapshot or parsed file, path, offset) → result` that is defined for every input. When
+ * there is no result, it returns `undefined` or `[]`.
  */
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 
-/** Markdown over a place. Never holds the value of a secret. */
+/** Markdown to show over a span. Never contains the value of a secret. */
 export interface Hover {
   readonly span: Span
   readonly markdown: string
@@ -17,23 +19,26 @@ export type CompletionKind = 'key' | 'value' | 'unit' | 'keyword' | 'name' | 'sn
 export interface CompletionItem {
   readonly label: string
   readonly kind: CompletionKind
-  /** One short line beside the label: type, unit, default. */
+  /** One short line next to the label, such as the type, unit and default. */
   readonly detail?: string
   /** Markdown. */
   readonly documentation?: string
-  /** What is written; with `snippet`, `$1`, `${2:word}` and `$0` are tab stops and `$`, `}` and `\` are escaped. */
+  /**
+   * The text to insert. If `snippet` is set, `$1`, `${2:word}` and `$0` are tab stops, and literal `$`, `}` and `\`
+   * must be escaped.
+   */
   readonly insertText: string
   readonly snippet?: boolean
-  /** What it replaces; an empty span inserts. It must lie on one line and hold the cursor. */
+  /** The span to replace, or an empty span to insert. It must be on one line and contain the cursor. */
   readonly replace: Span
   readonly deprecated?: boolean
-  /** Lower comes first; equal or missing: by label. */
+  /** Lower ranks sort first. Items with an equal or missing rank sort by label. */
   readonly rank?: number
 }
 
 /**
- * What a lens or a fix asks the editor to run. Commands are those of the extension (`foretell.simulate` …); arguments
- * are JSON.
+ * A command that a code lens or a fix tells the editor to run. The commands belong to the extension (such as
+ * `foretell.simulate`), and the arguments are JSON.
  */
 export interface EditorCommand {
   readonly name: 'foretell.simulate' | 'foretell.explainRule' | 'foretell.showKeyspace'
@@ -43,14 +48,14 @@ export interface EditorCommand {
 export interface CodeLens {
   readonly span: Span
   readonly title: string
-  /** Missing: the title only informs. */
+  /** If missing, the lens only displays its title. */
   readonly command?: EditorCommand
-  /** What the title counts: an editor that can lists these places. */
+  /** The locations that the title counts. Editors that support it list them. */
   readonly locations?: readonly Span[]
 }
 
 export interface InlayHint {
-  /** The hint stands before or after this place. */
+  /** The hint is shown before or after this span. */
   readonly span: Span
   readonly side: 'before' | 'after'
   readonly text: string
@@ -74,48 +79,48 @@ export interface DocumentSymbol {
   readonly name: string
   readonly detail?: string
   readonly kind: SymbolKind
-  /** The whole thing; children lie inside. */
+  /** The whole symbol, including its children. */
   readonly span: Span
-  /** Its name, inside `span`. */
+  /** The symbol's name, inside `span`. */
   readonly nameSpan: Span
   readonly children: readonly DocumentSymbol[]
 }
 
-/** Where a thing stands that is named at the cursor. */
+/** The result of go to definition. */
 export interface Definition {
-  /** The word at the cursor. */
+  /** The name at the cursor. */
   readonly originSpan: Span
   readonly targets: readonly Span[]
 }
 
-/** An edit that the editor offers at a place. */
+/** A code action that edits files. */
 export interface QuickFix {
   readonly title: string
   readonly edits: readonly TextEdit[]
-  /** The rule of the finding that it fixes, when it fixes one. */
+  /** The rule id of the finding that the action fixes, if any. */
   readonly rule?: string
-  /** The one that most operators want: applied by the editor's "fix" key. */
+  /** Whether this is the action that most operators want. The editor's auto-fix command applies it. */
   readonly preferred: boolean
-  /** The place of the finding. */
+  /** The span of the finding. */
   readonly span: Span
   readonly purpose: 'fix' | 'suppress' | 'refactor'
 }
 
-/** Several lines that can be folded. */
+/** A range of lines that can be folded. */
 export interface FoldingRange {
   readonly span: Span
   readonly kind: 'region' | 'comment'
 }
 
-/** What is being written: one form, its parts, and the part at the cursor. */
+/** The signature of the construct being typed, with its parameters and the parameter at the cursor. */
 export interface SignatureHelp {
   readonly label: string
-  /** Offsets in `label`. */
+  /** `start` and `end` are offsets in `label`. */
   readonly parameters: readonly { readonly start: number; readonly end: number; readonly documentation: string }[]
   readonly activeParameter: number
 }
 
-/** Names of the language server protocol. */
+/** Token types as named by LSP. */
 export type SemanticTokenKind =
   | 'keyword'
   | 'namespace'
@@ -132,16 +137,16 @@ export interface SemanticToken {
   readonly kind: SemanticTokenKind
 }
 
-/** A thing of the workspace that is looked for by name. */
+/** An entity of the workspace that can be searched for by name. */
 export interface WorkspaceSymbol {
   readonly name: string
   readonly kind: SymbolKind
-  /** What it is in: its cluster, its datacenter. */
+  /** The name of the containing cluster or datacenter. */
   readonly container: string
   readonly span: Span
 }
 
-/** A word that leads to a page or to a file of the workspace. */
+/** A link to a web page or to a file of the workspace. */
 export interface DocumentLink {
   readonly span: Span
   readonly url?: string

@@ -1,4 +1,7 @@
-/** What can be folded in each format. An editor that is answered folds nothing else, so comments are here as well. */
+/**
+ * Folding ranges for each file format. An editor that receives ranges turns off its own folding, so comment blocks are
+ * included too.
+ */
 
 import { getLineStarts, getLineText } from '../source/line-index.ts'
 import type { SourceFile } from '../source/source-file.ts'
@@ -9,7 +12,10 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCqlFoldingRanges } from './cql/symbols.ts'
 import type { FoldingRange } from './editor-types.ts'
 
-/** In no order; undefined for files of other tools, which are folded as their editor does it. */
+/**
+ * Returns the ranges in no particular order. Returns undefined for files of other tools, which leaves folding to the
+ * editor.
+ */
 export function getFoldingRanges(snapshot: Snapshot, path: string): readonly FoldingRange[] | undefined {
   const parsed = snapshot.parsed.get(path)
   if (!parsed || parsed.kind === 'unrecognised' || parsed.kind === 'image-script') return undefined
@@ -53,7 +59,9 @@ function* listYamlRegions(node: YamlNode): Generator<Span> {
     }
 }
 
-/** A line with the deeper ones below it: functions and conditions of a script. */
+/**
+ * Finds each line together with the more indented lines after it, such as the functions and conditionals of a script.
+ */
 function findIndentedBlocks(file: SourceFile): readonly Span[] {
   const open: { readonly start: number; readonly depth: number }[] = []
   const blocks: Span[] = []
@@ -69,7 +77,7 @@ function findIndentedBlocks(file: SourceFile): readonly Span[] {
   return [...blocks, ...open.map(({ start }) => createSpan(file, start, end))]
 }
 
-/** Lines of comment that follow each other. */
+/** Finds runs of consecutive comment lines. */
 function findCommentBlocks(file: SourceFile, commentPattern: RegExp): readonly FoldingRange[] {
   const ranges: FoldingRange[] = []
   let blockStart: number | undefined

@@ -1,4 +1,4 @@
-/** Formatting, where it is safe: which feature answers for which kind of file. */
+/** Formatting entry point: dispatches to the formatter for each kind of file that can be formatted safely. */
 
 import { createSpan, getSpanText, type Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
@@ -6,7 +6,10 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { formatKeyspaceStatements } from './cql/format.ts'
 
-/** Edits that change no meaning; none for a file that is not formatted. With a range those that touch it. */
+/**
+ * Returns edits that preserve the meaning of a file, or none if the file has no formatter. With a range, returns only
+ * the edits that touch it.
+ */
 export function getFormattingEdits(snapshot: Snapshot, path: string, range?: Span): readonly TextEdit[] {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return []
@@ -14,7 +17,7 @@ export function getFormattingEdits(snapshot: Snapshot, path: string, range?: Spa
   return range ? edits.filter(({ span }) => span.start <= range.end && span.end >= range.start) : edits
 }
 
-/** What a semicolon ends is formatted as soon as it is typed. */
+/** The trigger character for on-type formatting. A statement is formatted as soon as its semicolon is typed. */
 export const formatTriggerCharacter = ';'
 
 export function getOnTypeFormattingEdits(snapshot: Snapshot, path: string, offset: number): readonly TextEdit[] {
@@ -29,7 +32,7 @@ function formatFile(snapshot: Snapshot, parsed: ParsedFile): readonly TextEdit[]
       return formatKeyspaceStatements(parsed, resolveCqlSeries(snapshot, parsed.file.path))
     case 'rackdc':
     case 'topology':
-      // Blanks behind a value belong to it; before it Java drops them.
+      // Java keeps spaces after a value, but drops spaces before it.
       return parsed.entries.flatMap(({ keySpan, valueSpan, placeholder }) =>
         placeholder ? [] : normalizeSeparator(keySpan, valueSpan, '='),
       )
@@ -42,9 +45,9 @@ function formatFile(snapshot: Snapshot, parsed: ParsedFile): readonly TextEdit[]
   }
 }
 
-/** What stands between a key and its value on one line. */
+/** Replaces the text between a key and its value with the separator, if both are on one line. */
 function normalizeSeparator(key: Span, value: Span, separator: string): readonly TextEdit[] {
-  // A line without an equals sign has no place between the two.
+  // A line without an equals sign has no gap between the key and the value.
   if (value.start < key.end) return []
   const span = createSpan(key.file, key.end, value.start)
   const current = getSpanText(span)
@@ -53,7 +56,7 @@ function normalizeSeparator(key: Span, value: Span, separator: string): readonly
     : [{ span, newText: separator }]
 }
 
-/** The line that the statements of a file are read as. */
+/** Returns the version series that the CQL statements of a file are parsed for. */
 export function resolveCqlSeries(snapshot: Snapshot, path: string) {
   return (
     snapshot.keyspaces.find(keyspace => keyspace.statement.file.path === path)?.version ??

@@ -1,4 +1,4 @@
-/** Where else in this file the name at the cursor stands. */
+/** Document highlights: the occurrences of the name at the cursor in the current file. */
 import type { Span } from '../source/span.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { findReferences } from './definition.ts'

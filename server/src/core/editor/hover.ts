@@ -1,5 +1,6 @@
 /**
- * Hover: which feature answers for which kind of file. A keyspace's and a place's page are the same in every format.
+ * Hover entry point: dispatches to the provider for each kind of file. A keyspace, datacenter or rack has the same
+ * hover in every file format.
  */
 
 import { renderKeyspaceHover } from '../reports/keyspace-hover.ts'
@@ -22,7 +23,9 @@ import { getSuppressedRuleHover } from './suppression-comments.ts'
 import { queryRenderedFiles } from './through-rendering.ts'
 import { getWireGuardHover } from './wireguard/hover.ts'
 
-/** What it quotes may be a secret in a wrong field. */
+/**
+ * Returns the hover at an offset. The text is redacted, because it may quote a secret that was put in the wrong field.
+ */
 export function getHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
   const hover = findHover(snapshot, path, offset)
   return hover && { ...hover, markdown: redactMessage(hover.markdown) }
@@ -65,13 +68,16 @@ function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number)
   }
 }
 
-/** The page of the keyspace that is meant; of one that only another schema makes, that one's. */
+/**
+ * Renders the hover of the keyspace that a name refers to. If only another schema defines that keyspace, uses that
+ * schema's keyspace.
+ */
 function renderKeyspaceOccurrence(
   { keyspaces, reportingClusters }: Snapshot,
   { name, entity }: Occurrence,
 ): string | undefined {
   if (entity.kind === 'keyspace') {
-    // A schema that several clusters share is shown for the main one.
+    // A schema that several clusters share is shown for the main cluster.
     const main = reportingClusters.get(entity.nameSpan.file)?.[0]
     return renderKeyspaceHover(main?.keyspaces.find(keyspace => keyspace.name === entity.name) ?? entity)
   }

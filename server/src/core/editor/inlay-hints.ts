@@ -1,4 +1,7 @@
-/** Inlay hints: which feature answers for which kind of file; everywhere, whose address a seed is. */
+/**
+ * Inlay hints entry point: dispatches to the provider for each kind of file, and adds the names of the nodes in a seed
+ * list.
+ */
 
 import { knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
@@ -9,7 +12,7 @@ import { getCqlInlayHints } from './cql/inlay.ts'
 import type { InlayHint } from './editor-types.ts'
 import { getWireGuardInlayHints } from './wireguard/annotations.ts'
 
-/** The hints inside `range`, in the order of their places. */
+/** Returns the hints inside `range`, in source order. */
 export function getInlayHints(snapshot: Snapshot, path: string, range: Span): readonly InlayHint[] {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return []
@@ -31,7 +34,7 @@ function collectHints(snapshot: Snapshot, parsed: ParsedFile, path: string): rea
   }
 }
 
-/** After the seeds of a node: which nodes they are. */
+/** Creates a hint after a node's seed list with the names of the seed nodes. */
 function createSeedHints(snapshot: Snapshot, path: string): readonly InlayHint[] {
   const cluster = snapshot.clusters.find(candidate => candidate.nodes.some(node => node.yaml?.file.path === path))
   const node = cluster?.nodes.find(candidate => candidate.yaml?.file.path === path)

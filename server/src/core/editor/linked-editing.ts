@@ -1,9 +1,9 @@
-/** Names that are one name: typing in one place must change the others, or the statement is refused. */
+/** Linked editing ranges: occurrences of a name that must be edited together, or the statement becomes invalid. */
 import type { Span } from '../source/span.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { findCqlFile, findStatementAtOffset } from './cql/places.ts'
 
-/** A column and its mentions in the keys of the same CREATE TABLE. */
+/** Returns the spans of a column's name and of its uses in the keys of the same CREATE TABLE. */
 export function getLinkedEditingRanges(snapshot: Snapshot, path: string, offset: number): readonly Span[] {
   const parsed = findCqlFile(snapshot, path)
   const statement = parsed && findStatementAtOffset(parsed, offset)

@@ -1,4 +1,4 @@
-/** What the editor offers to do about a finding: its fixes, and a comment that suppresses it. */
+/** Code actions for findings: their fixes, and comments that suppress them. */
 
 import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
 import { pluralize } from '../format/words.ts'
@@ -9,7 +9,10 @@ import type { TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { QuickFix } from './editor-types.ts'
 
-/** Fixes of these findings, safe ones first; the only safe one of a finding is preferred. */
+/**
+ * Returns the quick fixes of the findings, safe ones first. A fix is preferred if it is the only safe fix of its
+ * finding.
+ */
 export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonly QuickFix[] {
   const fixes = findings.flatMap(finding => {
     const { rule, span, occurrences, parent } = finding
@@ -36,8 +39,8 @@ export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonl
 }
 
 /**
- * Every safe fix of these findings as one list of edits that do not overlap; of several for one finding the first
- * counts.
+ * Combines the safe fixes of the findings into one list of non-overlapping edits. If a finding has several safe fixes,
+ * uses the first.
  */
 export function collectSafeFixEdits(findings: readonly Finding[]): readonly TextEdit[] {
   const accepted: TextEdit[] = []
@@ -56,10 +59,13 @@ export function collectSafeFixEdits(findings: readonly Finding[]): readonly Text
   return accepted
 }
 
-/** The reason that a new suppression is written with; the operator is meant to replace it. */
+/** The placeholder reason in a new suppression comment, for the user to replace. */
 export const placeholderReason = 'because …'
 
-/** For each rule that speaks here: a comment above its line, and one at the top for the whole file. */
+/**
+ * Returns two actions for each rule that has a finding in the file: a suppression comment above the line, and one at
+ * the top for the whole file.
+ */
 export function getSuppressionActions(
   snapshot: Snapshot,
   path: string,
@@ -71,7 +77,7 @@ export function getSuppressionActions(
   const { file } = parsed
   const findingsByRule = new Map<string, Finding>()
   for (const finding of findings) {
-    // A suppression cannot be suppressed away.
+    // Findings about suppressions cannot be suppressed.
     if (finding.span.file === file && !finding.rule.startsWith('suppressions/') && !findingsByRule.has(finding.rule))
       findingsByRule.set(finding.rule, finding)
   }
@@ -82,7 +88,7 @@ export function getSuppressionActions(
     const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
     const formatComment = (directive: string) =>
       `${commentMarker} foretell: ${directive} ${rule} ${placeholderReason}${lineBreak}`
-    // A first line that only the first line may hold: a script's interpreter, a YAML directive.
+    // A shebang or a YAML directive must stay on the first line.
     const top = /^(?:#!|%YAML)/.test(file.text) ? (getLineStarts(file)[1] ?? file.text.length) : 0
     return [
       {
@@ -105,7 +111,10 @@ export function getSuppressionActions(
   })
 }
 
-/** The index of the first edit that starts at `offset` or later; the edits are in order of their starts. */
+/**
+ * Finds, by binary search, the index of the first edit that starts at or after `offset`. The edits must be sorted by
+ * start.
+ */
 function findLowerBound(sortedEdits: readonly TextEdit[], offset: number): number {
   let low = 0
   let high = sortedEdits.length
@@ -118,7 +127,8 @@ function findLowerBound(sortedEdits: readonly TextEdit[], offset: number): numbe
 }
 
 /**
- * Whether an edit overlaps one of those that are taken: they do not overlap each other, so only the neighbours matter.
+ * Checks whether an edit overlaps an accepted edit. The accepted edits are sorted and do not overlap, so only the
+ * neighbors need checking.
  */
 function hasConflict(edit: TextEdit, sortedEdits: readonly TextEdit[]): boolean {
   for (

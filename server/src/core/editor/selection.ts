@@ -1,4 +1,7 @@
-/** What a selection grows to, step by step: the word, the value, the line's thing, its block, the file. */
+/**
+ * Selection ranges, the steps by which a selection expands: the word, the value, the entry on the line, its block and
+ * the file.
+ */
 
 import { getLineStarts, getLineText, offsetToPosition } from '../source/line-index.ts'
 import type { SourceFile } from '../source/source-file.ts'
@@ -10,7 +13,7 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { getDocumentSymbols } from './document-symbols.ts'
 import type { DocumentSymbol } from './editor-types.ts'
 
-/** From the innermost outwards, each inside the next; the last is the whole file. */
+/** Returns the ranges from the innermost outward, each inside the next. The last one is the whole file. */
 export function getSelectionRanges(snapshot: Snapshot, path: string, offset: number): readonly Span[] {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return []
@@ -27,7 +30,10 @@ export function getSelectionRanges(snapshot: Snapshot, path: string, offset: num
   return ranges
 }
 
-/** The word, and what stands between blanks, commas and brackets: an address, a duration, a name with a dot. */
+/**
+ * Returns the word at an offset, and the text between spaces, commas and brackets, such as an address, a duration or a
+ * dotted name.
+ */
 function listWordSpans(file: SourceFile, offset: number): readonly Span[] {
   const { line } = offsetToPosition(file, offset)
   const start = getLineStarts(file)[line]!
@@ -41,7 +47,7 @@ function listWordSpans(file: SourceFile, offset: number): readonly Span[] {
   })
 }
 
-/** What the format's reader tells apart. */
+/** Lists the spans of the syntax elements that the file's parser distinguishes. */
 function listSyntaxSpans(parsed: ParsedFile, offset: number): readonly Span[] {
   switch (parsed.kind) {
     case 'cassandra-yaml':
@@ -79,7 +85,7 @@ function* listYamlSpans(node: YamlNode, offset: number): Generator<Span> {
   }
 }
 
-/** The statement, and each pair of brackets and quotes around the place, with them and without. */
+/** Lists the statement at an offset, and each pair of brackets or quotes in it, with and without the delimiters. */
 function listCqlSpans({ file, statements }: ParsedCql, offset: number): readonly Span[] {
   const statement = statements.find(({ span }) => span.start <= offset && offset <= span.end)
   if (!statement) return []

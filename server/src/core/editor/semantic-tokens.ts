@@ -1,4 +1,7 @@
-/** What words are, for colours beyond the grammar: which feature answers for which kind of file. */
+/**
+ * Semantic tokens entry point, for highlighting beyond the editor's grammar: dispatches to the provider for each kind
+ * of file.
+ */
 
 import { createSpan, getSpanText, type Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -11,7 +14,7 @@ import type { NamedEntity } from './names/mentioned-thing.ts'
 import { getOccurrences } from './names/mentions.ts'
 import { getWireGuardSemanticTokens } from './wireguard/annotations.ts'
 
-/** Every kind, in the order that the protocol's legend has. */
+/** All token kinds, in the order of the LSP legend. */
 export const semanticTokenKinds: readonly SemanticTokenKind[] = [
   'keyword',
   'namespace',
@@ -24,7 +27,7 @@ export const semanticTokenKinds: readonly SemanticTokenKind[] = [
   'number',
 ]
 
-/** In the order of the file. */
+/** Returns the semantic tokens of a file, in source order. */
 export function getSemanticTokens(snapshot: Snapshot, path: string): readonly SemanticToken[] {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return []
@@ -35,7 +38,7 @@ export function getSemanticTokens(snapshot: Snapshot, path: string): readonly Se
     ...names.map(({ entity, span }) => ({ span, kind: classifyEntity(entity) })),
     ...listValueTokens(parsed),
   ]
-  // A name says more than the value that begins with it, and comes first here.
+  // A name is more specific than a value that starts with it, so names come first and win.
   let end = 0
   return tokens
     .sort((a, b) => a.span.start - b.span.start)
@@ -60,7 +63,7 @@ function classifyEntity(entity: NamedEntity): SemanticTokenKind {
   }
 }
 
-/** What is written with a unit, and the two sides of an option: grammars take both for plain text. */
+/** Classifies quantities with units, and the name and value of options. Editor grammars treat both as plain text. */
 function listValueTokens(parsed: ParsedFile): readonly SemanticToken[] {
   switch (parsed.kind) {
     case 'cassandra-yaml':
@@ -100,7 +103,7 @@ function* listQuantityTokens(node: YamlNode): Generator<SemanticToken> {
     yield createToken(node.span, 'number')
 }
 
-/** `-XX:Name=value`, `-Xmx4G`, `-Dname=value`. */
+/** Splits an option such as `-XX:Name=value`, `-Xmx4G` or `-Dname=value` into name and value tokens. */
 function listOptionTokens(span: Span): readonly SemanticToken[] {
   const text = getSpanText(span)
   const nameLength = /^-(?:X(?:m[sxn]|ss)|XX:[+-]?\w+|[^=\s]+)/.exec(text)?.[0].length ?? 0

@@ -1,4 +1,4 @@
-/** What is being written: which feature answers for which kind of file. */
+/** Signature help entry point: dispatches to the provider for each kind of file. */
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlSignatureHelp } from './cassandra-yaml/signature.ts'
 import { getCqlSignatureHelp } from './cql/signature-help.ts'

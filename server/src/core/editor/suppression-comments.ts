@@ -1,4 +1,4 @@
-/** Comments that suppress a finding: what may be written in them, and what the rule is that they name. */
+/** Completion in suppression comments, and hover for the rule that they name. */
 
 import { findRuleById, getDefaultSeverity, listRuleTitles } from '../help/rule-page.ts'
 import { getSuppressionComments } from '../model/project-config/suppression-comment.ts'
@@ -8,7 +8,7 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { CompletionItem, Hover } from './editor-types.ts'
 
-/** The rule's title, why it matters and what to do. */
+/** Returns a hover with the rule's title, why it matters and how to fix it. */
 export function getSuppressedRuleHover({ file }: ParsedFile, offset: number): Hover | undefined {
   const comment = getSuppressionComments(file).find(({ ruleSpan: { start, end } }) => start <= offset && offset <= end)
   const rule = comment && findRuleById(comment.rule)
@@ -19,7 +19,9 @@ export function getSuppressedRuleHover({ file }: ParsedFile, offset: number): Ho
 
 const marker = 'foretell:'
 
-/** Undefined outside of such a comment. Rules that speak in this file come first. */
+/**
+ * Completes a suppression comment, or returns undefined outside one. Rules that have findings in the file come first.
+ */
 export function getSuppressionCompletions(
   snapshot: Snapshot,
   { file }: ParsedFile,

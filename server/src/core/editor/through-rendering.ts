@@ -1,13 +1,13 @@
 /**
- * Files that nodes are made from are asked through what becomes of them: a value of a compose file, a resource or an
- * inventory is a setting where it comes to stand.
+ * Forwards an editor request from a deployment file to the files rendered from it. A value in a Compose file, resource
+ * or inventory is treated as the setting that it becomes.
  */
 
 import { findRenderedOffsets, isRendered, isRenderedFrom } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
-/** The first answer of a rendered file that a place of a file comes to stand in. */
+/** Runs a query at each offset of a rendered file that the source offset maps to, and returns the first result. */
 export function queryRenderedFiles<T>(
   { parsed, renderedFiles }: Snapshot,
   path: string,

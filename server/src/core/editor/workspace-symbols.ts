@@ -1,8 +1,8 @@
-/** Clusters, datacenters, racks, nodes and keyspaces of the workspace by name. */
+/** Workspace symbols: search by name for clusters, datacenters, racks, nodes and keyspaces. */
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { WorkspaceSymbol } from './editor-types.ts'
 
-/** Those whose name holds the letters of the query in their order; an empty query finds all. */
+/** Returns the symbols whose name contains the letters of the query in order. An empty query matches all symbols. */
 export function getWorkspaceSymbols(snapshot: Snapshot, query: string): readonly WorkspaceSymbol[] {
   const symbols: WorkspaceSymbol[] = []
   for (const cluster of snapshot.clusters) {
@@ -27,7 +27,7 @@ export function getWorkspaceSymbols(snapshot: Snapshot, query: string): readonly
   return symbols.filter(symbol => matchesSubsequence(symbol.name, query))
 }
 
-/** Whether a name holds letters in their order, small or capital: as editors look for them. */
+/** Checks whether the letters are a case-insensitive subsequence of a name, which is how editors match symbols. */
 export function matchesSubsequence(name: string, letters: string): boolean {
   const lowerName = name.toLowerCase()
   let index = 0

@@ -1,7 +1,9 @@
 /**
- * A baseline: findings that are known and not shown, so that only new ones fail a build. An entry is a finding's
- * identity, so lines may move, words may change and nodes may come without it. JSON: `{"version": 2, "findings": ["id",
- * …]}`, sorted.
+ * Reads, writes and applies a baseline: a list of known findings that are hidden, so that only new findings fail a
+ * build.
+ *
+ * Each entry is a finding id, so it stays valid when lines move, messages change or nodes are added. The file is JSON
+ * with sorted ids: `{"version": 2, "findings": ["id", …]}`.
  */
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { SourceFile } from '../source/source-file.ts'
@@ -11,27 +13,28 @@ import type { Finding } from './finding.ts'
 
 const baselineVersion = 2
 
-/** Text of a baseline that knows these findings. */
+/** Returns the text of a baseline that lists these findings. */
 export function serializeBaseline(findings: readonly Pick<Finding, 'id'>[]): string {
   const ids = [...new Set(findings.map(({ id }) => id))].sort()
   const lines = ids.map(id => `\n    ${JSON.stringify(id)}`)
   return `{\n  "version": ${baselineVersion},\n  "findings": [${lines.join(',')}${lines.length === 0 ? '' : '\n  '}]\n}\n`
 }
 
-/** Why a text is no baseline; undefined when it is one. */
+/** Returns the reason why a text is not a valid baseline, or undefined if it is valid. */
 export function validateBaseline(text: string): string | undefined {
   const parsed = parseBaseline(text)
   return parsed.ok ? undefined : parsed.error
 }
 
-/** An entry of a baseline that knows nothing any more. */
+/** A baseline entry that no longer matches any finding. */
 export interface UnusedBaselineEntry {
   readonly rule: string
   readonly span: Span
 }
 
 /**
- * The findings that a baseline does not know, and its entries that know nothing. An unreadable baseline knows nothing.
+ * Returns the findings that the baseline does not list, and the entries that match no finding. An invalid baseline
+ * hides nothing.
  */
 export function applyBaseline<F extends Pick<Finding, 'id'>>(
   findings: readonly F[],
@@ -42,8 +45,8 @@ export function applyBaseline<F extends Pick<Finding, 'id'>>(
   const ids = parsed.value
   const listedIds = new Set(ids)
   const usedIds = new Set(findings.map(({ id }) => id))
-  // The star stands for the part in which the names of several nodes differ (thing-names.ts): what is left of a fault
-  // of several nodes stays known when it is that of a single one.
+  // A `*` stands for the part in which the names of several nodes differ (see entity-names.ts). A finding that covered
+  // several nodes therefore stays hidden when only one of them still has the problem.
   const patterns = ids.filter(id => id.includes('*'))
   const shown = findings.filter(({ id }) => {
     if (listedIds.has(id)) return false
@@ -69,7 +72,7 @@ function parseBaseline(text: string): Result<readonly string[]> {
   return ok(findings.filter(id => typeof id === 'string'))
 }
 
-/** Where an entry stands, as `writeBaseline` writes it; else the start of the file. */
+/** Returns the span of an entry as `serializeBaseline` writes it, or else the start of the file. */
 function locateEntry(baseline: SourceFile, id: string): Span {
   const literal = JSON.stringify(id)
   const start = baseline.text.indexOf(literal)

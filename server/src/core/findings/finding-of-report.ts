@@ -1,4 +1,4 @@
-/** From what a rule reports to what every face shows. */
+/** Converts the violations that rules report into the findings that every front end shows. */
 
 import { lazy, memoize } from '../cache/memo.ts'
 import { pluralize } from '../format/words.ts'
@@ -10,10 +10,13 @@ import type { Finding, Occurrence, RawFinding } from './finding.ts'
 import type { FindingGroup } from './one-per-cause.ts'
 import { type EntityResolver, generalizeEntityNames } from './thing-names.ts'
 
-/** What a finding has of its rule. */
+/** The properties of a rule that are copied to its findings. */
 type RuleMetadata = Pick<AnyRule, 'id' | 'effects' | 'certainty' | 'appliesTo'>
 
-/** A report with the rule's own facts beside it; about `subject` where it does not say. */
+/**
+ * Combines a violation with the metadata of its rule. The finding is about `subject` unless the violation names its own
+ * entities.
+ */
 export function createFinding(rule: RuleMetadata, violation: Violation, subject: readonly Entity[]): RawFinding {
   const effect = violation.effect ?? rule.effects[0]
   const appliesTo = violation.appliesTo ?? rule.appliesTo
@@ -33,10 +36,13 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
   }
 }
 
-/** A fix that throws while it is made is a fault of Foretell: the finding stands without it, and it is said. */
+/**
+ * Builds the fixes of a violation. An exception while building them is a bug in Foretell: it is recorded, and the
+ * finding is kept without fixes.
+ */
 function buildFixes(rule: string, { fixes }: Violation, context: FixContext): readonly Fix[] {
   try {
-    // What changes nothing would be applied for ever.
+    // A fix that changes nothing would be applied endlessly.
     const effective = (fixes?.(context) ?? []).filter(({ edits }) =>
       edits.some(({ span, newText }) => getSpanText(span) !== newText),
     )
@@ -48,7 +54,10 @@ function buildFixes(rule: string, { fixes }: Violation, context: FixContext): re
   }
 }
 
-/** Findings with their names. In the order given: equal ones are numbered by it. */
+/**
+ * Creates one finding per group and assigns its id. Findings that would have the same id are numbered in the given
+ * order.
+ */
 export function identifyFindings(groups: readonly FindingGroup[], resolver: EntityResolver): readonly Finding[] {
   const counts = new Map<string, number>()
   const withFixes = (finding: RawFinding): Occurrence => ({ ...finding, fixes: lazy(() => finding.fixes(resolver)) })
@@ -69,7 +78,7 @@ export function identifyFindings(groups: readonly FindingGroup[], resolver: Enti
   })
 }
 
-/** Of what a finding is about, then of what it concerns. */
+/** Lists the names of a finding's entities, followed by the names of its related entities. */
 export function listFindingEntityNames(
   { entities, relatedEntities }: RawFinding,
   resolver: EntityResolver,
@@ -77,10 +86,10 @@ export function listFindingEntityNames(
   return [...resolver.listNames(entities), ...resolver.listNames(relatedEntities)]
 }
 
-/** A cluster's finding may be about thousands of nodes, and is named anew with every edit. */
+/** Memoized, because a finding on a cluster may have thousands of nodes, and its id is recomputed after every edit. */
 const joinNames = memoize((names: readonly string[]) => names.join(' '))
 
-/** What all places of a finding are about: the first thing of each under one name, then the second. */
+/** Returns one generalized name for the first entity of all occurrences, one for the second, and so on. */
 function listCommonNames(occurrences: readonly RawFinding[], resolver: EntityResolver): readonly string[] {
   const lists = occurrences.map(({ entities }) => resolver.listNames(entities))
   if (lists.length === 1) return lists[0]!
@@ -88,7 +97,7 @@ function listCommonNames(occurrences: readonly RawFinding[], resolver: EntityRes
   return Array.from({ length: minLength }, (_, index) => generalizeEntityNames(lists.map(list => list[index]!)))
 }
 
-/** What mends the first place, together with what mends the others in the same way. */
+/** Merges each fix of the first occurrence with the corresponding fixes of the other occurrences. */
 function mergeFixes(occurrences: readonly Occurrence[]): readonly Fix[] {
   const [first, ...others] = occurrences.map(occurrence => occurrence.fixes())
   return first!.map((fix, index) => {
@@ -107,12 +116,11 @@ function mergeFixes(occurrences: readonly Occurrence[]): readonly Fix[] {
   })
 }
 
-/** Longer than any message that a person reads: what quotes a file of one long line is cut in its middle. */
+/** Longer than any normal message. A message that quotes a file with one very long line is truncated in the middle. */
 const maxMessageLength = 1000
 
 /**
- * What a rule says, as every face may show it: rules quote what stands in a file, and that may be a key in a wrong
- * field.
+ * Makes the text of a rule safe to show. Rules quote file contents, which may include a secret key in the wrong field.
  */
 function sanitizeMessage(message: string): string {
   return truncateMessage(redactMessage(message))

@@ -1,9 +1,9 @@
-/** A finding as every face shows it: the report of a rule with the rule's own facts beside it. */
+/** The finding types that all front ends show. A finding is a violation combined with the metadata of its rule. */
 import type { Entity } from '../model/thing.ts'
 import type { Applicability, Certainty, Effect, Fix, FixContext, RelatedLocation, Severity } from '../rules/rule.ts'
 import type { Span } from '../source/span.ts'
 
-/** Before it has a name: what one rule says of one subject. */
+/** What one rule reports about one subject, before findings are grouped and given ids. */
 export interface RawFinding {
   readonly rule: string
   readonly severity: Severity
@@ -13,42 +13,42 @@ export interface RawFinding {
   readonly message: string
   readonly span: Span
   readonly related: readonly RelatedLocation[]
-  /** What is wrong; with the rule, the finding's identity. */
+  /** The entities that have the problem. Together with the rule they determine the id of the finding. */
   readonly entities: readonly Entity[]
-  /** What it touches besides. */
+  /** Other entities that the problem affects. */
   readonly relatedEntities: readonly Entity[]
   readonly fixes: (context: FixContext) => readonly Fix[]
-  /** As the rule's report has it. */
+  /** The cause, as the rule's violation states it. */
   readonly cause?: string
 }
 
-/** One place of a fault, with the words of its own. */
+/** One occurrence of a problem, with its own span and message. */
 export interface Occurrence extends RawFinding {
   readonly fixes: () => readonly Fix[]
 }
 
 export interface Finding extends Occurrence {
   /**
-   * Every place of the fault, that of the finding first, each with words and fixes of its own. The fixes of the finding
-   * mend all of them.
+   * Every occurrence of the problem, starting with the finding's own. Each has its own message and fixes, while the
+   * fixes of the finding resolve all of them.
    */
   readonly occurrences: readonly [Occurrence, ...Occurrence[]]
   /**
-   * The rule, what the finding is about, and a number among equals. It outlives moved lines, other words and added
-   * nodes: baselines and the fingerprints of other formats go by it.
+   * The rule id, the entity names, and a number if several findings share those. The id is stable when lines move,
+   * messages change or nodes are added. Baselines and the fingerprints of other output formats use it.
    */
   readonly id: string
-  /** `kind:path` of everything it is about or concerns, the cluster first: `node:prod/db1`. */
+  /** The `kind:path` names of all entities and related entities. A path starts with the cluster: `node:prod/db1`. */
   readonly names: () => readonly string[]
 }
 
-/** A finding as it is seen from one of its places: words, related places and fixes are those of the place. */
+/** A finding as shown at one of its occurrences, with the message, related locations and fixes of that occurrence. */
 export interface FindingAtOccurrence extends Finding {
-  /** With the fixes that mend all places. */
+  /** The complete finding, whose fixes resolve all occurrences. */
   readonly parent: Finding
 }
 
-/** A finding once for each of its places. */
+/** Expands a finding into one entry per occurrence. */
 export function expandOccurrences(finding: Finding): readonly FindingAtOccurrence[] {
   return finding.occurrences.map(occurrence => ({ ...finding, ...occurrence, parent: finding }))
 }

@@ -1,7 +1,8 @@
 /**
- * Which findings of a revision another one had already: by the rule, what it does, and what each place is about. Lines,
- * words and numbers of nodes may differ, and so may names: things of the earlier revision go by those that they have
- * now.
+ * Finds the findings of one revision that another revision does not have.
+ *
+ * Occurrences are matched by rule, effect and entities, so lines, messages and the number of nodes may differ. Entities
+ * may also have been renamed, because those of the earlier revision are identified by their current names.
  */
 import type { Entity } from '../model/thing.ts'
 import type { Finding, RawFinding } from './finding.ts'
@@ -13,8 +14,9 @@ export interface RevisionFindings {
 }
 
 /**
- * Those of `these` of which some place is not among `others`. A place that `isExcused` is none of its own: a fault that
- * all nodes have is not new because one more node has it.
+ * Returns the findings of `candidates` that have an occurrence that is not in `reference`. An occurrence that satisfies
+ * `isExempt` does not make a finding new by itself: a problem that all nodes have is not new just because an added node
+ * has it too.
  */
 export function subtractFindings(
   reference: RevisionFindings,
@@ -39,7 +41,7 @@ export function subtractFindings(
     const unmatched = occurrences.filter(occurrence => !consumeMatch(occurrence))
     return unmatched.length === occurrences.length || !unmatched.every(isExempt)
   }
-  // Of several that are about the same thing, the one with the same words is the same one.
+  // Among several findings about the same entity, those with an identical message are matched first.
   const messages = new Set(reference.findings.map(({ rule, message }) => `${rule} ${message}`))
   const hasSameMessage = ({ rule, message }: Finding) => messages.has(`${rule} ${message}`)
   const ordered = [
@@ -50,7 +52,10 @@ export function subtractFindings(
   return candidates.findings.filter(finding => missing.has(finding))
 }
 
-/** One for each node that shares what the place is about: files that become one say nothing new. */
+/**
+ * Returns one identity for each node that shares the entity, so that merging several files into one produces no new
+ * findings.
+ */
 function listIdentities({ rule, effect, entities }: RawFinding, resolver: EntityResolver): readonly string[] {
   const nameLists = entities.map(entity => listNamesPerOwner(entity, resolver)).filter(list => list.length > 0)
   const maxLength = Math.max(1, ...nameLists.map(list => list.length))

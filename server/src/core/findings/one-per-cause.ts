@@ -1,7 +1,9 @@
 /**
- * One cause, one finding: a typo that was rolled out to forty hosts is one fault with forty places, and so is one wrong
- * host of which all the others complain. Findings of one rule are of one cause when they say the same but for the names
- * of nodes and files; where they are about pairs of nodes, when one node is in all of the pairs.
+ * Groups findings that have the same cause. A typo that was deployed to forty hosts is one finding with forty
+ * occurrences, and so is one misconfigured host that is reported from every other host.
+ *
+ * Findings of one rule have the same cause if their messages differ only in the names of nodes and files. Findings
+ * about pairs of nodes have the same cause if one node is in all of the pairs.
  */
 
 import { memoize } from '../cache/memo.ts'
@@ -9,7 +11,7 @@ import type { Entity } from '../model/thing.ts'
 import type { RawFinding } from './finding.ts'
 import type { EntityResolver } from './thing-names.ts'
 
-/** Findings of one cause, the first place first. */
+/** Findings with the same cause. The first is the primary occurrence. */
 export interface FindingGroup {
   readonly occurrences: readonly [RawFinding, ...RawFinding[]]
   /** The node that is in all of the pairs. */
@@ -17,8 +19,8 @@ export interface FindingGroup {
 }
 
 /**
- * In the order of the first places. `neverTogether` gives findings that have to stay apart different answers: in files
- * that are judged alone, or under different foretell.yaml.
+ * Groups findings by cause, in the order of their first occurrences. `getPartition` returns different keys for files
+ * whose findings must stay separate: files that are checked in isolation, or that belong to different project configs.
  */
 export function groupByCause(
   findings: readonly RawFinding[],
@@ -63,7 +65,7 @@ export function groupByCause(
   )
 }
 
-/** Nodes that are made from one line have one place. */
+/** A group under construction. Nodes that are generated from the same line count as one occurrence. */
 interface PendingGroup {
   readonly occurrences: [RawFinding, ...RawFinding[]]
   readonly spanKeys: Set<string>
@@ -83,15 +85,18 @@ function findClusterName({ entities, relatedEntities }: RawFinding, resolver: En
 }
 
 interface CandidateCause {
-  /** What the finding says without the names that do not matter. */
+  /** The message without the names that are irrelevant to the cause. */
   readonly signature: string
   readonly sharedEntity: Entity | undefined
 }
 
-/** More names than these are a list, of which no single one is the cause. */
+/** A message with more names than this contains a list, in which no single name is the cause. */
 const maxNames = 4
 
-/** The same for a finding that moved with its file: it is about the same things in the same words. */
+/**
+ * Returns the candidate causes of a finding. The cache also hits for a finding that moved with its file, because its
+ * entities and message are the same.
+ */
 function getCandidateCauses(finding: RawFinding): readonly CandidateCause[] {
   const { entities, message, relatedEntities, cause } = finding
   const cached = getCauseCache(entities).get(message)
@@ -109,7 +114,10 @@ interface CachedCauses {
 
 const getCauseCache = memoize((_entities: readonly Entity[]) => new Map<string, CachedCauses>())
 
-/** With one name in the words what is left is the cause; of several names each may be the one that it is about. */
+/**
+ * Derives the candidate causes from the message. If the message has one name, the cause is the rest of the message. If
+ * it has several, each name may be the cause.
+ */
 function computeCandidateCauses(finding: RawFinding): readonly CandidateCause[] {
   if (finding.cause !== undefined) return [{ signature: finding.cause, sharedEntity: undefined }]
   const named = [...collectNamedEntities(finding)].filter(
@@ -129,7 +137,10 @@ function computeCandidateCauses(finding: RawFinding): readonly CandidateCause[] 
   })
 }
 
-/** Nodes, hosts and files that a finding is about or touches, by the name that its words give them. */
+/**
+ * Collects the nodes, hosts and files among the entities and related entities of a finding, keyed by the name that
+ * messages use for them.
+ */
 function collectNamedEntities({ entities, relatedEntities }: RawFinding): ReadonlyMap<string, Entity> {
   const byName = new Map<string, Entity>()
   for (const entity of [...entities, ...relatedEntities])
@@ -145,7 +156,7 @@ function findMessageName(entity: Entity): string | undefined {
   return entity.kind === 'file' ? entity.file.path : undefined
 }
 
-/** Paths of files go with the names: each host has its own. */
+/** Masks the given names in a message. File paths are masked too, because each host has its own. */
 function maskNames(message: string, names: readonly string[]): string {
   return names.reduce(maskName, message).replace(/[\w./-]+/g, word => {
     const slash = word.lastIndexOf('/')
@@ -154,7 +165,7 @@ function maskNames(message: string, names: readonly string[]): string {
   })
 }
 
-/** Without a name where it stands as a whole word. */
+/** Masks a name wherever it appears as a whole word. */
 function maskName(message: string, name: string): string {
   if (name === '') return message
   let masked = ''

@@ -1,6 +1,6 @@
 /**
- * One finding for each root cause: a finding gives way to the one that explains it. Which rules do, stands with each
- * rule (`yieldsTo`).
+ * Hides findings that are superseded by another finding with the same root cause. Each rule lists the rules that
+ * supersede it in `supersededBy`.
  */
 
 import { groupBy } from '../collections/groups.ts'
@@ -10,7 +10,9 @@ import type { RawFinding } from './finding.ts'
 import { ruleById } from './rule-by-id.ts'
 import type { EntityResolver } from './thing-names.ts'
 
-/** The findings of a rule that may give way together: those that a person must act on, and the others. */
+/**
+ * The findings of one rule that are processed together: either its errors and warnings (`major`) or the rest (`minor`).
+ */
 interface RuleTier {
   readonly rule: AnyRule
   readonly weight: 'major' | 'minor'
@@ -21,8 +23,8 @@ const getWeight = (severity: Severity): RuleTier['weight'] =>
   severity === 'error' || severity === 'warning' ? 'major' : 'minor'
 
 /**
- * The findings that nothing shown explains. A finding that gives way explains nothing itself. Linear in the findings
- * and what they are about, and the same whatever their order.
+ * Removes the findings that a visible finding supersedes. A superseded finding does not supersede others. The running
+ * time is linear in the number of findings and their entities, and the result does not depend on their order.
  */
 export function removeSuperseded<F extends RawFinding>(findings: readonly F[], resolver: EntityResolver): readonly F[] {
   const byRule = groupByRule(findings)
@@ -43,11 +45,14 @@ export function removeSuperseded<F extends RawFinding>(findings: readonly F[], r
   return superseded.size === 0 ? findings : findings.filter(finding => !superseded.has(finding))
 }
 
-/** These rules, and those of the others that they yield to, by whatever way: all that decides what is shown of them. */
+/**
+ * Returns `rules` plus the rules of `available` that supersede them, directly or transitively. Only these rules
+ * determine which findings of `rules` are shown.
+ */
 export function includeSupersedingRules(rules: Iterable<string>, available: Iterable<string>): ReadonlySet<string> {
   const closure = new Set(rules)
   const present = new Map(Array.from(available, id => [id, id]))
-  // A set that grows is gone through to its end.
+  // Iterating over a Set also visits the items that are added during the loop.
   for (const id of closure) {
     const rule = ruleById.get(id)
     for (const supersession of rule?.supersededBy ?? [])
@@ -56,7 +61,7 @@ export function includeSupersedingRules(rules: Iterable<string>, available: Iter
   return closure
 }
 
-/** Those of `own` that share with one of `explaining` what they must share. */
+/** Returns the `candidates` that share the required entities with one of the `superseding` findings. */
 function findSuperseded<F extends RawFinding>(
   superseding: readonly F[],
   candidates: readonly F[],
@@ -104,7 +109,10 @@ function isAtLeast(severity: Severity, minSeverity: Severity): boolean {
   return severities.indexOf(severity) <= severities.indexOf(minSeverity)
 }
 
-/** What belongs to the rules that are yielded to: one, a group, or with `*` every other group. */
+/**
+ * Returns the values of `byRule` for the rules that a supersession names: one rule, a group, or every other group for
+ * `*`.
+ */
 function selectByPattern<T>({ rule }: Supersession, owner: AnyRule, byRule: ReadonlyMap<string, T>): readonly T[] {
   if (!rule.endsWith('*')) {
     const value = byRule.get(rule)
@@ -116,14 +124,14 @@ function selectByPattern<T>({ rule }: Supersession, owner: AnyRule, byRule: Read
   return values
 }
 
-/** With its slash: what the ids of its rules begin with. */
+/** Returns the group prefix of a rule id, including the slash. */
 function getGroupPrefix(rule: string): string {
   return rule.slice(0, rule.indexOf('/') + 1)
 }
 
 /**
- * Parts that yield, each behind all to which it yields. Throws where they yield in a circle: that is a fault of the
- * rules, and no input leads there.
+ * Sorts the tiers that can be superseded topologically, so that each comes after all tiers that supersede it. Throws on
+ * a cycle, which is a bug in the rule definitions that no input can cause.
  */
 export function sortBySupersession(rules: readonly AnyRule[]): readonly RuleTier[] {
   const tiersByRule = new Map(rules.map(rule => [rule.id, [createTier(rule, 'major'), createTier(rule, 'minor')]]))
@@ -145,7 +153,7 @@ export function sortBySupersession(rules: readonly AnyRule[]): readonly RuleTier
   return ordered
 }
 
-/** Parts that weigh at least so much. */
+/** Returns the tiers that have at least the given weight. */
 function filterByWeight(
   tierPairs: readonly (readonly RuleTier[])[],
   minWeight: RuleTier['weight'],

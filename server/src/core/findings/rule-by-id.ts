@@ -1,4 +1,4 @@
-/** The rule behind the id that a finding or a suppression names. */
+/** Lookup table from the rule id in a finding or a suppression to the rule. */
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule } from '../rules/rule.ts'
 

@@ -1,4 +1,7 @@
-/** Findings that do not hold, or would be repeated, because of the kind of schema file that they are in. */
+/**
+ * Filters findings in schema files that are never executed, and removes duplicates in schema files that several
+ * clusters share.
+ */
 
 import { addToGroup } from '../collections/groups.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -8,8 +11,8 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { RawFinding } from './finding.ts'
 
 /**
- * Notes are too weak a source for any finding. A schema record is never executed, so Cassandra rejects nothing in
- * it and editing it changes nothing.
+ * Drops all findings in notes, which are too unreliable a source. In a schema record, drops rejections and fixes: a
+ * record is never executed, so Cassandra rejects nothing in it and editing it changes nothing.
  */
 export function filterUnexecutedSchemas(
   findings: readonly RawFinding[],

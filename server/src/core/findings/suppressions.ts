@@ -1,6 +1,6 @@
 /**
- * What is not shown: findings that a comment, foretell.yaml or a baseline suppresses, and severities that foretell.yaml
- * sets. Suppressions police themselves: those without effect, out of date or of unknown rules become findings.
+ * Applies suppression comments, the suppressions and severity overrides of foretell.yaml, and the baseline.
+ * Suppressions are checked too: those that are unused, have expired or name an unknown rule become findings.
  */
 
 import type { ProjectConfig, SuppressionConfig } from '../model/project-config/declared.ts'
@@ -22,22 +22,22 @@ import { createFinding, identifyFindings } from './finding-of-report.ts'
 import { ruleById } from './rule-by-id.ts'
 import { createEntityResolver, getLastNameSegment } from './thing-names.ts'
 
-/** Where findings were found, as far as suppressions go by it. */
+/** The parts of the workspace and of the run that suppressions depend on. */
 export interface SuppressionContext {
   readonly files: readonly ParsedFile[]
   readonly config: ProjectConfig
-  /** `YYYY-MM-DD`; without it nothing expires. */
+  /** The current date as `YYYY-MM-DD`. If it is undefined, no suppression expires. */
   readonly today: string | undefined
-  /** Rules over several files did not run: suppressions of them are not needless. */
+  /** True if cross-file rules did not run. Their suppressions are then not reported as unused. */
   readonly isolated: boolean
-  /** `kind:path` of everything a finding is about or concerns. */
+  /** Lists the `kind:path` names of the entities and related entities of a finding. */
   readonly listEntityNames: (finding: RawFinding) => readonly string[]
 }
 
-/** What is not shown, and why. */
+/** A suppressed finding, with the reason that the suppression gives. */
 interface HiddenFinding<F extends RawFinding> {
   readonly finding: F
-  /** By a comment; else by foretell.yaml. */
+  /** True if a comment suppresses the finding, and false if foretell.yaml does. */
   readonly isInSource: boolean
   readonly reason: string
 }
@@ -48,18 +48,18 @@ export interface SuppressionResult {
   readonly suppressed: readonly HiddenFinding<RawFinding>[]
 }
 
-/** One suppression, wherever it is written. */
+/** A suppression from either a comment or foretell.yaml. */
 interface Suppression {
   readonly rule: string
   readonly until: string | undefined
-  /** Where it is reported. */
+  /** The span at which problems with the suppression are reported. */
   readonly span: Span
   readonly idSpan: Span | undefined
   readonly removal: Span | undefined
   readonly isInSource: boolean
   readonly reason: string
   covers(finding: RawFinding): boolean
-  /** The names that its entity may mean, where it means more than one thing. */
+  /** The full names that its `entity` matches, if there is more than one. */
   readonly ambiguousNames?: readonly string[]
 }
 
@@ -67,8 +67,8 @@ const ruleGroups = new Set(allRules.map(rule => rule.id.slice(0, rule.id.indexOf
 const suppressionRuleIds = new Set([expired.id, needless.id, unknownRule.id, withoutReason.id])
 
 /**
- * The findings that are shown, and what is wrong with the suppressions themselves. Each place of a fault is suppressed
- * by itself: a comment covers its line, not the same fault of another host.
+ * Splits findings into shown and suppressed ones, and adds findings for problems with the suppressions themselves. Each
+ * occurrence is suppressed separately: a comment covers its own line, but not the same problem on another host.
  */
 export function applySuppressions(findings: readonly RawFinding[], context: SuppressionContext): SuppressionResult {
   const { config } = context
@@ -88,7 +88,7 @@ export function applySuppressions(findings: readonly RawFinding[], context: Supp
   return { shown: remaining.flatMap(finding => applySeverity(config, finding)), suppressed }
 }
 
-/** What the baseline that foretell.yaml names does not know. */
+/** Applies the baseline that foretell.yaml names, if there is one. */
 export function applyConfiguredBaseline(
   findings: readonly Finding[],
   { files, config }: Pick<SuppressionContext, 'files' | 'config'>,
@@ -105,7 +105,10 @@ type RuleViolation = readonly [AnyRule, Violation]
 const toFinding = ([rule, violation]: RuleViolation) =>
   createFinding(rule, violation, [fileEntity(violation.span.file)])
 
-/** Entries of a baseline that know nothing any more, as findings. They are about a file, whose name needs no model. */
+/**
+ * Creates findings for baseline entries that no longer match anything. Their entity is a file, which can be named
+ * without a model.
+ */
 export function reportUnusedBaselineEntries(entries: readonly UnusedBaselineEntry[]): readonly Finding[] {
   const findings = entries.map(({ span, rule }) =>
     toFinding([needless, reportUnusedSuppression(span, rule, undefined)]),
@@ -116,7 +119,7 @@ export function reportUnusedBaselineEntries(entries: readonly UnusedBaselineEntr
   )
 }
 
-/** What one suppression hides; what is wrong with it is added to the reports. */
+/** Returns the findings that one suppression hides. Problems with the suppression are appended to `violations`. */
 function applySuppression(
   suppression: Suppression,
   shown: readonly RawFinding[],
@@ -182,7 +185,10 @@ function fromComment(comment: SuppressionComment): Suppression {
   }
 }
 
-/** By its whole name, `node:prod/db1`, or by the last part of it where only one thing has that. */
+/**
+ * Converts an entry of foretell.yaml. Its `entity` is either a full name such as `node:prod/db1`, or the last segment
+ * of a name if only one entity has that segment.
+ */
 function fromConfigEntry(
   { rule, until, span, entity, reason = '' }: SuppressionConfig,
   nameIndex: ReadonlyMap<string, ReadonlySet<string>>,
@@ -198,7 +204,7 @@ function fromConfigEntry(
   }
 }
 
-/** Of everything that findings are about, the names by their last part. */
+/** Indexes the entity names of all findings by their last segment. */
 function indexByLastSegment(
   findings: readonly RawFinding[],
   listEntityNames: SuppressionContext['listEntityNames'],
@@ -217,12 +223,15 @@ const isKnownRule = (id: string) => ruleById.has(id) || id === '*' || ruleGroups
 const matchesRule = (id: string, rule: string) =>
   id === rule || id === '*' || (isPattern(id) && rule.startsWith(`${id.replace(/\/\*$/, '')}/`))
 const runsInIsolation = (id: string) => ['file', 'node', 'keyspace'].includes(ruleById.get(id)?.scope ?? '')
-/** Asked only where two revisions are compared: a suppression of such a rule is never needless. */
+/**
+ * Returns true if the id matches a rule that runs only when two revisions are compared. A suppression of such a rule is
+ * never reported as unused.
+ */
 const matchesChangeRule = (id: string) =>
   allRules.some(({ scope, id: ruleId }) => scope === 'change' && matchesRule(id, ruleId))
 const suggestRuleId = (id: string) => findClosestName(id, ruleById.keys())
 
-/** The severity that foretell.yaml gives a finding's rule or group, else its own. */
+/** Returns the severity that foretell.yaml sets for the finding's rule or group, or else the finding's own severity. */
 function resolveSeverity(config: ProjectConfig, finding: RawFinding): Severity | 'off' {
   if (config.rules.size === 0) return finding.severity
   const group = finding.rule.slice(0, finding.rule.indexOf('/'))
@@ -230,7 +239,7 @@ function resolveSeverity(config: ProjectConfig, finding: RawFinding): Severity |
   return (configured?.value as Severity | 'off' | undefined) ?? finding.severity
 }
 
-/** None where foretell.yaml turns its rule off. */
+/** Returns the finding with its configured severity, or an empty list if foretell.yaml turns its rule off. */
 function applySeverity<F extends RawFinding>(config: ProjectConfig, finding: F): readonly F[] {
   const severity = resolveSeverity(config, finding)
   if (severity === 'off') return []

@@ -1,6 +1,7 @@
 /**
- * One name for each thing of a workspace, as people write it in `suppress`, and as baselines and machines keep it:
- * `node:prod/db1`. `/`, `|` and `%` inside a name are percent-escaped, so that a name has one meaning.
+ * Gives each entity of a workspace one canonical name, such as `node:prod/db1`. Users write these names in `suppress`,
+ * and baselines and machine-readable output store them. `/`, `|` and `%` within a segment are percent-escaped, so that
+ * every name is unambiguous.
  */
 
 import { memoize } from '../cache/memo.ts'
@@ -13,22 +14,23 @@ import type { FixContext } from '../rules/rule.ts'
 import { redactMessage } from '../source/hidden-secret.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
+/** Resolves the entities of one model to their names, clusters and nodes. */
 export interface EntityResolver extends FixContext {
-  /** The cluster that a thing is in, where one is known. */
+  /** Finds the cluster that an entity belongs to, if it is known. */
   readonly findCluster: (entity: Entity) => Cluster | undefined
-  /** Undefined for what stands for something else: a location, the use of a keyspace. */
+  /** Returns undefined for an entity that only refers to others: a location or the use of a keyspace. */
   readonly getName: (entity: Entity) => string | undefined
-  /** Of those in a list that have one. */
+  /** Lists the names of those entities that have one. */
   readonly listNames: (entities: readonly Entity[]) => readonly string[]
-  /** The datacenters or racks that a location stands for. */
+  /** Returns the datacenters or racks that a location refers to. */
   readonly resolveLocation: (location: LocationEntity) => readonly Entity[]
-  /** The nodes whose settings a file or a node has. */
+  /** Lists the nodes that use the settings of a file. For a node, returns the node itself. */
   readonly listOwners: (owner: Node | ParsedFile) => readonly Node[]
-  /** Rules whose fixes threw when somebody asked for them. */
+  /** The ids of the rules that threw an exception when their fixes were requested. */
   readonly failedFixes: ReadonlySet<string>
 }
 
-/** What clusters, nodes and files are called; an earlier revision's by the names that they have now. */
+/** Supplies the names of clusters, nodes, hosts and files. For an earlier revision it returns their current names. */
 export interface NameProvider {
   readonly cluster: (cluster: Cluster) => string
   readonly node: (node: Node) => string
@@ -44,7 +46,10 @@ const defaultNameProvider: NameProvider = {
   path: path => path,
 }
 
-/** Names in a model. Made once for each model: which cluster a node is in is known there. */
+/**
+ * Creates the resolver for a model. One is needed per model, because the model determines which cluster each node is
+ * in.
+ */
 export function createEntityResolver(
   model: Pick<Model, 'clusters' | 'nodes' | 'templates'>,
   provider: NameProvider = defaultNameProvider,
@@ -59,7 +64,10 @@ export function createEntityResolver(
   const getNodePath = (node: Node): string => joinSegments(getClusterName(clusterByNode.get(node)), provider.node(node))
   const listOwners = (owner: Node | ParsedFile): readonly Node[] =>
     owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path).filter(node => node.counted)
-  /** A file's settings are its node's; of a file that several share, or that is no node's, the file's own. */
+  /**
+   * Returns the path of the node that owns a file's settings. For a file that belongs to several nodes or to none,
+   * returns the path of the file.
+   */
   const getOwnerPath = (owner: Node | ParsedFile): string => {
     if (owner.kind === 'node') return getNodePath(owner)
     const owners = listOwners(owner)
@@ -80,7 +88,7 @@ export function createEntityResolver(
   return { getName, listNames, resolveLocation, getClusterNodes, listOwners, findCluster, ...trackFailedFixes() }
 }
 
-/** How a model names what its things are in. */
+/** The model-specific lookups that supply the parent segments of a name. */
 interface NamingContext {
   readonly provider: NameProvider
   readonly clusterByNode: ReadonlyMap<Node, Cluster>
@@ -183,7 +191,7 @@ function findEntityCluster(
 }
 
 // `setting:prod/db1/x` and `setting:prod/db2/x` are `setting:prod/*/x`.
-/** One name for things of one kind that differ in one part, which becomes a star. */
+/** Returns one name for several entities of the same kind, with `*` for the segment in which they differ. */
 export function generalizeEntityNames(names: readonly string[]): string {
   const [first = ''] = names
   if (names.every(name => name === first)) return first
@@ -204,11 +212,11 @@ export function generalizeEntityNames(names: readonly string[]): string {
 }
 
 export function escapeNameSegment(name: string): string {
-  // Baselines are committed: what looks like a key is none of their business.
+  // Baselines are committed to version control, so anything that looks like a secret key is redacted.
   return redactMessage(name).replace(/[%/|]/g, character => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
 }
 
-/** The last part of a name, as people say it: `db1` of `node:prod/db1`. */
+/** Returns the last segment of a name, which users know as the short name: `db1` for `node:prod/db1`. */
 export function getLastNameSegment(name: string): string {
   return name.slice(Math.max(name.lastIndexOf('/'), name.indexOf(':')) + 1)
 }
@@ -217,7 +225,7 @@ function joinSegments(...parts: readonly (string | undefined)[]): string {
   return parts.flatMap(part => (part === undefined ? [] : escapeNameSegment(part))).join('/')
 }
 
-/** The start of a public key tells peers of a file apart; the comment above a peer may repeat. */
+/** Names a peer by the start of its public key, which is unique within a file. The comment above a peer may not be. */
 function getPeerName({
   publicKey,
 }: {

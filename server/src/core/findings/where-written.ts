@@ -1,6 +1,6 @@
 /**
- * Findings in rendered files, at the places where an operator edits. What an image or an operator's program ships by
- * itself is no fault of the files here.
+ * Maps findings in rendered files back to the source files that the user edits. Findings in text that an image or a
+ * Kubernetes operator supplies by default are dropped, because the workspace did not cause them.
  */
 
 import { joinSentences, msg } from '../format/say.ts'
@@ -12,14 +12,17 @@ import { isDeploymentDefault, isRendered, mapEditToSource, resolveOrigin } from 
 import type { Span } from '../source/span.ts'
 import type { RawFinding } from './finding.ts'
 
-/** The finding itself where it lies in a file of the workspace; none where nobody here wrote what it is about. */
+/**
+ * Maps a finding and its fixes to workspace files. Returns an empty list if the text that it is about was not written
+ * in the workspace, unless `keepDefaults` is set.
+ */
 export function mapFindingToSource(original: RawFinding, keepDefaults: boolean): readonly RawFinding[] {
   const finding = addSettingLocationHint(original)
   const { span, related, fixes } = finding
   if (!isRendered(span.file) && !related.some(({ span }) => isRendered(span.file))) {
     return [{ ...finding, fixes: context => fixes(context).flatMap(mapFixToSource) }]
   }
-  // What may not be there is no fault yet.
+  // Text in a template branch that may not be taken is not a problem yet.
   if (
     (!keepDefaults && isDeploymentDefault(span) && !conflictsWithWorkspaceFile(finding)) ||
     isInUnresolvedBranch(span.file)(span.start)
@@ -36,7 +39,10 @@ export function mapFindingToSource(original: RawFinding, keepDefaults: boolean):
   ]
 }
 
-/** What an entry point writes into a file of the workspace, and what that file has, do not go together. */
+/**
+ * Returns true if the finding may be a conflict between a workspace file and the values that an entry point writes into
+ * that file.
+ */
 function conflictsWithWorkspaceFile({ effect, entities, relatedEntities }: RawFinding): boolean {
   if (effect !== 'refuses') return false
   return [...entities, ...relatedEntities].some(
@@ -47,14 +53,14 @@ function conflictsWithWorkspaceFile({ effect, entities, relatedEntities }: RawFi
   )
 }
 
-/** A setting that no line here has: an operator is told where it can be written. */
+/** Appends to the message where a setting can be configured, if no line in the workspace sets it. */
 function addSettingLocationHint(finding: RawFinding): RawFinding {
   const { span, entities, relatedEntities, message } = finding
   const allEntities = [...entities, ...relatedEntities]
   const node = allEntities.find(entity => entity.kind === 'node' && entity.deployed?.settingsLocation !== undefined)
   if (node?.kind !== 'node') return finding
   const settings = allEntities.flatMap(entity => (entity.kind === 'setting' ? [entity.name] : []))
-  // Of several, the one that is missing.
+  // If there are several settings, prefer the one that is missing.
   const lines = node.deployed?.cassandraYaml?.text.split('\n') ?? []
   const setting = settings.find(name => !lines.some(line => line.startsWith(`${name}:`))) ?? settings[0]
   if (setting === undefined) return finding
@@ -69,7 +75,10 @@ function addSettingLocationHint(finding: RawFinding): RawFinding {
 
 type SettingsHome = NonNullable<NonNullable<Node['deployed']>['settingsLocation']>
 
-/** `named`: the setting, where the message does not name it already. */
+/**
+ * Describes where a setting can be configured. `named` is the name of the setting, or undefined if the message already
+ * contains it.
+ */
 function describeSettingLocation(
   home: SettingsHome,
   { setting, named }: { readonly setting: string; readonly named: string | undefined },
@@ -88,7 +97,10 @@ function describeSettingLocation(
   }
 }
 
-/** Each place once, and none that is the finding's own: nodes that are made from one line have one place. */
+/**
+ * Maps related locations to the source, without duplicates and without the finding's own span. Nodes that are generated
+ * from the same line map to the same span.
+ */
 function mapRelatedLocations(related: readonly RelatedLocation[], findingSpan: Span): readonly RelatedLocation[] {
   const seen = new Set([getSpanKey(findingSpan)])
   return related.flatMap(({ span, message }) => {
@@ -102,13 +114,16 @@ function mapRelatedLocations(related: readonly RelatedLocation[], findingSpan: S
 
 const getSpanKey = ({ file, start, end }: Span) => `${start} ${end} ${file.path}`
 
-/** What is shipped is shown where the node is declared. */
+/** Maps a span to its origin. Default text maps to the declaration of the node. */
 function toSourceSpan(span: Span): Span {
   if (isRendered(span.file) && span.file.embedding) return { ...resolveOrigin(span), file: redactAround(span.file) }
   return resolveOrigin(isRendered(span.file) && isDeploymentDefault(span) ? span.file.declaration : span)
 }
 
-/** None when a part of it would change text that stands nowhere as it is. */
+/**
+ * Maps a fix to the source. Returns an empty list if any of its edits changes text that does not appear verbatim in a
+ * source file.
+ */
 function mapFixToSource(fix: Fix): readonly Fix[] {
   const edits = fix.edits.map(mapEditToSource).filter(edit => edit !== undefined)
   return edits.length === fix.edits.length ? [{ ...fix, edits }] : []

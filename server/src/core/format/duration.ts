@@ -20,7 +20,7 @@ export function formatDuration(millis: number, precision: DurationPrecision = 'e
 
 function chooseUnit(millis: number, precision: DurationPrecision): Unit {
   if (precision === 'rounded' && millis === millisPerUnit.h) return 'h'
-  // Inexact durations switch to a unit at two of it, because 90 min is easier to read than 1.5 h.
+  // An inexact duration uses a unit only from two of that unit upward, because 90 min is easier to read than 1.5 h.
   const fits = (size: number) => (precision === 'exact' ? millis >= size && millis % size === 0 : millis >= 2 * size)
   const largeUnit = (['d', 'h', 'min'] as const).find(unit => fits(millisPerUnit[unit]))
   return largeUnit ?? (millis >= millisPerUnit.s || precision === 'rounded' ? 's' : 'ms')

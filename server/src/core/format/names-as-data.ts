@@ -1,11 +1,13 @@
 /**
- * Names of files, keyspaces and hosts are other people's words, and what is printed is read by programs, too: for each
- * reader one encoder, so that no name becomes a command, a link or a line of its own.
+ * Escaping for terminals, CI logs, JSON, Markdown, HTML and URIs.
+ *
+ * Names of files, keyspaces and hosts are untrusted input, and programs read Foretell's output too. Each output format
+ * has one encoder, so that a name cannot inject a command, a link or an extra line.
  */
 
 const controlCharacterPattern = /[\u0000-\u001f\u007f-\u009f\u2028\u2029]/g
 
-/** A name on one line: control characters are shown as JSON writes them, `\n` and `\u001b`. */
+/** Keeps a name on one line by escaping control characters as JSON does: `\n`, `\u001b`. */
 export function escapeControlCharacters(name: string): string {
   return name.replace(controlCharacterPattern, char => {
     const shortEscape = { '\n': '\\n', '\r': '\\r', '\t': '\\t' }[char]
@@ -13,12 +15,12 @@ export function escapeControlCharacters(name: string): string {
   })
 }
 
-/** A runner of GitHub Actions or Azure takes this for a command wherever it stands in a line. */
+/** GitHub Actions and Azure Pipelines runners treat this as the start of a command, anywhere in a line. */
 const legacyCommandPrefix = '##['
 
 /**
- * Text for a terminal, which may be a runner's: no line begins with `::`, blanks and colours before it not counted, and
- * none has `##[`.
+ * Escapes CI runner commands in terminal output. Afterwards no line contains `##[`, and none starts with `::`, ignoring
+ * leading whitespace and color codes.
  */
 export function escapeCiCommands(text: string): string {
   return text
@@ -26,25 +28,28 @@ export function escapeCiCommands(text: string): string {
     .replaceAll(legacyCommandPrefix, '## [')
 }
 
-/** The text of a workflow command of GitHub Actions. */
+/** Escapes the message of a GitHub Actions workflow command. */
 export function escapeWorkflowData(text: string): string {
   const escaped = text.replaceAll(legacyCommandPrefix, '## [')
   return escaped.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A')
 }
 
-/** A property of a workflow command. */
+/** Escapes a property value of a GitHub Actions workflow command. */
 export function escapeWorkflowProperty(text: string): string {
   return escapeWorkflowData(text).replaceAll(':', '%3A').replaceAll(',', '%2C')
 }
 
-/** JSON for programs: it means the same, and a runner that prints it finds no command. */
+/**
+ * Serializes a value as JSON that a CI runner can print without finding a command in it. The parsed value is unchanged.
+ */
 export function stringifyCiSafeJson(value: unknown, replacer?: (key: string, value: unknown) => unknown): string {
   return JSON.stringify(value, replacer, 2).replaceAll(legacyCommandPrefix, '##\\u005b')
 }
 
 /**
- * Words in a line or a cell of Markdown that stay words: no link, picture, mention, code or HTML. Mentions and bare
- * addresses are found after escapes are read, so that an empty sign (U+200B) parts them.
+ * Escapes text for a Markdown line or table cell, so that it cannot form a link, image, mention, code span or HTML.
+ * Mentions and bare URLs are detected after backslash escapes are processed, so a zero-width space (U+200B) breaks them
+ * up instead.
  */
 export function escapeMarkdownText(text: string): string {
   return joinIntoOneLine(text)
@@ -54,7 +59,7 @@ export function escapeMarkdownText(text: string): string {
     .replace(/@(?=\w)|:(?=\/\/)|\bwww(?=\.)|#(?=\d)/gi, '$&\u200b')
 }
 
-/** Words in HTML that stay words: no element, no attribute and no entity begins in them. */
+/** Escapes text for HTML, so that it cannot start an element, an attribute or an entity. */
 export function escapeHtml(text: string): string {
   const entities: Readonly<Record<string, string>> = {
     '&': '&amp;',
@@ -66,7 +71,7 @@ export function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, char => entities[char]!)
 }
 
-/** A name that stands out. */
+/** Formats a name as bold Markdown. */
 export function formatBold(name: string): string {
   return `**${escapeMarkdownText(name)}**`
 }
@@ -77,7 +82,9 @@ function joinIntoOneLine(text: string): string {
   return lines.filter(line => line !== '').join(' ')
 }
 
-/** Code in a cell of Markdown: its fence is longer than any in the text. */
+/**
+ * Formats text as a code span for a Markdown table cell. The delimiter is longer than any run of backticks in the text.
+ */
 export function formatCodeSpan(text: string): string {
   const longestRun = Math.max(0, ...(text.match(/`+/g) ?? []).map(({ length }) => length))
   const fence = '`'.repeat(longestRun + 1)
@@ -85,7 +92,7 @@ export function formatCodeSpan(text: string): string {
   return `${fence}${padding}${escapeControlCharacters(text).replaceAll('|', '\\|')}${padding}${fence}`
 }
 
-/** A path as a relative address: `#` and `?` are letters of it. */
+/** Encodes a path as a relative URI, in which `#` and `?` are part of the path. */
 export function encodePathAsUri(path: string): string {
   return path
     .replace(/\p{Surrogate}/gu, '\ufffd')

@@ -1,6 +1,6 @@
-/** Percentages of the data. A share between none and all is never rounded to 0 % or 100 %. */
+/** Formats shares of the data as percentages. A share between none and all is never rounded to 0 % or 100 %. */
 
-/** `66.7 %`. */
+/** Formats a share between 0 and 1, for example as `66.7 %`. */
 export function formatPercent(share: number): string {
   const rounded = Math.round(share * 1000) / 10
   if (share < 1 && rounded === 100) return '99.9 %'
@@ -9,8 +9,8 @@ export function formatPercent(share: number): string {
 }
 
 /**
- * The share of the data that is unavailable, given the share of the ring that is available: `33.3 %` if it is exact,
- * `about 33 %` if it is an estimate, and undefined if it is unknown.
+ * Formats the share of the data that is unavailable, given the share of the ring that is available: `33.3 %` if it is
+ * exact, `about 33 %` if it is an estimate, and undefined if it is unknown.
  */
 export function formatUnavailableShare(ring: {
   readonly fraction: number | null

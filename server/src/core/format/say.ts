@@ -1,20 +1,22 @@
 /**
- * Messages are written as the sentence that a person reads, not as a chain of conditions: names, lists and numbers are
- * put in by themselves, and a word that depends on how many there are gives both of its forms.
+ * Tagged template for user-facing messages.
  *
- *     say`${seeds} [is|are] no [node|nodes] of ${datacenter}.`
+ * A message is written as the sentence that the user reads, not as a chain of conditions. Names, lists and numbers are
+ * formatted automatically, and a word that depends on a count gives its singular and plural forms.
+ *
+ *     msg`${seeds} [is|are] not [a node|nodes] of ${datacenter}.`
  */
 import { formatList } from './words.ts'
 
 interface Named {
   readonly name: string
 }
-/** Something false leaves its place empty. */
+/** A value in a message template. `false` and `undefined` produce no text. */
 type TemplateValue = string | number | Named | readonly string[] | readonly Named[] | false | undefined
 
 /**
- * A text with its parts put in: things by their names, lists as `a, b and 3 more`. `[is|are]` takes the form that fits
- * the last list or number before it, or the first one after it where none is before.
+ * Formats a message. Named objects appear as their names, and lists as `a, b and 3 more`. `[is|are]` selects the form
+ * that agrees with the last list or number before it or, if there is none, with the first one after it.
  */
 export function msg(strings: TemplateStringsArray, ...values: readonly TemplateValue[]): string {
   const counts = values.map(getCount)
@@ -33,7 +35,7 @@ export function msg(strings: TemplateStringsArray, ...values: readonly TemplateV
     .join('')
 }
 
-/** Sentences behind one another; what is false is left out. */
+/** Joins sentences with spaces, skipping falsy values. */
 export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
   return sentences.filter(Boolean).join(' ')
 }

@@ -1,14 +1,18 @@
 /**
- * Numbers that are foretold, as people read them: always with the relation that holds, in a unit that a person would
- * choose, with two digits that count. A bound is never rounded past the truth.
+ * Formats estimates for users: with their precision, in a readable unit, and with two significant digits. A lower bound
+ * is rounded down, so that it stays true.
  */
 import { formatDuration } from './duration.ts'
 import { roundEstimate, roundLowerBound } from './significant-digits.ts'
 
-/** `atLeast`: no machine does better. `about`: it may be a little more or less. `exact`: it is so. */
+/**
+ * The precision of an estimate. `atLeast`: a lower bound that no hardware can beat. `about`: the real value may be
+ * slightly higher or lower. `exact`: the value is exact.
+ */
 export type EstimatePrecision = 'atLeast' | 'about' | 'exact'
 export type EstimateUnit = 'ms' | 's' | 'B' | 'B/s' | 'share'
 
+/** A predicted time, size, rate or share. `relation` is its precision. */
 export interface Estimate {
   readonly value: number
   readonly unit: EstimateUnit
@@ -21,12 +25,12 @@ const precisionLabels: { readonly [R in EstimatePrecision]: string } = {
   exact: 'exactly',
 }
 
-/** `at least 11 h`, `about 7.6 GB`, `exactly 50 ms`. */
+/** Formats an estimate with its precision: `at least 11 h`, `about 7.6 GB`, `exactly 50 ms`. */
 export function formatEstimate({ value, unit, relation }: Estimate): string {
   return `${precisionLabels[relation]} ${formatEstimateAmount(value, unit, relation)}`
 }
 
-/** The amount alone, for tables whose head says the relation. */
+/** Formats only the amount and unit, for tables whose header states the precision. */
 export function formatEstimateAmount(
   value: number,
   unit: EstimateUnit,

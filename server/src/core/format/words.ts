@@ -1,9 +1,9 @@
 /**
- * How sentences name many things and say amounts: lists that stay short, nouns in the plural, and sizes in the unit
- * that a person would choose. One wording for findings, reports, the editor and the terminal.
+ * Formats lists, plurals, sizes and numbers in messages. Findings, reports, the editor and the terminal all use this
+ * wording.
  */
 
-/** At most `most` words: `none`, `db1`, `db1 and db2`, `db1, db2 and 5 more`. */
+/** Formats a list with at most `maxItems` items: `none`, `db1`, `db1 and db2`, `db1, db2 and 5 more`. */
 export function formatList(names: readonly string[], maxItems = 3): string {
   if (names.length === 0) return 'none'
   if (names.length === 1) return names[0]!
@@ -11,7 +11,10 @@ export function formatList(names: readonly string[], maxItems = 3): string {
   return `${names.slice(0, maxItems - 1).join(', ')} and ${names.length - maxItems + 1} more`
 }
 
-/** The first `shown` names with commas, and how many are left: `db1, db2`, `db1, db2 and 5 more`; empty for none. */
+/**
+ * Formats the first `maxNames` names, separated by commas, and counts the rest: `db1, db2`, `db1, db2 and 5 more`. An
+ * empty list gives an empty string.
+ */
 export function formatTruncatedList(names: readonly string[], maxNames: number): string {
   const listed = names.slice(0, maxNames).join(', ')
   return names.length > maxNames ? `${listed} and ${names.length - maxNames} more` : listed
@@ -21,12 +24,12 @@ export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
-/** `1 node`, `3 nodes`. */
+/** Formats a count with its noun: `1 node`, `3 nodes`. */
 export function pluralize(count: number, noun: string, plural = `${noun}s`): string {
   return `${count} ${count === 1 ? noun : plural}`
 }
 
-/** Bytes in the greatest binary unit that is not under one: `512 bytes`, `8 GiB`, `1.5 MiB`. */
+/** Formats a size in the largest binary unit that gives at least 1: `512 bytes`, `8 GiB`, `1.5 MiB`. */
 export function formatBytes(bytes: number): string {
   for (const [unit, size] of [
     ['GiB', 2 ** 30],
@@ -40,7 +43,7 @@ export function formatBytes(bytes: number): string {
   return `${bytes} bytes`
 }
 
-/** A number with at most one decimal. */
+/** Formats a number with at most one decimal. */
 export function formatDecimal(value: number): string {
   return String(Math.round(value * 10) / 10)
 }

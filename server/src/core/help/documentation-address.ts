@@ -1,9 +1,9 @@
-/** Where the documentation is on the web: one constant, from which every address of a rule's page is made. */
+/** URLs of the online documentation. The URL of every rule is derived from one constant. */
 
 export const repositoryUrl = 'https://github.com/foretell-cassandra/foretell'
 export const documentationUrl = `${repositoryUrl}/blob/main/docs`
 
-/** The page of a rule: the anchor is its id as a heading gives it. */
+/** Returns the URL of a rule's documentation. The anchor is the slug of the heading that holds the rule id. */
 export function getRuleDocsUrl(ruleId: string): string {
   return `${documentationUrl}/rules.md#${ruleId.toLowerCase().replaceAll('/', '')}`
 }

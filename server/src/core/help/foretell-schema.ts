@@ -1,4 +1,4 @@
-/** The JSON Schema of foretell.yaml, for editors, `foretell schema` and the file that is shipped. */
+/** The JSON Schema of foretell.yaml, for editors, `foretell schema` and the schema file in the package. */
 import { createForetellJsonSchema } from '../model/project-config/foretell-yaml-schema.ts'
 
 export function getForetellSchema(): unknown {

@@ -1,9 +1,15 @@
-/** A first foretell.yaml from what was recognised: the operator keeps what is right and fills in what no file says. */
+/**
+ * Generator for an initial foretell.yaml, based on what was found in the workspace. The operator keeps what is correct
+ * and adds what the files do not state.
+ */
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
-/** YAML that foretell.yaml's own schema accepts; what must be filled in stands as comments. */
+/**
+ * Generates YAML that is valid against the foretell.yaml schema. Values that the operator must supply are commented
+ * out.
+ */
 export function generateInitialForetellYaml(snapshot: Snapshot): string {
   const datacenters = listSortedNames(snapshot.clusters.flatMap(cluster => cluster.datacenters))
   const keyspaces = listSortedNames(snapshot.keyspaces.filter(keyspace => !keyspace.isSystem))
@@ -43,7 +49,7 @@ function listSortedNames(items: readonly { readonly name: string }[]): readonly 
   return [...new Set(items.map(({ name }) => name))].sort()
 }
 
-/** An empty line, the head and the lines; nothing for no lines. */
+/** Returns a blank line, the heading and the lines, or nothing if there are no lines. */
 function formatSection(lines: readonly string[], ...heading: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : ['', ...heading, ...lines]
 }
@@ -66,7 +72,7 @@ function formatWorkloadLines(keyspaces: readonly string[], datacenters: readonly
   )
 }
 
-/** One for each pair of datacenters. */
+/** Returns one commented-out link for each pair of datacenters. */
 function formatLinkLines(datacenters: readonly string[]): readonly string[] {
   return datacenters.flatMap((a, i) =>
     datacenters
@@ -75,13 +81,13 @@ function formatLinkLines(datacenters: readonly string[]): readonly string[] {
   )
 }
 
-/** A few examples. */
+/** Returns up to three commented-out example assertions. */
 function formatAssertionLines(keyspaces: readonly string[], datacenter: string | undefined): readonly string[] {
   if (datacenter === undefined) return []
   return keyspaces.slice(0, 3).map(name => `#   - ${name} LOCAL_QUORUM from ${datacenter} survives any 1 rack`)
 }
 
-/** A plain scalar where YAML reads it as the same text, else a quoted one. */
+/** Returns a plain scalar if YAML reads it back as the same string, otherwise a quoted scalar. */
 function toYamlScalar(text: string): string {
   return /^[A-Za-z][\w.-]*$/.test(text) && !/^(?:true|false|null|yes|no|on|off)$/i.test(text)
     ? text

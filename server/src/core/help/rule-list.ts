@@ -1,4 +1,4 @@
-/** All rules as plain data: what `foretell rules` prints and other programs read. */
+/** The list of all rules as plain data, printed by `foretell rules` and read by other programs. */
 import { allRules } from '../rules/all-rules.ts'
 import { type Certainty, type Effect, type RuleScope, type Severity, severityByEffect } from '../rules/rule.ts'
 
@@ -8,14 +8,16 @@ export interface RuleEntry {
   readonly severities: readonly Severity[]
   readonly effects: readonly Effect[]
   readonly certainty: Certainty
+  /** The Cassandra version series that the rule applies to. */
   readonly releases: readonly string[] | 'all'
   readonly title: string
+  /** Why the problem matters. */
   readonly why: string
   readonly remedy: string
   readonly sources: readonly string[]
 }
 
-/** By id. */
+/** Lists all rules, ordered by id. */
 export function listRuleEntries(): readonly RuleEntry[] {
   return allRules.map(({ id, scope, effects, certainty, versions, title, rationale, remedy, sources }) => ({
     id,

@@ -1,6 +1,6 @@
 /**
- * A rule's page as Markdown: what the editor's *Explain Rule* and the terminal's `explain` show, and what docs/rules.md
- * is made of.
+ * Renders the documentation of a rule as Markdown, for the editor's *Explain Rule* command, `foretell explain` and
+ * docs/rules.md.
  */
 import { allRules } from '../rules/all-rules.ts'
 import { type AnyRule, type Severity, severityByEffect } from '../rules/rule.ts'
@@ -10,17 +10,17 @@ export function findRuleById(id: string): AnyRule | undefined {
   return allRules.find(rule => rule.id === id)
 }
 
-/** What a finding of the rule is, unless it says otherwise. */
+/** Returns the severity that a finding of the rule has unless the finding specifies another effect. */
 export function getDefaultSeverity({ effects }: AnyRule): Severity {
   return severityByEffect[effects[0]]
 }
 
-/** What findings of the rule can be, and why: `error (never works)`. */
+/** Formats the possible severities of the rule's findings, each with its effect: `error (never works)`. */
 export function formatRuleSeverities({ effects }: AnyRule): string {
   return effects.map(effect => `${severityByEffect[effect]} (${effect.replaceAll('-', ' ')})`).join(', ')
 }
 
-/** Every rule for a pick list, in the order of ids. */
+/** Lists the id and title of every rule for a quick pick, sorted by id. */
 export function listRuleTitles(): readonly { readonly id: string; readonly title: string }[] {
   return allRules.map(({ id, title }) => ({ id, title })).sort((a, b) => (a.id < b.id ? -1 : 1))
 }
@@ -31,7 +31,7 @@ const exemptionNotes = {
   production: ' Not reported for a development cluster (one node in a container or on a loopback address).',
 } as const
 
-/** Markdown that starts with a heading of the first level. */
+/** Renders the page of a rule. The Markdown starts with a level-1 heading. */
 export function renderRulePage(rule: AnyRule): string {
   const versions = rule.versions === 'all' ? 'every release' : `Cassandra ${rule.versions.join(', ')}`
   return [

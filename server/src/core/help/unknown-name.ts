@@ -1,8 +1,8 @@
-/** What is said about a name that does not exist: the one that is meant, else those that exist. */
+/** Error messages for an unknown name. They suggest the closest valid name, or else list the valid names. */
 import { type Err, err } from '../control-flow/result.ts'
 import { findClosestName } from '../strings/nearest-name.ts'
 
-/** The answer to a name that none of these things has. */
+/** Creates the error result for a name that none of the items has. */
 export function createUnknownNameError(kind: string, name: string, items: readonly { readonly name: string }[]): Err {
   const validNames = items.map(item => item.name)
   return err(formatUnknownName(kind, name, validNames))

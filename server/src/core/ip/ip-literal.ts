@@ -1,14 +1,17 @@
 /**
- * Literal IPv4 and IPv6 addresses as bits. The C library's `inet_pton`, which wg and ip use, and Java, which runs
- * Cassandra, differ in two points only, so that one reader serves both and is told whom it stands for.
+ * Parser for IPv4 and IPv6 literals.
+ *
+ * The C library's `inet_pton`, which wg and ip use, and Java, which runs Cassandra, differ in only two respects. One
+ * parser therefore serves both, and a parameter selects the dialect.
  */
 
 /**
- * `java` takes octets with leading zeros (`010` is ten) and an IPv4 address before a `::`; `inet_pton` refuses both.
+ * The implementation to reproduce. `java` accepts octets with leading zeros (`010` is ten) and an IPv4 address before a
+ * `::`. `inet_pton` rejects both.
  */
 export type IpDialect = 'inet_pton' | 'java'
 
-/** Four decimal octets; undefined for anything else. */
+/** Parses four decimal octets. Returns undefined for any other text. */
 export function parseIpv4(text: string, dialect: IpDialect): bigint | undefined {
   let value = 0
   let octets = 0
@@ -31,10 +34,13 @@ export function parseIpv4(text: string, dialect: IpDialect): bigint | undefined 
   return octets === 4 ? BigInt(value) : undefined
 }
 
-/** No IPv6 address that either reader takes is written with more characters. */
+/** Neither dialect accepts an IPv6 address with more characters. */
 const maxIpv6Length = 47
 
-/** Groups of hexadecimal digits, one `::`, and an IPv4 address at the end; no zone, no brackets. */
+/**
+ * Parses groups of hexadecimal digits, with at most one `::` and an optional trailing IPv4 address. Zones and brackets
+ * are not accepted.
+ */
 export function parseIpv6(text: string, dialect: IpDialect): bigint | undefined {
   if (text.length > maxIpv6Length) return undefined
   const gap = text.indexOf('::')
@@ -51,7 +57,7 @@ export function parseIpv6(text: string, dialect: IpDialect): bigint | undefined 
   return bits
 }
 
-/** Groups of 16 bits between colons. */
+/** Parses colon-separated 16-bit groups. */
 function parseGroups(text: string, dialect: IpDialect, mayEndInIpv4: boolean): number[] | undefined {
   if (text === '') return []
   const groups: number[] = []

@@ -1,4 +1,7 @@
-/** Addresses and prefixes as numbers: reading, one spelling for each, containment, longest match, exact summaries. */
+/**
+ * IP addresses and prefixes as numbers: parsing, canonical formatting, containment, longest prefix match and
+ * aggregation.
+ */
 import { parseIpv4, parseIpv6 } from './ip-literal.ts'
 
 export interface IpAddress {
@@ -7,17 +10,17 @@ export interface IpAddress {
   readonly bits: bigint
 }
 
-/** A network: the bits below `length` are zero. */
+/** A network. The host bits, which follow the first `length` bits, are zero. */
 export interface IpPrefix extends IpAddress {
   readonly length: number
 }
 
-/** Bits of an address of a family. */
+/** Returns the number of bits in an address of the family. */
 export const getAddressWidth = (family: 4 | 6) => (family === 4 ? 32 : 128)
 
 /**
- * A literal address; `::ffff:a.b.c.d` counts as IPv4, as Java reads it. A zone after `%` is dropped. Undefined for
- * anything else.
+ * Parses an address literal, or returns undefined. As in Java, `::ffff:a.b.c.d` is an IPv4 address. A zone after `%` is
+ * dropped.
  */
 export function parseIpAddress(text: string): IpAddress | undefined {
   const literal = text.trim().replace(/^\[(.*)\]$/, '$1')
@@ -31,7 +34,7 @@ export function parseIpAddress(text: string): IpAddress | undefined {
   return bits >> 32n === 0xffffn ? { family: 4, bits: bits & 0xffffffffn } : { family: 6, bits }
 }
 
-/** The one spelling of an address: dotted for IPv4, RFC 5952 for IPv6. */
+/** Formats an address in canonical form: dotted decimal for IPv4, RFC 5952 for IPv6. */
 export function formatIpAddress(address: IpAddress): string {
   if (address.family === 4) return [24n, 16n, 8n, 0n].map(shift => (address.bits >> shift) & 0xffn).join('.')
   const groups = Array.from({ length: 8 }, (_, index) => Number((address.bits >> BigInt(112 - 16 * index)) & 0xffffn))
@@ -48,14 +51,14 @@ export function formatIpAddress(address: IpAddress): string {
 
 const canonicalIpv4Pattern = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)\.){3}(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)$/
 
-/** A literal address in its one spelling; undefined for names, placeholders and rubbish. */
+/** Returns the canonical form of an address literal, or undefined for host names, placeholders and invalid text. */
 export function normalizeIpAddress(text: string): string | undefined {
   if (canonicalIpv4Pattern.test(text)) return text
   const address = parseIpAddress(text)
   return address && formatIpAddress(address)
 }
 
-/** `address/length`; without a length the whole address. Host bits are cut off. */
+/** Parses `address/length` and clears the host bits. Without a length, the prefix is the single address. */
 export function parseIpPrefix(text: string): IpPrefix | undefined {
   const match = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(text.trim())
   const address = match ? parseIpAddress(match[1]!) : undefined
@@ -64,7 +67,7 @@ export function parseIpPrefix(text: string): IpPrefix | undefined {
   return length > getAddressWidth(address.family) ? undefined : toIpPrefix(address, length)
 }
 
-/** The network of `length` that holds an address. */
+/** Returns the prefix of the given length that contains the address. */
 export function toIpPrefix(address: IpAddress, length: number): IpPrefix {
   const hostBits = BigInt(getAddressWidth(address.family) - length)
   return { family: address.family, bits: (address.bits >> hostBits) << hostBits, length }
@@ -74,7 +77,7 @@ export function formatIpPrefix(prefix: IpPrefix): string {
   return `${formatIpAddress(prefix)}/${prefix.length}`
 }
 
-/** Equal for equal networks alone; a key for maps. */
+/** Returns a map key that is equal only for equal prefixes. */
 export function getPrefixKey(prefix: IpPrefix): string | number {
   return prefix.family === 4 ? Number(prefix.bits) * 64 + prefix.length : `${prefix.bits.toString(36)}/${prefix.length}`
 }
@@ -83,7 +86,7 @@ export function isSamePrefix(a: IpPrefix, b: IpPrefix): boolean {
   return a.family === b.family && a.length === b.length && a.bits === b.bits
 }
 
-/** Whether `inner`, an address or a network, lies in `outer` as a whole. */
+/** Checks whether `outer` contains all of `inner`, which is an address or a prefix. */
 export function prefixContains(outer: IpPrefix, inner: IpAddress | IpPrefix): boolean {
   const length = 'length' in inner ? inner.length : getAddressWidth(inner.family)
   if (outer.family !== inner.family || length < outer.length) return false
@@ -116,14 +119,14 @@ const specialRanges: readonly (readonly [string, AddressKind])[] = [
 const specialPrefixes = specialRanges.map(([text, kind]) => ({ prefix: parseIpPrefix(text)!, kind }))
 
 /**
- * What an address is for, by the registries of special-purpose addresses; `private` includes carrier-grade NAT and
- * unique local.
+ * Classifies an address according to the special-purpose address registries. `private` includes carrier-grade NAT and
+ * unique local addresses.
  */
 export function classifyIpAddress(address: IpAddress): AddressKind {
   return specialPrefixes.find(({ prefix }) => prefixContains(prefix, address))?.kind ?? 'public'
 }
 
-/** Whether a text is a loopback address or `localhost`. */
+/** Checks whether the text is a loopback address or `localhost`. */
 export function isLoopback(text: string): boolean {
   if (/^(?!127)\d{1,3}\./.test(text)) return false
   const address = parseIpAddress(text)
@@ -131,8 +134,8 @@ export function isLoopback(text: string): boolean {
 }
 
 /**
- * Prefixes with what belongs to them, asked by longest match. The last one added wins among equal prefixes, as in
- * WireGuard.
+ * A map from prefixes to values, with lookup by longest prefix match. Among equal prefixes the last one added wins, as
+ * in WireGuard.
  */
 export class PrefixTable<T> {
   readonly #tables = new Map<number, Map<bigint, T>>()
@@ -149,7 +152,7 @@ export class PrefixTable<T> {
     table.set(prefix.bits, value)
   }
 
-  /** What the longest prefix that holds the address belongs to. */
+  /** Returns the value of the longest prefix that contains the address. */
   find(address: IpAddress): T | undefined {
     const width = getAddressWidth(address.family)
     for (const key of this.#lengths) {
@@ -162,7 +165,7 @@ export class PrefixTable<T> {
   }
 }
 
-/** The fewest prefixes that hold exactly the same addresses. */
+/** Returns the smallest list of prefixes that covers exactly the same addresses (CIDR aggregation). */
 export function aggregatePrefixes(prefixes: readonly IpPrefix[]): IpPrefix[] {
   const sorted = [...prefixes].sort((a, b) => a.family - b.family || Number(a.bits - b.bits) || a.length - b.length)
   const stack: IpPrefix[] = []
@@ -184,7 +187,7 @@ export function aggregatePrefixes(prefixes: readonly IpPrefix[]): IpPrefix[] {
   return stack
 }
 
-/** Whether an address is written behind its network: `10.0.0.5/24`. */
+/** Checks whether an address with a prefix length has host bits set, as in `10.0.0.5/24`. */
 export function hasHostBits({ family, bits, length }: IpAddress & { readonly length: number }): boolean {
   const width = getAddressWidth(family)
   return length < width && BigInt.asUintN(width - length, bits) !== 0n

@@ -1,4 +1,9 @@
-/** Parsed files become nodes, clusters, keyspaces and meshes. What did not change stays the same object. */
+/**
+ * Builds the model of a workspace (nodes, clusters, keyspaces and meshes) from its parsed files.
+ *
+ * An object whose inputs have not changed keeps its identity between builds, so results that are cached by object stay
+ * valid.
+ */
 
 import { GenerationalCache } from '../cache/generational-cache.ts'
 import { memoize, memoizeWithKey } from '../cache/memo.ts'
@@ -44,9 +49,12 @@ import type { ProjectConfigIndex } from './project-config/declared-folders.ts'
 
 export interface Model {
   readonly clusters: readonly Cluster[]
-  /** Counted nodes of all clusters, in path order. */
+  /** The counted nodes of all clusters, in path order. */
   readonly nodes: readonly Node[]
-  /** What is no node of its own (its standing says why): judged file by file, never counted. */
+  /**
+   * Configurations that are not nodes of their own; their role gives the reason. They are checked file by file and
+   * never counted.
+   */
   readonly templates: readonly Node[]
   /** Files that no node reads. Only rules about the syntax of a file apply to them. */
   readonly unusedFiles: readonly UnusedFile[]
@@ -54,21 +62,26 @@ export interface Model {
   /** Keyspaces that were found and fit no cluster. */
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
   readonly omittedSchemas: SchemaAssignment['omitted']
-  /** For a schema that several clusters share, those whose findings in it are reported, the main one first. */
+  /**
+   * For each schema that several clusters share, the clusters whose findings in it are reported. The main cluster is
+   * first.
+   */
   readonly reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>
   readonly meshes: readonly Mesh[]
   readonly configs: ProjectConfigIndex
   readonly deployments: readonly Deployment[]
-  /** Files that deployments make for their nodes, and CQL that stands in other files. */
+  /** Files that deployments render for their nodes, and CQL that is embedded in other files. */
   readonly renderedFiles: readonly ParsedFile[]
   /** Each foretell.yaml with its clusters. */
   readonly projects: readonly ProjectSubject[]
   /**
-   * Of a file that belongs to no node: that of the only cluster which its foretell.yaml speaks of, else what is stated.
+   * Returns the version for a file that belongs to no node. Unless the user overrides it, this is the version of the
+   * only cluster under the file's foretell.yaml, or else the configured version.
    */
   getFallbackVersion(path: string): CassandraVersion
 }
 
+/** Objects from the previous build, which are reused if their inputs have not changed. */
 export interface ModelCaches {
   readonly nodes: GenerationalCache
   readonly clusters: GenerationalCache
@@ -104,27 +117,27 @@ export function forkModelCaches(
   }
 }
 
-/** When nothing says more: any line, shown as the newest stable. */
+/** The version to assume without any evidence: every series is a candidate, and the newest stable one is displayed. */
 export const unspecifiedVersion: CassandraVersion = {
   stated: false,
   series: latestStableSeries,
   candidates: allVersionSeries,
 }
 
-/** Files that one foretell.yaml speaks of, or none, and what they come to. */
+/** The files under one foretell.yaml (or under none), with the deployments and node drafts derived from them. */
 interface ProjectPart {
   readonly config: ProjectConfig
   readonly files: readonly ParsedFile[]
-  /** What deployments render from them. */
+  /** The files that deployments render from `files`. */
   readonly renderedFiles: readonly ParsedFile[]
   readonly deployments: readonly Deployment[]
   readonly drafts: readonly NodeDraft[]
 }
 
-/** What the user says of the release of a path, over every other word on it. */
+/** Returns the version that the user has set for a path, if any. It takes precedence over all other evidence. */
 export type VersionOverride = (path: string) => CassandraVersion | undefined
 
-/** The model of a workspace. */
+/** Builds the model of a workspace, reusing unchanged objects from `cache`. */
 export function buildModel(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,
@@ -245,10 +258,10 @@ function nameDrafts(allParts: readonly ProjectPart[], getOverride: VersionOverri
   return { parts, unusedFiles }
 }
 
-/** Nodes before their cluster is known, which may tell their release. */
+/** A part whose nodes are provisional: their version may still change once their cluster is known. */
 interface ProvisionalPart extends ProjectPart {
   readonly nodes: readonly Node[]
-  /** Nodes by cluster. */
+  /** The nodes, grouped by cluster. */
   readonly groups: readonly (readonly Node[])[]
   readonly draftByNode: ReadonlyMap<Node, NodeDraft>
 }
@@ -337,7 +350,7 @@ function buildPartModel(
   }
 }
 
-/** By address, else by its cluster or its file. */
+/** Names each unnamed draft after its address, or else after its cluster or its file. */
 function nameUnnamedDrafts(drafts: readonly NodeDraft[]): void {
   for (const draft of drafts) {
     if (draft.name !== '') continue
@@ -374,7 +387,7 @@ const inferReleaseOfYaml = memoizeWithKey(
   (yaml, paths) => [yaml, paths.join('\n')],
 )
 
-/** The same object for the same files. */
+/** Infers the version from the draft's files. Returns the same object for the same files. */
 function inferDraftVersion({ yaml, jvmOptions }: NodeDraft): CassandraVersion {
   const paths = jvmOptions.map(file => file.file.path)
   return yaml ? inferReleaseOfYaml(yaml, paths) : inferVersion(undefined, paths)

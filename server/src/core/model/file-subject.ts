@@ -1,4 +1,4 @@
-/** What a rule about one file is shown: the parsed file and what is known of the tools that will read it. */
+/** The subject of a file rule: the parsed file, and what is known about the programs that will read it. */
 import type { CassandraVersion } from '../catalog/release.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { ReferencedFile } from './project-config/declared.ts'
@@ -6,13 +6,13 @@ import type { ReferencedFile } from './project-config/declared.ts'
 export interface FileSubject {
   readonly parsed: ParsedFile
   readonly version: CassandraVersion
-  /** `1.0.20210914` …; undefined when not declared: the old tools are assumed. */
+  /** The version of wireguard-tools, such as `1.0.20210914`. If it is not configured, the old tools are assumed. */
   readonly wireguardTools: string | undefined
-  /** The file belongs to a Cassandra node; undefined when that is unknown (isolated). */
+  /** Whether the file belongs to a Cassandra node. Undefined if that is unknown, as with `--isolated`. */
   readonly belongsToNode: boolean | undefined
-  /** MTU of the network below tunnels, as foretell.yaml declares it. */
+  /** The MTU of the underlay network, from foretell.yaml. */
   readonly underlayMtu?: number | undefined
-  /** Of a foretell.yaml: the files that it names and no host could read, each with the reason. */
+  /** For a foretell.yaml, the files that it references and that could not be read, each with the reason. */
   readonly unreadableFiles?: readonly UnreadableFile[] | undefined
 }
 

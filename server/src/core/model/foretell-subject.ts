@@ -1,4 +1,4 @@
-/** What a rule about a foretell.yaml is shown: what it declares, and every cluster that it speaks of. */
+/** The subject of a project config rule: a foretell.yaml and every cluster that it applies to. */
 import type { Cluster } from './cluster/cluster.ts'
 import type { ProjectConfig } from './project-config/declared.ts'
 

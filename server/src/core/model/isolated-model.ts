@@ -1,6 +1,6 @@
 /**
- * `--isolated`: each file judged as if it were alone in an empty folder. No clusters, no meshes; facts of other files
- * are unknown.
+ * The model for `--isolated`, which checks each file as if it were alone in an empty folder. It has no clusters or
+ * meshes, and facts from other files are unknown.
  */
 
 import { getEmbedding } from '../source/rendered-file.ts'

@@ -1,4 +1,7 @@
-/** What a workspace holds and no cluster does, and why: templates, files that are no node, files that are not read. */
+/**
+ * Lists the files of a workspace that are not part of any cluster, with the reasons: templates, files that are not
+ * nodes, and files that are not read.
+ */
 import type { Deployment } from '../deployments/deployment.ts'
 import { listDeploymentPaths } from '../deployments/paths-behind.ts'
 import { hasTemplateSuffix, stripTemplateSuffix } from '../source/placeholder.ts'
@@ -13,27 +16,27 @@ import { listOmittedSchemas } from './keyspace/left-out-schemas.ts'
 import type { Node } from './node/node.ts'
 import { describeNonNodeRole } from './node/standing.ts'
 
-/** A file by its path in the workspace, and the reason in a few words. */
+/** A workspace path, with a short reason (`why`) for omitting the file. */
 export interface OmittedFile {
   readonly file: string
   readonly why: string
 }
 export interface OmittedNode extends OmittedFile {
-  /** What the node would be called. */
+  /** The name that the node would have. */
   readonly name: string
 }
 
-/** As `foretell nodes --format json` has them, each in path order. */
+/** The omitted files as `foretell nodes --format json` prints them. Each list is in path order. */
 export interface OmittedFiles {
-  /** Each stands for an unknown number of nodes, hosts or keyspaces. */
+  /** Each template represents an unknown number of nodes, hosts or keyspaces. */
   readonly templates: readonly OmittedFile[]
-  /** Configuration that is judged, and is no node or host of its own. */
+  /** Configuration that is checked but is not a node or host of its own. */
   readonly notNodes: readonly OmittedNode[]
-  /** Not judged: excluded, or another program's by the same name. */
+  /** Files that are not checked: they are excluded, or belong to another program that uses the same file name. */
   readonly skipped: readonly OmittedFile[]
 }
 
-/** Of a model; `excluded` is what foretell.yaml takes out. */
+/** Lists the files that a model omits. `excluded` holds the files that foretell.yaml excludes. */
 export function listOmittedFiles(
   model: Model,
   files: readonly ParsedFile[],
@@ -46,7 +49,7 @@ export function listOmittedFiles(
       : { name, file: yaml.file.path, why: describeNonNodeRole(role) },
   )
   const helpers = deployments.flatMap(listHelpers)
-  // Nodes that are made from a file have it among theirs.
+  // A file that nodes are rendered from is already listed among the files of those nodes.
   const usedPaths = deployments.flatMap(deployment =>
     deployment.nodes.length > 0 ? listDeploymentPaths(deployment) : [],
   )
@@ -90,7 +93,7 @@ export function listOmittedFiles(
   }
 }
 
-/** Helpers that are declared beside nodes. */
+/** Lists the helpers that a deployment declares alongside its nodes. */
 function listHelpers({ nonNodes }: Deployment): readonly OmittedNode[] {
   return nonNodes.map(({ name, span, reason }) => ({ name, file: resolveOrigin(span).file.path, why: reason }))
 }
@@ -114,7 +117,10 @@ const lookalikeReasons = {
   unknown: 'named like a cassandra.yaml, but holds none of its settings',
 }
 
-/** Silent on names that every program may use: `.conf`, compose files. */
+/**
+ * Explains why a file was not recognized. Returns undefined for names that any program may use, such as `.conf` and
+ * compose files.
+ */
 function explainUnrecognized(path: string, text: string): string | undefined {
   if (detectEncryption(text)) return undefined
   switch (detectFileKindByName(path)) {

@@ -1,6 +1,8 @@
 /**
- * Names that get confused are branded: a datacenter is not a rack is not a node. Compared exactly, as Cassandra does.
- * Every face shows them, so a key that was pasted into one is hidden here.
+ * Branded string types for the names of nodes, datacenters, racks and keyspaces, which are easy to confuse.
+ *
+ * Names are compared exactly, as Cassandra compares them. Every front end displays them, so a key that was pasted into
+ * a name is redacted here.
  */
 import { redactKeysInName } from '../source/hidden-secret.ts'
 

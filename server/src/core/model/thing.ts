@@ -1,7 +1,9 @@
 /**
- * What a finding is about: the model's own objects, and one object for each thing that the model keeps no object for.
- * Things are compared by identity: two clusters may both have a datacenter `dc1`, and what is found of one says nothing
- * of the other.
+ * Entities, which identify what a finding is about. An entity is an object of the model, or an interned object for
+ * something that the model has no object for.
+ *
+ * Entities are compared by identity: two clusters may both have a datacenter `dc1`, and a finding about one says
+ * nothing about the other.
  */
 
 import { memoize, memoizeByKey, memoizeWithKey } from '../cache/memo.ts'
@@ -31,12 +33,15 @@ export type Entity =
   | AddressEntity
   | StatementEntity
 
-/** A name that is written somewhere and that nothing in the cluster has. It is of the kind that it would be. */
+/**
+ * A name that a file refers to but that does not exist in the cluster. `expectedKind` is the kind of entity that it
+ * would be.
+ */
 export interface MissingEntity {
   readonly kind: 'missing'
   readonly expectedKind: 'datacenter' | 'rack' | 'node' | 'keyspace' | 'tunnel' | 'gateway'
   readonly name: string
-  /** Undefined where the name stands in a file that is for no known cluster. */
+  /** Undefined if the name is in a file that belongs to no known cluster. */
   readonly cluster: Cluster | undefined
 }
 
@@ -46,21 +51,23 @@ export interface TableEntity {
   readonly table: Table
 }
 
-/** How clients use a keyspace: all its workloads together. */
+/** The use of a keyspace by clients: all of its workloads together. */
 export interface WorkloadEntity {
   readonly kind: 'use'
   readonly keyspace: Keyspace
 }
 
-/** A setting where it is written; nodes that share a file share it. Of a node without the file, the node's own. */
+/**
+ * A setting in a file. Nodes that share the file share the entity. If a node has no such file, the node is the owner.
+ */
 export interface SettingEntity {
   readonly kind: 'setting'
   readonly owner: Node | ParsedFile
-  /** Dotted where it is nested, as in its file. */
+  /** The name as it appears in the file, with dots for a nested setting. */
   readonly name: string
 }
 
-/** A statement of a schema by its words: `create table users`. */
+/** A schema statement, identified by its leading words, such as `create table users`. */
 export interface StatementEntity {
   readonly kind: 'statement'
   readonly file: ParsedFile
@@ -82,7 +89,7 @@ export interface TunnelEntity {
   readonly kind: 'tunnel'
   readonly hosts: readonly [HostEntity, HostEntity]
 }
-/** The Cassandra node, else the machine that only has WireGuard files. */
+/** A Cassandra node, or else a host that has only WireGuard files. */
 export type HostEntity = Node | MeshHost
 
 export interface PeerEntity {
@@ -94,13 +101,13 @@ export interface PeerEntity {
 export interface PrefixEntity {
   readonly kind: 'prefix'
   readonly file: ParsedWireGuard
-  /** `10.0.0.0/24`. */
+  /** The prefix, such as `10.0.0.0/24`. */
   readonly text: string
 }
 
 /**
- * Where a node says it is, or where a file puts its nodes. Rules about a node or a file know no cluster: which
- * datacenter or rack that is becomes known when all findings are together.
+ * The datacenter or rack that a node claims, or that a file assigns to its nodes. Node and file rules have no access to
+ * the cluster, so the actual datacenter or rack is resolved once all findings are collected.
  */
 export interface LocationEntity {
   readonly kind: 'location'
@@ -108,7 +115,7 @@ export interface LocationEntity {
   readonly part: 'datacenter' | 'rack'
 }
 
-/** An address of a node, wherever it is written. */
+/** An address of a node, regardless of the file that contains it. */
 export interface AddressEntity {
   readonly kind: 'address'
   readonly cluster: Cluster
@@ -162,7 +169,7 @@ export const rackLocationEntity: (owner: Node | FileEntity) => LocationEntity = 
 
 const getTunnelCache = memoize((_host: HostEntity) => new WeakMap<HostEntity, TunnelEntity>())
 
-/** The same for both orders. */
+/** Returns the tunnel between two hosts, which is the same object in either order. */
 export function tunnelEntity(a: HostEntity, b: HostEntity): TunnelEntity {
   const cached = getTunnelCache(a).get(b) ?? getTunnelCache(b).get(a)
   if (cached) return cached
@@ -175,7 +182,7 @@ export function hostEntity(iface: MeshInterface): HostEntity {
   return iface.host.node ?? iface.host
 }
 
-/** The tunnel between the machines of two interfaces. */
+/** Returns the tunnel between the hosts of two interfaces. */
 export function interfaceTunnelEntity(a: MeshInterface, b: MeshInterface): TunnelEntity {
   return tunnelEntity(hostEntity(a), hostEntity(b))
 }
@@ -190,12 +197,12 @@ export const missingEntity = memoizeWithKey(
   (cluster, expectedKind, name) => [cluster, `${expectedKind} ${name}`],
 )
 
-/** The cluster's datacenter of a name, whether or not a node is in it. */
+/** Returns the cluster's datacenter with the given name, or a missing entity if no node is in it. */
 export function datacenterEntity(cluster: Cluster, name: string): Datacenter | MissingEntity {
   return cluster.datacenters.find(datacenter => datacenter.name === name) ?? missingEntity(cluster, 'datacenter', name)
 }
 
-/** The same for a keyspace's own cluster; nothing for a keyspace of no cluster. */
+/** Like `datacenterEntity`, for the cluster of a keyspace. Returns an empty list if the keyspace has no cluster. */
 export function keyspaceDatacenterEntities(
   { cluster }: Keyspace,
   name: string,
@@ -203,7 +210,7 @@ export function keyspaceDatacenterEntities(
   return cluster ? [datacenterEntity(cluster, name)] : []
 }
 
-/** The cluster's keyspace of a name, whether or not a schema here makes it. */
+/** Returns the cluster's keyspace with the given name, or a missing entity if no schema in the workspace creates it. */
 export function keyspaceEntity(cluster: Cluster, name: string): Keyspace | MissingEntity {
   return cluster.keyspaces.find(keyspace => keyspace.name === name) ?? missingEntity(cluster, 'keyspace', name)
 }

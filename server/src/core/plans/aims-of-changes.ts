@@ -1,4 +1,4 @@
-/** Which procedure an edit may be a part of, and what that one would be asked for. */
+/** Lists the procedures that an edit may be part of, each with the request that would generate its plan. */
 
 import { isBefore } from '../catalog/release.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
@@ -11,7 +11,7 @@ import { findRfByDatacenter } from './keyspace-maps.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
 
 export interface CandidateProcedure {
-  /** As procedures are named. */
+  /** The name of the procedure. */
   readonly name: string
   readonly request: PlanRequest
 }
@@ -41,7 +41,7 @@ function listDatacenterCandidates({ before, after, added, removed }: ChangedClus
     ...[...newNames]
       .filter(name => !oldNames.has(name))
       .map(datacenter => createCandidate('add-datacenter', { datacenter, hosts: listNewHosts(datacenter, added) })),
-    // Later steps of the same procedure: the nodes are there, and something begins to count on them.
+    // Later steps of the same procedure, in which the nodes already exist and the cluster starts to rely on them.
     ...[...newNames]
       .filter(name => oldNames.has(name) && isJoining(before, name))
       .map(datacenter => createCandidate('add-datacenter', { datacenter })),
@@ -95,7 +95,7 @@ function listNodeCandidates({
   ]
 }
 
-/** Further ones are alike. */
+/** The limit for candidates of one procedure. Further candidates would be similar. */
 const maxCandidatesPerProcedure = 3
 
 function listReplicationCandidates({ keyspaces }: ChangedCluster): readonly CandidateProcedure[] {
@@ -113,7 +113,9 @@ function listReplicationCandidates({ keyspaces }: ChangedCluster): readonly Cand
     .slice(0, maxCandidatesPerProcedure)
 }
 
-/** The value that nodes have now and had not before; undefined where none changed. */
+/**
+ * Returns the old and new value of a fact on the first node where it changed, or undefined if it changed on no node.
+ */
 function findChangedValue<T>(
   { nodes }: ChangedCluster,
   getFact: (node: Node) => Fact<T>,
@@ -161,7 +163,7 @@ function listSettingCandidates(change: ChangedCluster): readonly CandidateProced
   ]
 }
 
-/** The new list, where it shares no seed with the old one. */
+/** Returns the new seed list if it has no seed in common with the old list. */
 function findReplacedSeeds(nodes: ChangedCluster['nodes']): string | undefined {
   for (const { before, after } of nodes) {
     const [oldSeeds, newSeeds] = [before, after].map(({ seeds }) => knownValue(seeds)?.map(({ value }) => value.text))

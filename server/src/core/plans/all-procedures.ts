@@ -1,4 +1,4 @@
-/** Every procedure that a plan is written for, as they are listed. */
+/** All procedures that can generate a plan, in the order in which they are listed to users. */
 import type { Procedure } from './procedure.ts'
 import { addDatacenter } from './procedures/add-datacenter.ts'
 import { addNode } from './procedures/add-node.ts'

@@ -1,6 +1,6 @@
 /**
- * Files as a step would leave them: settings of nodes, what foretell.yaml declares, blocks of WireGuard. What one edit
- * wrote, the next one finds.
+ * In-memory drafts of the files that a step edits, such as node settings, the project config and WireGuard sections.
+ * Each edit sees the result of the edits before it.
  */
 
 import { formatList } from '../format/words.ts'
@@ -10,7 +10,7 @@ import type { ClusterState, FileContents } from './procedure.ts'
 import { removeYamlKey, setYamlValue } from './yaml-edits.ts'
 
 export interface FileDrafts {
-  /** As the step leaves it so far; empty for a file that is not there. */
+  /** Returns the text of a file with the step's edits so far. The text is empty if the file does not exist. */
   readonly read: (path: string) => string
   readonly write: (path: string, text: string) => void
   readonly remove: (path: string) => void
@@ -27,7 +27,10 @@ export function createFileDrafts({ snapshot }: ClusterState): FileDrafts {
   }
 }
 
-/** Writes a setting into the cassandra.yaml of nodes, under the name that it has there; undefined takes it away. */
+/**
+ * Writes a setting to the cassandra.yaml of each node, under the name that the setting has in that file. An undefined
+ * value removes the setting.
+ */
 export function writeSetting(
   drafts: FileDrafts,
   nodes: readonly Node[],
@@ -44,7 +47,10 @@ export function writeSetting(
   }
 }
 
-/** Says something in the foretell.yaml that speaks of the cluster, which is begun where there is none. */
+/**
+ * Writes a value to the cluster's foretell.yaml, and creates the file if there is none. An undefined value removes the
+ * key.
+ */
 export function writeProjectConfig(
   drafts: FileDrafts,
   { cluster }: ClusterState,
@@ -57,7 +63,10 @@ export function writeProjectConfig(
   if (newText !== text) drafts.write(path, newText)
 }
 
-/** For a value that all nodes get alike: what makes their files may take it, too. */
+/**
+ * Like `validateNodesEditable`, for a value that is the same on every node. Rendered files are accepted, because such a
+ * value can be written to their source.
+ */
 export function validateClusterEditable(state: ClusterState): string | undefined {
   return validateNodesEditable(
     state,
@@ -65,7 +74,10 @@ export function validateClusterEditable(state: ClusterState): string | undefined
   )
 }
 
-/** Why the settings of nodes cannot be written: no file of theirs holds them, or one that a template fills. */
+/**
+ * Returns an error message if the settings of a node cannot be edited, because it has no cassandra.yaml or only a
+ * rendered one.
+ */
 export function validateNodesEditable({ snapshot }: ClusterState, nodes: readonly Node[]): string | undefined {
   const uneditable = nodes.filter(({ yaml }) => !yaml || !snapshot.parsed.has(yaml.file.path))
   if (uneditable.length === 0) return undefined

@@ -1,4 +1,7 @@
-/** Keystores and truststores among the options of encryption: their places, and passwords that are filled in later. */
+/**
+ * The keystore and truststore settings that a node needs for TLS: paths, and password placeholders for the operator to
+ * fill in.
+ */
 
 import type { Node } from '../model/node/node.ts'
 import { getSetting, getStringSetting } from '../model/node/setting.ts'
@@ -9,18 +12,19 @@ type StoreKind = 'keystore' | 'truststore'
 const storeFileNames = { server_encryption_options: 'internode', client_encryption_options: 'client' } as const
 type EncryptionSection = keyof typeof storeFileNames
 
-/** What the code of every release takes where nothing is written: EncryptionOptions. */
+/** The path that every version of Cassandra uses if the file sets none. Source: the `EncryptionOptions` class. */
 export const defaultKeystorePath = 'conf/.keystore'
 
-/** The node's own file has the key, whatever its value. */
+/** Returns true if the node's own file sets the key, whatever its value. */
 function isSetInFile(node: Node, section: string, key: string): boolean {
   const fact = getSetting(node, `${section}.${key}`)
   return fact.kind !== 'absent' && fact.span !== undefined
 }
 
 /**
- * A keystore at the usual place is opened for nodes and for clients alike, switched on or not: a side without its
- * password stops the node. Measured with 4.1.10 and 5.0.9.
+ * Returns true if a keystore at the default path would keep the node from starting. Cassandra opens that keystore for
+ * both internode and client encryption, enabled or not, and fails if either section lacks the password. Measured with
+ * 4.1.10 and 5.0.9.
  */
 function breaksOtherSection(node: Node, section: EncryptionSection): boolean {
   const sections = Object.keys(storeFileNames)
@@ -33,7 +37,7 @@ function breaksOtherSection(node: Node, section: EncryptionSection): boolean {
   )
 }
 
-/** Keys and values that are missing of the stores; passwords are placeholders to fill in. */
+/** Lists the store settings that the node lacks, as key-value pairs. Passwords are placeholders to fill in. */
 export function listMissingStoreSettings(
   node: Node,
   section: EncryptionSection,

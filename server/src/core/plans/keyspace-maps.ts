@@ -1,4 +1,7 @@
-/** Replication maps as a step leaves them: in the statement that made them, and as the statement to run. */
+/**
+ * Changes to the replication of keyspaces in a plan: edits to the CQL statement that defines it, and the ALTER KEYSPACE
+ * statement to run.
+ */
 
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../model/keyspace/factors.ts'
@@ -9,7 +12,10 @@ import type { FileDrafts } from './file-drafts.ts'
 import { quoteCqlName } from './operator-commands.ts'
 import type { ClusterState, StepAction } from './procedure.ts'
 
-/** Copies by datacenter; undefined where they are not all known or lie anywhere. */
+/**
+ * Returns the replication factor of each datacenter. Returns undefined unless the keyspace uses
+ * NetworkTopologyStrategy, with known factors and no transient replicas.
+ */
 export function findRfByDatacenter(keyspace: Keyspace): ReadonlyMap<string, number> | undefined {
   if (keyspace.replication.kind !== 'network-topology') return undefined
   const factors = getReplicationFactors(keyspace)
@@ -17,7 +23,10 @@ export function findRfByDatacenter(keyspace: Keyspace): ReadonlyMap<string, numb
   return new Map([...factors].map(([name, { total }]) => [name, total]))
 }
 
-/** Writes the copies of keyspaces into the statements that made their maps; several may stand in one file. */
+/**
+ * Writes new replication factors to the statements that define the replication of each keyspace. One file may contain
+ * several of them.
+ */
 export function writeReplication(
   drafts: FileDrafts,
   { snapshot }: ClusterState,
@@ -38,7 +47,10 @@ export function writeReplication(
   }
 }
 
-/** Source code is never edited. The new replication goes into a script beside it, which takes precedence. */
+/**
+ * Writes the new replication to a script next to the source file that embeds the statement. Source code is never
+ * edited, and the script takes precedence over it.
+ */
 function writeAlterScript(
   drafts: FileDrafts,
   { name, statement }: Keyspace,
@@ -49,7 +61,7 @@ function writeAlterScript(
   drafts.write(path, drafts.read(path) + alter)
 }
 
-/** What the running cluster is told, as the keyspace stands after the step. */
+/** Builds the ALTER KEYSPACE statement to run on the cluster, from the keyspace as it is after the step. */
 export function buildAlterAction(keyspace: Keyspace): StepAction | undefined {
   const factors = findRfByDatacenter(keyspace)
   if (!factors) return undefined

@@ -1,4 +1,7 @@
-/** What is taken out of the files when nodes leave: their own files, their place in lists of seeds, their tunnels. */
+/**
+ * File edits for nodes that leave the cluster. They remove the nodes' own files, their entries in seed lists, and their
+ * tunnels.
+ */
 
 import { formatIpAddress, normalizeIpAddress } from '../ip/ip-network.ts'
 import type { Node } from '../model/node/node.ts'
@@ -13,7 +16,7 @@ const createNodeMatcher = (nodes: readonly Node[]) => {
   return (node: Node | undefined) => node !== undefined && names.has(node.name)
 }
 
-/** Whether some list names one of the nodes. */
+/** Returns true if any of the nodes is in a seed list. */
 export function includesSeed({ cluster }: ClusterState, nodes: readonly Node[]): boolean {
   const addresses = new Set(nodes.flatMap(({ knownAddresses }) => knownAddresses))
   return cluster.nodes.some(({ seeds }) =>
@@ -21,7 +24,7 @@ export function includesSeed({ cluster }: ClusterState, nodes: readonly Node[]):
   )
 }
 
-/** Takes them out of every list; their datacenter gets a successor for each where it has other nodes. */
+/** Removes the nodes from every seed list. Each is replaced by another node of its datacenter, if there is one. */
 export function removeFromSeedLists(drafts: FileDrafts, state: ClusterState, leaving: readonly Node[]): void {
   const isLeavingNode = createNodeMatcher(leaving)
   const addresses = new Set(leaving.flatMap(({ knownAddresses }) => knownAddresses))
@@ -40,7 +43,10 @@ export function removeFromSeedLists(drafts: FileDrafts, state: ClusterState, lea
   })
 }
 
-/** Takes away the files that are theirs alone, but for their ends of tunnels, and what foretell.yaml says of them. */
+/**
+ * Removes the files that only these nodes use, except their WireGuard files, and removes their entries from
+ * foretell.yaml.
+ */
 export function removeNodeFiles(drafts: FileDrafts, state: ClusterState, leaving: readonly Node[]): void {
   const isLeavingNode = createNodeMatcher(leaving)
   const keptPaths = new Set(
@@ -56,7 +62,7 @@ export function removeNodeFiles(drafts: FileDrafts, state: ClusterState, leaving
   }
 }
 
-/** Takes away their ends of tunnels, and the blocks for them in the files of the other hosts. */
+/** Removes the WireGuard files of the named hosts, and their [Peer] sections from the files of the other hosts. */
 export function removeTunnels(drafts: FileDrafts, state: ClusterState, names: ReadonlySet<string>): void {
   const interfaces = state.snapshot.meshes.flatMap(mesh => mesh.interfaces)
   const leaving = interfaces.filter(({ host }) => names.has(host.name))
@@ -64,7 +70,7 @@ export function removeTunnels(drafts: FileDrafts, state: ClusterState, names: Re
   for (const { file } of leaving) drafts.remove(file.file.path)
   for (const { host, file, peers } of interfaces) {
     if (names.has(host.name)) continue
-    // Which block is for whom, addresses tell also where keys do not.
+    // Peers are matched by address, which works even if the keys are unknown.
     const removedPeers = peers.filter(
       ({ section }) =>
         section.allowedIps.length > 0 && section.allowedIps.every(prefix => addresses.has(formatIpAddress(prefix))),
@@ -79,7 +85,7 @@ export function removeTunnels(drafts: FileDrafts, state: ClusterState, names: Re
   }
 }
 
-/** Without the comment above a block that only names it. */
+/** Removes the comment above a [Peer] section if the comment is only the name of the peer. */
 function stripNameComment(text: string, name: string | undefined): string {
   const lines = text.split('\n')
   const previousLine = lines.at(-2)

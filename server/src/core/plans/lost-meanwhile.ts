@@ -1,4 +1,7 @@
-/** What clients notice while something is down for a step, and what is owed afterwards: by the simulator's word. */
+/**
+ * Simulates the outage that a step causes, to find out whether clients are affected and what recovery is needed
+ * afterwards.
+ */
 import { formatDuration } from '../format/duration.ts'
 import { joinSentences } from '../format/say.ts'
 import { buildFailureReport } from '../reports/failure-report.ts'
@@ -8,7 +11,10 @@ import { buildFailureTimeline, type TimelineEntry } from '../simulation/loss-tim
 import type { SummaryLine } from '../simulation/summary-lines.ts'
 import type { ClusterState, Precondition, StepAction } from './procedure.ts'
 
-/** `lose` as `foretell simulate` takes it: `node:db3`. */
+/**
+ * Builds the precondition that clients stay available during an outage. `targets` use the syntax of `foretell
+ * simulate`, such as `node:db3`.
+ */
 export function buildOutagePrecondition(
   { snapshot, cluster }: ClusterState,
   subject: string,
@@ -31,7 +37,7 @@ export function buildOutagePrecondition(
   return { description: `clients go on without ${subject}`, isMet: true }
 }
 
-/** By when it is back without a repair. */
+/** Returns the most urgent recovery advice for an outage, such as the time within which no repair is needed. */
 export function listRecoveryActions(
   { snapshot, cluster }: ClusterState,
   targets: readonly string[],
@@ -42,7 +48,10 @@ export function listRecoveryActions(
     .map(instruction => ({ kind: 'do', instruction }))
 }
 
-/** How long the others keep what it misses, and after how long deleted rows would come back with it; in words. */
+/**
+ * Returns two formatted durations: how long other nodes store hints for the targets, and the downtime after which
+ * deleted rows could come back.
+ */
 export function getOutageDeadlines({ cluster }: ClusterState, targets: readonly string[]) {
   const { failure } = parseFailure(targets, projectCluster(cluster)).named
   const timeline = buildFailureTimeline(cluster, failure, undefined, undefined)

@@ -1,6 +1,6 @@
 /**
- * The files of a node that is to come, made from those of one that is there: its place in the tree, its addresses and
- * its rack. Tokens and secrets are its own: they are left out, or placeholders to fill in.
+ * Generates the files of a new node by copying those of an existing reference node and changing the paths, addresses
+ * and rack. Tokens and secrets are specific to each node, so they are omitted or become placeholders to fill in.
  */
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
@@ -12,13 +12,13 @@ import { formatYamlScalar, removeYamlKey, setYamlValue } from './yaml-edits.ts'
 export interface NewNode extends NewHost {
   readonly datacenter: string
   readonly rack: string
-  /** It copies its data when it joins; the nodes of a new datacenter are filled afterwards. */
+  /** Whether the node streams its data when it joins. The nodes of a new datacenter are rebuilt afterwards instead. */
   readonly bootstraps: boolean
 }
 
 const addressSettings = ['listen_address', 'broadcast_address', 'rpc_address', 'broadcast_rpc_address'] as const
 
-/** Why the files of a node cannot be made anew for another one. */
+/** Returns an error message if the files of `reference` cannot be copied for a new node. */
 export function validateReferenceNode(state: ClusterState, reference: Node): string | undefined {
   const problem = validateNodesEditable(state, [reference])
   if (problem !== undefined) return problem
@@ -33,7 +33,10 @@ export function validateReferenceNode(state: ClusterState, reference: Node): str
   return undefined
 }
 
-/** Writes cassandra.yaml, the place in its datacenter, and what else the other node has for itself alone. */
+/**
+ * Writes the new node's cassandra.yaml, its datacenter and rack, and a copy of every other file that only the reference
+ * node uses.
+ */
 export function writeNodeFiles(drafts: FileDrafts, state: ClusterState, reference: Node, node: NewNode): void {
   const sharedPaths = new Set(
     state.cluster.nodes.flatMap(other => (other.name === reference.name ? [] : [...getNodeFilePaths(other)])),
@@ -56,7 +59,7 @@ export function writeNodeFiles(drafts: FileDrafts, state: ClusterState, referenc
     else if (kind === 'rackdc') drafts.write(newPath, adaptRackdc(text, node))
     else drafts.write(newPath, text)
   }
-  // Where one file places all nodes, each has it.
+  // A topology file lists all nodes, so the new node is added to every copy of it.
   for (const { topology } of state.cluster.nodes) {
     if (!topology) continue
     const text = drafts.read(topology.file.path)
@@ -65,7 +68,9 @@ export function writeNodeFiles(drafts: FileDrafts, state: ClusterState, referenc
   }
 }
 
-/** The path of a file with the new node's names in the place of the other one's. */
+/**
+ * Returns the path of a reference node's file, with the node and datacenter names replaced by those of the new node.
+ */
 export function getNewNodePath(path: string, reference: Node, node: NewNode): string {
   const referenceName = reference.name.slice(reference.name.lastIndexOf('/') + 1)
   const datacenter = knownValue(reference.location.datacenter)

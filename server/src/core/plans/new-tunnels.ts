@@ -1,6 +1,6 @@
 /**
- * Tunnels for hosts that are to come, where every host of the mesh has one to every other. Keys are made on the hosts:
- * here they are placeholders to fill in.
+ * WireGuard files and commands that add new hosts to a full mesh, in which every host has a tunnel to every other host.
+ * Keys are generated on the hosts, so the files contain placeholders to fill in.
  */
 
 import { msg } from '../format/say.ts'
@@ -15,11 +15,14 @@ import { quoteShellWord } from './operator-commands.ts'
 import type { ClusterState, NewHost, StepAction } from './procedure.ts'
 import { buildTunnelSyncActions, findPrivateKeyFile } from './sync-tunnels.ts'
 
-/** `${DB7_PUBLIC_KEY}` */
+/** Formats a placeholder such as `${DB7_PUBLIC_KEY}`. */
 export const formatHostPlaceholder = (host: string, suffix: string) =>
   `\${${host.toUpperCase().replace(/[^A-Z0-9]+/g, '_')}_${suffix}}`
 
-/** Ends of the nodes, each with a block for each other one; undefined where the mesh is built otherwise. */
+/**
+ * Returns the interfaces of the Cassandra nodes if each has a [Peer] section for every other one. Returns undefined for
+ * any other mesh layout.
+ */
 export function findFullMeshInterfaces(mesh: Mesh | undefined): readonly MeshInterface[] | undefined {
   const interfaces = mesh?.interfaces.filter(({ node }) => node?.counted) ?? []
   const isFull = interfaces.every(
@@ -30,7 +33,7 @@ export function findFullMeshInterfaces(mesh: Mesh | undefined): readonly MeshInt
     : undefined
 }
 
-/** Writes the ends of the new hosts, and a block for each of them into the file of every other host. */
+/** Writes the WireGuard file of each new host, and adds a [Peer] section for it to the file of every other host. */
 export function writeTunnels(
   drafts: FileDrafts,
   state: ClusterState,
@@ -39,7 +42,7 @@ export function writeTunnels(
 ): void {
   const { mesh } = state.cluster
   if (!mesh) return
-  // Hosts whose keys are not filled in yet may stand in a mesh of their own.
+  // Hosts whose keys are not filled in yet may form a separate mesh.
   const existingAddresses = new Set(
     state.snapshot.meshes.flatMap(({ interfaces }) =>
       interfaces.flatMap(iface => iface.addresses.map(entry => formatIpAddress(entry.address))),
@@ -82,7 +85,10 @@ function buildPeerSection({ name, address, endpoint }: NewNode, port: number | u
   ]
 }
 
-/** The [Interface] section of the other host with the new one's names and address, and without its key. */
+/**
+ * Copies the [Interface] section of the reference host, with the names and address of the new host and a placeholder
+ * for the private key.
+ */
 function buildInterfaceSection({ file, addresses }: MeshInterface, reference: Node, host: NewNode): string {
   const { text } = file.file
   const end = file.peers[0]?.header.start ?? text.length
@@ -106,7 +112,9 @@ function buildInterfaceSection({ file, addresses }: MeshInterface, reference: No
     .trimEnd()}\n`
 }
 
-/** What makes the keys, and takes up the files on every host, without cutting a tunnel that is there. */
+/**
+ * Builds the commands that generate the keys and load the files on every host, without interrupting existing tunnels.
+ */
 export function buildTunnelCommands(
   { cluster }: ClusterState,
   reference: Node,
@@ -118,7 +126,7 @@ export function buildTunnelCommands(
   const newNames = new Set(hosts.map(host => host.name))
   const name = quoteShellWord(iface.interfaceName)
   const [newHostsLabel, existingHostsLabel] = [msg`${hosts}`, 'each host that was there']
-  // What is taken up without a restart of the interface brings no route.
+  // Reloading the configuration without restarting the interface does not add routes.
   const unrouted = hosts.filter(({ address }) => {
     const parsed = parseIpAddress(address)
     return parsed && !iface.addresses.some(({ network }) => prefixContains(network, parsed))

@@ -1,23 +1,24 @@
 /**
- * Command lines that plans print, for a release. Names out of files are quoted: they are other people's words. Which
- * commands and options a release's nodetool has stands in test/conformance/nodetool, and tests hold plans to it.
+ * The command lines that plans print, by Cassandra version. Names that come from files are untrusted input, so they are
+ * quoted. test/conformance/nodetool records the nodetool commands and options of each version, and tests check plans
+ * against it.
  */
 import { isSince } from '../catalog/release.ts'
 import type { VersionSeries } from '../catalog/releases/release-lines.ts'
 
-/** A word that a shell takes for itself alone. */
+/** Quotes a word if necessary, so that a shell reads it as one literal argument. */
 export function quoteShellWord(word: string): string {
   return /^[\w.,:@%+/][\w.,:@%+/-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
 }
 
-/** A name in CQL, quoted where it is not all lower case. */
+/** Quotes a CQL identifier unless it is entirely lowercase. */
 export function quoteCqlName(name: string): string {
   return /^[a-z][a-z0-9_]*$/.test(name) ? name : `"${name.replaceAll('"', '""')}"`
 }
 
 export const nodetool = {
   status: 'nodetool status',
-  /** One schema version, or several. */
+  /** Shows whether the nodes agree on one schema version. */
   describeCluster: 'nodetool describecluster',
   netstats: 'nodetool netstats',
   drain: 'nodetool drain',
@@ -28,17 +29,20 @@ export const nodetool = {
   repair: (keyspace: string) => `nodetool repair -full ${quoteShellWord(keyspace)}`,
 } as const
 
-/** Reads the list of seeds again without a restart; undefined where only a restart does. */
+/** Returns the command that reloads the seed list without a restart, or undefined if the version requires a restart. */
 export function getReloadSeedsCommand(series: VersionSeries): string | undefined {
   return isSince(series, '4.0') ? 'nodetool reloadseeds' : undefined
 }
 
-/** Starts the metadata service that takes over from gossip; undefined before it. */
+/**
+ * Returns the command that initializes the cluster metadata service, which takes over from gossip. Returns undefined
+ * for versions without that service.
+ */
 export function getCmsInitializeCommand(series: VersionSeries): string | undefined {
   return isSince(series, '6.0') ? 'nodetool cms initialize' : undefined
 }
 
-/** Who is connected; undefined before there was a command for it. */
+/** Returns the command that lists connected clients, or undefined for versions without one. */
 export function getClientStatsCommand(series: VersionSeries): string | undefined {
   return isSince(series, '4.0') ? 'nodetool clientstats' : undefined
 }

@@ -1,4 +1,4 @@
-/** A plan as a checklist in Markdown: for an issue, a pull request, or the runbook of the evening. */
+/** Renders a plan as a Markdown checklist, for an issue, a pull request or a runbook. */
 import { escapeMarkdownText, formatCodeSpan } from '../format/names-as-data.ts'
 import type { PlanLine, PlanPage } from './plan-page.ts'
 

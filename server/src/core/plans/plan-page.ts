@@ -1,6 +1,7 @@
 /**
- * A plan as people read it, in the terminal and as a checklist: the verdict first, then each step with what must hold
- * before it, what is written and run, and what the cluster survives afterwards. Plain data; faces only lay it out.
+ * The human-readable form of a plan, for the terminal and the Markdown checklist. The summary comes first. Each step
+ * then lists its preconditions, the files to edit, the commands to run, and the failures that the cluster tolerates
+ * afterwards. A page is plain data, which the front ends only lay out.
  */
 
 import { formatList, pluralize } from '../format/words.ts'
@@ -10,9 +11,9 @@ import type { StepAction } from './procedure.ts'
 import { getFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './write-plan.ts'
 
 export interface PlanLine {
-  /** `before`, `files`, `run`, `after`, `else`. */
+  /** For example `before`, `files`, `run`, `after` or `else`. */
   readonly label: string
-  /** Words, or a command that is copied as it is. */
+  /** `words` is prose, and a `command` is meant to be copied verbatim. The other kinds give the status of a check. */
   readonly kind: 'words' | 'command' | 'to check' | 'holds' | 'fails'
   readonly text: string
 }
@@ -116,7 +117,10 @@ function buildResultLines(
   ]
 }
 
-/** New findings that stay are told once; of those that a later step settles, the rules and until when. */
+/**
+ * Lists the new findings after a step. A finding that persists is shown once. For findings that a later step resolves,
+ * only the rules and the number of that step are shown.
+ */
 function buildFindingLines(steps: readonly PlannedStep[], index: number): readonly PlanLine[] {
   const findResolvingStep = (id: string) => {
     const laterIndex = steps.findIndex(
@@ -146,7 +150,7 @@ function buildFindingLines(steps: readonly PlannedStep[], index: number): readon
 
 const maxListedFindings = 5
 
-/** Whether a text may be printed: what is filled in later is no secret. */
+/** Returns true if a text contains no secret. A placeholder that is filled in later is not a secret. */
 export function isSafeToPrint(text: string): boolean {
   return text.split('\n').every(line => /\$\{[A-Z][A-Z0-9_]*\}/.test(line) || !containsSecret(line))
 }

@@ -1,4 +1,7 @@
-/** A plan as the stable JSON of `foretell plan`. What would tell a secret is left out, and said to be. */
+/**
+ * Converts a plan to the stable JSON of `foretell plan`. Text and edits that would reveal a secret are replaced by
+ * null.
+ */
 import { toOneBasedRange } from '../source/range-from-one.ts'
 import { isSafeToPrint } from './plan-page.ts'
 import { listNewPlaceholders } from './plan-verdict.ts'

@@ -1,9 +1,9 @@
-/** What an operator says of a change, in the words of the command line: the editor asks for the same ones. */
+/** Parses the options that describe a planned change. The command line and the editor use the same options. */
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { parseIpAddress } from '../ip/ip-network.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
 
-/** The options of `foretell plan` that say what the change is. */
+/** The options of `foretell plan` that describe the change. */
 interface PlanOptions {
   readonly to?: string | undefined
   readonly dc?: string | undefined
@@ -31,7 +31,7 @@ export function toPlanRequest({ to, dc, node, keyspace, new: newHosts = [] }: Pl
 
 const namePattern = /^\w[\w.-]*$/
 
-/** `db7=10.20.3.11,r1,198.51.100.71`: the rack and the address outside of the tunnels may be missing. */
+/** Parses a host such as `db7=10.20.3.11,r1,198.51.100.71`. The rack and the underlay endpoint are optional. */
 function parseNewHost(text: string): NewHost | undefined {
   const [name = '', ...rest] = text.split('=')
   const [address = '', rack = '', endpoint = '', ...extra] = rest.join('=').split(',')

@@ -1,4 +1,7 @@
-/** What a person reads first of a plan: whether clients notice it, what it costs, what is still to be said. */
+/**
+ * The summary at the top of a plan: whether clients are affected, which steps reduce failure tolerance, and what the
+ * operator still has to provide.
+ */
 import { msg } from '../format/say.ts'
 import { formatList } from '../format/words.ts'
 import type { Plan, PlannedFile, PlannedStep } from './write-plan.ts'
@@ -64,7 +67,7 @@ function buildToDoLines(steps: readonly PlannedStep[]): readonly PlanSummaryLine
   return texts.filter(text => text !== false).map(text => ({ kind: 'to do', text }))
 }
 
-/** Names in the places that only the operator can fill. */
+/** Lists the placeholders that a step adds to a file, which only the operator can fill in. */
 export function listNewPlaceholders({ before, text }: PlannedFile): readonly string[] {
   const oldText = before?.text ?? ''
   const names = text?.match(/\$\{[A-Z][A-Z0-9_]*\}/g) ?? []

@@ -1,76 +1,85 @@
 /**
- * A procedure: the steps by which an operator takes a running cluster from one state to another. Each step says what it
- * writes into the files, what must hold before it, what is run, and what goes wrong out of order. What the cluster
- * survives after a step is no part of it: that is simulated (write-plan.ts).
+ * Types for procedures, the steps by which an operator takes a running cluster from one state to another.
+ *
+ * Each step defines its file edits, its preconditions, the commands to run, and what goes wrong if it is done out of
+ * order. A step does not state which failures the cluster tolerates afterwards. That is simulated in generate-plan.ts.
  */
 import type { Result } from '../control-flow/result.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
-/** The cluster as it is before a step, or after it. */
+/** A cluster and its workspace, before or after a step. */
 export interface ClusterState {
   readonly snapshot: Snapshot
   readonly cluster: Cluster
 }
 
-/** Texts by path; a file without one is taken away. */
+/** The new text of each file, by path. An undefined text deletes the file. */
 export type FileContents = ReadonlyMap<string, string | undefined>
 
 /**
- * - `as before`: no request survives less than before the step.
- * - `any one node`: what survived the loss of any one node still does.
+ * What a step guarantees about failure tolerance.
+ * - `as before`: no request tolerates fewer failures than before the step.
+ * - `any one node`: every request that tolerated the failure of any one node still does.
  */
 export type StepGuarantee = 'as before' | 'any one node'
 
 export interface Precondition {
   readonly description: string
-  /** Undefined: no file tells, the running cluster does. */
+  /** Undefined if the files cannot decide it, so that it must be checked on the running cluster. */
   readonly isMet?: boolean
-  /** How to find out. */
+  /** The command that checks the precondition. */
   readonly verifyWith?: string
 }
 
 export type StepAction =
-  /** A command line; `on` says where, in words: `each of db7 and db8`. */
+  /** A command line. `on` describes where to run it, such as `each of db7 and db8`. */
   | { readonly kind: 'run'; readonly on: string; readonly command: string }
   | { readonly kind: 'cql'; readonly statement: string }
   | { readonly kind: 'do'; readonly instruction: string }
-  /** Nodes that may be down together, batch after batch. */
+  /** A rolling restart. The nodes of one batch may be down at the same time. */
   | { readonly kind: 'restart'; readonly batches: readonly (readonly string[])[]; readonly instruction?: string }
 
 export interface Step {
-  /** Imperative; tells the step from all others of its procedure. */
+  /** In the imperative, and unique within the procedure. */
   readonly title: string
   readonly preconditions?: (before: ClusterState) => readonly Precondition[]
   readonly edit?: (before: ClusterState) => FileContents
-  /** In order, with the files of the step in place. */
+  /** Lists the actions to take, in order, once the files of the step are in place. */
   readonly actions?: (after: ClusterState) => readonly StepAction[]
   readonly guarantee: StepGuarantee
-  /** What happens where it is left out, or done before the steps above it. */
+  /** Describes what happens if the step is skipped, or done before the steps that precede it. */
   readonly outOfOrder: string
-  /** Nodes are restarted in it: what that needs is a condition, too, and worked out for plans alone. */
+  /**
+   * Whether the step restarts nodes. The preconditions of a restart are then added, but only when a full plan is
+   * generated.
+   */
   readonly restartsNodes?: boolean
-  /** It does for some nodes what its neighbours do for others: one edit may hold them all, rolled out one by one. */
+  /**
+   * Whether the step does for some nodes what the adjacent steps do for others. One edit may contain all of these steps
+   * and be rolled out one step at a time.
+   */
   readonly isCombinable?: boolean
 }
 
+/** The steps that a procedure defines for one cluster, before they are applied and simulated. */
 export interface PlanOutline {
   readonly title: string
-  /** What it is for and what it rests on, in a sentence. */
+  /** The purpose of the plan and the reasoning behind it, in one sentence. */
   readonly rationale: string
   readonly steps: readonly Step[]
 }
 
-/** A host that is to come. */
+/** A host that the plan adds. */
 export interface NewHost {
   readonly name: string
   readonly address: string
   readonly rack?: string
-  /** Where it is dialled outside of the tunnels, without a port. */
+  /** The underlay address that peers connect to, without a port. */
   readonly endpoint?: string
 }
 
-/** What the operator says of the change. */
+/** The options with which the operator describes the change. */
 export interface PlanRequest {
   readonly to?: string
   readonly datacenter?: string
@@ -80,11 +89,11 @@ export interface PlanRequest {
 }
 
 export interface Procedure {
-  /** `add-datacenter` */
+  /** The name on the command line, such as `add-datacenter`. */
   readonly name: string
-  /** For the list of procedures. */
+  /** A short description for the list of procedures. */
   readonly summary: string
-  /** How it is asked for: `--dc madrid --new db7=10.20.3.11,r1`. */
+  /** Example options, such as `--dc madrid --new db7=10.20.3.11,r1`. */
   readonly usage: string
   readonly plan: (request: PlanRequest, state: ClusterState) => Result<PlanOutline>
 }

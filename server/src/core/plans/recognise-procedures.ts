@@ -1,6 +1,8 @@
 /**
- * Which procedure an edit is a step of, and which step it leaves out: each step of the procedure is held against the
- * files before and after the edit. What is only run leaves no trace in files: it is named where it belongs between.
+ * Recognizes the procedure that an edit is a step of, and the steps that the edit skips.
+ *
+ * Each step is compared with the files before and after the edit. A step that only runs commands leaves no trace in the
+ * files, so its status is inferred from its position between the other steps.
  */
 
 import type { ChangedCluster, Comparison } from '../changes/comparison.ts'
@@ -16,21 +18,27 @@ import { describeClientTolerance, getClientResilienceRows } from './simulated-st
 export interface RecognizedProcedure {
   readonly name: string
   readonly title: string
-  /** What the edit is in it, and what it leaves out. */
+  /** Describes which steps the edit performs, and which it skips. */
   readonly explanation: string
-  /** Steps that the edit skips, or takes together with later ones. */
+  /** Whether the edit skips steps, or combines steps with later ones. */
   readonly isOutOfOrder: boolean
   readonly steps: readonly RecognizedStep[]
 }
 
 export interface RecognizedStep {
   readonly title: string
-  /** `before`: it was so already, or leaves no trace. `missing`: a later one is done. `later`: it follows. */
+  /**
+   * The status of the step with respect to the edit.
+   * - `before`: it was already done, or it leaves no trace in the files.
+   * - `done`: the edit performs it.
+   * - `missing`: it is not done, but a later step is.
+   * - `later`: it is still to come.
+   */
   readonly state: 'before' | 'done' | 'missing' | 'later'
-  /** That it would still write. */
+  /** The files that the step would still change. */
   readonly files: readonly string[]
   readonly preconditions: readonly string[]
-  /** What clients survive with the edit; only of what is done. */
+  /** The failures that client requests tolerate after the edit. Empty unless the step is `done`. */
   readonly tolerance: readonly string[]
 }
 
@@ -85,7 +93,7 @@ function matchProcedure(
   }
 }
 
-/** The number of each step's stage: parts of one change are one stage. */
+/** Assigns a stage number to each step. Consecutive combinable steps share a stage. */
 function assignStages(steps: readonly Step[]): readonly number[] {
   let stage = 0
   return steps.map(({ isCombinable }, index) => {
@@ -94,14 +102,14 @@ function assignStages(steps: readonly Step[]): readonly number[] {
   })
 }
 
-/** Of a step that the edit does not do; `done` are the stages that it does. */
+/** Returns the status of a step that the edit does not perform. `done` holds the stages that it does perform. */
 function getStepStatus(stage: number, done: ReadonlySet<number>, hasPendingEdits: boolean): RecognizedStep['state'] {
   if (stage >= Math.max(...done) || done.has(stage)) return 'later'
-  // What is run between two steps cannot have been run when one edit does both.
+  // If one edit performs two steps, the commands between them cannot have been run.
   return hasPendingEdits || stage > Math.min(...done) ? 'missing' : 'before'
 }
 
-/** Paths that a step would write in a situation. */
+/** Lists the paths that a step would still change in the given state. */
 function listPendingFiles({ edit }: Step, state: ClusterState): readonly string[] {
   const paths = [...(edit?.(state) ?? [])].flatMap(([path, text]) => {
     const file = state.snapshot.findFile(path)?.file
@@ -132,7 +140,7 @@ function explainMatch(steps: readonly RecognizedStep[], definitions: readonly St
   return joinSentences(`This edit is ${doneSteps} of ${total}: ${done[0]!.step.title}.`, nextHint)
 }
 
-/** `step 2`, `steps 2 and 3`, `steps 2 to 7`. */
+/** Formats step numbers: `step 2`, `steps 2 and 3`, `steps 2 to 7`. */
 function formatStepNumbers(steps: readonly { readonly number: string }[]): string {
   const numbers = steps.map(({ number }) => number)
   const [first = '', last] = [numbers[0], numbers.at(-1)]

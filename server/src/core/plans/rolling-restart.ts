@@ -1,4 +1,4 @@
-/** Restarts that clients do not notice: which nodes may be down together, and how it is done. */
+/** Rolling restarts in plans. Nodes restart in batches that can be down together without affecting clients. */
 
 import { formatList } from '../format/words.ts'
 import type { Node } from '../model/node/node.ts'
@@ -7,7 +7,7 @@ import { createFileDrafts, type FileDrafts } from './file-drafts.ts'
 import { nodetool } from './operator-commands.ts'
 import type { ClusterState, Precondition, Step, StepAction } from './procedure.ts'
 
-/** Batches of the cluster as it is in this situation, with these nodes alone; none without any. */
+/** Returns the cluster's restart batches in the given state, restricted to `nodes`. Empty batches are omitted. */
 export function listRestartBatches({ cluster }: ClusterState, nodes: readonly Node[]): readonly (readonly string[])[] {
   const names = new Set<string>(nodes.map(({ name }) => name))
   return getRestartPlan(cluster)
@@ -26,7 +26,7 @@ export function buildRestartActions(
     : [{ kind: 'restart', batches, ...(instruction === undefined ? {} : { instruction }) }]
 }
 
-/** What must be so before nodes go down one after another. */
+/** Lists the preconditions of a rolling restart. */
 export function listRestartPreconditions({ cluster }: ClusterState): readonly Precondition[] {
   const { interruptedWorkloads } = getRestartPlan(cluster)
   const stated = interruptedWorkloads.filter(({ login }) => login !== 'assumed')
@@ -45,11 +45,11 @@ export function listRestartPreconditions({ cluster }: ClusterState): readonly Pr
   ]
 }
 
-/** What differs between steps that write settings of nodes and restart them batch by batch. */
+/** The parts that vary between steps that write node settings and then restart the nodes in batches. */
 export interface RollingChange extends Pick<Step, 'title' | 'outOfOrder' | 'isCombinable'> {
   readonly preconditions?: readonly Precondition[]
   readonly write: (drafts: FileDrafts, state: ClusterState) => void
-  /** After the restarts. */
+  /** Actions to take after the restarts. */
   readonly finalActions?: readonly StepAction[]
 }
 

@@ -1,4 +1,4 @@
-/** Lists of seeds as a step leaves them, and how running nodes take them up. */
+/** Edits to seed lists, and the actions that make running nodes load them. */
 import { isCertainlySince } from '../catalog/release.ts'
 import { findSeedsScalar } from '../model/node/identity-settings.ts'
 import type { Node } from '../model/node/node.ts'
@@ -9,7 +9,7 @@ import { getReloadSeedsCommand } from './operator-commands.ts'
 import type { ClusterState, StepAction } from './procedure.ts'
 import { buildRestartActions } from './rolling-restart.ts'
 
-/** Writes every node's list anew; entries are as written, without blanks. */
+/** Rewrites the seed list of every node. `update` receives the entries as written, without surrounding spaces. */
 export function writeSeeds(
   drafts: FileDrafts,
   { cluster }: ClusterState,
@@ -27,7 +27,10 @@ export function writeSeeds(
   }
 }
 
-/** Nodes read the list at their start; from 4.0 on also when they are told to. */
+/**
+ * Builds the actions that apply new seed lists. Nodes read the list at startup, and in 4.0 and later also on `nodetool
+ * reloadseeds`.
+ */
 export function buildSeedReloadActions(state: ClusterState): readonly StepAction[] {
   const { nodes, name } = state.cluster
   const command =
@@ -35,7 +38,10 @@ export function buildSeedReloadActions(state: ClusterState): readonly StepAction
   return command ? [{ kind: 'run', on: `each node of ${name}`, command }] : buildRestartActions(state, nodes)
 }
 
-/** Two of a datacenter's nodes, in different racks where there are: one may be down, and joining still works. */
+/**
+ * Chooses two nodes of a datacenter as seeds, from different racks if possible, so that nodes can still join while one
+ * seed is down.
+ */
 export function chooseSeeds(nodes: readonly Node[]): readonly string[] {
   const [first, ...rest] = nodes
   const second = rest.find(node => knownValue(node.location.rack) !== knownValue(first!.location.rack)) ?? rest[0]

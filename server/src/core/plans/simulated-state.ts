@@ -1,6 +1,6 @@
 /**
- * What the requests of a cluster's clients survive, as the simulator answers it, and what a step changes in that: the
- * same rows as `foretell resilience` gives.
+ * Simulates the failures that client requests tolerate, and checks how a step changes them. It uses the same rows as
+ * `foretell resilience`.
  */
 import {
   computeResilienceRows,
@@ -17,7 +17,10 @@ import { operationNouns } from '../simulation/operation-words.ts'
 import { listKeyspaceRequests } from '../simulation/workload-requests.ts'
 import type { StepGuarantee } from './procedure.ts'
 
-/** Rows of the requests that clients make: declared ones, else LOCAL_QUORUM where copies are. */
+/**
+ * Returns the resilience rows of the requests that clients make: the declared requests, or else LOCAL_QUORUM in each
+ * datacenter that has replicas.
+ */
 export const getClientResilienceRows: (cluster: Cluster) => readonly ResilienceRow[] = memoize(cluster => {
   const { simulated, keyspaces } = projectCluster(cluster)
   const requests = cluster.keyspaces.flatMap(keyspace =>
@@ -41,7 +44,10 @@ type RowRequest = Pick<ResilienceRow, 'keyspace' | 'operation' | 'level' | 'comm
 const getRequestKey = ({ keyspace, operation, level, commitLevel, clientDatacenter }: RowRequest) =>
   JSON.stringify([keyspace, operation, level, commitLevel ?? null, clientDatacenter])
 
-/** `shop at LOCAL_QUORUM survives the loss of any node or any rack`: one line for equal answers. */
+/**
+ * Describes rows in lines such as `shop at LOCAL_QUORUM survives the loss of any node or any rack`. Equal results share
+ * a line.
+ */
 export function describeClientTolerance(rows: readonly ResilienceRow[]): readonly string[] {
   const units = listRelevantUnits(rows)
   const clientCount = distinct(rows.map(({ clientDatacenter }) => clientDatacenter)).length
@@ -79,11 +85,11 @@ function describeUnitCount(unit: FailureUnitKind, amount: string): string {
   return amount === '1' ? `any ${singular}` : `any ${amount} ${unit}`
 }
 
-/** What a step promises, held to the simulator's answers before and after it. */
+/** The result of checking a step's guarantee against the simulations before and after the step. */
 export interface GuaranteeResult {
-  /** Undefined: it cannot be told. */
+  /** Undefined if it cannot be decided. */
   readonly isMet: boolean | undefined
-  /** Requests that break it, or of which it cannot be told. */
+  /** Describes the requests that violate the guarantee, or for which it cannot be decided. */
   readonly reasons: readonly string[]
 }
 
@@ -113,7 +119,7 @@ interface Regression {
   readonly description: string
 }
 
-/** What a request survives no longer, or what may be so. */
+/** Returns the regression if a request tolerates, or may tolerate, fewer failures than the step guarantees. */
 function findRegression(
   guarantee: StepGuarantee,
   unit: FailureUnitKind,
@@ -134,7 +140,7 @@ function findRegression(
   }
 }
 
-/** The smallest loss that may be fatal; none is infinite. */
+/** Returns the size of the smallest failure that may break the request, or infinity if there is none. */
 function getMinCutSize({ smallestFatal }: ResilienceRow, unit: FailureUnitKind): number {
   const { size, atLeast } = smallestFatal[unit]
   return size ?? atLeast ?? Number.POSITIVE_INFINITY

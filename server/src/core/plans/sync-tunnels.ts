@@ -1,6 +1,8 @@
 /**
- * How running interfaces take up their files without cutting a tunnel that stays. `wg syncconf` takes away what a file
- * does not have, the private key too: where a hook sets it, it is read from the hook's file (measured).
+ * Commands that reload the files of running WireGuard interfaces without interrupting the tunnels that remain.
+ *
+ * `wg syncconf` removes everything that the file lacks, including the private key (measured). If a hook sets the key,
+ * the command therefore reads it from the hook's key file.
  */
 
 import { addToGroup } from '../collections/groups.ts'
@@ -9,7 +11,10 @@ import type { MeshInterface } from '../model/mesh/mesh.ts'
 import { quoteShellWord } from './operator-commands.ts'
 import type { StepAction } from './procedure.ts'
 
-/** `on` says which hosts in words; where they need different commands, each group is named. */
+/**
+ * Builds the actions that reload the interfaces. `on` describes the hosts. If they need different commands, each group
+ * of hosts is named instead.
+ */
 export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on: string): readonly StepAction[] {
   const groups = new Map<string | undefined, string[]>()
   for (const iface of interfaces) {
@@ -37,7 +42,9 @@ function buildSyncCommand(iface: MeshInterface): string | undefined {
   return `wg syncconf ${name} <(wg-quick strip ${name}; ${key})`
 }
 
-/** The file that a hook reads the private key from, where it is not in the configuration itself. */
+/**
+ * Finds the file from which a hook reads the private key, for interfaces whose configuration does not contain the key.
+ */
 export function findPrivateKeyFile({ file, interfaceName }: MeshInterface): string | undefined {
   const paths = file.interface.hooks.map(({ command }) => /\bprivate-key\s+([^\s;&|<>]+)/.exec(command)?.[1])
   return paths.find(Boolean)?.replaceAll('%i', interfaceName)

@@ -1,6 +1,8 @@
 /**
- * A step speaks of the files that nodes start with. Where these are made from templates, variables or scripts, it is
- * written there: but only if all that is made from them then is just what the step wants.
+ * Maps a step's edits of rendered files back to their sources.
+ *
+ * A step edits the files that nodes start with. If those are rendered from templates, variables or scripts, the edit is
+ * made there instead, but only if every rendered file then has exactly the text that the step intends.
  */
 
 import { err, ok, type Result } from '../control-flow/result.ts'
@@ -18,7 +20,7 @@ export function mapContentsToSources(snapshot: Snapshot, desired: FileContents):
   const renderedFiles = snapshot.renderedFiles.flatMap(({ file }) => (desired.has(file.path) ? [file] : []))
   if (renderedFiles.length === 0) return ok(desired)
   const allEdits = renderedFiles.flatMap(file => computeLineEdits(file, desired.get(file.path) ?? '')).map(toSourceEdit)
-  // Many hosts have one template.
+  // Many hosts share one template, so duplicate edits are removed.
   const edits = [...new Map(allEdits.map(edit => [`${edit.span.start} ${edit.span.file.path}`, edit])).values()]
   const contents = new Map(desired)
   for (const { path } of renderedFiles) contents.delete(path)
@@ -46,13 +48,16 @@ function toSourceEdit(lineEdit: TextEdit): TextEdit {
   return mapEditToSource(edit) ?? { span: resolveOrigin(edit.span), newText: edit.newText }
 }
 
-/** New lines stand as deep as the one before them, wherever that is written. */
+/**
+ * Moves an insertion to the end of the previous line, so that the new lines get the indentation that this line has in
+ * its source.
+ */
 function anchorToPreviousLine({ span, newText }: TextEdit): TextEdit {
   if (span.start === 0) return { span, newText }
   return { span: createSpan(span.file, span.start - 1, span.start - 1), newText: `\n${newText.slice(0, -1)}` }
 }
 
-/** Without the words at both ends that stay: what is left may be the value of one variable. */
+/** Trims the unchanged tokens from both ends of an edit. What remains may be the value of a single variable. */
 function trimUnchangedTokens({ span, newText }: TextEdit): TextEdit {
   const tokenize = (text: string) => text.match(/[\w.]+|[^\w.]/g) ?? []
   const [oldTokens, newTokens] = [tokenize(getSpanText(span)), tokenize(newText)]

@@ -1,4 +1,7 @@
-/** What foretell.yaml says of datacenters after a step: where the clients of workloads are, which links there are. */
+/**
+ * Edits to the datacenter references in foretell.yaml: the client datacenters of workloads, and the links between
+ * datacenters.
+ */
 import type { WorkloadConfig } from '../model/project-config/declared.ts'
 import { deleteLines } from '../rules/line-edits.ts'
 import { applyEdits } from '../source/text-edit.ts'
@@ -6,7 +9,9 @@ import type { FileDrafts } from './file-drafts.ts'
 import type { ClusterState } from './procedure.ts'
 import { formatYamlScalar, removeYamlKey } from './yaml-edits.ts'
 
-/** Writes the lists of clients and of failover datacenters anew; an empty list of failover datacenters goes. */
+/**
+ * Rewrites the client and failover datacenters of each workload. Only lists that the file already contains are changed.
+ */
 export function writeWorkloadClients(
   drafts: FileDrafts,
   { cluster }: ClusterState,
@@ -28,7 +33,7 @@ export function writeWorkloadClients(
   if (edits.length > 0) drafts.write(file.path, text)
 }
 
-/** Takes away the links that lead to a datacenter. */
+/** Removes the links to a datacenter. */
 export function removeDatacenterLinks(drafts: FileDrafts, { cluster }: ClusterState, datacenter: string): void {
   const { file, links } = cluster.config
   const removed = links.filter(({ between }) => between.includes(datacenter))
@@ -38,7 +43,7 @@ export function removeDatacenterLinks(drafts: FileDrafts, { cluster }: ClusterSt
     drafts.write(file.path, removeYamlKey(text, ['network', 'links']))
     return
   }
-  // In blocks each has lines of its own; in braces it stays, and `foretell check` names it.
+  // In block style each link has its own lines. A link in flow style is left in place, and `foretell check` reports it.
   const blockLinks = removed.filter(({ span }) =>
     /^\s*-\s*$/.test(text.slice(text.lastIndexOf('\n', span.start) + 1, span.start)),
   )

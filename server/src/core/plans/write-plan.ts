@@ -1,6 +1,7 @@
 /**
- * A procedure carried out on a copy of the workspace, step by step: after each one the simulator says what the clients'
- * requests survive, and the rules what is new. Nothing is claimed of a step that was not computed on its files.
+ * Generates a plan by applying a procedure to a copy of the workspace, one step at a time. After each step, the
+ * simulator computes the failures that client requests tolerate, and the rules report new findings. Every claim about a
+ * step is computed from that step's files.
  */
 
 import type { ResilienceRow } from '../analysis/cut-sets/smallest-fatal-set.ts'
@@ -32,22 +33,22 @@ export interface PlannedStep {
   readonly title: string
   readonly preconditions: readonly Precondition[]
   readonly files: readonly PlannedFile[]
-  /** It writes files, and they are so already. */
+  /** True if the step edits files and they already have the intended content. */
   readonly isApplied: boolean
   readonly actions: readonly StepAction[]
   readonly guarantee: Step['guarantee']
   readonly outOfOrder: string
   readonly result: StepResult
-  /** The workspace with the files of this step and of all before it. */
+  /** The state with the edits of this step and of all earlier steps. */
   readonly after: ClusterState
 }
 
-/** A file that a step writes; `before` is missing of a new one, `text` of one that goes. */
+/** A file that a step changes. `before` is undefined for a new file, and `text` is undefined for a deleted file. */
 export interface PlannedFile {
   readonly path: string
   readonly before: SourceFile | undefined
   readonly text: string | undefined
-  /** Of `before`. */
+  /** The edits that turn `before` into `text`. */
   readonly edits: readonly TextEdit[]
 }
 
@@ -58,9 +59,9 @@ export function getFileChangeKind({ before, text }: PlannedFile): 'new' | 'edite
 
 export interface StepResult {
   readonly rows: readonly ResilienceRow[]
-  /** What clients' requests survive. */
+  /** Describes the failures that client requests tolerate. */
   readonly tolerance: readonly string[]
-  /** As after the step before. */
+  /** Whether `tolerance` is the same as after the previous step. */
   readonly isUnchanged: boolean
   readonly guarantee: GuaranteeResult
   /** Errors and warnings that the cluster's files did not have before the procedure. */
@@ -129,7 +130,10 @@ function findSameCluster({ cluster }: ClusterState, { clusters }: Snapshot) {
   return clusters.find(({ name }) => name === cluster.name) ?? (clusters.length === 1 ? clusters[0] : undefined)
 }
 
-/** By identity: moved lines and other words are the same finding. */
+/**
+ * Lists the errors and warnings that only `after` has. Findings are compared by id, so a moved line or a different
+ * message is still the same finding.
+ */
 function listNewFindings(before: Snapshot, after: Snapshot): readonly Finding[] {
   if (before === after) return []
   const oldIds = new Set(before.findings.map(({ id }) => id))

@@ -1,12 +1,15 @@
 /**
- * One value of a YAML text written, or taken away, with all around it left as it is: comments, order, quotes, line
- * breaks, blocks and braces.
+ * Sets or removes one value in a YAML text, and preserves everything around it: comments, order, quoting, line breaks,
+ * and block or flow style.
  */
 import { parseYamlDocument } from '../syntax/yaml/yaml-document.ts'
 import { maskTemplate } from '../syntax/yaml/yaml-template.ts'
 import { findYamlEntry, type YamlEntry, type YamlMapping } from '../syntax/yaml/yaml-tree.ts'
 
-/** `value` is YAML on one line; `keys` lead there from the top, and those that are missing are written, too. */
+/**
+ * Returns the text with the value at the key path `keys` set to `value`, which is one line of YAML. Missing keys are
+ * created.
+ */
 export function setYamlValue(text: string, keys: readonly string[], value: string): string {
   const block = findTopLevelBlock(text, keys[0]!)
   if (!block) return setValueByParsing(text, keys, value)
@@ -15,8 +18,8 @@ export function setYamlValue(text: string, keys: readonly string[], value: strin
 }
 
 /**
- * The lines of a key at the left margin: of a long file nothing else has to be read, and thousands are edited at once.
- * Undefined where the key is not there just once, or where other lines may matter.
+ * Finds the lines of a top-level key, so that the rest of a long file need not be parsed. Thousands of files may be
+ * edited at once. Returns undefined if the key does not occur exactly once, or if other lines may affect it.
  */
 function findTopLevelBlock(text: string, key: string): { readonly start: number; readonly end: number } | undefined {
   const start = text.startsWith(`${key}:`) ? 0 : text.indexOf(`\n${key}:`) + 1
@@ -42,7 +45,9 @@ function setValueByParsing(text: string, keys: readonly string[], value: string)
   }
 }
 
-/** Of the mappings around it, too, what holds nothing else. */
+/**
+ * Returns the text without the key at the path `keys`. Enclosing mappings that contain nothing else are removed too.
+ */
 export function removeYamlKey(text: string, keys: readonly string[]): string {
   const path: { readonly mapping: YamlMapping; readonly entry: YamlEntry }[] = []
   let mapping = parseRootMapping(text)
@@ -59,7 +64,7 @@ export function removeYamlKey(text: string, keys: readonly string[]): string {
   return removed ? removeEntry(text, removed.mapping, removed.entry) : text
 }
 
-/** A text as a scalar that every reader of YAML takes for that text. */
+/** Formats a string as a scalar that every YAML parser reads as that same string. */
 export function formatYamlScalar(text: string): string {
   const isPlain = /^[A-Za-z_/][\w./-]*$/.test(text) && !/^(?:true|false|yes|no|on|off|null|y|n)$/i.test(text)
   return isPlain ? text : `"${text.replace(/[\\"]/g, '\\$&')}"`
@@ -87,7 +92,7 @@ function replaceEntryValue(text: string, { key, value }: YamlEntry, newValue: st
   return `${text.slice(0, colon)} ${newValue}${text.slice(colon)}`
 }
 
-/** The line breaks at the end of a text behind `|` or `>` stay. */
+/** Moves an end offset back over whitespace, so that the line breaks after a `|` or `>` block scalar are kept. */
 const trimEndOffset = (text: string, end: number) => text.slice(0, end).trimEnd().length
 
 function insertEntry(

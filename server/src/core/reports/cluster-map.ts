@@ -1,6 +1,6 @@
 /**
- * What a map of a cluster shows: datacenters with their racks and nodes, and between them the tunnels of the mesh,
- * those of each pair of sites together.
+ * The data for the map of a cluster: its datacenters with their racks and nodes, and the tunnels of the mesh grouped by
+ * pair of sites.
  */
 import {
   formatTunnelName,
@@ -25,12 +25,12 @@ export interface ClusterMap {
   readonly keyspaces: readonly string[]
 }
 
-/** A datacenter; the one without a name holds nodes whose datacenter nothing says. */
+/** A datacenter. The site with an empty name holds the nodes whose datacenter is unknown. */
 export interface MapSite {
   readonly name: string
-  /** In the order of their names; the one without a name holds nodes whose rack nothing says. */
+  /** Sorted by name. The rack with an empty name holds the nodes whose rack is unknown. */
   readonly racks: readonly MapRack[]
-  /** Hosts that route between sites and run no Cassandra. */
+  /** Hosts that route between sites and do not run Cassandra. */
   readonly gateways: readonly string[]
 }
 
@@ -42,15 +42,15 @@ export interface MapRack {
 export interface MapNode {
   readonly name: string
   readonly address: string
-  /** Other nodes are reached through it. */
+  /** Whether the node forwards traffic for other nodes. */
   readonly isGateway: boolean
 }
 
-/** Every tunnel between two sites, or inside of one; none of a link that foretell.yaml alone tells of. */
+/** All tunnels between two sites, or within one site. A link that only foretell.yaml declares has no tunnels. */
 export interface MapLink {
   readonly between: readonly [string, string]
   readonly count: number
-  /** As `simulate` names them, `A/B`; the first `mostNamed`. */
+  /** The first `maxNamedTunnels` tunnels, named as in `simulate`: `A/B`. */
   readonly tunnels: readonly string[]
 }
 
@@ -99,7 +99,7 @@ function toMapNode({ name, addresses }: Node, gateways: ReadonlySet<string>): Ma
   return { name, address: knownValue(addresses.effectiveBroadcast) ?? '', isGateway: gateways.has(name) }
 }
 
-/** `db2` before `db10`: as people count. */
+/** Compares names in natural sort order, with `db2` before `db10`. */
 function compareNaturally(a: string, b: string): number {
   const splitDigits = (text: string) => text.split(/(\d+)/)
   const [left, right] = [splitDigits(a), splitDigits(b)]
@@ -115,8 +115,8 @@ function compareNaturally(a: string, b: string): number {
 const byName = (a: MapNode, b: MapNode) => compareNaturally(a.name, b.name)
 
 /**
- * The datacenter of each host by index. One without Cassandra is where the nodes are that send to it, or get from it,
- * without a tunnel; empty where none does.
+ * Returns the datacenter of each host, by index. A host without Cassandra belongs to the datacenter of the nodes that
+ * exchange traffic with it outside a tunnel. The name is empty if there is no such node.
  */
 function assignHostsToSites(
   { hosts, routes, chains }: Network,

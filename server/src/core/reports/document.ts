@@ -22,7 +22,7 @@ export type Block =
   | {
       readonly kind: 'table'
       readonly heading: string
-      /** The terminal leaves the header out if `hideHeader` is set. */
+      /** The terminal omits the header if `hideHeader` is set. */
       readonly columns: readonly string[]
       readonly hideHeader?: boolean
       readonly rows: readonly (readonly Cell[])[]
@@ -33,12 +33,15 @@ export type Block =
 
 export const getCellText = (cell: Cell): string => (typeof cell === 'string' ? cell : cell.text)
 
-/** No block for an empty list. */
+/** Builds a list block, or no block if there are no items. */
 export function buildListBlock(heading: string, items: readonly string[]): readonly Block[] {
   return items.length > 0 ? [{ kind: 'list', heading, items }] : []
 }
 
-/** Failures first, with at most `maxPerStatus` lines of each status. No block without lines. */
+/**
+ * Builds a block of status lines, with failures first and at most `maxPerStatus` lines of each status. Returns no block
+ * if there are no lines.
+ */
 export function buildStatusBlock(allLines: readonly StatusLine[], maxPerStatus: number): readonly Block[] {
   const lines = statuses.flatMap(status => {
     const matching = allLines.filter(line => line.status === status)
@@ -89,7 +92,7 @@ function renderText(text: string): string {
     .join('')
 }
 
-/** The cells must be escaped already. */
+/** Renders a Markdown table. The cells must already be escaped. */
 export function renderMarkdownTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
   return [columns, columns.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
 }

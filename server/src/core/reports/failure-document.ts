@@ -1,5 +1,6 @@
 /**
- * The report of `simulate` for people: results with failures first, tables, what to do, the timeline, the assumptions.
+ * The human-readable report of `simulate`: the results with failures first, followed by the tables, recovery advice,
+ * timeline and assumptions.
  */
 import { formatDuration } from '../format/duration.ts'
 import { formatEstimate } from '../format/told-number.ts'
@@ -54,7 +55,7 @@ const targetNouns: Readonly<Record<string, string>> = {
   gateway: 'gateway',
 }
 
-/** `datacenter amsterdam is down for 6 h (db1, db2, db3)`. */
+/** Describes the failure for the title: `datacenter amsterdam is down for 6 h (db1, db2, db3)`. */
 function describeOutage({ lost }: ClusterFailure, { targets, forSeconds }: FailurePage): string {
   if (targets.length === 0) return 'all nodes are up'
   const parts = Object.entries(targetNouns).flatMap(([kind, noun]) => {
@@ -68,7 +69,7 @@ function describeOutage({ lost }: ClusterFailure, { targets, forSeconds }: Failu
 }
 
 function buildTimeline(timeline: ClusterFailure['timeline']): readonly Block[] {
-  // Hints that expire after no more are stored change nothing.
+  // Hint expiry has no effect once coordinators have stopped storing hints.
   const lastStored = Math.max(0, ...timeline.filter(({ event }) => event === 'hints-stop').map(({ after }) => after))
   const rows = timeline
     .filter(({ event, after }) => event !== 'hints-expire' || after < lastStored)

@@ -1,4 +1,4 @@
-/** The same loss before and after an edit: which cells of the matrix the edit changes. */
+/** Simulates the same failure before and after an edit, to show which cells of the result matrix the edit changes. */
 import { compareModels } from '../changes/comparison.ts'
 import type { Task } from '../control-flow/in-slices.ts'
 import { getOutcomeKey } from '../simulation/workload-fates.ts'
@@ -10,7 +10,10 @@ export interface NamedRevision {
   readonly snapshot: Snapshot
 }
 
-/** `failure`, which is of `now`, with the verdicts that the base has otherwise; `says` how to read them. */
+/**
+ * Takes `failure`, a result for the `current` snapshot, and adds the base revision's verdict to each outcome where it
+ * differs. The second result is a note that explains the comparison to the reader.
+ */
 export function* compareFailureWithBase(
   base: NamedRevision,
   current: Snapshot,

@@ -41,9 +41,9 @@ import { noClusterText } from './document.ts'
 import { describeScenario } from './scenario-lines.ts'
 import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
 
-/** Without `cluster`, every cluster in which something of `lose` exists is simulated. */
+/** If `cluster` is not set, every cluster that contains one of the targets in `lose` is simulated. */
 export interface FailureRequest extends ScenarioRequest {
-  /** `node:db1`, or `db1` if the name is unique. Empty for the state with all nodes up. */
+  /** The failure targets: `node:db1`, or `db1` if the name is unique. Empty for the state with all nodes up. */
   readonly lose: readonly string[]
   readonly forSeconds?: number | undefined
 }
@@ -56,21 +56,21 @@ export interface ClusterFailure {
     readonly gateways: readonly string[]
   }
   readonly outcomes: readonly ComparedOutcome[]
-  /** The summary, in the order of its statuses. */
+  /** The summary lines, sorted by status. */
   readonly says: readonly Pick<SummaryLine, 'kind' | 'status' | 'says'>[]
   readonly timeline: readonly TimelineEntry[]
   readonly unknown: readonly MissingFact[]
-  /** Every assumption behind the outcomes, the workloads and the numbers. */
+  /** Every assumption behind the outcomes, the workloads and the estimates. */
   readonly assuming: readonly string[]
   /** The workloads that foretell.yaml declares, and logins if authentication is enabled. */
   readonly workloads: readonly WorkloadReport[]
-  /** Latencies, hint backlog and extra load. Empty unless foretell.yaml declares the inputs. */
+  /** Estimates of latency, hint backlog and extra load. Empty unless foretell.yaml declares the inputs. */
   readonly numbers: readonly ClusterEstimate[]
   readonly links: readonly LinkUtilization[]
 }
 
 export interface ComparedOutcome extends Outcome {
-  /** The verdict with all nodes up. Only for requests that do not survive. */
+  /** The verdict with all nodes up. Set only for requests that do not succeed. */
   readonly before?: Verdict
   /** In a comparison, the verdict for the same failure in the base revision, if it differs. */
   readonly onBase?: Verdict
@@ -85,31 +85,31 @@ export interface WorkloadReport {
   readonly failover: readonly string[]
   readonly before: Verdict
   readonly after: Verdict
-  /** Its summary line, which workloads with the same result share. */
+  /** The summary line, which workloads with the same result share. */
   readonly says: string
   /** Set for logins, which no file declares. */
   readonly login?: true
   readonly assuming: readonly string[]
 }
 
-/** What the text report of one cluster needs besides the JSON. */
+/** The data that the text report of one cluster needs in addition to the JSON. */
 export interface FailurePage {
   readonly scenario: Scenario
   readonly filter: SimulationFilter
-  /** The failed entities that exist in this cluster, spelled out: `node:db1`. */
+  /** The failure targets that exist in this cluster, in their full form: `node:db1`. */
   readonly targets: readonly string[]
   readonly failure: Failure
   readonly forSeconds: number | undefined
   /** Some nodes are up but cannot reach each other. */
   readonly isPartitioned: boolean
   readonly lines: readonly SummaryLine[]
-  /** The most urgent first. */
+  /** Recovery advice, with the most urgent first. */
   readonly advice: readonly string[]
   /** Recovery times and extra load. */
   readonly costNotes: readonly string[]
   /** Unlike the JSON, it continues past `forSeconds`, to show the deadlines. */
   readonly timeline: readonly TimelineEntry[]
-  /** Only for the first keyspace of each replication. */
+  /** Only for one representative keyspace of each replication. */
   readonly outcomes: readonly ComparedOutcome[]
   readonly representatives: KeyspaceRepresentatives
 }
@@ -128,7 +128,7 @@ export function buildFailureReport(snapshot: Snapshot, request: FailureRequest):
   return runToCompletion(buildFailureReportInSlices(snapshot, request))
 }
 
-/** Like `failureReport`, for a caller that has other requests to answer meanwhile. */
+/** Like `buildFailureReport`, but yields regularly so that the caller can handle other requests in between. */
 export function* buildFailureReportInSlices(
   snapshot: Snapshot,
   request: FailureRequest,
@@ -189,7 +189,7 @@ function* simulateCluster(
     const before = outcome.verdict === 'survives' ? undefined : healthyVerdicts.get(getOutcomeKey(outcome))
     return { ...outcome, ...(before ? { before } : {}), assuming: [...outcome.assuming, ...assuming] }
   })
-  // Only programs read the outcomes of every keyspace.
+  // The outcomes of every keyspace are expanded lazily, because only programs read them.
   const getAllOutcomes = lazy(() => expandToAllKeyspaces(outcomes, representatives))
   const cost = estimateFailureCost(cluster, failure, forSeconds)
   const workloads = listWorkloads(lines, scenario)
@@ -256,7 +256,10 @@ function addScenarioLines(request: ClusterRequest, summary: readonly SummaryLine
   return lines.sort((a, b) => statuses.indexOf(a.status) - statuses.indexOf(b.status))
 }
 
-/** That nobody logs in to a datacenter that is down needs no line beside the one about its requests. */
+/**
+ * Returns true for a line that only reports failing logins in a datacenter that is down, if another line already
+ * reports the requests of that datacenter.
+ */
 function isRedundant({ results }: SummaryLine, lines: readonly SummaryLine[]): boolean {
   const isCovered = (client: string) =>
     lines.some(line => line.results.some(other => !other.login && other.hasNoCoordinator && other.client === client))
@@ -265,7 +268,10 @@ function isRedundant({ results }: SummaryLine, lines: readonly SummaryLine[]): b
   )
 }
 
-/** Clients in several datacenters with the same result share an entry. */
+/**
+ * Lists the results of the declared workloads and of logins. Clients in several datacenters with the same result share
+ * an entry.
+ */
 function listWorkloads(lines: readonly SummaryLine[], scenario: Scenario): readonly WorkloadReport[] {
   const entries = new Map<string, WorkloadReport>()
   for (const { says, results } of lines)

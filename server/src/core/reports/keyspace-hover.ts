@@ -18,7 +18,7 @@ import { computeLatencyTable, findHighestMinLatency, formatMinLatency } from '..
 import { renderMarkdownTable } from './document.ts'
 import { formatAlternatives } from './table-selection.ts'
 
-/** Markdown. */
+/** Renders the hover of a keyspace as Markdown. */
 export function renderKeyspaceHover(keyspace: Keyspace): string {
   const result = computeKeyspaceSurvival(keyspace)
   const inCluster = keyspace.cluster ? ` in cluster **${escapeMarkdownText(keyspace.cluster.name)}**` : ''
@@ -57,12 +57,12 @@ function renderReplication({ replication, datacenters, joining }: KeyspaceSurviv
   return parts.join(' · ')
 }
 
-/** Clients of a joining datacenter are still to come. */
+/** Lists the levels to show. A joining datacenter has no clients yet, so its rows are omitted. */
 function listRelevantLevels({ levels, joining }: KeyspaceSurvival): readonly LevelSurvival[] {
   return levels.filter(({ clientDatacenter }) => clientDatacenter === null || !joining.has(clientDatacenter))
 }
 
-/** The common consistency levels, and those that the keyspace's declared workloads use. */
+/** Renders the table of the common consistency levels and those that the keyspace's declared workloads use. */
 function renderLevelTable(survival: KeyspaceSurvival, keyspace: Keyspace): string {
   const inUse = new Set(listConfiguredLevels(keyspace))
   const common = listCommonLevels(survival.datacenters.length)
@@ -70,7 +70,7 @@ function renderLevelTable(survival: KeyspaceSurvival, keyspace: Keyspace): strin
     .filter(({ level }) => inUse.has(level) || common.includes(level))
     .sort((a, b) => levelOrder.indexOf(a.level) - levelOrder.indexOf(b.level))
   const withDatacenters = levels.some(row => row.datacenter !== undefined)
-  // Only where the loss of one does harm.
+  // These columns appear only if the failure of one tunnel or gateway breaks a level.
   const withTunnels = levels.some(row => row.tunnel === 'fails' && row.node !== 'fails')
   const withGateways = levels.some(row => row.gateway === 'fails')
   const clients = new Set(levels.map(row => row.clientDatacenter).filter(name => name !== null))
@@ -107,7 +107,7 @@ function renderLevelTable(survival: KeyspaceSurvival, keyspace: Keyspace): strin
   return renderMarkdownTable(columns, rows) + legend
 }
 
-/** How long requests wait at least; nothing where foretell.yaml declares no round trip. */
+/** Renders the table of minimum latencies. It is empty if foretell.yaml declares no round-trip times. */
 function renderLatencyTable(keyspace: Keyspace): string {
   const rows = computeLatencyTable(keyspace)
   const clients = rows[0]?.latencies.map(({ client }) => client) ?? []
@@ -120,7 +120,7 @@ function renderLatencyTable(keyspace: Keyspace): string {
   return `${renderMarkdownTable(columns, cells)}\n\n*Counts only the round-trip times in foretell.yaml.*`
 }
 
-/** Local levels with the same numbers in several datacenters stand in one row. */
+/** Merges the rows of a local consistency level that have the same numbers in several datacenters. */
 function mergeLevelRows(
   levels: readonly LevelSurvival[],
 ): readonly (LevelSurvival & { readonly clients: readonly string[] })[] {
@@ -148,7 +148,10 @@ function mergeLevelRows(
   )
 }
 
-/** What one level waits for, and how many replicas may be down; from each datacenter where that differs. */
+/**
+ * Describes the replicas that a consistency level needs and how many may be down, with one line per client datacenter
+ * where these differ.
+ */
 export function describeLevelRequirements(keyspace: Keyspace, level: ConsistencyLevel): readonly string[] {
   const result = computeKeyspaceSurvival(keyspace)
   if (!result.ok) return []
@@ -176,7 +179,9 @@ function formatVerdict(verdict: Verdict | undefined): string {
   return verdict === undefined ? '–' : verdictLabels[verdict]
 }
 
-/** Which reads must see which acknowledged writes: the pairs that people use. */
+/**
+ * Renders whether a read is guaranteed to see an acknowledged write, for the commonly used pairs of consistency levels.
+ */
 function renderReadAfterWrite({ replication, datacenters }: KeyspaceSurvival): string {
   const clients = datacenters
     .filter(datacenter => replication.kind === 'simple' || datacenter.rf > 0)
@@ -224,7 +229,7 @@ function renderReadAfterWrite({ replication, datacenters }: KeyspaceSurvival): s
 }
 
 /**
- * One line for a code lens, about the weakest consistency level in use. Without a declared workload that is
+ * Returns one line for a code lens about the weakest consistency level in use. Without a declared workload that is
  * LOCAL_QUORUM, or QUORUM if no datacenter is known.
  */
 export function summarizeKeyspaceTolerance(keyspace: Keyspace): string | undefined {
@@ -248,7 +253,7 @@ export function summarizeKeyspaceTolerance(keyspace: Keyspace): string | undefin
     rows.every(row => row[unit] === 'survives'),
   )
   if (tolerated.length === 0) return undefined
-  // With a single rack per datacenter, its failure is that of the datacenter.
+  // With a single rack per datacenter, a rack failure is a datacenter failure.
   const hasRacks = survival.datacenters.every(({ rf, racks = 0 }) => rf === 0 || racks > 1)
   const criticalUnit = (['gateway', 'tunnel', 'rack'] as const).find(
     unit => (unit !== 'rack' || hasRacks) && rows.some(row => row[unit] === 'fails'),
@@ -257,7 +262,10 @@ export function summarizeKeyspaceTolerance(keyspace: Keyspace): string | undefin
   return `${level} ${criticalUnit ? `fails with one ${names[criticalUnit]} down, but ` : ''}${tolerates}`
 }
 
-/** One line for a lens: the longest way, and what an hour without a datacenter costs; undefined where nothing says. */
+/**
+ * Returns one line for a code lens with the highest minimum latency, and the hint delivery time after a datacenter is
+ * down for one hour. Returns undefined if neither is known.
+ */
 export function summarizeKeyspaceTimes(keyspace: Keyspace): string | undefined {
   const latency = findHighestMinLatency(keyspace)
   const hints = keyspace.cluster && findWorstHourlyHintForecast(keyspace.cluster)

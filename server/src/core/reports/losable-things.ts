@@ -1,4 +1,4 @@
-/** What a cluster can lose, as a pick list shows it and as `simulate --lose` names it. */
+/** Lists the failure targets of a cluster, with their labels for a pick list and their ids for `simulate --lose`. */
 import { formatTunnelName, getHostNames, listGateways, listUsedTunnels } from '../analysis/network/reachability.ts'
 import { pluralize } from '../format/words.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -10,8 +10,8 @@ import { compareStrings } from '../strings/text-order.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 /**
- * A thing that may be lost, as a pick list shows it. `id` is what `simulate --lose` takes: `node:db1`, `rack:dc1/r1`,
- * `dc:dc1`, `tunnel:db1/db2`.
+ * An entity that can fail, as shown in a pick list. `id` is the argument of `simulate --lose`: `node:db1`,
+ * `rack:dc1/r1`, `dc:dc1`, `tunnel:db1/db2`.
  */
 export interface FailureTarget {
   readonly id: string
@@ -22,7 +22,9 @@ export interface FailureTarget {
   readonly span: Span
 }
 
-/** Datacenters first, then racks, then nodes and gateways; per cluster, by name. */
+/**
+ * Lists the failure targets cluster by cluster: datacenters, racks, nodes, tunnels and gateways, each sorted by name.
+ */
 export function listFailureTargets(snapshot: Snapshot): readonly FailureTarget[] {
   return snapshot.clusters.flatMap(listClusterFailureTargets)
 }
@@ -86,12 +88,12 @@ function formatLocation({ location }: Node): string {
   return rack === undefined ? datacenter : `${datacenter}/${rack}`
 }
 
-/** `dc1/r1 · 10.0.0.1`, as far as it is known. */
+/** Describes the location and address of a node, as far as they are known: `dc1/r1 · 10.0.0.1`. */
 export function describeNodeLocation(node: Node): string {
   const location = formatLocation(node)
   const address = knownValue(node.addresses.effectiveBroadcast)
   return address === undefined ? location : `${location} · ${address}`
 }
 
-/** Under its old name for names/mention-hover.ts alone. */
+/** An alias of `pluralize`, which two editor modules import. */
 export const formatCount = pluralize

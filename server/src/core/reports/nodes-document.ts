@@ -1,6 +1,6 @@
 /**
- * The report of `nodes` for people: a table of nodes and one of keyspaces per cluster, then the files that were left
- * out.
+ * The human-readable report of `nodes`: a table of nodes and a table of keyspaces for each cluster, followed by the
+ * files that were left out.
  */
 
 import { groupBy } from '../collections/groups.ts'
@@ -25,7 +25,7 @@ export function buildNodesDocument(
   const onlyWireGuard = wireguardFileCount > 0 ? `, only ${pluralize(wireguardFileCount, 'WireGuard file')}` : ''
   const buildLeftOutBlock = (heading: string, files: readonly (OmittedFile & { readonly name?: string })[]) => {
     const shown = verbose ? files : files.slice(0, maxLeftOutFiles)
-    // A file that declares several things names the one that was left out.
+    // For a file that declares several entities, name the one that was left out.
     const items = shown.map(({ file, why, name = '' }) => `${file}${file.includes(name) ? '' : ` (${name})`}: ${why}`)
     const omitted = files.length - shown.length
     return buildListBlock(heading, omitted > 0 ? [...items, `${omitted} more. Use \`--verbose\` to see all.`] : items)
@@ -89,7 +89,7 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
   ]
 }
 
-/** The folder of a node that has files of its own, or the line that declares it. */
+/** Returns the folder of a node that has its own files, or else the line that declares the node. */
 function describeSource({ form, files, declaredAt }: ReportedNode): string {
   if (form !== 'files') return `${declaredAt.file}:${declaredAt.line}`
   if (files.length === 1) return files[0]!
@@ -129,7 +129,7 @@ function formatValue(value: ReportedFact<unknown>): string {
   return typeof value === 'object' ? JSON.stringify(value) : String(value)
 }
 
-/** `RF east: 3, west: 2` for NetworkTopologyStrategy. Any other strategy is named. */
+/** Formats NetworkTopologyStrategy as `RF east: 3, west: 2`. Any other strategy is shown by name. */
 function formatReplicationMap(replication: unknown): string {
   const { class: strategy, replication_factor: rf, ...factors } = replication as Record<string, ReportedFact<unknown>>
   if (strategy === 'SimpleStrategy') return `SimpleStrategy, RF ${formatValue(rf)}`

@@ -1,6 +1,6 @@
 /**
- * What was recognised: clusters, nodes, the files of each, effective settings with the places that they come from, and
- * what was left out. The stable JSON of `foretell nodes`.
+ * The stable JSON of `foretell nodes`: the clusters and nodes that were recognized, the files of each node, effective
+ * settings with the locations they come from, and what was left out.
  */
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
@@ -18,18 +18,18 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 export interface UnknownFact {
   readonly unknown: string
 }
-/** A fact is its value, null where it is absent, or why it is unknown. */
+/** A fact in JSON: its value, null if it is absent, or the reason that it is unknown. */
 export type ReportedFact<T> = T | null | UnknownFact
 
 export interface FileLocation {
   readonly file: string
-  /** From 1. */
+  /** One-based. */
   readonly line: number
 }
 
 export interface ReportedSetting {
   readonly value: unknown
-  /** The last place is where an operator edits; none for a default. */
+  /** The locations that the value comes from. The last is the one to edit. Empty for a default. */
   readonly from: readonly FileLocation[]
 }
 
@@ -46,7 +46,7 @@ export interface ReportedNode {
     readonly rpc: ReportedFact<string>
     readonly broadcastRpc: ReportedFact<string>
   }
-  /** As the file lists them, and the nodes that they mean. */
+  /** `seeds` are the entries as the file lists them, and `getSeedNodes` are the nodes that they resolve to. */
   readonly seeds: ReportedFact<readonly string[]>
   readonly seedNodes: ReportedFact<readonly string[]>
   readonly files: readonly string[]
@@ -66,7 +66,10 @@ export interface NodesReport extends OmittedFiles {
   readonly clusters: readonly ReportedCluster[]
 }
 
-/** Of `clusters`; `settings` are names as a release writes them, nested ones dotted. */
+/**
+ * Builds the report for `clusters`. `settings` are setting names as the Cassandra version spells them, with dots for
+ * nested keys.
+ */
 export function buildNodesReport(
   snapshot: Pick<Snapshot, 'omitted'>,
   clusters: readonly Cluster[],
@@ -76,7 +79,7 @@ export function buildNodesReport(
 }
 
 /**
- * The report for eyes and programs: every `file` and all of `files` as `shownPath` says, no secret in anything else.
+ * The report for eyes and programs: every `file` and all of `files` as `formatPath` says, no secret in anything else.
  */
 export function prepareNodesReportForOutput(report: NodesReport, formatPath: (path: string) => string): NodesReport {
   return JSON.parse(JSON.stringify(report), (key, value) => {
@@ -138,7 +141,7 @@ function toFileLocation(span: Span): FileLocation {
   return { file: file.path, line: offsetToPosition(file, start).line + 1 }
 }
 
-/** From the template to the variable, each place once. */
+/** Lists the locations that a value comes from, from the template to the variable, without duplicates. */
 function listOriginLocations(span: Span): readonly FileLocation[] {
   const locations = getOriginChain(span).map(toFileLocation)
   return locations.filter(
@@ -146,7 +149,10 @@ function listOriginLocations(span: Span): readonly FileLocation[] {
   )
 }
 
-/** In the words of the file or of the release's default: `10s`, not 10000; numbers and truths as such. */
+/**
+ * Reports a setting as the file or the version's default spells it: `10s`, not 10000. Numbers and booleans keep their
+ * type.
+ */
 function toReportedSetting(node: Node, name: string): ReportedSetting {
   const written = getRawNodeSetting(node, name)
   const effective = getSetting(node, name)
@@ -159,7 +165,10 @@ function toReportedSetting(node: Node, name: string): ReportedSetting {
   return { value: typeof value !== 'string' && String(value) === text ? value : text, from }
 }
 
-/** `class_name: …` without parameters says what its name alone says in other releases. */
+/**
+ * Returns the class name of a `class_name: …` mapping without parameters, which is equivalent to the plain name in
+ * other versions.
+ */
 function findPlainClassName(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return undefined
   const entries = Object.entries(value).filter(([, entryValue]) => entryValue !== null && entryValue !== undefined)
@@ -176,7 +185,7 @@ function toReportedKeyspace({ name, replication, statement }: Keyspace) {
   return { name, replication: toReplicationMap(replication), ...toFileLocation(statement) }
 }
 
-/** The map of the statement. */
+/** Returns the replication map as a CQL statement would spell it. */
 function toReplicationMap(replication: Replication): unknown {
   switch (replication.kind) {
     case 'simple':
@@ -196,7 +205,7 @@ function toReplicationMap(replication: Replication): unknown {
   }
 }
 
-/** `3`, or `3/1` with a transient copy. */
+/** Returns `3`, or `3/1` with one transient replica. */
 function toReportedRf(factor: Fact<ReplicationFactor>): ReportedFact<number | string> {
   if (factor.kind !== 'known') return toReportedFact(factor)
   const { total, transient } = factor.value

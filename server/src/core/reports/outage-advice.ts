@@ -1,10 +1,13 @@
-/** What to do after an outage, as a function of its duration: one entry for each point at which the advice changes. */
+/**
+ * Recovery advice as a function of the duration of an outage, with one entry for each point at which the advice
+ * changes.
+ */
 import { buildFailureTimeline } from '../simulation/loss-timeline.ts'
 import { adviseRecovery } from '../simulation/recovery-advice.ts'
 import type { FailurePage } from './failure-report.ts'
 
 export interface OutageAdvice {
-  /** The advice holds for outages longer than this many seconds. */
+  /** The advice applies to outages longer than this many seconds. */
   readonly after: number
   readonly says: readonly string[]
 }
@@ -18,7 +21,7 @@ export function listOutageAdvice({ scenario, failure, targets }: FailurePage): r
   ])
   const advice: OutageAdvice[] = []
   for (const after of [...thresholds].sort((a, b) => a - b)) {
-    // At the limit itself, the earlier advice still holds.
+    // At the limit itself, the earlier advice still applies.
     const messages = adviseRecovery(scenario, failure, undefined, after + 1)
     if (messages.join() !== advice.at(-1)?.says.join()) advice.push({ after, says: messages })
   }

@@ -24,7 +24,10 @@ export interface OutcomeTable {
   readonly hasLevelInUse: boolean
 }
 
-/** The tables with the most failing rows come first. A datacenter that is down has no coordinator, and no table. */
+/**
+ * Builds the tables, those with the most failing rows first. A datacenter that is down has no coordinator, so it gets
+ * no table.
+ */
 export function buildOutcomeTables(page: FailurePage, verbose: boolean): readonly OutcomeTable[] {
   const { topology } = projectCluster(page.scenario.cluster)
   const outcomes = page.outcomes.filter(
@@ -62,7 +65,7 @@ function buildKeyspaceTables(
         heading: `${heading}${hasSeveralDatacenters ? `, coordinator in ${formatAlternatives(clients)}` : ''}`,
         columns: ['Consistency level', 'Replicas needed', isPartitioned ? 'Reachable' : 'Up', 'Result'],
         rows: lines.map(({ label, cells }) => [label, ...cells]),
-        // Where nodes are only down, the numbers are the explanation.
+        // Without a network partition, the replica counts are explanation enough.
         notes: explainFailures(verbose ? failing : failing.slice(0, isPartitioned ? 1 : 0), clients.length > 1),
       },
       hasLevelInUse: lines.some(({ rows: [outcome] }) => levelsInUse.has(outcome!.level)),
@@ -80,7 +83,7 @@ function explainFailures(lines: readonly TableLine<ComparedOutcome>[], includeCl
   return [...new Set(notes)]
 }
 
-/** `local` names the coordinator's datacenter, with its preposition. */
+/** `local` is the suffix that names the coordinator's datacenter, such as ` in east`. */
 function formatCells(outcome: ComparedOutcome, replication: RingReplication, local: string): readonly Cell[] {
   const { required, clientDatacenter } = outcome
   const { needed, alive, datacenter, full, batchlog, joining } = findTightestRequirement(required)

@@ -1,6 +1,7 @@
 /**
- * What a page can show that works alone, where nobody is there to be asked: the answers to nothing lost and to every
- * single thing lost, as far as there is room. Answers share their outcomes: most of them are alike.
+ * Precomputed simulations for a standalone page, which has no server to query. They cover the state with all nodes up
+ * and the failure of each single target, up to a limit. Most outcomes are identical, so the simulations share one list
+ * of them.
  */
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { buildFailureReport, type ClusterFailure, type ComparedOutcome } from './failure-report.ts'
@@ -10,20 +11,20 @@ import { listOutageAdvice, type OutageAdvice } from './outage-advice.ts'
 export interface PrecomputedSimulations {
   readonly outcomes: readonly ComparedOutcome[]
   readonly answers: readonly PrecomputedSimulation[]
-  /** Things that there was no room for. */
+  /** The number of failure targets that exceeded the limit. */
   readonly leftOut: number
 }
 
 export interface PrecomputedSimulation {
   readonly lose: readonly string[]
   readonly failure: Omit<ClusterFailure, 'outcomes'> & {
-    /** Indexes into the outcomes that all share. */
+    /** Indexes into the shared list of outcomes. */
     readonly outcomes: readonly number[]
   }
   readonly advice: readonly OutageAdvice[]
 }
 
-/** Datacenters and racks come first; `most` things of each cluster are answered. */
+/** Simulates up to `maxTargets` failure targets of each cluster, starting with datacenters and racks. */
 export function precomputeSimulations(snapshot: Snapshot, maxTargets: number): PrecomputedSimulations {
   const indexes = new Map<string, number>()
   const outcomes: ComparedOutcome[] = []

@@ -1,4 +1,4 @@
-/** Every promise of foretell.yaml, and whether it is kept now. */
+/** Reports every assertion in foretell.yaml with its current result. */
 
 import { evaluateAssertion } from '../assertions/promise-kept.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -8,10 +8,10 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface AssertionReportEntry {
   readonly cluster: string
-  /** As it is written. */
+  /** The text of the assertion, as written. */
   readonly promise: string
   readonly verdict: 'kept' | 'broken' | 'unknown'
-  /** Why it is not kept, or which fact is missing. */
+  /** The reason that the assertion fails, or the fact that is missing. */
   readonly because?: string
 }
 

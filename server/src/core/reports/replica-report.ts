@@ -1,6 +1,5 @@
 /**
- * Which nodes hold what: the natural replicas of a key, or of every range of the ring. The stable JSON of `foretell
- * replicas`.
+ * The stable JSON of `foretell replicas`: the natural replicas of a partition key, or of every token range in the ring.
  */
 
 import { getTokenReplicas, listReplicatedRanges, placeReplicas } from '../analysis/replicas/replica-placement.ts'
@@ -14,7 +13,7 @@ import { type ClusterProjection, type MissingFact, projectCluster } from '../sim
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ReplicaRange {
-  /** Decimal; the range is (after, upTo], the first may wrap. */
+  /** Tokens are decimal, and the range is (after, upTo]. The first range may wrap around the ring. */
   readonly after: string
   readonly upTo: string
   readonly replicas: readonly string[]
@@ -38,7 +37,7 @@ export interface ReplicaReport {
 export interface ReplicaRequest {
   readonly keyspace?: string
   readonly cluster?: string
-  /** Columns of the partition key, in order; without them every range. */
+  /** The columns of the partition key, in order. If absent, every token range is reported. */
   readonly key?: readonly { readonly value: string; readonly type: string }[]
 }
 
@@ -78,7 +77,10 @@ function computeKeyToken(columns: readonly { readonly value: string; readonly ty
   return result.kind === 'token' ? ok(result.token) : err(result.reason)
 }
 
-/** The nodes with copies, where each has one of every range whatever the tokens are; undefined where tokens decide. */
+/**
+ * Returns the replica nodes if each of them stores every token range, whatever the tokens are. Returns undefined if the
+ * replicas depend on the tokens.
+ */
 function findReplicasOfAllRanges(
   { topology }: ClusterProjection,
   replication: RingReplication,
@@ -96,7 +98,7 @@ function findReplicasOfAllRanges(
   return isFullyReplicated && replicaNodes.length > 0 ? replicaNodes.map(node => topology.nodes[node]!.name) : undefined
 }
 
-/** Undefined for a keyspace that is not distributed. */
+/** Finds the replicas of a token, or of every range. Returns undefined for a keyspace that is not distributed. */
 function findKeyspaceReplicas(
   cluster: Cluster,
   projection: ClusterProjection,

@@ -1,6 +1,6 @@
 /**
- * Losses that a keyspace survives no more after an edit, and those that it survives from now on: what a reviewer reads
- * of hundreds of differences. Levels and clients with one answer share a line.
+ * Summarizes how an edit changes the failures that keyspaces tolerate, so that a reviewer need not read hundreds of
+ * differences. Consistency levels and clients with the same result share a line.
  */
 import type { ResilienceChange } from '../changes/resilience-changes.ts'
 import { formatList } from '../format/words.ts'
@@ -10,19 +10,23 @@ export interface ToleranceChange {
   readonly levels: readonly string[]
   readonly clients: readonly string[]
   readonly isRegression: boolean
-  /** Reads that fail with nothing lost, or did so before: no number of things says more. */
+  /**
+   * Whether reads fail with all nodes up, either before or after the edit. Counts of failures would then add nothing.
+   */
   readonly changesAvailability: boolean
-  /** `nodes`, `racks` …; empty where `isAll`. */
+  /** The failure unit, such as `nodes` or `racks`. Empty if `changesAvailability` is set. */
   readonly unit: string
-  /** How many of them may be lost: `2`, `any number`. */
+  /** The number of units that may fail, such as `2` or `any number`. */
   readonly before: string
   readonly after: string
 }
 
-/** The others tolerate more or less alike, and few ask at them. */
+/** Other levels are omitted, because they tolerate roughly the same failures and few clients use them. */
 const reportedLevels: ReadonlySet<string> = new Set(['LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM'])
 
-/** Losses first. Reads stand for writes, which need as many. */
+/**
+ * Summarizes the changes, with regressions first. Reads also stand for writes, which need the same number of replicas.
+ */
 export function summarizeToleranceChanges(changes: readonly ResilienceChange[]): readonly ToleranceChange[] {
   const significant = changes.filter(
     change => change.operation === 'read' && reportedLevels.has(change.level) && isSignificant(change),
@@ -46,7 +50,7 @@ export function summarizeToleranceChanges(changes: readonly ResilienceChange[]):
   return [...merged].sort((a, b) => getRank(a) - getRank(b))
 }
 
-/** Lines that differ in one field only are one line, which is true of all that it names. */
+/** Merges lines that differ only in `field`. The merged line is true for every combination that it names. */
 function mergeByField(
   lines: readonly ToleranceChange[],
   field: 'clients' | 'levels' | 'keyspaces',
@@ -60,7 +64,7 @@ function mergeByField(
   return [...groups.values()]
 }
 
-/** `shop at QUORUM from east: nodes that may be lost 2 → 1`. */
+/** Describes a change, such as `shop at QUORUM from east: nodes that may be lost 2 → 1`. */
 export function describeToleranceChange({
   keyspaces,
   levels,
@@ -77,7 +81,10 @@ export function describeToleranceChange({
   return `${requests}: ${unit} that may be lost ${before} → ${after}`
 }
 
-/** Of many tunnels two more or less say nothing; that a single one is enough does. */
+/**
+ * For tunnels and gateways, a small change in a large number is not significant. It matters only whether a single
+ * failure breaks the request.
+ */
 function isSignificant({ unit, before, after }: ResilienceChange): boolean {
   return (unit !== 'tunnels' && unit !== 'gateways') || toComparableSize(before) > 1 !== toComparableSize(after) > 1
 }

@@ -1,4 +1,4 @@
-/** The report of `resilience` for people, and the rolling restart page of the editor. Weaknesses come first. */
+/** The human-readable report of `resilience`, and the editor's rolling restart page. Weaknesses come first. */
 import type { ResilienceRow } from '../analysis/cut-sets/smallest-fatal-set.ts'
 import { groupBy } from '../collections/groups.ts'
 import { capitalize, formatList, formatTruncatedList, pluralize } from '../format/words.ts'
@@ -75,7 +75,7 @@ interface Weakness extends InterruptedWorkload {
   readonly fails?: 'always' | 'maybe always' | 'with one node' | 'with one tunnel' | 'with one gateway'
 }
 
-/** Workloads in use that a single failure breaks, other than that of a rack or datacenter. */
+/** Finds the workloads in use that a single failure breaks, not counting the failure of a rack or datacenter. */
 function findWeaknesses({ scenario, filter, rows, representatives, workloads }: ResiliencePage): readonly Weakness[] {
   const rowsByKey = new Map(rows.map(row => [getOutcomeKey(row), row]))
   const inUse = listWorkloadRequests(scenario.cluster, filter).flatMap(({ keyspace, client, ...request }) => {
@@ -109,7 +109,7 @@ const weaknessPhrases: { readonly [F in NonNullable<Weakness['fails']> | 'restar
 }
 
 function describeWeaknesses(allWeaknesses: readonly Weakness[], cluster: Cluster): readonly StatusLine[] {
-  // It goes without saying that the only node is a single point of failure.
+  // The node of a one-node cluster is obviously a single point of failure, so that is not reported.
   const weaknesses = allWeaknesses.filter(({ fails }) => cluster.nodes.length > 1 || fails === 'always')
   const byKeyspace = groupBy(
     weaknesses,

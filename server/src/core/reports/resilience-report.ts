@@ -40,10 +40,10 @@ export interface ClusterResilience {
   readonly assuming: readonly string[]
 }
 
-/** What the text report of one cluster needs besides the JSON. */
+/** The data that the text report of one cluster needs in addition to the JSON. */
 export interface ResiliencePage extends Pick<ClusterResilience, 'workloads' | 'assuming'>, SelectedScenario {
   readonly filter: SimulationFilter
-  /** Only for the first keyspace of each replication. */
+  /** Only for one representative keyspace of each replication. */
   readonly rows: readonly RowWithLatency[]
   readonly representatives: KeyspaceRepresentatives
   readonly restartPlan: ClusterRestartPlan
@@ -68,7 +68,7 @@ export function buildResilienceReport(snapshot: Snapshot, request: ResilienceReq
   const pages = selected.map(scenario => analyzeCluster(scenario, filter))
   const clusters = pages.map(
     ({ scenario, rows, representatives, workloads, restartPlan, assuming }): ClusterResilience => {
-      // Only programs read the rows of every keyspace.
+      // The rows of every keyspace are expanded lazily, because only programs read them.
       const getAllRows = lazy(() => expandToAllKeyspaces(rows, representatives))
       return {
         cluster: scenario.cluster.name,

@@ -1,7 +1,7 @@
 /**
  * The batches of a rolling restart: sets of nodes that can be down together while every workload, logins included,
- * stays available. Batches come only from replication that the files state. Where that is not enough, it is one node at
- * a time.
+ * stays available. Batches are computed only from replication that the files state. If that is not enough, nodes
+ * restart one at a time.
  */
 
 import { listDefaultWorkloads, planRestartBatches, type RestartWorkload } from '../analysis/cut-sets/restart-batches.ts'
@@ -25,11 +25,14 @@ export interface ClusterRestartPlan {
   readonly batches: readonly (readonly string[])[]
   /** Workloads that even a one-node restart interrupts, or that fail with all nodes up. No batch protects them. */
   readonly interruptedWorkloads: readonly InterruptedWorkload[]
-  /** Why no two nodes can be restarted together, as a clause. Undefined if the batches were computed. */
+  /** The reason that nodes must restart one at a time, as a clause. Undefined if the batches were computed. */
   readonly sequentialReason: string | undefined
 }
 
-/** Protects the declared workloads, and LOCAL_QUORUM and QUORUM of keyspaces without one. */
+/**
+ * Returns the restart plan of a cluster. It protects the declared workloads, and LOCAL_QUORUM and QUORUM on keyspaces
+ * that have no declared workload.
+ */
 export const getRestartPlan: (cluster: Cluster) => ClusterRestartPlan = memoize(cluster => {
   const { simulated, keyspaces, topology } = projectCluster(cluster)
   const declared = listDeclaredWorkloads(cluster, topology.datacenters)
@@ -55,8 +58,8 @@ export const getRestartPlan: (cluster: Cluster) => ClusterRestartPlan = memoize(
     ...interruptedClients,
     ...loginWorkloads.filter(workload => plan.interruptedWorkloads.includes(workload)),
   ]
-  // Workloads that one node interrupts do not limit a batch. If there are no others, nothing shows that a batch is
-  // safe.
+  // Workloads that a single node interrupts do not limit a batch. If there are no other workloads, nothing shows that a
+  // batch is safe.
   const isAllInterrupted = interruptedClients.length === clientWorkloads.size
   const sequentialReason =
     describeMissingInput(cluster) ?? (isAllInterrupted ? 'every further node makes the errors worse' : undefined)
@@ -74,7 +77,8 @@ function describeMissingInput({ keyspaces, nodesWithoutDatacenter }: Cluster): s
 }
 
 /**
- * Each consistency level of each declared workload, from each of its client datacenters, or from all if it names none.
+ * Lists each consistency level of each declared workload, from each of its client datacenters, or from all datacenters
+ * if it names none.
  */
 function listDeclaredWorkloads(cluster: Cluster, datacenters: readonly string[]): readonly RestartWorkload[] {
   return cluster.keyspaces.flatMap(getWorkloads).flatMap(({ config, keyspace, uses, clients }) => {

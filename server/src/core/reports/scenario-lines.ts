@@ -1,4 +1,4 @@
-/** What a report has to say about its scenario: the assumptions it rests on, and what it could not simulate. */
+/** The lines of a report that describe its scenario: the assumptions behind it, and what could not be simulated. */
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { groupBy } from '../collections/groups.ts'
 import { capitalize, pluralize } from '../format/words.ts'
@@ -11,12 +11,15 @@ import { describeKeyspaces } from '../simulation/summary-lines.ts'
 import type { StatusLine } from './document.ts'
 import type { SelectedScenario } from './select-scenarios.ts'
 
-/** The production cluster should not scroll away behind a one-node development cluster. */
+/**
+ * Sorts pages by cluster size, largest first, so that a one-node development cluster does not push the production
+ * cluster out of view.
+ */
 export function sortLargestClusterFirst<T extends { readonly scenario: Scenario }>(pages: readonly T[]): readonly T[] {
   return pages.toSorted((a, b) => b.scenario.cluster.nodes.length - a.scenario.cluster.nodes.length)
 }
 
-/** `Cluster orders (Cassandra 5.0)`. */
+/** Formats a title such as `Cluster orders (Cassandra 5.0)`. */
 export function describeCluster({ name, version }: Scenario['cluster']): string {
   return `Cluster ${name} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
 }
@@ -65,7 +68,7 @@ function isAuthenticationUnknown(cluster: Scenario['cluster']): boolean {
 }
 
 /**
- * The missing facts that no status line covers, as sentences. Facts that are missing for one reason share a sentence.
+ * Describes the missing facts that no status line covers. Facts that are missing for the same reason share a sentence.
  */
 export function describeMissingFacts(facts: readonly MissingFact[]): readonly string[] {
   const rest = facts.filter(({ fact }) => !/^(?:other nodes$|replication of |placement of )/.test(fact))

@@ -25,10 +25,10 @@ export interface ScenarioRequest {
 }
 
 export interface SelectedScenario {
-  /** As the files describe it. */
+  /** The cluster as the files describe it. */
   readonly original: Cluster
   readonly scenario: Scenario
-  /** Keyspaces in the workspace that fit no cluster. They may still be meant for this one. */
+  /** Keyspaces in the workspace that match no cluster. They may still be meant for this one. */
   readonly unassigned: readonly UnassignedKeyspace[]
 }
 
@@ -52,7 +52,7 @@ export function selectScenarios(
   return filter.ok ? ok({ selected, filter: filter.value }) : filter
 }
 
-/** The clusters that have, or may have, every datacenter that the replication names. */
+/** Selects the clusters that have, or may have, every datacenter that the replication names. */
 function selectByReplication(clusters: readonly Cluster[], text: string): Result<readonly Cluster[]> {
   const parsed = parseReplication(text)
   if (!parsed.ok) return parsed

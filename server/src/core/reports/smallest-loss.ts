@@ -43,7 +43,10 @@ export function findSmallestFailure(snapshot: Snapshot, request: ScenarioRequest
 
 const maxExamples = 10
 
-/** So many nodes of racks whose loss is fatal for sure, spread over these: without tokens any of them may be. */
+/**
+ * Builds example sets of `size` nodes, spread over racks whose failure is certain to break the request. Without tokens,
+ * any such set may be a cut set.
+ */
 function buildExampleSets(
   { nodes }: ClusterTopology,
   rackCutSets: readonly (readonly string[])[],

@@ -1,9 +1,8 @@
 /**
- * Which rows the tables of `simulate` and `resilience` show, and how they are merged and labeled.
+ * Selects, merges and labels the rows in the tables of `simulate` and `resilience`.
  *
  * By default there are rows for the common consistency levels and those in use, from the datacenters that have clients.
- * Only keyspaces with the same replication share a table, so a number is never shown for a keyspace it does not hold
- * for.
+ * Only keyspaces with the same replication share a table, so every number in a table is true for all of its keyspaces.
  */
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
@@ -33,15 +32,15 @@ export interface RowSelectionOptions {
 
 /** The rows of keyspaces that have the same replication. */
 export interface KeyspaceRows<R> {
-  /** `Keyspace shop (RF east: 3, west: 3)`. */
+  /** For example, `Keyspace shop (RF east: 3, west: 3)`. */
   readonly heading: string
   readonly replication: RingReplication
   readonly rows: readonly R[]
-  /** Declared in foretell.yaml for one of the keyspaces. */
+  /** The levels that foretell.yaml declares for any of the keyspaces. */
   readonly levelsInUse: ReadonlySet<ConsistencyLevel>
 }
 
-/** `rows` cover the first keyspace of each replication. */
+/** Selects the rows to show, grouped by replication. `rows` cover one representative keyspace of each replication. */
 export function selectTableRows<R extends RequestRow>(
   rows: readonly R[],
   { scenario: { cluster }, filter, representatives, verbose }: RowSelectionOptions,
@@ -81,7 +80,10 @@ export interface TableLine<R> {
   readonly rows: readonly R[]
 }
 
-/** One line per consistency level, or one per operation where they differ. `rows` are of one client datacenter. */
+/**
+ * Builds one line per consistency level, or one per operation where the operations differ. All `rows` must have the
+ * same client datacenter.
+ */
 export function mergeOperations<R extends RequestRow>(
   rows: readonly R[],
   levelsInUse: ReadonlySet<ConsistencyLevel>,
@@ -99,12 +101,15 @@ export function mergeOperations<R extends RequestRow>(
   })
 }
 
-/** `east`, `east or west`, `east, north or west`. */
+/** Joins names with "or": `east`, `east or west`, `east, north or west`. */
 export function formatAlternatives(names: readonly string[]): string {
   return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names.at(-1)}` : names.join('')
 }
 
-/** `hiddenDetail` is what `--verbose` would add. It is undefined in verbose output. */
+/**
+ * Builds the footnote below the tables. `hiddenDetail` is what `--verbose` would add, and is undefined in verbose
+ * output.
+ */
 export function buildFootnote(
   scenario: Scenario,
   hasLevelInUse: boolean,

@@ -1,6 +1,6 @@
 /**
- * A ring that is planned: tokens as Cassandra gives them to nodes that join one after another, and how even the shares
- * will be.
+ * Plans a token ring: the tokens that Cassandra allocates to nodes that join one after another, and how evenly the
+ * ownership will be distributed.
  */
 import { createSplitMix64 } from '../analysis/ring/drawn-rings.ts'
 import { allocateTokens, listAllocatedNodes, measureRingBalance } from '../analysis/ring/token-allocation.ts'
@@ -9,9 +9,9 @@ export interface TokenPlanRequest {
   readonly nodes: number
   readonly racks: number
   readonly numTokens: number
-  /** Copies in the datacenter: allocate_tokens_for_local_replication_factor. */
+  /** The replication factor in the datacenter, as in allocate_tokens_for_local_replication_factor. */
   readonly replicationFactor: number
-  /** Draws the first token of each allocation; the same seed gives the same plan. */
+  /** The random seed for the first token of each allocation. The same seed gives the same plan. */
   readonly seed: number
   readonly datacenter: string
 }
@@ -22,19 +22,21 @@ export interface TokenPlan {
   readonly nodes: readonly {
     readonly node: string
     readonly rack: string
-    /** Decimal, for initial_token; empty when the node is refused. */
+    /** Decimal tokens for initial_token. Empty if the node will not start. */
     readonly tokens: readonly string[]
-    /** Of the ring, 0 to 1, copies of others included; null when it has no tokens. */
+    /**
+     * The node's effective ownership of the ring, from 0 to 1, counting all replicas. Null if the node has no tokens.
+     */
     readonly share: number | null
-    /** The server's words when it refuses to start the node. */
+    /** Cassandra's error message if the node will not start. */
     readonly refused?: string
   }[]
-  /** The greatest and the least share over the mean: 1 is even. */
+  /** The largest (`busiest`) and smallest (`idlest`) ownership divided by the mean. A value of 1 is perfectly even. */
   readonly busiest: number | null
   readonly idlest: number | null
 }
 
-/** Nodes join in turn over the racks, as is advised. */
+/** Allocates tokens to nodes that join the racks in round-robin order, as recommended. */
 export function buildTokenPlan({
   nodes,
   racks,

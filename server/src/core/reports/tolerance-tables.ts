@@ -26,14 +26,14 @@ interface Column {
 
 const unitsBySize: readonly FailureUnitKind[] = ['nodes', 'tunnels', 'gateways', 'racks', 'datacenters']
 
-/** One table for all client datacenters that have the same numbers. */
+/** Builds the tables for one group of keyspaces. Client datacenters that have the same numbers share a table. */
 export function buildToleranceTables(
   { heading, rows, levelsInUse }: ToleranceRows,
   cluster: Cluster,
   verbose: boolean,
 ): readonly Block[] {
   const columns = chooseColumns(rows, cluster, verbose)
-  // A rack that is unknown, or that is the whole datacenter, says nothing about where to look.
+  // A rack that is unknown, or that spans the whole datacenter, does not help to locate the failure.
   const hasRacks = cluster.datacenters.every(({ racks, racksUnknown }) => !racksUnknown && racks.length > 1)
   const units = unitsBySize.filter(unit => unit !== 'racks' || hasRacks)
   const buildLines = (clientRows: readonly RowWithLatency[]) =>
@@ -83,7 +83,7 @@ function chooseColumns(rows: readonly RowWithLatency[], { datacenters }: Cluster
   return columns.filter(column => column !== false)
 }
 
-/** Tunnels and gateways count only if their failure can break something. */
+/** Lists the failure units to report. Tunnels and gateways are included only if their failure can break a request. */
 export function listRelevantUnits(rows: readonly ResilienceRow[]): readonly FailureUnitKind[] {
   return failureUnitKinds.filter(
     unit =>
@@ -92,7 +92,10 @@ export function listRelevantUnits(rows: readonly ResilienceRow[]): readonly Fail
   )
 }
 
-/** `2`; `6+` if the search stopped there; `any` if no number breaks it; `?` if it may fail with all nodes up. */
+/**
+ * Formats the number of tolerated failures: `2`, `6+` if the search stopped there, `any` if no number breaks the
+ * request, or `?` if it may fail with all nodes up.
+ */
 export function formatTolerated({ smallestFatal, tolerates }: ResilienceRow, unit: FailureUnitKind): string {
   const { size, atLeast } = smallestFatal[unit]
   if (atLeast === 0) return '?'
@@ -112,7 +115,7 @@ function formatLatency({ latencyFloor }: RowWithLatency): string {
   return latencyFloor.value === 0 ? 'none' : formatEstimate(latencyFloor)
 }
 
-/** The kind of entity of which the fewest have to fail. Among equal counts, the smallest kind. */
+/** Finds the failure unit with the smallest cut set. A tie goes to the smaller unit. */
 function findSmallestUnit({ smallestFatal }: ResilienceRow, units: readonly FailureUnitKind[]): FailureUnitKind {
   const getSize = (unit: FailureUnitKind) => smallestFatal[unit].size ?? Number.POSITIVE_INFINITY
   return units.reduce((a, b) => (getSize(b) < getSize(a) ? b : a))
@@ -130,7 +133,9 @@ function describeSize(row: ResilienceRow, units: readonly FailureUnitKind[]): st
 /** Longer examples are replaced by their size. */
 const maxExampleLength = 30
 
-/** Names the failing set if it is known, as an example if there are others. `rows` all have the same size. */
+/**
+ * Names the failing set if it is known, as an example if there are others. All `rows` have cut sets of the same size.
+ */
 function describeSmallestFailure(rows: readonly ResilienceRow[], units: readonly FailureUnitKind[]): Cell {
   const first = rows[0]!
   const unit = findSmallestUnit(first, units)

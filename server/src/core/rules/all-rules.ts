@@ -1,4 +1,7 @@
-/** The one list of rules, sorted by id. A rule that is not here does not exist; a test compares it with the files. */
+/**
+ * The registry of all rules, sorted by id. A rule runs only if it is listed here. A test checks the list against the
+ * rule files.
+ */
 import assertionsContradictsFiles from './assertions/contradicts-files.ts'
 import assertionsFailed from './assertions/failed.ts'
 import assertionsNamesNothing from './assertions/names-nothing.ts'

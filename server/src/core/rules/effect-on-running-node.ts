@@ -1,7 +1,10 @@
-/** What a finding of the files means for a node that runs already, and will be started again with them. */
+/** Determines the effect of a finding on a node that is already running and will be restarted with the edited files. */
 import type { Effect } from './rule.ts'
 
-/** Settings that are read, and with which a node does not come up: one that runs is refused its next start. */
+/**
+ * Returns `refuses` for settings that Cassandra loads but cannot run with, because the node will fail its next start.
+ * Other effects are unchanged.
+ */
 export function getEffectOnRunningNode(finding: { readonly rule: string; readonly effect: Effect }): Effect {
   return finding.effect === 'never-works' && finding.rule.startsWith('settings/') ? 'refuses' : finding.effect
 }

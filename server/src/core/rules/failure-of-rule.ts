@@ -1,9 +1,14 @@
-/** What people read where a rule threw: no rule of its own, for it judges no file. */
+/**
+ * Violations that tell the user that a rule or a reader failed. They are not a rule of their own, because they do not
+ * check any file.
+ */
 import { msg } from '../format/say.ts'
 import type { Span } from '../source/span.ts'
 import type { Violation } from './rule.ts'
 
-/** The error's message is left out: it may quote a file. */
+/**
+ * Creates the violation for a rule or reader that threw. The error's message is left out, because it may quote a file.
+ */
 export function createInternalErrorViolation(component: string, error: unknown, span: Span): Violation {
   const errorName = error instanceof Error ? error.name : 'unknown error'
   return {
@@ -17,7 +22,7 @@ export function createInternalErrorViolation(component: string, error: unknown, 
   }
 }
 
-/** `files` is a kind of them, in the plural. */
+/** Creates the violation for a deployment that declares too many nodes. `fileKind` is a plural noun. */
 export function createTooManyNodesViolation(fileKind: string, maxNodes: number, span: Span): Violation {
   return {
     ...createInternalErrorViolation(`reader of ${fileKind}`, undefined, span),

@@ -1,11 +1,11 @@
-/** Edits of whole lines, and the numbers by which messages speak of lines. */
+/** Text edits that insert or delete whole lines, for use in fixes, and line numbers for use in messages. */
 
 import { offsetToPosition } from '../source/line-index.ts'
 import { createSpan, getSpanText, type Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { YamlEntry } from '../syntax/yaml/yaml-tree.ts'
 
-/** The line on which a span starts, from 1. */
+/** Returns the one-based number of the line on which a span starts. */
 export function getLineNumber(span: Span): number {
   return offsetToPosition(span.file, span.start).line + 1
 }
@@ -14,7 +14,7 @@ export function replaceSpan(span: Span, newText: string): TextEdit {
   return { span, newText }
 }
 
-/** Takes the whole lines of a span away, with their line break. */
+/** Deletes all lines that a span touches, including the final line break. */
 export function deleteLines(span: Span): TextEdit {
   const { text } = span.file
   let { start, end } = span
@@ -24,10 +24,10 @@ export function deleteLines(span: Span): TextEdit {
   return { span: createSpan(span.file, start, nextLineStart), newText: '' }
 }
 
-/** As SnakeYAML has them: behind any of these another setting may begin. */
+/** The line terminators that SnakeYAML recognizes. Another setting can begin after any of them. */
 const lineTerminators = '\n\r\x85\u2028\u2029'
 
-/** Takes a key of YAML away with its value: its lines, but not what other keys have in them. */
+/** Deletes a YAML key and its value. Whole lines are deleted, except for the parts that belong to other keys. */
 export function deleteYamlEntry({ span }: YamlEntry): TextEdit {
   const { file, start } = span
   const { text } = file
@@ -41,7 +41,7 @@ export function deleteYamlEntry({ span }: YamlEntry): TextEdit {
       ? lineEdit
       : replaceSpan(createSpan(file, start, afterEntry), '')
   }
-  // The dash of a list is that of the other keys of the item, too.
+  // The dash of a sequence item also belongs to the other keys of the item.
   const sharesDash =
     text[previous] === '-' &&
     next < text.length &&
@@ -49,19 +49,22 @@ export function deleteYamlEntry({ span }: YamlEntry): TextEdit {
   return sharesDash ? replaceSpan(createSpan(file, start, next), '') : deleteLines(entrySpan)
 }
 
-/** Nothing but blanks stands before it. */
+/** Checks whether only spaces and tabs precede the span on its line. */
 export function isFirstOnLine(span: Span): boolean {
   return lineTerminators.includes(span.file.text[skipSpacesBackward(span)] ?? '\n')
 }
 
-/** The offset of what stands before the blanks before a span. No line is read whole: one may hold a whole file. */
+/**
+ * Returns the offset of the last character before a span that is not a space or tab. It does not read the whole line,
+ * because a file may consist of a single line.
+ */
 function skipSpacesBackward({ file: { text }, start }: Span): number {
   let offset = start - 1
   while (text[offset] === ' ' || text[offset] === '\t') offset--
   return offset
 }
 
-/** The offset of what comes next beside blanks and comments. */
+/** Returns the offset of the next character that is not whitespace or part of a comment. */
 function skipTrivia(text: string, start: number): number {
   let isComment = false
   for (let offset = start; offset < text.length; offset++) {
@@ -73,7 +76,7 @@ function skipTrivia(text: string, start: number): number {
   return text.length
 }
 
-/** Puts lines below the line in which a span ends. */
+/** Inserts lines below the line on which a span ends. */
 export function insertBelow(span: Span, ...lines: readonly string[]): TextEdit {
   const { text } = span.file
   const newlineOffset = text.indexOf('\n', span.end)
@@ -83,13 +86,13 @@ export function insertBelow(span: Span, ...lines: readonly string[]): TextEdit {
   return { span: createSpan(span.file, end, end), newText: lines.map(line => lineBreak + line).join('') }
 }
 
-/** Puts a line above the line in which a span starts. */
+/** Inserts a line above the line on which a span starts. */
 export function insertAbove({ file, start }: Span, line: string): TextEdit {
   const offset = file.text.lastIndexOf('\n', start - 1) + 1
   return { span: createSpan(file, offset, offset), newText: `${line}\n` }
 }
 
-/** Puts lines at the end of a file. */
+/** Appends lines to the file that contains the span. */
 export function appendLines(span: Span, ...lines: readonly string[]): TextEdit {
   const { text } = span.file
   return {

@@ -1,6 +1,6 @@
 /**
- * What the neighbours of a node have. A fix that inserts a value takes the one of most of them before any default, with
- * which the node would found a cluster of its own.
+ * Finds the value that most other nodes of a cluster have for a setting. A fix that inserts a value prefers it to the
+ * default, which could make the node form a cluster of its own.
  */
 
 import { memoizeByKey } from '../cache/memo.ts'
@@ -8,7 +8,7 @@ import type { Node } from '../model/node/node.ts'
 import { getSpanText } from '../source/span.ts'
 import { findYamlEntry } from '../syntax/yaml/yaml-tree.ts'
 
-/** The value that most have; of equally many the first. */
+/** Finds the most frequent value. The first one wins a tie. */
 export function findMostFrequent(values: readonly string[]): string | undefined {
   const counts = new Map<string, number>()
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1)
@@ -18,7 +18,10 @@ export function findMostFrequent(values: readonly string[]): string | undefined 
   )?.[0]
 }
 
-/** The lines with which most nodes write a top-level setting; undefined where none does, or only by template. */
+/**
+ * Finds the text that most nodes use for a top-level setting. Returns undefined if no node sets it, or only templates
+ * do.
+ */
 export const findNeighborLines = memoizeByKey((nodes: readonly Node[], key: string) =>
   findMostFrequent(nodes.flatMap(node => findSettingLines(node, key) ?? [])),
 )

@@ -9,7 +9,7 @@ import { appendLines, insertBelow, replaceSpan } from './line-edits.ts'
 
 const maxKeepaliveSeconds = 25
 
-/** PersistentKeepalive is missing, off, or too slow to hold a NAT mapping open. */
+/** Checks whether PersistentKeepalive is missing, off, or too slow to keep a NAT mapping open. */
 export function needsKeepalive({ section }: MeshPeer): boolean {
   const seconds = knownValue(section.keepalive) ?? 0
   return section.keepalive.kind !== 'unknown' && (seconds === 0 || seconds > maxKeepaliveSeconds)
@@ -26,7 +26,7 @@ export function addWithKeepalive(meshPeer: MeshPeer, lines: readonly string[]): 
   return append([...lines, `PersistentKeepalive = ${maxKeepaliveSeconds}`])
 }
 
-/** Adds a [Peer] section to each of two hosts. Returns no edits if neither could dial the other. */
+/** Adds a [Peer] section to each of two hosts. Returns no edits if neither host could initiate the connection. */
 export function addBothPeers(mesh: Mesh, a: MeshInterface, b: MeshInterface): readonly TextEdit[] {
   const [endpointOfB, endpointOfA] = [chooseEndpoint(mesh, a, b), chooseEndpoint(mesh, b, a)]
   const [sectionForB, sectionForA] = [formatPeerSection(mesh, b, endpointOfB), formatPeerSection(mesh, a, endpointOfA)]
@@ -34,7 +34,10 @@ export function addBothPeers(mesh: Mesh, a: MeshInterface, b: MeshInterface): re
   return [appendLines(a.span, ...sectionForB), appendLines(b.span, ...sectionForA)]
 }
 
-/** Adds the [Peer] section that answers `peer` on the other host. Returns no edits if neither could dial the other. */
+/**
+ * Adds the counterpart of `peer` to the other host's file. Returns no edits if neither host could initiate the
+ * connection.
+ */
 export function addReversePeer(mesh: Mesh, peer: MeshPeer): readonly TextEdit[] {
   const [iface, remote] = [peer.iface, peer.remote!]
   const endpoint = chooseEndpoint(mesh, remote, iface)

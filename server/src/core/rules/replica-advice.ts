@@ -23,7 +23,10 @@ export interface ReplicatedRequest {
 /** Levels that wait for a fixed number of replicas, whatever the replication factor is. */
 const fixedReplicaCounts: Partial<Record<ConsistencyLevel, number>> = { ONE: 1, LOCAL_ONE: 1, TWO: 2, THREE: 3 }
 
-/** How to tolerate one node down. `shortages` are what the request lacks while one node is down. */
+/**
+ * Returns advice on how to tolerate one node down. `shortages` are the replicas that the request lacks while one node
+ * is down.
+ */
 export function adviseOnNodeFailure(request: ReplicatedRequest, shortages: readonly ReplicaShortage[]): string {
   const { cluster, replication, level } = request
   if (level === 'ALL') {
@@ -38,7 +41,7 @@ export function adviseOnNodeFailure(request: ReplicatedRequest, shortages: reado
   return adviseOnRf(request, datacenters, fixedCount === undefined ? recommendedRf : fixedCount + 1)
 }
 
-/** The strongest level that succeeds with the same replicas while one node is down, if there is one. */
+/** Finds the strongest consistency level that succeeds with the same replicas while one node is down. */
 export function findWeakerLevel(
   request: ReplicatedRequest,
   shortages: readonly ReplicaShortage[],
@@ -52,7 +55,7 @@ export function findWeakerLevel(
   return shortages.some(({ datacenter }) => datacenter === null) ? 'ONE' : 'LOCAL_ONE'
 }
 
-/** How to meet a level that fails with every node up. */
+/** Returns advice for a consistency level that fails even with every node up. */
 export function adviseOnUnmetLevel(
   request: ReplicatedRequest,
   { datacenter, needed, remaining }: ReplicaShortage,
@@ -62,7 +65,9 @@ export function adviseOnUnmetLevel(
   return 'Add nodes, or lower the replication factor to the number of nodes.'
 }
 
-/** How to reach `factor` replicas in each of `datacenters`, where null stands for the whole cluster. */
+/**
+ * Returns advice on how to reach `targetRf` replicas in each of `datacenters`, where null stands for the whole cluster.
+ */
 export function adviseOnRf(
   { cluster, replication }: Pick<ReplicatedRequest, 'cluster' | 'replication'>,
   datacenters: readonly (string | null)[],

@@ -1,3 +1,5 @@
-/** Ids of rules that are gone. A name is never used again: suppressions and links out there still mean the old rule. */
+/**
+ * The ids of removed rules. An id is never reused, because existing suppressions and links still refer to the old rule.
+ */
 
 export const retiredRuleIds: ReadonlySet<string> = new Set<string>([])

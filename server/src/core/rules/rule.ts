@@ -1,4 +1,6 @@
-/** What a rule is: one object that holds the condition, its words, its remedy, its sources and its examples. */
+/**
+ * The types that define a rule. A rule is one object with its check, its documentation, its sources and its examples.
+ */
 import type { VersionSeries } from '../catalog/releases/release-lines.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import type { Pair } from '../changes/pair-up.ts'
@@ -11,10 +13,14 @@ import type { Entity } from '../model/thing.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 
-/** The worst first. */
+/** Ordered from most to least severe. */
 export const severities = ['error', 'warning', 'info', 'hint'] as const
 export type Severity = (typeof severities)[number]
 
+/**
+ * The consequence of a finding for the cluster. `refuses` means that Cassandra, Java or another real program rejects
+ * the configuration, and `breaks-promise` means that an assertion in foretell.yaml fails.
+ */
 export type Effect =
   | 'refuses'
   | 'never-works'
@@ -26,7 +32,7 @@ export type Effect =
   | 'informs'
   | 'tidies'
 
-/** The severity follows from the effect; nothing else decides it. */
+/** The effect of a finding alone determines its severity. */
 export const severityByEffect: { readonly [E in Effect]: Severity } = {
   refuses: 'error',
   'never-works': 'error',
@@ -39,19 +45,25 @@ export const severityByEffect: { readonly [E in Effect]: Severity } = {
   tidies: 'hint',
 }
 
-/** `proven`: the real program does it. `advice`: a source says so; never an error. */
+/**
+ * `proven` means that the real program behaves this way. `advice` means that a source recommends it, and is never an
+ * error.
+ */
 export type Certainty = 'proven' | 'advice'
 
 /**
- * The clusters for which advice is worth giving. `multi-node` advice is about redundancy and is silent on any cluster
- * of one node. `production` advice is about hardening and tuning and is silent on a one-node development cluster.
- * Errors are always reported.
+ * The clusters that a rule's advice applies to. `multi-node` advice is about redundancy and is not reported for any
+ * single-node cluster. `production` advice is about hardening and tuning and is not reported for a single-node
+ * development cluster. Errors are always reported.
  */
 export type Applicability = 'all' | 'multi-node' | 'production'
 
 /**
- * What `check` is shown, and all it is shown. A rule reports only on its subject. `change` is a cluster before and
- * after an edit: asked where two revisions are compared, and about the one after.
+ * The subject that `check` receives, by scope. The subject is the rule's only input, and a rule reports only on its
+ * subject.
+ *
+ * `change` is a cluster before and after an edit. Rules with this scope run when two revisions are compared, and report
+ * on the new revision.
  */
 export interface RuleSubjects {
   readonly file: FileSubject
@@ -65,21 +77,21 @@ export interface RuleSubjects {
 }
 export type RuleScope = keyof RuleSubjects
 
-/** A kind of thing that two findings can share. */
+/** A kind of entity that two findings can share. */
 export type SharedEntityKind = Exclude<Entity['kind'], 'missing' | 'location' | 'host' | 'address' | 'statement'>
 
 /**
- * This rule's finding gives way to another one: both have one root cause, and the other one names it. Only findings
- * that are shown themselves make others yield.
+ * Declares that a finding is superseded by a finding of another rule, which names the root cause of both. Only findings
+ * that are shown can supersede others.
  */
 export interface Supersession {
-  /** The other rule's id, or a group (`mesh/*`), or `*` for every other group. */
+  /** The id of the superseding rule, a group such as `mesh/*`, or `*` for every other group. */
   readonly rule: string
-  /** Both are about the same one of these; of two kinds, about the same one of each. */
+  /** The kind of entity that both findings must have in common. With two kinds, they must share one entity of each. */
   readonly sharing: SharedEntityKind | readonly [SharedEntityKind, SharedEntityKind]
-  /** The other one is at least this severe. */
+  /** The minimum severity of the superseding finding. */
   readonly minSeverity?: Severity
-  /** This one is at most this severe. */
+  /** The maximum severity of the superseded finding. */
   readonly maxOwnSeverity?: Severity
 }
 
@@ -89,54 +101,60 @@ export interface RelatedLocation {
 }
 
 export interface Fix {
-  /** Imperative, in the operator's words: `Write 10s`. */
+  /** An imperative phrase in the user's terms, such as `Set phi_convict_threshold to 12`. */
   readonly title: string
-  /** Safe: applied by `--fix`, never changes what a running cluster does beyond what the finding says. */
+  /**
+   * `--fix` applies only safe fixes. A safe fix never changes the behavior of a running cluster beyond what the finding
+   * describes.
+   */
   readonly safe: boolean
   readonly edits: readonly TextEdit[]
 }
 
-/** What a fix may look at beside its rule's subject. */
+/** The information that a fix can use in addition to its rule's subject. */
 export interface FixContext {
   /**
-   * All nodes of a node's cluster: one list for all of them. What the others have is meant for this one, too, before
-   * any default: a fix that inserts a value asks them first.
+   * Returns all nodes of a node's cluster, as the same array for each of them. A fix that inserts a value prefers the
+   * value of these nodes to the default.
    */
   readonly getClusterNodes: (node: Node) => readonly Node[]
-  /** Is told the id of a rule whose fixes threw: they are missing. */
+  /** Called with the id of a rule whose fixes are missing because creating them threw. */
   readonly onFixError: (ruleId: string) => void
 }
 
+/** A problem as a rule reports it. Combined with the rule's metadata, it becomes a finding. */
 export interface Violation {
   readonly span: Span
-  /** What, why it matters, what to do; in the operator's words. Never a secret. One or two sentences. */
+  /** One or two sentences in the user's terms with the problem, its effect and the fix. Must never contain a secret. */
   readonly message: string
-  /** Needed where a rule has several effects; else the rule's only one. */
+  /** Required if the rule has several effects. Defaults to the rule's only effect. */
   readonly effect?: Effect
-  /** Where it differs from the rule's own. */
+  /** Overrides the rule's certainty. */
   readonly certainty?: Certainty
-  /** Overrides that of the rule. */
+  /** Overrides the rule's applicability. */
   readonly appliesTo?: Applicability
   readonly related?: readonly RelatedLocation[]
   /**
-   * What is wrong: the odd one out, or the two that do not fit together; never the list of all nodes. With the rule it
-   * is the finding's identity, which outlives moved lines, other words and added nodes. The rule's subject when left
-   * out.
+   * The entities at fault: the one that differs, or the two that conflict, but never the list of all nodes. Defaults to
+   * the rule's subject.
+   *
+   * Together with the rule id, they identify the finding, even after lines move, the message changes or nodes are
+   * added.
    */
   readonly entities?: readonly Entity[]
-  /** What it touches besides: suppressions by entity and other rules that yield go by these, too. */
+  /** Other affected entities. Suppressions by entity and supersessions also match these. */
   readonly relatedEntities?: readonly Entity[]
   /**
-   * Findings of a rule that say the same but for names of nodes and files are shown as one with several places. Where
-   * one cause gives different words, this says which: those with the same cause are one.
+   * Findings of a rule are merged into one finding with several occurrences if their messages differ only in node and
+   * file names. Set this key if one cause produces different messages. Findings with the same key are merged.
    */
   readonly cause?: string
-  /** Lazy: built when somebody asks. */
+  /** Creates the fixes on demand. */
   readonly fixes?: (context: FixContext) => readonly Fix[]
 }
 
 export interface Rule<S extends RuleScope> {
-  /** `group/pattern`, kebab-case; names what is wrong; never reused. */
+  /** `group/name` in kebab-case. The id names the problem and is never reused. */
   readonly id: string
   readonly scope: S
   readonly effects: readonly [Effect, ...Effect[]]
@@ -144,34 +162,44 @@ export interface Rule<S extends RuleScope> {
   readonly versions: 'all' | readonly VersionSeries[]
   /** Defaults to `all`. */
   readonly appliesTo?: Applicability
-  /** Reads as "allow …": `datacenter with a single seed`. */
+  /** A noun phrase that reads well after "allow", such as `datacenter with a single seed`. */
   readonly title: string
+  /** Explains why the problem matters. */
   readonly rationale: string
   readonly remedy: string
   /**
-   * Public sources: classes and members of Cassandra, documentation, measurements. At least one proves itself: what can
-   * be looked up is looked up (test/rule-sources.ts).
+   * Public sources: Cassandra classes and members, documentation or measurements. At least one must be verifiable, and
+   * test/rule-sources.ts checks every source that can be looked up.
    */
   readonly sources: readonly [string, ...string[]]
   /** A fixture (see CONTRIBUTING.md) with this rule's findings marked. It is a test and the documented example. */
   readonly invalid: string
-  /** More marked fixtures, one for each effect that `bad` does not show. They are tested but not documented. */
+  /** More marked fixtures, one for each effect that `invalid` does not show. They are tested but not documented. */
   readonly moreInvalid?: readonly string[]
   /** A fixture on which this rule reports nothing. It is a test and the documented counterexample. */
   readonly valid: string
-  /** Which findings explain one of this rule. */
+  /** The rules whose findings supersede the findings of this rule. */
   readonly supersededBy?: readonly Supersession[]
   check(subject: RuleSubjects[S]): Iterable<Violation>
-  /** What a template proves of the nodes that are made from it, whatever is filled in: for rules that compare nodes. */
+  /**
+   * For rules that compare nodes. Reports the problems that the nodes rendered from a template will have, whatever
+   * values are substituted.
+   */
   checkTemplate?(template: Node): Iterable<Violation>
-  /** What an edit of a template does to every node that is made from it: for rules about changes. */
+  /**
+   * For rules that check changes. Reports the effect of a template edit on every node that is rendered from the
+   * template.
+   */
   checkTemplateEdit?(edit: Pair<Node>): Iterable<Violation>
-  /** What the same rule finds in a file alone, whatever its scope: where no node is recognised. */
+  /**
+   * Runs the same rule on a single file, regardless of the rule's scope. This finds problems in files for which no node
+   * is recognized.
+   */
   checkFile?(subject: FileSubject): Iterable<Violation>
 }
 export type AnyRule = { [S in RuleScope]: Rule<S> }[RuleScope]
 
-/** Checks a rule's shape where it is written; returns it as it is. */
+/** Type-checks a rule at its definition and returns it unchanged. */
 export function defineRule<S extends RuleScope>(definition: Rule<S>): Rule<S> {
   return definition
 }

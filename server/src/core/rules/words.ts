@@ -1,9 +1,9 @@
-/** How messages name a node. */
+/** Formats the name of a node for use in rule messages. */
 import type { Node } from '../model/node/node.ts'
 
 /**
- * The node's name; where several share its file or are made from it, words that are the same for all, so that the
- * finding is said once.
+ * Returns the node's name. If several nodes share its file or are rendered from it, returns the same phrase for all of
+ * them, so that their findings are merged.
  */
 export function describeNode({ name, yamlIsShared, role }: Pick<Node, 'name' | 'yamlIsShared' | 'role'>): string {
   return yamlIsShared || role === 'template' ? 'any node with this file' : name

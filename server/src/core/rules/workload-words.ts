@@ -1,6 +1,6 @@
 /**
- * How the rules about workloads speak: one finding for each workload, level and cause, whichever datacenters its
- * clients are in.
+ * Message text, spans and fixes shared by the rules that check workloads. These rules report one finding per workload,
+ * consistency level and cause, regardless of which datacenters the clients are in.
  */
 import type { SinglePointOfFailure } from '../analysis/failure/single-loss.ts'
 import { formatDecimal, formatList } from '../format/words.ts'
@@ -13,7 +13,7 @@ import type { Fix, Violation } from './rule.ts'
 
 const operationNames = { read: 'reads', write: 'writes', serial: 'conditional updates' } as const
 
-/** `reads and writes of shop at LOCAL_QUORUM`. */
+/** Describes a workload use, such as `reads and writes of shop at LOCAL_QUORUM`. */
 export function describeUse(keyspace: Keyspace, use: WorkloadUse): string {
   return `${formatList(use.kinds.map(kind => operationNames[kind]))} of ${keyspace.name} at ${use.level}`
 }
@@ -25,8 +25,9 @@ export function capitalize(text: string): string {
 export const assumedLevelNote = '(LOCAL_QUORUM is assumed: foretell.yaml declares no workload for it.)'
 
 /**
- * The workload in foretell.yaml, else the keyspace's statement; the other as related place. `kind` picks the place
- * where several share a level.
+ * Returns the span of a consistency level in foretell.yaml, with the keyspace's statement as a related location.
+ * Without a configured workload, returns the span of the statement. `kind` selects the span if several operations use
+ * the same level.
  */
 export function locateLevel(
   { keyspace, config }: Workload,
@@ -42,7 +43,10 @@ export function locateUse({ workload, use }: UseTolerance): Pick<Violation, 'spa
   return locateLevel(workload, use)
 }
 
-/** What a report about losses is about, and which datacenters it touches. */
+/**
+ * Returns the entities of a violation about failures: the keyspace, with its workload and the affected datacenters as
+ * related entities.
+ */
 export function getFailureEntities(
   keyspace: Keyspace,
   uses: readonly UseTolerance[],
@@ -57,19 +61,22 @@ export function getFailureEntities(
   return { entities: [keyspace], relatedEntities: [workloadEntity(keyspace), ...datacenters] }
 }
 
-/** `33 %`, `less than 0.1 %`. */
+/** Formats a share from 0 to 1, such as `33 %` or `less than 0.1 %`. */
 export function formatShare(share: number): string {
   const percent = share * 100
   return percent < 0.1 ? 'less than 0.1 %' : `${percent < 10 ? formatDecimal(percent) : Math.round(percent)} %`
 }
 
-/** ` from dc1`; nothing when clients may be anywhere. */
+/** Formats the client datacenters as a clause, such as ` from dc1`. Empty if the clients can be anywhere. */
 export function formatClientClause(uses: readonly UseTolerance[]): string {
   const clients = uses.flatMap(({ client }) => client ?? [])
   return clients.length === 0 ? '' : ` from ${formatList(clients, 4)}`
 }
 
-/** Uses whose smallest fatal loss is of a kind, gathered by workload and level. */
+/**
+ * Selects the uses whose smallest breaking failure is of the given kind, and groups them by workload and consistency
+ * level.
+ */
 export function groupBySmallestFailure(
   uses: readonly UseTolerance[],
   kind: SinglePointOfFailure['kind'],
@@ -84,14 +91,17 @@ export function groupBySmallestFailure(
   return [...groups.values()]
 }
 
-/** The level that stays in the clients' datacenter; undefined for one that does. */
+/** Returns the datacenter-local counterpart of a consistency level, or undefined if the level is already local. */
 export function toLocalLevel(level: string): string | undefined {
   if (level === 'ONE') return 'LOCAL_ONE'
   if (level === 'SERIAL') return 'LOCAL_SERIAL'
   return ['TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) ? 'LOCAL_QUORUM' : undefined
 }
 
-/** Replaces a declared use's level in foretell.yaml, for reads, writes and conditional updates alike. */
+/**
+ * Creates a fix that replaces the consistency level of a use in foretell.yaml, for each of its operations: reads,
+ * writes and conditional updates.
+ */
 export function createLevelFixes(
   { workload, use }: Pick<UseTolerance, 'workload' | 'use'>,
   level: string | undefined,
@@ -103,7 +113,7 @@ export function createLevelFixes(
   return [{ title: `Use ${level}`, safe: false, edits: spans.map(span => ({ span, newText: level })) }]
 }
 
-/** The declared link between two datacenters whose round trip is said. */
+/** Finds the link between two datacenters in foretell.yaml that has a configured round trip. */
 export function findLinkWithRoundTrip(cluster: Cluster, a: string, b: string): LinkConfig | undefined {
   return cluster.config.links.find(
     ({ between, roundTripMillis }) =>

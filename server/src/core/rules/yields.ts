@@ -1,7 +1,7 @@
-/** To which findings several rules give way, by their reason. */
+/** Supersessions that several rules list in `supersededBy`, grouped by root cause. */
 import type { Supersession } from './rule.ts'
 
-/** Whatever counts nodes or racks of a datacenter, or compares names, is wrong as long as the names are. */
+/** Node counts, rack counts and name comparisons are unreliable as long as datacenter or rack names are wrong. */
 export const locationNameRules: readonly Supersession[] = [
   { rule: 'snitch/simple-in-multi-datacenter', sharing: 'datacenter' },
   { rule: 'snitch/missing-dc-or-rack', sharing: 'datacenter' },
@@ -11,32 +11,34 @@ export const locationNameRules: readonly Supersession[] = [
   { rule: 'topology/names-nearly-equal', sharing: 'rack' },
 ]
 
-/** Two ends that do not know each other have no settings in common that could be compared. */
+/** Two interfaces that do not list each other as peers have no shared settings to compare. */
 export const unmatchedPeerRules: readonly Supersession[] = [
   { rule: 'mesh/wrong-public-key', sharing: 'tunnel' },
   { rule: 'mesh/one-sided-peer', sharing: 'tunnel' },
 ]
 
-/** What a peer lost to another one is not missing by itself. */
+/** A prefix that a peer lacks because another peer overrides it is not a separate problem. */
 export const prefixConflictRules: readonly Supersession[] = [
   { rule: 'wireguard/stolen-prefix', sharing: 'peer' },
   { rule: 'wireguard/repeated-peer', sharing: 'peer' },
 ]
 
-/** A node that announces itself as everybody's own host reaches nobody, whatever else is written. */
+/** A node that broadcasts a loopback address is unreachable, regardless of its other settings. */
 export const loopbackRule: Supersession = {
   rule: 'identity/loopback-in-cluster',
   sharing: 'node',
   minSeverity: 'warning',
 }
 
-/** A value that Cassandra refuses is not weighed. */
+/** A value that Cassandra rejects needs no further analysis. */
 export const outOfRangeRule: Supersession = { rule: 'settings/out-of-range', sharing: 'setting' }
 
-/** A broken promise names the loss by itself. */
+/** A failed assertion already names the failure. */
 export const failedAssertionRule: Supersession = { rule: 'assertions/failed', sharing: 'use' }
 
-/** A difference is not the cause where the value itself, or the node's place in the cluster, is wrong. */
+/**
+ * A difference between nodes is not the root cause if the value itself or the node's identity in the cluster is wrong.
+ */
 export const driftRootCauseRules: readonly Supersession[] = [
   { rule: '*', sharing: 'setting', minSeverity: 'warning' },
   { rule: 'identity/cluster-name-differs', sharing: 'node' },
@@ -44,14 +46,20 @@ export const driftRootCauseRules: readonly Supersession[] = [
   { rule: 'identity/duplicate-address', sharing: 'node' },
 ]
 
-/** A setting that stands there misspelt is not missing. */
+/** A setting that is present but misspelled is not missing. */
 export const misspelledKeyRule: Supersession = { rule: 'settings/unknown-key', sharing: 'setting' }
 
-/** What the shipped files say is not the cause where the image's entry point never wrote into them. */
+/** The values in the default files are not the root cause if the image's entrypoint never wrote to those files. */
 export const entrypointBypassedRule: Supersession = { rule: 'deploy/entry-point-bypassed', sharing: 'node' }
 
-/** Told only of an edit: nodes keep the tokens that they have, and what the new ones would come to is nobody's ring. */
+/**
+ * Applies only when revisions are compared. Nodes keep their existing tokens, so the ring that the new settings
+ * describe will never exist.
+ */
 export const ignoredEditRule: Supersession = { rule: 'change/ignored-edit', sharing: 'datacenter' }
 
-/** Told only of an edit that brings nodes: they come one after another, and until the last one the ring is uneven. */
+/**
+ * Applies only to an edit that adds nodes. They join one at a time, and the ring is uneven until the last one has
+ * joined.
+ */
 export const nodeJoiningRule: Supersession = { rule: 'change/node-joining', sharing: 'datacenter' }

@@ -1,5 +1,5 @@
 /**
- * Gives nodes whose datacenter is unknown a place in a simulation.
+ * Assigns a datacenter, for a simulation, to nodes whose datacenter is unknown.
  *
  * If the files name at most one datacenter, the nodes are assumed to be in it. Otherwise any guess could produce a
  * false all-clear, so they form a placeholder datacenter that holds no NetworkTopologyStrategy replicas, and results
@@ -16,11 +16,14 @@ export interface AssumedDatacenters {
   /** The cluster's datacenters, with every node in one of them. */
   readonly datacenters: readonly Datacenter[]
   readonly assumption: string
-  /** The nodes form the placeholder datacenter beside others that exist. */
+  /** True if the nodes form the placeholder datacenter and real datacenters exist too. */
   readonly hasUnplacedNodes: boolean
 }
 
-/** `namedDatacenters` are those that the replication of some keyspace names. Undefined if no assumption is needed. */
+/**
+ * Assigns every node a datacenter. `listNamedDatacenters` are the datacenters that the replication of any keyspace
+ * names. Returns undefined if no assumption is needed.
+ */
 export function assumeDatacenters(
   cluster: Cluster,
   namedDatacenters: readonly string[],
@@ -54,8 +57,9 @@ export function assumeDatacenters(
 }
 
 /**
- * An unplaced node that is down can take at most one replica from each range, whichever datacenter it is in. A request
- * therefore succeeds for certain only if it has that many replicas to spare.
+ * Downgrades an outcome to unknown if unplaced nodes could change it. An unplaced node that is down can take at most
+ * one replica from each range, whichever datacenter it is in. A request therefore succeeds for certain only if it has
+ * that many replicas to spare.
  */
 export function allowForUnplacedNodes(
   outcome: Outcome,

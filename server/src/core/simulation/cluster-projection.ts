@@ -1,6 +1,6 @@
 /**
- * A cluster as the analysis room takes it: nodes with places and tokens, replication of keyspaces. What had to be
- * assumed is said.
+ * Converts a cluster of the model into the input of the analysis layer: nodes with their locations and tokens, and the
+ * replication of each keyspace. The result also lists the assumptions that were made.
  */
 
 import type { SimulatedCluster, SimulatedKeyspace } from '../analysis/failure/cluster-view.ts'
@@ -31,36 +31,39 @@ import { findJoiningNodes } from './joining-nodes.ts'
 import { describeNetworkNote } from './network-words.ts'
 import type { UnknownFact } from './simulated-loss.ts'
 
-/** A missing fact, and the file that could have told it. */
+/** A missing fact, and the file that could have stated it. */
 export interface MissingFact extends UnknownFact {
   readonly file?: string
 }
 
-/** All that the analysis goes by: plain data, the same object while edits leave it as it is. */
+/** All inputs of the analysis, as plain data. The same object is reused as long as edits do not change its content. */
 interface AnalysisInput {
   readonly simulated: SimulatedCluster
   readonly topology: ClusterTopology
   readonly network: Network | undefined
-  /** There are WireGuard files, and nothing of the way between any two nodes is a guess. */
+  /** True if there are WireGuard files and no route between two nodes relies on an assumption. */
   readonly isNetworkKnown: boolean
 }
 
 export interface ClusterProjection extends AnalysisInput {
-  /** Nodes in the order of the shape; those without a known datacenter are left out. */
+  /** The nodes in topology order. Nodes without a known datacenter are left out. */
   readonly nodes: readonly Node[]
   readonly keyspaces: readonly SimulatedKeyspace[]
-  /** Taken for granted in every answer. */
+  /** Assumptions that apply to every result. */
   readonly assuming: readonly string[]
   readonly unknown: readonly MissingFact[]
 }
 
 /**
- * Tokens that a node is taken to have when its files do not say how many: the number that Cassandra ships with since
- * 4.0.
+ * The token count that is assumed when a node's files do not state one. It is the value in Cassandra's own
+ * cassandra.yaml since 4.0.
  */
 const defaultTokenCount = 16
 
-/** The datacenter of each node that has one, in the order of the cluster's nodes. In a scenario it may be assumed. */
+/**
+ * Maps each node that has a datacenter to that datacenter, in the cluster's node order. In a scenario the datacenter
+ * may be assumed.
+ */
 function mapNodesToDatacenters({ nodes, datacenters }: Cluster): ReadonlyMap<Node, string> {
   const names = new Map(datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node, name] as const)))
   return new Map(nodes.flatMap(node => (names.has(node) ? [[node, names.get(node)!] as const] : [])))
@@ -101,7 +104,7 @@ function createAnalysisInput(cluster: Cluster): AnalysisInput {
   }
 }
 
-/** A cluster's facts for the analysis; the same object for the same cluster. */
+/** Returns the analysis input for a cluster. The result is memoized by cluster. */
 export const projectCluster: (cluster: Cluster) => ClusterProjection = memoize(cluster => {
   const nodes = [...mapNodesToDatacenters(cluster).keys()]
   const { keyspaces, missing } = projectKeyspaces(cluster)
@@ -137,7 +140,7 @@ function projectRing(
   }
 }
 
-/** What the files should tell of nodes, and do not. */
+/** Lists the facts about nodes that the files should state but do not. */
 function listMissingFacts(cluster: Cluster, nodes: readonly Node[]): readonly MissingFact[] {
   const isUnknown = (fact: Fact<unknown>) => fact.kind !== 'known'
   const otherNodes = { fact: 'other nodes', why: 'a seed list names a host that is not among these nodes' }
@@ -149,7 +152,8 @@ function listMissingFacts(cluster: Cluster, nodes: readonly Node[]): readonly Mi
     ...nodes
       .filter(({ location }) => isUnknown(location.rack) && !isUnknown(location.datacenter))
       .map(node => createMissingFact(`rack of ${node.name}`, node.location.rack, node)),
-    // Asked for by foretell.yaml, and yet not known: the simulator says of the others that theirs are missing.
+    // Only tokens that foretell.yaml refers to but that are still unknown. The simulator reports the missing tokens of
+    // other nodes.
     ...nodes
       .filter(({ config, tokens }) => config.tokens !== undefined && isUnknown(tokens))
       .map(node => createMissingFact(`tokens of ${node.name}`, node.tokens, node)),
@@ -176,7 +180,7 @@ function listAssumptions(
   ].filter(text => text !== false)
 }
 
-/** Keyspaces whose replication is known, and what is missing of the others. */
+/** Returns the keyspaces whose replication is known, and a missing fact for each of the others. */
 function projectKeyspaces(cluster: Cluster): {
   readonly keyspaces: readonly SimulatedKeyspace[]
   readonly missing: readonly MissingFact[]
@@ -203,7 +207,7 @@ function toRingNode(node: Node, datacenter: string, isNew: boolean): RingNode {
     rack: knownValue(node.location.rack) ?? '',
   }
   if (isNew) return { ...base, tokenCount: 0, tokens: [], coordinates: false }
-  // An initial_token in a file of several nodes can be that of one of them at most.
+  // At most one node can own an initial_token from a file that several nodes share.
   const isShared = node.yamlIsShared && node.tokens.kind === 'known' && node.tokens.span?.file === node.yaml?.file
   const tokens = isShared ? undefined : knownValue(node.tokens)
   return {
@@ -270,7 +274,7 @@ const getAllocationFactor: (node: Node) => number | undefined = memoize(node =>
   knownValue(getNumberSetting(node, 'allocate_tokens_for_local_replication_factor')),
 )
 
-/** How nodes without known tokens would get theirs: as the first node says. */
+/** Returns how nodes without known tokens would allocate them, according to the first node that configures it. */
 function findTokenAllocation(nodes: readonly Node[]): RingAllocation | undefined {
   const factor = nodes.map(getAllocationFactor).find(value => value !== undefined)
   return factor === undefined || factor < 1 ? undefined : { kind: 'replicationAware', localReplicationFactor: factor }

@@ -1,12 +1,13 @@
 /**
- * Nodes that foretell.yaml declares as new or joining. The nodes of a joining datacenter are up, take writes, and hold
- * nothing until `nodetool rebuild` has ended; a new node of a datacenter with data has yet to join and holds nothing.
+ * Finds the nodes that foretell.yaml declares as new or joining. The nodes of a joining datacenter are up and accept
+ * writes, but have no existing data until `nodetool rebuild` has finished. A new node in an established datacenter has
+ * not joined yet and has no data.
  */
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 
 export interface JoiningNodes {
-  /** Datacenters whose copies hold nothing yet. */
+  /** Datacenters whose replicas are still empty. */
   readonly datacenters: ReadonlySet<string>
   /** Nodes that are neither coordinators nor replicas yet. */
   readonly nodes: ReadonlySet<Node>
@@ -16,7 +17,7 @@ export function findJoiningNodes({ datacenters }: Cluster): JoiningNodes {
   const isJoining = ({ config, nodes }: Cluster['datacenters'][number]) =>
     config?.state !== undefined || (nodes.length > 0 && nodes.every(node => node.config.state !== undefined))
   const established = datacenters.filter(datacenter => !isJoining(datacenter))
-  // Where nobody holds data yet, the whole cluster is new, and nothing is missing from it.
+  // If no datacenter has data yet, the whole cluster is new and no data is missing.
   if (established.length === 0) return { datacenters: new Set(), nodes: new Set() }
   return {
     datacenters: new Set(datacenters.filter(isJoining).map(({ name }) => name as string)),

@@ -1,7 +1,9 @@
 /**
- * What each consistency level of a keyspace waits for and what it survives at worst: any one node, rack, datacenter
- * other than the client's, tunnel or gateway. Where all nodes are known the answers are those of the smallest fatal
- * sets, over the same view as every other answer; else what the factors alone tell is left.
+ * Computes, for each consistency level of a keyspace, the replicas that it requires and whether it survives the worst
+ * single failure: any one node, rack, remote datacenter, tunnel or gateway.
+ *
+ * If all nodes are known, the results come from the minimal cut sets, computed on the same projection as every other
+ * result. Otherwise only the replication factors are used.
  */
 
 import {
@@ -29,16 +31,16 @@ import { findJoiningNodes } from './joining-nodes.ts'
 /** A verdict is `partial` if it depends on where the replicas of a key are. */
 export interface LevelSurvival {
   readonly level: ConsistencyLevel
-  /** Of the client; null where every datacenter has the same answer. */
+  /** Null if the result is the same for clients in every datacenter. */
   readonly clientDatacenter: string | null
-  /** `2 of 3 in dc1`; several for EACH_QUORUM. */
+  /** The replica requirements, such as 2 of 3 in dc1. EACH_QUORUM has several. */
   readonly required: readonly {
     readonly datacenter: string | null
     readonly needed: number
     readonly rf: number
     readonly placed: number
   }[]
-  /** Replicas of a range that may be down; negative: the level can never be met. */
+  /** The number of replicas of a range that may be down. Negative if the level can never be met. */
   readonly tolerated: number
   readonly node: Verdict
   readonly rack: Verdict
@@ -50,7 +52,7 @@ export interface LevelSurvival {
 
 export interface KeyspaceSurvival {
   readonly replication: RingReplication
-  /** Datacenters with replicas, then others of the cluster, by name. */
+  /** The datacenters that the replication names and the other datacenters of the cluster, sorted by name. */
   readonly datacenters: readonly {
     readonly name: string
     readonly rf: number
@@ -58,9 +60,9 @@ export interface KeyspaceSurvival {
     readonly racks: number | undefined
   }[]
   readonly levels: readonly LevelSurvival[]
-  /** Datacenters whose copies hold nothing yet: nobody reads from there. */
+  /** Datacenters whose replicas are still empty, so that no client reads from them. */
   readonly joining: ReadonlySet<string>
-  /** Facts that are missing, in an operator's words. */
+  /** The facts that are missing, as text for the user. */
   readonly unknown: readonly string[]
 }
 
@@ -97,7 +99,7 @@ export function computeKeyspaceSurvival(keyspace: Keyspace): Result<KeyspaceSurv
     datacenters,
     isPaxosV2: cluster !== undefined && projectCluster(cluster).simulated.paxos === 'v2',
   }
-  // The table is about reads, and there are none at ANY.
+  // The table covers reads, which do not support ANY.
   const levels = new Set([
     ...listConfiguredLevels(keyspace).filter(level => level !== 'ANY' && !shownLevels.includes(level)),
     ...shownLevels,
@@ -115,7 +117,7 @@ export function computeKeyspaceSurvival(keyspace: Keyspace): Result<KeyspaceSurv
   })
 }
 
-/** Why the nodes here may not be all, in an operator's words. */
+/** Lists the reasons why the known nodes may not be all nodes, as text for the user. */
 function explainMissingNodes(cluster: Cluster | undefined): readonly string[] {
   if (!cluster || cluster.datacenters.length === 0) return ['no nodes of its cluster were found']
   return [
@@ -132,7 +134,7 @@ interface DatacenterInfo {
   readonly rf: number
   readonly nodes: number | undefined
   readonly racks: number | undefined
-  /** Replicas of a range that really exist. */
+  /** The number of replicas of a range that actually exist. */
   readonly placed: number
 }
 
@@ -156,13 +158,16 @@ function summarizeDatacenters(
 interface SurvivalContext {
   readonly replication: RingReplication
   readonly datacenters: readonly DatacenterInfo[]
-  /** Paxos v2 asks the electorate alone. */
+  /** True for Paxos v2, which needs responses only from the electorate. */
   readonly isPaxosV2: boolean
 }
 
 type LevelRequirements = Pick<LevelSurvival, 'level' | 'clientDatacenter' | 'required' | 'tolerated'>
 
-/** What a level waits for; local ones by the client's datacenter, but for SimpleStrategy, whose copies lie anywhere. */
+/**
+ * Computes the requirements of a consistency level. Local levels get one row per client datacenter, except with
+ * SimpleStrategy, whose replicas can be anywhere.
+ */
 function computeRequirements(
   { replication, datacenters, isPaxosV2 }: SurvivalContext,
   level: ConsistencyLevel,
@@ -190,7 +195,10 @@ function computeRequirements(
   })
 }
 
-/** Paxos v1 asks the electorate and then reads at the ordinary level, whose need is never the smaller one. */
+/**
+ * Maps a serial level to its ordinary level. Paxos v1 contacts the electorate and then reads at the ordinary level,
+ * which never requires fewer replicas.
+ */
 function toOrdinaryLevel(level: ConsistencyLevel): ConsistencyLevel {
   if (level === 'SERIAL') return 'QUORUM'
   return level === 'LOCAL_SERIAL' ? 'LOCAL_QUORUM' : level
@@ -198,7 +206,10 @@ function toOrdinaryLevel(level: ConsistencyLevel): ConsistencyLevel {
 
 type FailureVerdicts = Pick<LevelSurvival, 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'>
 
-/** Racks and the ways between nodes that are not known may hold anything. */
+/**
+ * Derives the verdicts from the replication factors alone. Unknown racks and routes could hold anything, so their
+ * verdicts stay unknown.
+ */
 function evaluateByFactors(
   { required, tolerated, clientDatacenter }: LevelRequirements,
   { replication, datacenters }: SurvivalContext,
@@ -218,7 +229,7 @@ function evaluateByFactors(
   return { ...unknown, node, datacenter: tolerated < 0 || remote.some(breaksLevel) ? 'fails' : 'survives' }
 }
 
-/** The same answers as `foretell resilience` gives. */
+/** Adds the verdicts from minimal cut sets, which match the results of `foretell resilience`. */
 function evaluateByCutSets(
   requirements: readonly LevelRequirements[],
   { replication, datacenters }: SurvivalContext,
@@ -232,7 +243,7 @@ function evaluateByCutSets(
       ({ level, clientDatacenter }) =>
         level === row.level && (row.clientDatacenter === null || row.clientDatacenter === clientDatacenter),
     )
-    // Which keys are hit is the ring's matter where copies lie anywhere.
+    // With SimpleStrategy, the token ring determines which keys are affected.
     const failedVerdict = replication.kind === 'simple' && row.tolerated >= 0 ? 'partial' : 'fails'
     const evaluate = (unit: FailureUnitKind) => findWorstVerdict(matchingRows, unit, failedVerdict)
     return {

@@ -1,6 +1,6 @@
 /**
- * Things that are lost, as they are written on the command line and in the editor: `node:db1`, `rack:dc1/r1`, `dc:dc1`,
- * `tunnel:a/b`, `gateway:gw1`.
+ * Parses failure targets as they are written on the command line and in the editor: `node:db1`, `rack:dc1/r1`,
+ * `dc:dc1`, `tunnel:a/b`, `gateway:gw1`.
  */
 
 import {
@@ -21,19 +21,20 @@ type TargetKind = (typeof targetKinds)[number]
 
 export interface NamedFailure {
   readonly failure: Failure
-  /** Names of what is lost, sorted; a gateway's node is among the nodes, too. */
+  /** The sorted names of the failed units. A gateway that is a node is also listed in `nodes`. */
   readonly nodes: readonly string[]
   readonly tunnels: readonly string[]
   readonly gateways: readonly string[]
-  /** Of the tunnels those that no traffic between nodes uses. */
+  /** The failed tunnels that carry no traffic between nodes. */
   readonly idleTunnels: readonly string[]
 }
 
 const hasKind = (text: string): boolean => targetKinds.some(kind => text.startsWith(`${kind}:`))
 
 /**
- * Spells out a bare name such as `db1` or `east`, and checks that the target exists. `known` are the `losableWords` of
- * all clusters. A tunnel is left to `readLoss`, because its ends may be written in either order.
+ * Expands a bare name such as `db1` or `east` to a full target, and checks that a target with that name exists.
+ * `getKnownTargets` returns the `listTargetNames` of all clusters. A tunnel is left to `parseFailure`, because its ends
+ * may be written in either order.
  */
 export function resolveTarget(text: string, getKnownTargets: () => readonly string[]): Result<string> {
   if (text.startsWith('rack:') && !text.includes('/'))
@@ -69,7 +70,7 @@ const kindNouns: { readonly [K in TargetKind]: string } = {
 
 const getTargetKind = (target: string): TargetKind => target.slice(0, target.indexOf(':')) as TargetKind
 
-/** Everything of a cluster that can be lost, by the word that names it. */
+/** Lists the full name of every failure target in a cluster. */
 export function listTargetNames({ topology, network }: ClusterProjection): string[] {
   const targets = new Set<string>()
   for (const name of topology.datacenters) targets.add(`dc:${name}`)
@@ -81,7 +82,7 @@ export function listTargetNames({ topology, network }: ClusterProjection): strin
   return [...targets]
 }
 
-/** What the words mean in a cluster, and those that mean nothing there. */
+/** Resolves targets to a failure in one cluster, and lists the targets that do not exist in that cluster. */
 export function parseFailure(
   targets: readonly string[],
   projection: ClusterProjection,
@@ -120,7 +121,7 @@ function parseUnit(target: string, { topology, network }: ClusterProjection): Fa
     case 'dc':
       return { kind: 'datacenter', name }
     case 'rack':
-      // Both names may hold a slash: the split that exists is meant.
+      // Both names may contain a slash, so use the split that names an existing rack.
       return listSlashSplits(name)
         .map(([datacenter, rack]): FailureUnit => ({ kind: 'rack', datacenter, rack }))
         .find(unit => resolveFailureUnits(topology, network, [unit]).unknownUnits.length === 0)
@@ -138,7 +139,7 @@ function listSlashSplits(text: string): [string, string][] {
   return pairs
 }
 
-/** `Unknown node "db9". Did you mean "db1"?` */
+/** Returns a message such as `Unknown node "db9". Did you mean "db1"?` */
 export function describeUnknownTarget(target: string, knownTargets: readonly string[]): string {
   const noun = kindNouns[getTargetKind(target)]
   const names = knownTargets.filter(candidate => getTargetKind(candidate) === getTargetKind(target)).map(getTargetName)

@@ -1,6 +1,6 @@
 /**
- * The clock of a loss in a cluster: the settings of the nodes that are left and the tables concerned, as the analysis
- * takes them, and what each moment means for an operator.
+ * Builds the timeline of an outage. It collects the relevant settings of the remaining nodes and the affected tables
+ * for the analysis layer, and describes each event for the user.
  */
 
 import { type FailureSummary, summarizeFailure } from '../analysis/failure/lost-things.ts'
@@ -24,23 +24,23 @@ import { knownValue } from '../source/fact.ts'
 import { type ClusterProjection, projectCluster } from './cluster-projection.ts'
 import { forecastHints } from './time/hint-forecast.ts'
 
-/** A moment as `foretell simulate` tells it: seconds, to a tenth. */
+/** An event as `foretell simulate` reports it. `after` is in seconds, rounded to a tenth. */
 export interface TimelineEntry {
   readonly after: number
   readonly event: TimelineEvent | 'hints-full' | 'hints-delivered'
   readonly text: string
 }
 
-/** Settings that the clock of a loss goes by, and why no hints are kept where that is so. */
+/** The settings that determine the timeline of an outage. */
 export interface OutageSettings extends TimelineSettings {
   readonly hintsEnabled: boolean
   readonly maxHintWindow: number
   readonly phiConvictThreshold: number
-  /** Why hints of some writes, or of all, are not stored. */
+  /** The reason why hints are not stored for some or all writes. Undefined if they are stored for all. */
   readonly noHintsReason: string | undefined
 }
 
-/** What happens while the loss lasts, in order; empty when nothing is lost. Up to `until`, in seconds. */
+/** Lists the events of an outage in order, up to `until` seconds. Empty if nothing is down. */
 export function buildFailureTimeline(
   cluster: Cluster,
   failure: Failure,
@@ -67,7 +67,10 @@ interface OutageContext {
   readonly settings: OutageSettings
 }
 
-/** What only some coordinators do, and what declared writes foretell: when hints are full, and when delivered. */
+/**
+ * Lists the additional hint events: hints that only some coordinators store and, from the declared write rates, the
+ * times at which hint storage is full and hints are delivered.
+ */
 function listHintEvents(
   { cluster, failure, settings }: OutageContext,
   until: number | undefined,
@@ -98,7 +101,10 @@ function listHintEvents(
   return entries
 }
 
-/** Of nodes that differ: all must have convicted, the first that stops storing hints decides. */
+/**
+ * Collects the timeline settings of the remaining nodes. If the nodes differ, conviction counts when the last node
+ * convicts, and hints end when the first node stops storing them.
+ */
 export function getOutageSettings(
   cluster: Cluster,
   failure: Failure,
@@ -132,7 +138,9 @@ export function getOutageSettings(
   }
 }
 
-/** Datacenters with nodes that others cannot write to; behind a gateway that may be any. */
+/**
+ * Returns the datacenters with nodes that others cannot write to. If a gateway is involved, that can be any datacenter.
+ */
 function findUnreachableDatacenters({ topology, network }: ClusterProjection, failure: Failure): ReadonlySet<string> {
   const hosts = [
     ...failure.hosts,
@@ -143,11 +151,11 @@ function findUnreachableDatacenters({ topology, network }: ClusterProjection, fa
 
 interface DisabledHints {
   readonly reason: string
-  /** No coordinator keeps a hint for any of what is lost. */
+  /** True if no coordinator stores hints for any of the unreachable datacenters. */
   readonly isEverywhere: boolean
 }
 
-/** Undefined when all coordinators keep hints for these datacenters. */
+/** Returns the reason why hints are disabled, or undefined if all coordinators store hints for these datacenters. */
 function findDisabledHints(coordinators: readonly Node[], datacenters: ReadonlySet<string>): DisabledHints | undefined {
   const withoutHandoff = coordinators.filter(
     node => knownValue(getBooleanSetting(node, 'hinted_handoff_enabled')) === false,

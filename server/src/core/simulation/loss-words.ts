@@ -1,4 +1,7 @@
-/** The `because` of an outcome: one sentence, without a final period, that explains the verdict and names the nodes. */
+/**
+ * Builds the `because` text of an outcome: one sentence, without a final period, that explains the verdict and names
+ * the nodes.
+ */
 
 import type { SimulatedCluster } from '../analysis/failure/cluster-view.ts'
 import type { FailureOutcome, OutcomeReason, Verdict } from '../analysis/failure/outcome.ts'
@@ -10,7 +13,7 @@ import { msg } from '../format/say.ts'
 import { formatList } from '../format/words.ts'
 import { findTightestRequirement } from './tightest-requirement.ts'
 
-/** What was lost, where. */
+/** A failure and the cluster in which it occurs. */
 export interface FailureContext {
   readonly cluster: SimulatedCluster
   readonly failure: Failure
@@ -51,7 +54,7 @@ function describeReason(
   }
 }
 
-/** For a client datacenter without a live coordinator. */
+/** Describes the failover options of a client datacenter that has no live coordinator. */
 function describeFailover(
   datacenter: string,
   alternatives: readonly { readonly datacenter: string; readonly verdict: Verdict }[],
@@ -72,7 +75,7 @@ const failoverPhrases: { readonly [V in Verdict]: string } = {
 const maxListedNames = 6
 const formatNames = (names: readonly string[]) => formatList(names, maxListedNames)
 
-// By known tokens
+// Known tokens
 
 interface RequestFailureContext extends FailureContext {
   readonly level: string
@@ -128,7 +131,10 @@ function describeWorstRange({ worst, verdict }: RangeEvaluation, context: Reques
     : `${needs} and every range has ${tightest.alive}, such as ${replicaNames}`
 }
 
-/** Replicas that the coordinators reach, and that do not reach another one of their datacenter. */
+/**
+ * Lists the replicas that the coordinators can reach, but that cannot reach some other such replica in their
+ * datacenter.
+ */
 function listPartitionedReplicas(
   replicas: readonly number[],
   { reaches, forwarderReach }: CoordinatorClass,
@@ -161,7 +167,7 @@ function describeUnavailableReplicas({ down, unreachable, partitioned, coordinat
   return parts.filter(Boolean).join(' and ')
 }
 
-/** `LOCAL_QUORUM needs 2 live replicas in dc1`. */
+/** Returns text such as `LOCAL_QUORUM needs 2 live replicas in dc1`. */
 function describeRequirement(level: string, { needed, datacenter, full }: RequirementCount): string {
   const location = datacenter === null ? '' : ` in ${datacenter}`
   return msg`${level} needs ${needed} live ${full ? 'full ' : ''}[replica|replicas]${location}`
@@ -177,7 +183,7 @@ function describeTruncate(missing: readonly string[]): string {
   return `TRUNCATE needs every node, but ${formatNames(missing)} cannot be reached`
 }
 
-// Whatever the tokens are
+// Bounds that hold for any tokens
 
 function describeBounds(
   reason: Extract<OutcomeReason, { kind: 'bounds' }>,
@@ -207,7 +213,7 @@ function describeTightestBound(
   return `${needs}, but no range has ${best.alive === 0 ? 'any' : `more than ${best.alive}`} ${describeFailure(context)}`
 }
 
-/** `with db1 and gateway gw1 down`. */
+/** Returns text such as `with db1 and gateway gw1 down`. */
 function describeFailure({ cluster: { topology, network }, failure }: FailureContext): string {
   const names = getHostNames(topology, network)
   const sort = (texts: readonly string[]) => [...texts].sort(compareCodeUnits)
@@ -220,7 +226,7 @@ function describeFailure({ cluster: { topology, network }, failure }: FailureCon
   return failedUnits.length === 0 ? 'with all nodes up' : `with ${formatNames(failedUnits)} down`
 }
 
-// By sampled rings
+// Estimates from sampled rings
 
 function describeExpectedShare(
   { ring }: Extract<OutcomeReason, { kind: 'expected' }>,

@@ -1,4 +1,4 @@
-/** The words for what the map of a mesh takes for granted, or knows to be cut off. */
+/** Messages for the assumptions in the network model of a mesh, and for hosts that are known to be unreachable. */
 
 import { msg } from '../format/say.ts'
 import type { NetworkNote } from '../model/mesh/network-notes.ts'

@@ -1,4 +1,4 @@
-/** What kinds of requests are called where a sentence counts them. */
+/** The plural noun for each operation, for use in messages. */
 import type { Operation } from '../analysis/requests/consistency-level.ts'
 
 export const operationNouns: { readonly [O in Operation]: string } = {

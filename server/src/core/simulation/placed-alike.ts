@@ -1,11 +1,12 @@
 /**
- * Keyspaces that are placed alike fare alike: what is told of the first holds for the others. Thirty teams that copied
- * their replication from each other are a handful of answers, until a program asks for each by name.
+ * Groups keyspaces by replication. Keyspaces with the same replication have the same outcomes, so only the first of
+ * each group, its representative, is simulated. Thirty keyspaces with copied replication settings thus need only a few
+ * results, which are expanded when a program needs them by keyspace.
  */
 import type { SimulatedKeyspace } from '../analysis/failure/cluster-view.ts'
 import { getReplicationKey } from '../analysis/ring/cluster-shape.ts'
 
-/** By keyspace, in order: the first that is placed as it is, whose answers are its own, too. */
+/** Maps each keyspace, in order, to the first keyspace with the same replication, whose results it shares. */
 export type KeyspaceRepresentatives = ReadonlyMap<string, string>
 
 export function chooseRepresentatives(keyspaces: readonly SimulatedKeyspace[]): KeyspaceRepresentatives {
@@ -20,7 +21,7 @@ export function chooseRepresentatives(keyspaces: readonly SimulatedKeyspace[]): 
   )
 }
 
-/** Keyspaces that the answers of some of them hold for, in order. */
+/** Lists, in order, the keyspaces that are represented by one of `selected`. */
 export function listRepresentedKeyspaces(
   representatives: KeyspaceRepresentatives,
   selected: ReadonlySet<string>,
@@ -28,7 +29,7 @@ export function listRepresentedKeyspaces(
   return [...representatives].flatMap(([keyspace, representative]) => (selected.has(representative) ? [keyspace] : []))
 }
 
-/** The answers of every keyspace, in order. */
+/** Copies the results of the representatives to every keyspace, in order. */
 export function expandToAllKeyspaces<T extends { readonly keyspace: string }>(
   results: readonly T[],
   representatives: KeyspaceRepresentatives,

@@ -1,6 +1,6 @@
 /**
- * What an operator has to do after an outage, and by when: wait for hints, repair before gc_grace_seconds ends, or
- * replace the nodes once tombstones may have been purged.
+ * Recovery advice after an outage, with deadlines: wait for hints, repair before gc_grace_seconds ends, or replace the
+ * nodes once tombstones may have been purged.
  */
 
 import { type FailureSummary, summarizeFailure } from '../analysis/failure/lost-things.ts'
@@ -38,7 +38,10 @@ interface Outage {
   readonly graceSeconds: number
 }
 
-/** Paragraphs, the most important first. Without `forSeconds`, they cover every possible duration of the outage. */
+/**
+ * Returns paragraphs of advice, the most important first. Without `forSeconds`, they cover every possible duration of
+ * the outage.
+ */
 export function adviseRecovery(
   scenario: Scenario,
   failure: Failure,
@@ -73,7 +76,10 @@ export function adviseRecovery(
   return [...advice, msg`Repair [table|tables] ${withoutGrace} after any outage, because gc_grace_seconds is 0.`]
 }
 
-/** A keyspace whose tables are not in the files is taken to have the default. */
+/**
+ * Returns the shortest gc_grace_seconds above 0. A keyspace whose tables are not in the files is assumed to use the
+ * default.
+ */
 function findGraceSeconds({ keyspaces }: Cluster, { tables = [] }: OutageSettings): number {
   const graces = tables.map(({ gcGraceSeconds }) => gcGraceSeconds).filter(seconds => seconds > 0)
   const hasUnseenTables =
@@ -81,7 +87,10 @@ function findGraceSeconds({ keyspaces }: Cluster, { tables = [] }: OutageSetting
   return Math.min(...graces, hasUnseenTables ? defaultGcGraceSeconds : Number.POSITIVE_INFINITY)
 }
 
-/** Seconds until coordinators drop hints for lack of space. Known only if foretell.yaml declares a write rate. */
+/**
+ * Returns the seconds until coordinators drop hints for lack of space. The limit is known only if foretell.yaml
+ * declares a write rate, and is infinite otherwise.
+ */
 function findHintStorageLimit(cluster: Cluster, failure: Failure, outageSeconds: number): number {
   const forecast = forecastHints(cluster, failure, outageSeconds)
   const seconds = forecast.ok ? forecast.value?.backlog.capReachedSeconds : undefined
@@ -122,7 +131,10 @@ function adviseDuration(outage: Outage, seconds: number): readonly string[] {
   ]
 }
 
-/** With periodic sync a node acknowledges a write before it is on disk, so no coordinator stores a hint for it. */
+/**
+ * Advises a repair after a crash. With periodic sync a node acknowledges a write before it is on disk, so no
+ * coordinator stores a hint for it.
+ */
 function describeCrash(nodes: readonly Node[]): string | false {
   const periodic = nodes.filter(
     node => (knownValue(getStringSetting(node, 'commitlog_sync')) ?? 'periodic') === 'periodic',
@@ -186,7 +198,10 @@ function adviseAfterGrace(outage: Outage): readonly string[] {
   ]
 }
 
-/** Keyspaces for which it is not certain that every range has a replica on a node that is up, whatever the network. */
+/**
+ * Lists the keyspaces for which it is not certain that every range has a replica on a node that is up. The network is
+ * ignored.
+ */
 function findKeyspacesAtRisk({ scenario: { cluster }, failure }: Outage): readonly string[] {
   const { network: _, ...simulated } = projectCluster(cluster).simulated
   const survivor = simulated.topology.nodes.find(
@@ -230,7 +245,10 @@ function describeRebuild({ scenario: { cluster }, down }: Outage): string {
   return `Remove ${formatList(down.names)}, add it again with empty nodes, and ${rebuild}.`
 }
 
-/** StorageService.prepareForReplacement rejects a node that is in its own seed list, because seeds do not bootstrap. */
+/**
+ * Describes how to replace nodes. StorageService.prepareForReplacement rejects a node that is in its own seed list,
+ * because seeds do not bootstrap.
+ */
 function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
   const subject = nodes.length === 1 ? nodes[0]!.name : 'the nodes one at a time'
   const form = nodes[0]!.deployment?.kind

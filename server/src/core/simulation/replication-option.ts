@@ -1,4 +1,4 @@
-/** The replication that a user asks to try (`--replication dc1:3,dc2:2`), and replication as text. */
+/** Parses the replication that a user wants to try (`--replication dc1:3,dc2:2`), and formats a replication as text. */
 
 import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
@@ -33,7 +33,10 @@ export function parseReplication(text: string): Result<RequestedReplication> {
     : ok({ kind: 'networkTopology', rfByDatacenter })
 }
 
-/** `RF east: 3, west: 2`, or `SimpleStrategy, RF 3`. A factor with transient replicas reads `3/1`. */
+/**
+ * Formats a replication as `RF east: 3, west: 2` or `SimpleStrategy, RF 3`. A factor with transient replicas is written
+ * `3/1`.
+ */
 export function formatReplication(replication: RingReplication): string {
   const format = ({ total, transient }: { readonly total: number; readonly transient: number }) =>
     transient > 0 ? `${total}/${transient}` : String(total)

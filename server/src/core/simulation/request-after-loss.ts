@@ -1,6 +1,7 @@
 /**
- * Whether one request is served after a loss, for certain: by the simulator where tokens are known, else by what holds
- * for every assignment of them. Clients whose datacenter is lost go on from their failover.
+ * Determines whether one request certainly succeeds or certainly fails during a failure. It uses the simulator if the
+ * tokens are known, and otherwise bounds that hold for every token assignment. Clients whose datacenter is down move to
+ * their failover datacenters.
  */
 import { isDatacenterDown, isNetworkOnlyFailure } from '../analysis/failure/lost-things.ts'
 import type { Failure } from '../analysis/network/reachability.ts'
@@ -11,7 +12,7 @@ import { explainUnavailability, type OutcomeSummary } from './shortage-words.ts'
 import { outcomeForSure } from './simulated-loss.ts'
 import type { ClientRequest } from './workload-requests.ts'
 
-/** A request on the data of a keyspace, in its cluster. */
+/** A client request, with the replication of its keyspace and its cluster. */
 export interface RequestInCluster {
   readonly projection: ClusterProjection
   readonly replication: RingReplication
@@ -21,7 +22,7 @@ export interface RequestInCluster {
 export type RequestAvailability =
   | { readonly kind: 'served'; readonly from: string }
   | { readonly kind: 'fails'; readonly from: string; readonly reason: string }
-  /** Tokens that are not known decide. */
+  /** The result depends on tokens that are unknown. */
   | { readonly kind: 'unknown' }
 
 export function evaluateAvailability(context: RequestInCluster, failure: Failure): RequestAvailability {

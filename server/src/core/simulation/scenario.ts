@@ -1,8 +1,8 @@
 /**
- * The cluster that `simulate` and `resilience` answer for: the one in the files, with assumptions where they are silent
- * and with any replication that the user asked to try.
+ * Builds the scenario that `simulate` and `resilience` evaluate: the cluster in the files, with assumptions for what
+ * the files do not state and with any replication that the user asked to try.
  *
- * Rules, assertions and restart batches work on the original cluster, so an assumption made here never reaches them.
+ * Rules, assertions and restart batches work on the original cluster, so an assumption made here never affects them.
  */
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
 import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
@@ -25,7 +25,7 @@ export const assumedKeyspaceName = '(assumed)'
 const assumedFactor = 3
 
 export interface ScenarioOptions {
-  /** As `parseReplication` accepts it. It replaces the replication of `keyspace`, or else of every user keyspace. */
+  /** In the syntax of `parseReplication`. It replaces the replication of `keyspace`, or else of every user keyspace. */
   readonly replication?: string | undefined
   readonly keyspace?: string | undefined
 }
@@ -102,7 +102,7 @@ function listNamedDatacenters({ keyspaces }: Cluster, requested: RequestedReplic
   )
 }
 
-/** Keyspaces that get a replication other than the one in the files, by name. All of them get the same one. */
+/** Chooses the keyspaces whose replication is replaced, by name. All of them get the same replication. */
 function chooseReplications(
   original: Cluster,
   cluster: Cluster,
@@ -131,7 +131,10 @@ function chooseReplications(
   return replace(hasSchema ? [] : listAssumedKeyspaceNames(original), replication)
 }
 
-/** Workloads in foretell.yaml name the keyspaces that a missing schema would create. */
+/**
+ * Returns names for assumed keyspaces. The workloads in foretell.yaml name the keyspaces that a missing schema would
+ * create.
+ */
 function listAssumedKeyspaceNames({ config, keyspaces }: Cluster): readonly string[] {
   const names = config.workloads
     .map(({ keyspace }) => keyspace as string)
@@ -201,7 +204,10 @@ function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefine
   return needsUnplacedNodes(keyspace, cluster) ? 'its replicas are on nodes whose datacenter is unknown' : undefined
 }
 
-/** Without the nodes of the placeholder datacenter, the keyspace would look short of replicas that it really has. */
+/**
+ * Returns true if, without the nodes of the placeholder datacenter, the keyspace would seem to lack replicas that it
+ * really has.
+ */
 function needsUnplacedNodes(keyspace: Keyspace, { datacenters }: Cluster): boolean {
   const replication = projectReplication(keyspace)
   if (!replication.ok || replication.value.kind !== 'networkTopology') return false

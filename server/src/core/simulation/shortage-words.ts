@@ -1,11 +1,14 @@
-/** Why a request is not served, in the words of copies: how many must answer, and how many are left. */
+/** Messages that explain why a request is unavailable: how many replicas must respond, and how many are left. */
 import type { ReplicaShortage } from '../analysis/failure/single-loss.ts'
 import type { RequirementCount } from '../analysis/requests/verdict-of-ranges.ts'
 import type { Outcome } from './simulated-loss.ts'
 
 export type OutcomeSummary = Pick<Outcome, 'operation' | 'verdict' | 'required' | 'because'>
 
-/** The requirement that is missed most; undefined when it is not about copies. */
+/**
+ * Finds the requirement with the largest shortfall. Returns undefined if all are met, or if the operation's
+ * requirements do not count replicas.
+ */
 export function findLargestShortfall({
   operation,
   required,
@@ -16,13 +19,15 @@ export function findLargestShortfall({
 }
 
 export interface ShortageContext {
-  /** Copies live, and the way to them is gone. */
+  /** True if the replicas are up but unreachable. */
   readonly isPartitioned: boolean
-  /** A datacenter that the sentence has named already. */
+  /** A datacenter that the sentence has already named. */
   readonly namedDatacenter?: string
 }
 
-/** `2 copies in dc1 must answer, and only 1 is left`. */
+/**
+ * Explains an outcome by its largest shortfall: the number of replicas required in a datacenter, and the number left.
+ */
 export function explainUnavailability(
   outcome: OutcomeSummary,
   { isPartitioned, namedDatacenter }: ShortageContext,
@@ -44,7 +49,7 @@ function formatRemaining(alive: number, singular: string, plural: string): strin
   return `only ${alive} ${alive === 1 ? singular : plural}`
 }
 
-/** `2 copies in dc2 must answer, and only 1 is left`, `no copy is left`. */
+/** Describes a shortage by the number of replicas required and left, or states that none is left. */
 export function describeShortage(
   { needed, remaining, datacenter, joining }: ReplicaShortage,
   isPartitioned = false,

@@ -1,4 +1,7 @@
-/** What a loss does to every keyspace, operation and level, from each client datacenter, and why, in words. */
+/**
+ * Simulates a failure for every keyspace, operation, consistency level and client datacenter, and adds an explanation
+ * to each outcome.
+ */
 
 import { resolveRequest } from '../analysis/failure/asked-request.ts'
 import type { SimulatedCluster, SimulatedKeyspace } from '../analysis/failure/cluster-view.ts'
@@ -14,7 +17,7 @@ import { formatList } from '../format/words.ts'
 import { explainOutcome } from './loss-words.ts'
 
 export interface Outcome extends Omit<FailureOutcome, 'reason' | 'emptyDatacenters' | 'partitionedDatacenters'> {
-  /** One sentence that names nodes. */
+  /** One sentence that explains the verdict and names the nodes. */
   readonly because: string
   readonly assuming: readonly string[]
 }
@@ -38,7 +41,7 @@ export function simulateFailure(
   return runToCompletion(simulateFailureInSlices(cluster, keyspaces, failure, filter))
 }
 
-/** As `simulateLoss`: a slice for each placement and client datacenter. */
+/** Like `simulateFailure`, but yields after each combination of replication and client datacenter. */
 export function* simulateFailureInSlices(
   cluster: SimulatedCluster,
   keyspaces: readonly SimulatedKeyspace[],
@@ -46,7 +49,7 @@ export function* simulateFailureInSlices(
   filter: SimulationFilter,
 ): Task<Simulation> {
   const assuming = cluster.network?.assumptions ?? []
-  // Keyspaces that are placed alike have one reason.
+  // Keyspaces with the same replication share a reason object, so each sentence is built once.
   const explanations = new Map<OutcomeReason, string>()
   const results = yield* computeFailureOutcomes(cluster, keyspaces, failure, filter)
   const outcomes = results.map((result): Outcome => {
@@ -96,7 +99,7 @@ function describeForwardingAssumption(datacenter: string, client: string): strin
   return `${forwarded} Not all nodes there reach each other, and Cassandra may pick a worse one.`
 }
 
-/** One request after a loss, where what is not known does not decide; undefined where it does. */
+/** Returns the outcome of one request during a failure, or undefined if it depends on unknown facts. */
 export function outcomeForSure(
   cluster: SimulatedCluster,
   replication: RingReplication,

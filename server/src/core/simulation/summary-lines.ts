@@ -1,6 +1,6 @@
 /**
- * The first lines of a simulation: which workloads fail and which succeed, failures first. Requests with the same
- * result share a line.
+ * Builds the summary at the top of a simulation: which workloads fail and which succeed, failures first. Requests with
+ * the same result share a line.
  */
 
 import { isLikelyPartial } from '../analysis/failure/outcome.ts'
@@ -41,7 +41,7 @@ interface RequestGroup {
   readonly operations: readonly Operation[]
   readonly levels: readonly string[]
   readonly clients: readonly string[]
-  /** Everything else that the line says. */
+  /** A key for the rest of the line's content. */
   readonly mergeKey: string
   readonly results: readonly WorkloadResult[]
 }
@@ -81,7 +81,10 @@ export function summarizeWorkloads(
   })
 }
 
-/** Successful requests merge even if their replica counts differ; the line then leaves the counts out. */
+/**
+ * Returns the key by which results are merged. Successful requests merge even if their replica counts differ, and the
+ * line then leaves the counts out.
+ */
 function getMergeKey(result: WorkloadResult, context: SummaryContext, isLockedOut: boolean): string {
   const { outcome, login, healthyVerdict } = result
   const common = [
@@ -178,13 +181,13 @@ function describeLogins({ clients, results }: RequestGroup, context: SummaryCont
   )
 }
 
-/** `Keyspace shop`, `Keyspaces carts and shop`. */
+/** Returns text such as `Keyspace shop` or `Keyspaces carts and shop`. */
 export function describeKeyspaces(keyspaces: readonly string[]): string {
   if (keyspaces.includes(assumedKeyspaceName)) return 'Assumed keyspace'
   return `${keyspaces.length === 1 ? 'Keyspace' : 'Keyspaces'} ${formatList(keyspaces, 4)}`
 }
 
-/** Empty in a cluster with one datacenter. */
+/** Names the client datacenters. Returns an empty string in a cluster with one datacenter. */
 function describeClients(prefix: string, clients: readonly string[], { scenario }: SummaryContext): string {
   return scenario.cluster.datacenters.length > 1 ? `${prefix}${formatList(clients, 5)}` : ''
 }
@@ -194,7 +197,7 @@ function describeFailover({ client, outcome }: WorkloadResult): string {
   return `${outcome.verdict === 'survives' ? '' : ', even'} after failover to ${outcome.clientDatacenter}`
 }
 
-/** The end of a sentence about a request that does not succeed, with its period. */
+/** Returns the end of a sentence about a request that does not succeed, including the period. */
 function describeReason({ outcome, hasNoCoordinator, client }: WorkloadResult, context: SummaryContext): string {
   if (hasNoCoordinator)
     return context.scenario.cluster.datacenters.length > 1 ? `. No node is up in ${client}.` : '. No node is up.'
@@ -207,7 +210,7 @@ function describeReason({ outcome, hasNoCoordinator, client }: WorkloadResult, c
   return `, depending on tokens that are unknown.${share ? ` On average, ${share} of the data is unavailable.` : ''}`
 }
 
-/** `2 replicas needed, 3 up`. */
+/** Returns text such as `2 replicas needed, 3 up`. */
 function describeCounts({ required, clientDatacenter }: Outcome, { isPartitioned }: SummaryContext): string {
   const { needed, alive, datacenter, full, batchlog } = findTightestRequirement(required)
   if (needed === 0) return 'a stored hint is enough'

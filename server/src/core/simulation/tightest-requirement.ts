@@ -1,7 +1,7 @@
-/** The requirement that decides a request with several, such as EACH_QUORUM. */
+/** Finds the deciding requirement of a request that has several, such as one at EACH_QUORUM. */
 import type { RequirementCount } from '../analysis/requests/verdict-of-ranges.ts'
 
-/** The one with the fewest replicas to spare; the first of equal ones. */
+/** Returns the requirement with the fewest replicas to spare. The first one wins a tie. */
 export function findTightestRequirement(required: readonly RequirementCount[]): RequirementCount {
   return required.reduce((a, b) => (b.alive - b.needed < a.alive - a.needed ? b : a))
 }

@@ -1,6 +1,6 @@
 /**
- * Single tunnels and gateways without which a request of one datacenter is short: routes are static, and nothing fails
- * over.
+ * Finds the single tunnels and gateways whose failure leaves a request from one datacenter with too few replicas.
+ * Routes are static, so traffic does not fail over to another path.
  */
 
 import type { SimulatedCluster } from '../analysis/failure/cluster-view.ts'
@@ -21,7 +21,7 @@ import { memoize, memoizeByKey } from '../cache/memo.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 import { projectCluster } from './cluster-projection.ts'
 
-/** With more, a hub for every node: then nobody asks which one is missing. */
+/** With more candidates than this, practically every node is a hub, and naming individual ones is not useful. */
 const maxCandidates = 64
 
 interface Candidate {
@@ -42,7 +42,10 @@ function findCandidates(cluster: Cluster): NetworkCandidates | undefined {
     : undefined
 }
 
-/** Gateways, and tunnels between two of them: a tunnel at the end of a way cuts off that node alone. */
+/**
+ * Lists the candidates: gateways, and tunnels between two gateways. A tunnel at the end of a route disconnects only
+ * that one node.
+ */
 const buildCandidates: (simulated: SimulatedCluster) => NetworkCandidates | undefined = memoize(({ network }) => {
   if (!network) return undefined
   const gateway = listGateways(network).map(host => ({
@@ -67,7 +70,8 @@ function collectGatewayTunnels(network: Network): ReadonlySet<number> {
 }
 
 /**
- * Of one kind, each fatal one alone; none where some pair does not talk as it is, or the network is not wholly known.
+ * Finds each tunnel or gateway whose failure alone breaks the request. Empty if the request already fails with
+ * everything up, or if the network is not fully known.
  */
 export function findCriticalNetworkUnits(
   cluster: Cluster,
@@ -109,12 +113,15 @@ export function findCriticalNetworkUnits(
   return critical
 }
 
-/** Who can still ask whom: the same for every keyspace. */
+/** The live coordinators and the nodes that they can reach. Memoized, because they are the same for every keyspace. */
 const getCachedCoordinators = memoize((simulated: SimulatedCluster) =>
   memoizeByKey((failure: Failure, client: string) => getLiveCoordinators(simulated, failure, client)),
 )
 
-/** What is short for the best coordinator, for certain; undefined when it is served, or that cannot be told. */
+/**
+ * Finds the shortage that even the best coordinator certainly has. Returns undefined if the request succeeds or the
+ * outcome is uncertain.
+ */
 function findShortage(
   cluster: Cluster,
   failure: Failure,

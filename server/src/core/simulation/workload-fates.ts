@@ -1,4 +1,7 @@
-/** The result of each workload in a failure: with all nodes up, during the failure, and after any declared failover. */
+/**
+ * Computes the result of each workload in a failure: with all nodes up, during the failure, and after any declared
+ * failover.
+ */
 import type { SimulatedKeyspace } from '../analysis/failure/cluster-view.ts'
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { isDatacenterDown } from '../analysis/failure/lost-things.ts'
@@ -15,9 +18,9 @@ import { simulateScenario } from './simulated-slices.ts'
 import { listLoginRequests, listWorkloadRequests, type WorkloadRequest } from './workloads-in-use.ts'
 
 export interface WorkloadResult extends WorkloadRequest {
-  /** With all nodes up. */
+  /** The verdict with all nodes up. */
   readonly healthyVerdict: Verdict
-  /** During the failure, in the datacenter that the clients end up in. */
+  /** The outcome during the failure, in the datacenter that the clients end up in. */
   readonly outcome: Outcome
   /** No node is up in the datacenter that the clients end up in. */
   readonly hasNoCoordinator: boolean
@@ -32,7 +35,7 @@ export interface SimulatedFailure {
   readonly filter: SimulationFilter
   readonly outcomes: readonly Outcome[]
   readonly representatives: KeyspaceRepresentatives
-  /** The verdicts with all nodes up, by `keyOf`. Covers at least the outcomes that do not survive. */
+  /** The verdicts with all nodes up, by `getOutcomeKey`. Covers at least the outcomes that do not survive. */
   readonly healthyVerdicts: ReadonlyMap<string, Verdict>
 }
 
@@ -48,7 +51,7 @@ const distinct = <T>(list: readonly T[]): readonly T[] => [...new Set(list)]
 /** Successive failures break mostly the same requests, so their verdicts with all nodes up are cached. */
 const getHealthyVerdictCache = memoize((_: Scenario) => new Map<string, Verdict>())
 
-/** The verdicts with all nodes up, for at least those of `outcomes` that do not survive. */
+/** Returns the verdicts with all nodes up, for at least those of `outcomes` that do not survive. */
 export function* computeHealthyVerdicts(
   scenario: Scenario,
   failure: Failure,
@@ -93,7 +96,7 @@ export function* evaluateWorkloads(simulation: SimulatedFailure): Task<readonly 
   })
 }
 
-/** Logins are needed wherever the clients of `workloads` end up. */
+/** Evaluates logins in every datacenter that the clients of `workloads` end up in. */
 export function* evaluateLogins(
   simulation: SimulatedFailure,
   workloads: readonly WorkloadResult[],

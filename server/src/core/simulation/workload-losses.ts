@@ -1,4 +1,7 @@
-/** What a keyspace's workloads lack: as things are, and after the loss of one node, rack or datacenter. */
+/**
+ * Finds the replica shortages of a keyspace's workloads, both with all nodes up and after the failure of a single node,
+ * rack, datacenter, tunnel or gateway.
+ */
 
 import { resolveRequest } from '../analysis/failure/asked-request.ts'
 import {
@@ -22,15 +25,18 @@ import { findCriticalNetworkUnits } from './workload-cuts.ts'
 
 export { isClusterComplete }
 
-/** One level of a workload, as clients of one datacenter see it. */
+/** The shortages of one consistency level of a workload, for clients in one datacenter. */
 export interface UseTolerance {
   readonly workload: Workload
   readonly use: WorkloadUse
-  /** Undefined: clients anywhere; only for levels that count everywhere. */
+  /** Undefined if the clients can be anywhere, which is only used for non-local consistency levels. */
   readonly client: string | undefined
-  /** What is short with nothing lost: the level can never be met. */
+  /** The shortage with all nodes up. If there is one, the consistency level can never be met. */
   readonly healthyShortage: ReplicaShortage | undefined
-  /** Losses of one thing that are fatal, by kind, the smallest first; none when it fails as it is. */
+  /**
+   * The single failures that break the request, by kind, smallest kind first. Empty if it already fails with all nodes
+   * up.
+   */
   readonly failures: readonly {
     readonly kind: SinglePointOfFailure['kind']
     readonly critical: readonly SinglePointOfFailure[]
@@ -38,8 +44,8 @@ export interface UseTolerance {
 }
 
 /**
- * Every use of every workload, from each of its datacenters; failover datacenters are not clients. None where
- * replication is not known.
+ * Evaluates every use of every workload from each of its client datacenters. Failover datacenters do not count as
+ * clients. Empty if the replication is unknown.
  */
 export const evaluateWorkloadUses: (keyspace: Keyspace) => readonly UseTolerance[] = memoize(keyspace => {
   const { cluster } = keyspace
@@ -52,13 +58,16 @@ export const evaluateWorkloadUses: (keyspace: Keyspace) => readonly UseTolerance
   )
 })
 
-/** Undefined: anywhere. A local level of clients that nobody places says nothing. */
+/**
+ * Lists the client datacenters, where undefined means anywhere. A local consistency level cannot be evaluated if the
+ * location of the clients is unknown.
+ */
 function listClients(cluster: Cluster, { clients }: Workload, { level }: WorkloadUse): readonly (string | undefined)[] {
   if (clients.length > 0) return clients.filter(name => !isNonexistentDatacenter(cluster, name))
   return isLocalLevel(level) ? [] : [undefined]
 }
 
-/** One level of a workload, in its cluster. */
+/** One consistency level of a workload, with its cluster and replication. */
 interface UseContext {
   readonly cluster: Cluster
   readonly replication: RingReplication
@@ -66,12 +75,12 @@ interface UseContext {
   readonly use: WorkloadUse
 }
 
-/** A datacenter that has no node, with all nodes known: a name that stands for nothing. */
+/** Returns true if all nodes are known and none of them is in this datacenter. */
 export function isNonexistentDatacenter(cluster: Cluster, datacenter: string): boolean {
   return isClusterComplete(cluster) && !cluster.datacenters.some(({ name }) => name === datacenter)
 }
 
-/** What a use asks of replicas, from a datacenter. */
+/** Lists the replica requirements of a workload use for clients in one datacenter. */
 export function listUseRequirements(
   cluster: Cluster,
   replication: RingReplication,
@@ -108,7 +117,7 @@ export function buildFailureQuery(
   }
 }
 
-/** What a use lacks from a datacenter with nothing lost. */
+/** Finds the shortage of a workload use with all nodes up, for clients in one datacenter. */
 export function findHealthyUseShortage(
   cluster: Cluster,
   replication: RingReplication,
@@ -141,7 +150,10 @@ function evaluateUse(context: UseContext, client: string | undefined): UseTolera
   return { workload, use, client, healthyShortage, failures: localFailure ? [...failures, localFailure] : failures }
 }
 
-/** The clients' own datacenter goes: fatal alone when a failover is declared and every one of them fails, too. */
+/**
+ * Evaluates the failure of the clients' own datacenter. It is reported only if failover datacenters are declared and
+ * the request fails in all of them too.
+ */
 function evaluateLocalFailure(
   context: UseContext,
   client: string,
@@ -177,7 +189,7 @@ function findFailoverShortage(
 ): ReplicaShortage | undefined {
   const { simulated, topology } = projectCluster(cluster)
   if (simulated.joiningDatacenters?.has(failover)) {
-    // Its copies hold nothing yet: clients that move there read nothing.
+    // The replicas of a joining datacenter are still empty, so clients that fail over to it read no data.
     const resolved = resolveRequest(simulated, replication, {
       operation: 'read',
       level: use.level,
@@ -191,7 +203,7 @@ function findFailoverShortage(
     )
     return shortage && { ...shortage, datacenter: failover, joining: true }
   }
-  // What fails there as it is has nothing to do with the loss.
+  // A request that fails there even with all nodes up is not affected by this failure.
   if (findHealthyUseShortage(cluster, replication, use, failover)) return undefined
   const query = buildFailureQuery(
     cluster,

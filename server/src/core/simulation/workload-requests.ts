@@ -1,6 +1,6 @@
 /**
- * What the clients of a keyspace ask, one request at a time: the uses of its workloads from each of their datacenters,
- * and where clients go when theirs is lost. Promises, simulations and restarts judge the same list.
+ * Expands the workloads of a keyspace into individual requests: each use from each client datacenter, with the
+ * datacenters that the clients fail over to. Assertions, simulations and restart batches all evaluate this same list.
  */
 import type { ConsistencyLevel, Operation } from '../analysis/requests/consistency-level.ts'
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
@@ -13,15 +13,15 @@ import { isNonexistentDatacenter } from './workload-losses.ts'
 export interface ClientRequest {
   readonly operation: Operation
   readonly level: ConsistencyLevel
-  /** Of a conditional update. */
+  /** The commit level of a lightweight transaction. */
   readonly commitLevel?: ConsistencyLevel
   readonly client: string
-  /** Datacenters that clients turn to when theirs is lost, without their own. */
+  /** The datacenters that the clients fail over to when their own is down. Never includes their own. */
   readonly failover: readonly string[]
 }
 
 export interface KeyspaceRequest extends ClientRequest {
-  /** foretell.yaml says so; else it is what clients usually ask. */
+  /** True if foretell.yaml declares the request, and false if it is a default. */
   readonly isDeclared: boolean
 }
 
@@ -31,7 +31,7 @@ export const operationByUseKind: { readonly [K in WorkloadOperation]: Operation 
   serial: 'lwt',
 }
 
-/** The level that a conditional update usually commits at. */
+/** Returns the default commit level of a lightweight transaction, or an empty object for other operations. */
 export function getDefaultCommitLevel(
   operation: Operation,
   level: ConsistencyLevel,
@@ -40,7 +40,9 @@ export function getDefaultCommitLevel(
   return { commitLevel: level === 'LOCAL_SERIAL' ? 'LOCAL_QUORUM' : 'QUORUM' }
 }
 
-/** Datacenters that hold copies of a replication; all, where the ring puts them anywhere. */
+/**
+ * Lists the datacenters that have replicas. For SimpleStrategy, which can place them anywhere, lists all datacenters.
+ */
 export function listReplicaDatacenters(cluster: Cluster, replication: RingReplication): readonly string[] {
   return cluster.datacenters
     .map(({ name }) => name as string)
@@ -48,13 +50,16 @@ export function listReplicaDatacenters(cluster: Cluster, replication: RingReplic
 }
 
 /**
- * Where the clients of a workload are and where they go. Clients that nobody declares are taken to be wherever copies
- * are, and to go to any of the others.
+ * The client and failover datacenters of a workload. Clients that foretell.yaml does not declare are assumed to be in
+ * every datacenter with replicas, and to fail over to any of the others.
  */
 export interface ClientLocations {
   readonly clients: readonly string[]
   readonly failover: readonly string[]
-  /** A declared workload that does not say where its clients are: nothing is known for local levels. */
+  /**
+   * True if a declared workload does not state where its clients are, so that local consistency levels cannot be
+   * evaluated.
+   */
   readonly clientsUnknown: boolean
 }
 
@@ -72,7 +77,7 @@ export function resolveClientLocations(
   return { clients: withReplicas, failover: failover.length > 0 ? failover : withReplicas, clientsUnknown: true }
 }
 
-/** Every request of every workload; none where the replication is not known. */
+/** Lists every request of every workload of a keyspace. Empty if the replication is unknown. */
 export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequest[] = memoize(keyspace => {
   const { cluster } = keyspace
   const replication = getRingReplication(keyspace)

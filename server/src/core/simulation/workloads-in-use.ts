@@ -1,6 +1,6 @@
 /**
- * The requests that a summary reports on: the workloads declared in foretell.yaml, LOCAL_QUORUM and QUORUM for
- * keyspaces without one, and logins if authentication is enabled.
+ * Selects the requests that a simulation summary reports on: the workloads declared in foretell.yaml, LOCAL_QUORUM and
+ * QUORUM for keyspaces without one, and logins if authentication is enabled.
  */
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { type ConsistencyLevel, listAllowedLevels, type Operation } from '../analysis/requests/consistency-level.ts'
@@ -30,7 +30,8 @@ export function listWorkloadRequests(cluster: Cluster, filter: SimulationFilter)
 }
 
 /**
- * The declared requests that pass the filter. If there are none, the requests that the filter names, or the defaults.
+ * Lists the declared requests that pass the filter. If there are none, lists the requests that the filter names, or the
+ * defaults.
  */
 function listRequests(keyspace: Keyspace, filter: SimulationFilter): readonly KeyspaceRequest[] {
   const { keyspaces, levels, operations, clientDatacenters } = filter
@@ -79,8 +80,8 @@ function listClientDatacenters(cluster: Cluster): readonly string[] {
 }
 
 /**
- * One login per datacenter that has clients, or that clients fail over to in `failoverTargets`. Logins never fail over
- * by themselves, because a driver does not switch datacenters on an authentication error. The keyspace, level and
+ * Lists one login per datacenter that has clients, or that clients fail over to in `failoverTargets`. Logins never fail
+ * over by themselves, because a driver does not switch datacenters on an authentication error. The keyspace, level and
  * operation filters do not apply, because no request succeeds without a login.
  */
 export function listLoginRequests(

@@ -4,7 +4,7 @@ import type { SourceFile } from './source-file.ts'
 import { createSpan } from './span.ts'
 import type { TextEdit } from './text-edit.ts'
 
-/** Lines that are replaced: `[from, to)` before by `[start, end)` after. */
+/** The lines `[from, to)` of the old text are replaced by the lines `[start, end)` of the new text. */
 export interface LineReplacement {
   readonly from: number
   readonly to: number
@@ -12,10 +12,10 @@ export interface LineReplacement {
   readonly end: number
 }
 
-/** Each line with its line break; the last one may have none. */
+/** Splits a text into lines that keep their line breaks. The last line may have none. */
 export const splitLinesWithBreaks = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 
-/** A deletion and an insertion that are adjacent form one replacement. */
+/** Finds the replacements that turn `before` into `after`. An adjacent deletion and insertion form one replacement. */
 export function findReplacements(before: readonly string[], after: readonly string[]): readonly LineReplacement[] {
   const replacements: LineReplacement[] = []
   let oldLine = 0
@@ -30,7 +30,7 @@ export function findReplacements(before: readonly string[], after: readonly stri
   return replacements
 }
 
-/** The edits of whole lines that make `text` of a file. */
+/** Computes the whole-line edits that turn the file's text into `text`. */
 export function computeLineEdits(file: SourceFile, text: string): readonly TextEdit[] {
   const [before, after] = [splitLinesWithBreaks(file.text), splitLinesWithBreaks(text)]
   const offsets = [0]

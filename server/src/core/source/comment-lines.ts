@@ -1,8 +1,8 @@
-/** Lines that are comments in every format that is read here. */
+/** Detects comment lines, using the comment markers of all the file formats that Foretell reads. */
 import { getLineText, offsetToPosition } from './line-index.ts'
 import type { Span } from './span.ts'
 
-/** Whether a place stands on a line that is a comment from its beginning. */
+/** Checks whether the span starts on a line that is entirely a comment. */
 export function isOnCommentLine({ file, start }: Span): boolean {
   return /^[ \t]*(?:#|--|\/\/|!|;)/.test(getLineText(file, offsetToPosition(file, start).line).slice(0, 2000))
 }

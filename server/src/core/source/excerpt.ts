@@ -22,18 +22,19 @@ interface Excerpt extends RenderedFile {
 const keyPrefix = 'excerpt of '
 
 /**
- * Whether a cache key is that of an excerpt of one of these files. Who reads other texts of them apart may not
- * share their excerpts: these would tell the places of that reading from then on.
+ * Checks whether a cache key belongs to an excerpt of one of these files. A separate workspace with different texts for
+ * the files must not share their excerpts, because the excerpts would then resolve to locations in those texts.
  */
 export function isExcerptKey(key: string, paths: ReadonlySet<string>): boolean {
   return key.startsWith(keyPrefix) && paths.has(key.slice(keyPrefix.length, key.indexOf('\n')))
 }
 
+/** Returns the excerpt between two offsets of a file. */
 export type ExcerptFactory = (start: number, end: number) => RenderedFile
 
 /**
- * Gives excerpts of one reading of a file; several of equal text are told apart by their order. The file may be an
- * excerpt itself: then `owner` tells its parts from equal ones elsewhere.
+ * Creates the excerpt factory for one parse of a file. Excerpts with equal text are distinguished by their order. If
+ * the file is itself an excerpt, `owner` distinguishes its parts from equal parts elsewhere.
  */
 export function createExcerptFactory(file: SourceFile, cache: GenerationalCache, owner = ''): ExcerptFactory {
   const countByText = new Map<string, number>()
@@ -53,5 +54,5 @@ function createUnmappedExcerpt({ path }: SourceFile, text: string): Excerpt {
   return { path, text, isExcerpt: true, segments: [], declaration: createSpan({ path, text }, 0, 0) }
 }
 
-/** All of an excerpt, as one place that stays the same object. */
+/** Returns the span of a whole excerpt, always as the same object. */
 export const getExcerptSpan = memoize((excerpt: SourceFile): Span => createSpan(excerpt, 0, excerpt.text.length))

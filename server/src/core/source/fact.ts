@@ -1,6 +1,6 @@
 /**
- * The three values of knowledge: a fact is known, absent or unknown. Unknown is a value, not an absence: rules stay
- * silent on it.
+ * Facts: values that are known, absent or unknown. Unknown is distinct from absent, and rules report nothing about an
+ * unknown value.
  */
 import { redactMessage } from './hidden-secret.ts'
 import type { Span } from './span.ts'
@@ -8,7 +8,7 @@ import type { Span } from './span.ts'
 export interface Known<T> {
   readonly kind: 'known'
   readonly value: T
-  /** The place it was read from; missing when it is a default of the release. */
+  /** The span that the value was read from. Not set for a default of the Cassandra version. */
   readonly span?: Span
 }
 export interface Absent {
@@ -16,7 +16,7 @@ export interface Absent {
 }
 export interface Unknown {
   readonly kind: 'unknown'
-  /** The missing fact in an operator's words: `no rackdc file for db3`. */
+  /** Tells the user what is missing: `no rackdc file for db3`. */
   readonly reason: string
   readonly span?: Span
 }
@@ -28,13 +28,13 @@ export function known<T>(value: T, span?: Span): Known<T> {
   return span ? { kind: 'known', value, span } : { kind: 'known', value }
 }
 
-/** The reason may quote what stands in a file: a key in a wrong field is hidden. */
+/** Creates an unknown fact. The reason is redacted, because it may quote a key that was pasted into the wrong field. */
 export function unknown(rawReason: string, span?: Span): Unknown {
   const reason = redactMessage(rawReason)
   return span ? { kind: 'unknown', reason, span } : { kind: 'unknown', reason }
 }
 
-/** The value when it is known, else undefined. */
+/** Returns the value if it is known, and undefined otherwise. */
 export function knownValue<T>(fact: Fact<T>): T | undefined {
   return fact.kind === 'known' ? fact.value : undefined
 }

@@ -1,11 +1,14 @@
 /**
- * Lines of files as they may be shown: the values of secrets are replaced by dots of the same length. It errs on the
- * side of hiding: what looks like a key or follows a word such as `password` is not shown, whichever format it stands
- * in.
+ * Redacts secrets in source lines and messages by replacing their characters with dots.
+ *
+ * Redaction errs on the side of hiding: anything that looks like a key or follows a word such as `password` is
+ * redacted, in any file format.
  */
 import { substringBefore } from '../strings/text-ends.ts'
 
-/** Names of secrets, also misspelt ones: a mistyped password is a password. */
+/**
+ * Patterns for the names of secrets, including misspellings: the value of a mistyped `password` is still a password.
+ */
 const secretNameSources = [
   'p{1,4}a{0,4}s{1,6}w(?!ord_?(?:validator|generator|authenticator))',
   'pas{1,4}phr',
@@ -26,21 +29,22 @@ const quotedValuePattern = /'[^']*'?|"[^"]*"?/y
 const valuePattern = /'[^']*'?|"[^"]*"?|[^\s"']+/y
 
 /**
- * A way in which secrets are written: what it begins with, what stands between that and the secret, and the secret.
- * Three small patterns, each tried at one place, are linear where one long one is not.
+ * One syntax for secrets: a prefix, a separator and the secret itself. Three small patterns, each tried at one
+ * position, run in linear time, whereas one long pattern does not.
  */
 interface SecretPattern {
   readonly prefix: RegExp
   readonly separator?: RegExp
   readonly secret: RegExp
-  /** Sure enough to be looked for in sentences, too, where `password: write …` is no password. */
+  /** The pattern is specific enough to apply to messages too, where `password: write …` contains no password. */
   readonly inMessages: boolean
 }
 
 const secretNamePrefix = new RegExp(secretNameSource, 'gi')
 
 const secretPatterns: readonly SecretPattern[] = [
-  // `keystore_password: x`, to the end of the line: a secret may have blanks, quotes and signs of any kind.
+  // `keystore_password: x`, to the end of the line, because a secret may contain spaces, quotes and any other
+  // character.
   {
     prefix: secretNamePrefix,
     separator: /[\w.\]-]{0,80}["']?\s{0,40}[=:]\s{0,40}/y,
@@ -69,7 +73,7 @@ const secretPatterns: readonly SecretPattern[] = [
     secret: valuePattern,
     inMessages: true,
   },
-  // `curl -u me:x`; two numbers are a user and a group.
+  // `curl -u me:x`. Two numbers are a user id and a group id, not credentials.
   {
     prefix: /\s(?:-u|--user)[ =]?["']?/g,
     separator: /(?!\d{1,20}:\d{1,20}\b)[^\s:"']{1,100}:/y,
@@ -77,11 +81,11 @@ const secretPatterns: readonly SecretPattern[] = [
     inMessages: true,
   },
   { prefix: /\bBearer\s/g, separator: /\s{0,20}/y, secret: /[\w.~+/=-]{8,}/y, inMessages: true },
-  // `LOGIN me 'x'` of cqlsh, and the passwords of JMX.
+  // cqlsh's `LOGIN me 'x'`, and JMX passwords.
   { prefix: /\bLOGIN\s/gi, separator: /\s{0,20}["\w]{1,100}\s{1,20}/y, secret: quotedValuePattern, inMessages: true },
   { prefix: /^\s{0,100}LOGIN\s/g, separator: /\s{0,20}["\w]{1,100}\s{1,20}/y, secret: valuePattern, inMessages: false },
   { prefix: /^\s{0,100}(?:monitor|control)Role\s/g, separator: /\s{0,20}/y, secret: valuePattern, inMessages: false },
-  // Tokens that say what they are.
+  // Access tokens with a well-known prefix.
   {
     prefix: /\b(?:gh[opsur]_|github_pat_|glpat-|xox[abprs]-|AKIA|hvs\.|eyJ)/g,
     secret: /[\w.-]{12,}/y,
@@ -92,25 +96,25 @@ const secretPatterns: readonly SecretPattern[] = [
 const publicKeyLinePattern = /^\s*PublicKey\s*=/i
 const keyLikePattern = /[A-Za-z0-9+/]{40,4000}={0,2}/g
 
-/** In a longer line the name of a secret may be far from its value. */
+/** In a longer line, the name of a secret may be far from its value. */
 const maxLineLength = 2000
 
-/** A line whose secrets are hidden, character for character as long as the line. */
+/** Redacts the secrets in a line. The result has the same length as the line. */
 export function redactLine(line: string): string {
   const isLong = line.length > maxLineLength && secretNamePattern.test(line)
   const valueStart = isLong ? line.search(/[=:]/) + 1 : line.length
   return redactKeys(secretPatterns.reduce(redactMatches, line.slice(0, valueStart) + mask(line.slice(valueStart))))
 }
 
-/** With or without its line break. */
+/** Checks whether a line contains a secret. The line may include its line break. */
 export function containsSecret(line: string): boolean {
   const text = line.trimEnd()
   return redactLine(text) !== text
 }
 
 /**
- * A message, a title or a name whose secrets are hidden: what quotes a file may quote a key that was pasted into a
- * wrong field. Sentences about passwords stay as they are.
+ * Redacts the secrets in a message, title or name. Text that quotes a file may contain a key that was pasted into the
+ * wrong field. Sentences about passwords are left unchanged.
  */
 export function redactMessage(text: string): string {
   if (!possibleSecretPattern.test(text)) return text
@@ -118,13 +122,14 @@ export function redactMessage(text: string): string {
   return redacted.replace(keyLikePattern, key => (isMostlyWords(key) ? key : mask(key)))
 }
 
-/** 32 bytes in base64, as `wg` writes them. */
+/** A WireGuard key: 32 bytes in base64, as `wg` prints them. */
 export const wireguardKeyPattern = /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=$/
-/** Without the `=` behind. */
+/** Excludes the trailing `=`. */
 const keyLength = 43
 
 /**
- * A name in which a pasted key is dots and a number below 1,000: that tells two such names apart and gives no key away.
+ * Replaces each key that was pasted into a name with dots and a hash below 1,000. The hash distinguishes two such names
+ * without revealing the key.
  */
 export function redactKeysInName(name: string): string {
   if (!name.includes('=')) return name
@@ -142,16 +147,16 @@ export function redactKeysInName(name: string): string {
 
 function findTrailingKey(text: string): string | undefined {
   const key = text.slice(-keyLength - 1, -1)
-  // The long name of a flag of Java, or of its G1, may stand before a `=` too.
+  // A long JVM flag name, including a G1 flag, can also precede a `=`.
   return wireguardKeyPattern.test(text.slice(-keyLength - 1)) && !/^\+?(?:G1)?(?:[A-Z][a-z]+)+$/.test(key)
     ? key
     : undefined
 }
 
-/** Whether a text was made of such a name: then it has no place in a file. */
+/** Checks whether a text contains a name with a redacted key. Such a text must not be written to a file. */
 export const containsRedactedKey = (text: string): boolean => text.includes('••••')
 
-/** What all patterns of sentences need. */
+/** A quick precheck: every pattern that applies to messages needs one of these. */
 const possibleSecretPattern =
   /(?<![a-z0-9+/])[a-z0-9+/]{40}|\w=\S|@|\s-[pu]|Bearer|LOGIN|gh[opsur]_|github_pat_|glpat-|xox|AKIA|hvs\.|eyJ/i
 
@@ -171,31 +176,34 @@ function redactMatches(text: string, { prefix, separator, secret }: SecretPatter
   return redacted + text.slice(copiedUpTo)
 }
 
-/** Where a match ends that begins right there. */
+/** Returns the end of the match that starts exactly at `offset`, if there is one. */
 function findMatchEnd(pattern: RegExp, text: string, offset: number): number | undefined {
   pattern.lastIndex = offset
   return pattern.test(text) ? pattern.lastIndex : undefined
 }
 
-/** Whether a value under a name is a secret, or holds one: then neither is shown. */
+/** Checks whether a named value is or contains a secret. In both cases the value must not be shown. */
 export function isSecretValue(name: string, value: string): boolean {
   const line = `${name}=${value}`
   return redactLine(line) !== line
 }
 
-/** Paths and long names are mostly words of small letters; keys have few of them by chance. */
+/**
+ * Distinguishes paths and long names from keys. The former consist mostly of lowercase words, while a key contains few,
+ * by chance.
+ */
 function isMostlyWords(text: string): boolean {
-  // Words before a key, or in it by chance, do not make it harmless.
+  // A key must be redacted even if words precede it or occur in it by chance.
   if (findTrailingKey(text.replace('==', '=')) !== undefined) return false
   return text.replace(/[A-Z]?[a-z]{3,}|\//g, '').length < text.length * 0.4
 }
 
-/** Lines that are searched for the key of a value. */
+/** The number of lines to search upward for the YAML key of a value. */
 const maxKeyDistance = 200
 
 /**
- * A line of a file whose secrets are hidden, also those whose name stands on a line above. `lineAt` gives the text of a
- * line, from 0.
+ * Redacts the secrets in a line of a file, including a secret whose name is on an earlier line. `getLine` returns the
+ * text of a zero-based line.
  */
 export function redactLineInContext(getLine: (line: number) => string, line: number): string {
   const text = getLine(line)
@@ -214,7 +222,7 @@ export function redactLineInContext(getLine: (line: number) => string, line: num
   return redactLine(text)
 }
 
-/** A key of YAML whose value stands on the lines below. */
+/** Checks whether the line holds a YAML key whose value is on the following lines. */
 function isBlockKey(line: string): boolean {
   const colon = line.indexOf(':')
   const key = line.slice(0, Math.max(0, colon)).replace(/^[ \t-]+/, '')
@@ -223,8 +231,8 @@ function isBlockKey(line: string): boolean {
 }
 
 /**
- * Of a public key the first letters stay, to tell it from others; not more, for a private key may stand there by
- * mistake.
+ * Redacts base64 keys. A public key keeps its first characters, to distinguish it from others. It keeps no more than
+ * that, because a private key may have been put there by mistake.
  */
 function redactKeys(line: string): string {
   const visibleLength = publicKeyLinePattern.test(line) ? 4 : 0
@@ -233,7 +241,7 @@ function redactKeys(line: string): string {
   )
 }
 
-/** Values that no secret has: switches, class names, rights of JMX. */
+/** Checks for values that are never secrets: booleans, nulls, class names and JMX access levels. */
 function isNonSecretValue(text: string): boolean {
   return /^\s*["']?(?:true|false|null|~|read(?:only|write)|PasswordAuthenticator|org\.apache\.[\w.]+)["']?\s*$/.test(
     text,

@@ -1,6 +1,6 @@
 /**
- * Offset to line and column and back. Lines and columns count from 0 here (UTF-16 units, as LSP does); printers add
- * one.
+ * Converts between offsets and positions. Lines and columns are zero-based and count UTF-16 code units, as in LSP.
+ * Output for users adds one.
  */
 import { LruCache } from '../cache/lru-cache.ts'
 import { trimEndChars } from '../strings/text-ends.ts'
@@ -14,7 +14,7 @@ export interface Position {
 /** Bounded, because an index takes a fifth of the memory of its text and most are used once. */
 const recentIndexes = new LruCache<SourceFile, readonly number[]>(16)
 
-/** Offsets at which lines start; the first is 0. `\r\n`, `\n` and lone `\r` end a line. */
+/** Returns the offsets at which lines start, beginning with 0. `\r\n`, `\n` and a lone `\r` each end a line. */
 export function getLineStarts(file: SourceFile): readonly number[] {
   return recentIndexes.get(file) ?? recentIndexes.set(file, findLineStarts(file))
 }
@@ -30,7 +30,7 @@ function findLineStarts({ text }: SourceFile): readonly number[] {
   return starts
 }
 
-/** The position of an offset; offsets outside the text are clamped. */
+/** Converts an offset to a position. An offset outside the text is clamped. */
 export function offsetToPosition(file: SourceFile, offset: number): Position {
   const starts = getLineStarts(file)
   const clamped = Math.max(0, Math.min(offset, file.text.length))
@@ -44,7 +44,7 @@ export function offsetToPosition(file: SourceFile, offset: number): Position {
   return { line: low, column: clamped - starts[low]! }
 }
 
-/** The offset of a position; positions outside the text are clamped. */
+/** Converts a position to an offset. A position outside the text is clamped. */
 export function positionToOffset(file: SourceFile, position: Position): number {
   const starts = getLineStarts(file)
   if (position.line < 0) return 0
@@ -53,7 +53,7 @@ export function positionToOffset(file: SourceFile, position: Position): number {
   return Math.max(starts[position.line]!, Math.min(starts[position.line]! + position.column, nextLineStart))
 }
 
-/** The text of a line (from 0) without its line break. */
+/** Returns the text of a zero-based line, without its line break. */
 export function getLineText(file: SourceFile, line: number): string {
   const starts = getLineStarts(file)
   const start = starts[line]

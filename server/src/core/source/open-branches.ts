@@ -1,6 +1,8 @@
 /**
- * Conditions that are left in a rendered file: nobody could decide them, so that what stands in their branches may be
- * there or not. In a template itself everything is open, and its rules know that.
+ * Finds the template conditions and loops that remain in a rendered file because they could not be evaluated.
+ *
+ * The text in their branches may or may not be in the deployed file. Templates themselves are not covered: all their
+ * branches are unresolved, and the rules for templates allow for that.
  */
 import { memoize } from '../cache/memo.ts'
 import { isRendered } from './rendered-file.ts'
@@ -8,7 +10,7 @@ import type { SourceFile } from './source-file.ts'
 
 const alwaysFalse = (): boolean => false
 
-/** Whether an offset lies in a branch that is open. */
+/** Returns a predicate that checks whether an offset of the file is inside an unresolved branch. */
 export const isInUnresolvedBranch: (file: SourceFile) => (offset: number) => boolean = memoize(file => {
   if (!isRendered(file) || !file.text.includes('{%')) return alwaysFalse
   const starts: number[] = []
@@ -20,7 +22,7 @@ export const isInUnresolvedBranch: (file: SourceFile) => (offset: number) => boo
     } else if (/^end(?:if|for)$/.test(keyword!) && depth > 0 && --depth === 0) ends.push(index)
   }
   return offset => {
-    // The first that ends behind the offset.
+    // Binary search for the first branch that ends after the offset.
     let [low, high] = [0, starts.length]
     while (low < high) {
       const middle = (low + high) >> 1

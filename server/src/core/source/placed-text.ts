@@ -1,7 +1,8 @@
 /**
- * Texts that are put together from others, in which every piece knows where it is written: values after unquoting and
- * filling in, lines that an entry point changes, statements inside of scripts. What is made of them at the end is a
- * rendered file.
+ * Mapped text: text with a source map, in which each segment records the span it came from.
+ *
+ * It represents values after unquoting and interpolation, lines that a container's entry point rewrites, and statements
+ * inside scripts. The final result becomes a rendered file.
  */
 import type { MappedSegment, RenderedFile } from './rendered-file.ts'
 import type { SourceFile } from './source-file.ts'
@@ -9,13 +10,13 @@ import { createSpan, type Span } from './span.ts'
 
 export interface MappedText {
   readonly text: string
-  /** Without gaps, in order, as those of a rendered file. */
+  /** Contiguous and in order, as in a rendered file. */
   readonly segments: readonly MappedSegment[]
 }
 
 export const emptyMappedText: MappedText = { text: '', segments: [] }
 
-/** A part of a file, character by character; `through` are the places that led there, the first one first. */
+/** Creates mapped text that copies a span character by character. `via` lists the spans that led to it, in order. */
 export function verbatimText(origin: Span, via: readonly Span[] = []): MappedText {
   return createSingleSegment(
     origin.file.text.slice(origin.start, origin.end),
@@ -28,12 +29,17 @@ export function wholeFileText(file: SourceFile): MappedText {
   return verbatimText(createSpan(file, 0, file.text.length))
 }
 
-/** What a place comes to: unquoted, computed, a default. */
+/**
+ * Creates mapped text that is computed from a span, such as an unquoted value, an evaluated expression or a default.
+ */
 export function computedText(text: string, origin: Span, via: readonly Span[] = []): MappedText {
   return createSingleSegment(text, 'made', buildOriginChain(via, origin))
 }
 
-/** What is there without anybody's writing it. `at` names who has it: the line of the image. */
+/**
+ * Creates mapped text for a default that no workspace file contains. `origin` names its provider, such as the line that
+ * selects the image.
+ */
 export function defaultText(text: string, origin: Span): MappedText {
   return createSingleSegment(text, 'shipped', [origin])
 }
@@ -59,7 +65,7 @@ export function concatMapped(parts: readonly MappedText[]): MappedText {
   return { text: nonEmpty.map(part => part.text).join(''), segments }
 }
 
-/** The part between two offsets. */
+/** Returns the mapped text between two offsets. */
 export function sliceMapped(mapped: MappedText, start: number, end = mapped.text.length): MappedText {
   if (start <= 0 && end >= mapped.text.length) return mapped
   const text = mapped.text.slice(start, end)
@@ -79,7 +85,7 @@ export function sliceMapped(mapped: MappedText, start: number, end = mapped.text
   return { text, segments }
 }
 
-/** The piece that holds the character at an offset. */
+/** Returns the index of the segment that contains the character at an offset. */
 function findSegmentIndex(segments: readonly MappedSegment[], offset: number): number {
   let [low, high] = [0, segments.length - 1]
   while (low < high) {
@@ -99,7 +105,10 @@ function sliceOrigins(
   return buildOriginChain(segment.origins.slice(0, -1), createSpan(last.file, last.start + start, last.start + end))
 }
 
-/** The last place of what stands first in a text: where to speak of it as a whole. */
+/**
+ * Returns the span at which to report the text as a whole. It runs from the origin of the first segment to that of the
+ * last, if they are in order in one file. Otherwise it is the origin of the first segment.
+ */
 export function findMappedSpan({ segments }: MappedText): Span | undefined {
   const first = segments[0]?.origins.at(-1)
   const last = segments.at(-1)?.origins.at(-1)
@@ -112,8 +121,9 @@ export function toRenderedFile({ text, segments }: MappedText, path: string, dec
 }
 
 /**
- * For filling variables into one text: tells of each value whether it still has room. One that has none is to be left
- * unknown, as variables that name each other twice double with every line.
+ * Creates a size budget for interpolating variables into one text. The returned function charges a value to the budget
+ * and returns whether it fits. A value that does not fit must be left unknown, because variables that refer to each
+ * other twice double in size with every line.
  */
 export function createExpansionBudget({ text }: MappedText): (value: MappedText) => boolean {
   let remaining = 8000 + 20 * text.length
@@ -124,5 +134,5 @@ export function createExpansionBudget({ text }: MappedText): (value: MappedText)
   }
 }
 
-/** In characters. */
+/** The cost of one origin span, in characters. */
 const costPerOrigin = 50

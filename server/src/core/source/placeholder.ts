@@ -1,7 +1,9 @@
 /**
- * Placeholders of templates. A value that holds one is unknown, never wrong: `{{…}} {%…%} {#…#} <%…%> ${…} $(…) $NAME
- * @@NAME@@ __NAME__`, a whole value `<words>`, and what SOPS encrypted (`ENC[…]`). Each is at most a thousand
- * characters long, so that hostile text costs linear time.
+ * Detects template placeholders. A value that contains one is unknown, never invalid.
+ *
+ * The recognized forms are `{{…}} {%…%} {#…#} <%…%> ${…} $(…) $NAME @@NAME@@ __NAME__`, a whole value `<words>`, and
+ * SOPS-encrypted values (`ENC[…]`). A placeholder is at most a thousand characters long, so that malicious input takes
+ * linear time.
  */
 
 const variablePattern = /\$[A-Za-z_]\w*|@@\w{1,99}@@|(?<![A-Za-z0-9])__[A-Za-z]\w{0,99}?__(?![A-Za-z0-9])/
@@ -11,7 +13,7 @@ const controlKeywordPattern =
   /\{\{-?[ \t]*(?:if|range|with|else|end|template|include|define)\b|^[ \t]*%[ \t]*(?:if|for|end)\b/m
 const templateSuffixPattern = /\.(?:j2|erb|epp|tmpl|tpl|template)$/i
 
-/** Whether a value holds a placeholder, so that what it will be is unknown. Linear in the value. */
+/** Checks whether a value contains a placeholder, which makes its final value unknown. Runs in linear time. */
 export function containsPlaceholder(value: string): boolean {
   if (!/[{<$@_[]/.test(value)) return false
   return (
@@ -28,8 +30,8 @@ export function containsPlaceholder(value: string): boolean {
 }
 
 /**
- * Whether a text is steered by control structures of a template language (conditions, loops, includes). Linear in the
- * text.
+ * Checks whether a text contains control structures of a template language: conditions, loops or includes. Runs in
+ * linear time.
  */
 export function containsControlStructure(text: string): boolean {
   if (!/[{<%]/.test(text)) return false
@@ -38,7 +40,7 @@ export function containsControlStructure(text: string): boolean {
 
 const maxPlaceholderLength = 999
 
-/** Whether some opening mark is closed within the length of a placeholder. */
+/** Checks whether some opening delimiter is closed within the maximum length of a placeholder. */
 function hasDelimiterPair(text: string, opening: string, closing: string): boolean {
   let end = -1
   for (let start = text.indexOf(opening); start >= 0; start = text.indexOf(opening, start + 1)) {
@@ -50,7 +52,7 @@ function hasDelimiterPair(text: string, opening: string, closing: string): boole
   return false
 }
 
-/** `<% … %>` that is no expression (`<%=`). */
+/** Checks for a `<% … %>` tag that is not an expression (`<%=`). */
 function hasStatementTag(text: string): boolean {
   let end = -1
   for (let start = text.indexOf('<%'); start >= 0; start = text.indexOf('<%', start + 2)) {
@@ -62,7 +64,7 @@ function hasStatementTag(text: string): boolean {
   return false
 }
 
-/** As `encloses`, within one line. */
+/** Like `hasDelimiterPair`, but both delimiters must be on one line. */
 function hasInlineDelimiterPair(text: string, opening: string, closing: string): boolean {
   let end = -1
   let lineEnd = -1
@@ -77,12 +79,12 @@ function hasInlineDelimiterPair(text: string, opening: string, closing: string):
   return false
 }
 
-/** Whether a file's name ends like a template's. */
+/** Checks whether a path ends with a template extension, such as `.j2`. */
 export function hasTemplateSuffix(path: string): boolean {
   return templateSuffixPattern.test(path)
 }
 
-/** The path without a template's suffix: `cassandra.yaml.j2` → `cassandra.yaml`. */
+/** Removes a template extension: `cassandra.yaml.j2` → `cassandra.yaml`. */
 export function stripTemplateSuffix(path: string): string {
   return path.replace(templateSuffixPattern, '')
 }

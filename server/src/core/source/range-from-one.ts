@@ -1,8 +1,8 @@
-/** Places as people and the stable JSON count them: lines and columns from 1. */
+/** Converts spans to one-based lines and columns, as shown to users and in the stable JSON output. */
 import { offsetToPosition } from './line-index.ts'
 import type { Span } from './span.ts'
 
-/** Columns in UTF-16 units, the end exclusive. */
+/** Columns count UTF-16 code units, and the end is exclusive. */
 export function toOneBasedRange(span: Span) {
   const start = offsetToPosition(span.file, span.start)
   const end = offsetToPosition(span.file, span.end)

@@ -9,7 +9,7 @@ import type { SourceFile } from './source-file.ts'
 /** A variable, an escape sequence or a format field such as `%s`, without any literal in it. */
 const plainExpressionPattern = /^[\w.,$%{}()\\\s]{1,60}$/
 
-/** Has the path of the source file, and every line and column stays the same. */
+/** Returns the redacted copy. It has the path of the source file, and every line and column stays the same. */
 export const redactAround = memoize((statement: RenderedFile): SourceFile => {
   const { path, text } = statement.declaration.file
   let redacted = ''

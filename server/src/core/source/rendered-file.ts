@@ -1,7 +1,8 @@
 /**
- * Files that exist only where something is deployed: what an entry point, an operator or a template makes of a
- * declaration. Each piece of such a text knows where it is written, so that it is parsed and judged like any file, and
- * what is found in it is shown where an operator edits.
+ * Rendered files: configuration files that an entry point, an operator or a template generates from a deployment.
+ *
+ * They are not in the workspace, but they are parsed and checked like any other file. Each segment records its origin,
+ * so that findings are shown in the file that the user edits.
  */
 
 import { memoize } from '../cache/memo.ts'
@@ -10,22 +11,26 @@ import { createSpan, getSpanText, type Span } from './span.ts'
 import type { TextEdit } from './text-edit.ts'
 
 export interface MappedSegment {
-  /** In the rendered text; the next piece begins where this one ends. */
+  /** The end offset in the rendered text. The next segment starts there. */
   readonly end: number
-  /** Where it comes from, the last place being where an operator edits: template, then variable. */
+  /**
+   * The chain of spans that the segment comes from, such as a template and then a variable. The last span is the one
+   * that the user edits.
+   */
   readonly origins: readonly [Span, ...Span[]]
   /**
-   * `verbatim`: each character stands for the one at the same distance in the last place. `made`: the whole piece
-   * stands for the whole place. `shipped`: nobody here wrote it; the image or the operator has it, and the place
-   * names that.
+   * How the segment maps to its last origin.
+   * - `verbatim`: character by character.
+   * - `made`: the segment is computed, and maps as a whole to the whole span.
+   * - `shipped`: the segment is a default of the image or operator that the span names. No workspace file contains it.
    */
   readonly kind: 'verbatim' | 'made' | 'shipped'
 }
 
 export interface RenderedFile extends SourceFile {
-  /** Without gaps, in order. */
+  /** Contiguous and in order. */
   readonly segments: readonly MappedSegment[]
-  /** What it is made for: the service, the resource, the host. */
+  /** The service, resource or host that the file is rendered for. */
   readonly declaration: Span
   /** Set for a CQL statement that was extracted from a file that is not a script. */
   readonly embedding?: Embedding
@@ -42,15 +47,20 @@ export function getEmbedding(file: SourceFile): Embedding | undefined {
   return isRendered(file) ? file.embedding : undefined
 }
 
-/** A rendered text while it is put together. */
+/** Builds a rendered file segment by segment. */
 export interface RenderedFileBuilder {
-  /** A part of a file, character by character. */
+  /** Appends a span character by character. `via` lists the spans that led to it. */
   appendVerbatim(origin: Span, via?: readonly Span[]): void
-  /** What a place comes to: unquoted, computed, a default. */
+  /** Appends text that is computed from a span, such as an unquoted value, an evaluated expression or a default. */
   appendComputed(text: string, origin: Span, via?: readonly Span[]): void
-  /** What is there without anybody's writing it. `at` names who has it: the line of the image. */
+  /**
+   * Appends a default that no workspace file contains. `origin` names its provider, such as the line that selects the
+   * image.
+   */
   appendDefault(text: string, origin: Span): void
-  /** `path` is what faces never show; it is unique, and its last part says what kind of file it is. */
+  /**
+   * Returns the file. `path` is never shown to users. It must be unique, and its base name determines the kind of file.
+   */
   build(path: string, declaration: Span): RenderedFile
 }
 
@@ -85,7 +95,7 @@ function buildOriginChain(via: readonly Span[], last: Span): MappedSegment['orig
   return first ? [first, ...rest, last] : [last]
 }
 
-/** Whether two say the same and come from the same places: then the older one may stay. */
+/** Checks whether two rendered files have the same text and origins, in which case the older one can be reused. */
 export function isSameRenderedFile(a: RenderedFile, b: RenderedFile): boolean {
   if (a.text !== b.text || a.path !== b.path || a.segments.length !== b.segments.length) return false
   const isSameSpan = (left: Span, right: Span) =>
@@ -100,7 +110,7 @@ export function isSameRenderedFile(a: RenderedFile, b: RenderedFile): boolean {
   )
 }
 
-/** The piece that holds an offset; at the end of the text the last one. */
+/** Finds the segment that contains an offset, and its start. At the end of the text, this is the last segment. */
 function findSegment(
   { segments }: RenderedFile,
   offset: number,
@@ -115,12 +125,18 @@ function findSegment(
   return { start: segments[low - 1]?.end ?? 0, ...(segment ? { segment } : {}) }
 }
 
-/** Where a place is written: itself, or for one of a rendered file the last place of its chain. */
+/**
+ * Resolves a span to the workspace file that it comes from. A span in a rendered file resolves to the last span of its
+ * origin chain, and any other span to itself.
+ */
 export function resolveOrigin(span: Span): Span {
   return getOriginChain(span).at(-1)!
 }
 
-/** The places that a place comes from, the last being where an operator edits. One for a file of the workspace. */
+/**
+ * Returns the spans that a span comes from. The last is the one that the user edits. For a span in a workspace file,
+ * the chain is just that span.
+ */
 export function getOriginChain(span: Span): readonly [Span, ...Span[]] {
   const { file } = span
   if (!isRendered(file)) return [span]
@@ -134,7 +150,10 @@ export function getOriginChain(span: Span): readonly [Span, ...Span[]] {
   return chain as unknown as readonly [Span, ...Span[]]
 }
 
-/** A value is written where its text is, and not where a template has the quotes around it. */
+/**
+ * Drops the quotes that a template puts around a value, so that the span resolves to the value's origin instead of the
+ * template.
+ */
 function excludeTemplateQuotes(span: Span, file: RenderedFile): Span {
   const { start, end } = span
   const quote = file.text[start]
@@ -142,14 +161,14 @@ function excludeTemplateQuotes(span: Span, file: RenderedFile): Span {
   return findSegment(file, start).segment?.end === start + 1 ? createSpan(file, start + 1, end - 1) : span
 }
 
-/** The part of a verbatim piece's place that a span covers. */
+/** Returns the part of a verbatim segment's origin that a span covers. */
 function narrowOrigin(origin: Span, span: Span, segment: { readonly start: number; readonly end: number }): Span {
   const start = origin.start + Math.max(0, span.start - segment.start)
   const end = origin.start + Math.min(span.end, segment.end) - segment.start
   return createSpan(origin.file, Math.min(start, origin.end), Math.max(start, end))
 }
 
-/** Whether nobody here wrote what stands at a place. */
+/** Checks whether the text at a span is a default of an image or operator, which no workspace file contains. */
 export function isDeploymentDefault(span: Span): boolean {
   if (!isRendered(span.file)) return false
   const { segment } = findSegment(span.file, span.start)
@@ -157,7 +176,10 @@ export function isDeploymentDefault(span: Span): boolean {
   return isDeploymentDefault(segment.origins.at(-1)!)
 }
 
-/** An edit where it is written; undefined where the text is not copied from there. */
+/**
+ * Maps an edit of a rendered file to the workspace file that it comes from. Returns undefined if the edited text is not
+ * a verbatim copy.
+ */
 export function mapEditToSource(edit: TextEdit): TextEdit | undefined {
   const { file } = edit.span
   if (!isRendered(file)) return edit
@@ -170,7 +192,7 @@ export function mapEditToSource(edit: TextEdit): TextEdit | undefined {
   return mapped && mapEditToSource(mapped)
 }
 
-/** Something inside of a line. */
+/** Maps an edit within one line. */
 function mapInlineEdit({ span, newText }: TextEdit, file: RenderedFile): TextEdit | undefined {
   const { segment, start } = findSegment(file, span.start)
   if (segment?.kind !== 'verbatim' || span.end > segment.end) return undefined
@@ -178,8 +200,8 @@ function mapInlineEdit({ span, newText }: TextEdit, file: RenderedFile): TextEdi
 }
 
 /**
- * Lines that are put in or taken out whole. They may stand deeper where they are written, and nothing else may stand on
- * their lines there.
+ * Maps the insertion or deletion of whole lines. The source lines may be indented further, but must contain nothing
+ * else.
  */
 function mapLineEdit({ span, newText }: TextEdit, file: RenderedFile): TextEdit | undefined {
   const lineStart = file.text.lastIndexOf('\n', span.start - 1) + 1
@@ -199,7 +221,10 @@ function mapLineEdit({ span, newText }: TextEdit, file: RenderedFile): TextEdit 
   return { span: createSpan(first.file, start, end < 0 ? first.file.text.length : end + 1), newText }
 }
 
-/** The place of a line that is copied whole from a line of its own, and how much deeper it stands there. */
+/**
+ * Finds the origin of a rendered line that is a verbatim copy of a whole source line, and the additional indentation of
+ * that source line.
+ */
 function findSourceLine(file: RenderedFile, lineStart: number): (Span & { readonly indent: number }) | undefined {
   const newline = file.text.indexOf('\n', lineStart)
   const lineEnd = newline < 0 ? file.text.length : newline
@@ -218,7 +243,10 @@ function findSourceLine(file: RenderedFile, lineStart: number): (Span & { readon
   return isAlone && indent >= 0 ? { ...origin, indent } : undefined
 }
 
-/** Where in a rendered file a place of a file of the workspace comes to stand: the other way round. */
+/**
+ * Maps an offset in a workspace file to the corresponding offsets in a rendered file. This is the inverse of
+ * `resolveOrigin`.
+ */
 export function findRenderedOffsets(rendered: RenderedFile, file: SourceFile, offset: number): readonly number[] {
   return listSegmentOrigins(rendered).flatMap(({ start, origin, isVerbatim }) => {
     const originOffset = translateOffset(origin.file, file, offset)
@@ -227,7 +255,10 @@ export function findRenderedOffsets(rendered: RenderedFile, file: SourceFile, of
   })
 }
 
-/** Where pieces of a rendered file begin that are made from a place of a file, by whatever way. */
+/**
+ * Finds the offsets in a rendered file at which text that is derived from a span starts. The span may be anywhere in a
+ * segment's origin chain.
+ */
 export function findDerivedOffsets(rendered: RenderedFile, { file, start, end }: Span): readonly number[] {
   return rendered.segments.flatMap(({ origins, kind, end: segmentEnd }, index) => {
     let segmentStart = rendered.segments[index - 1]?.end ?? 0
@@ -240,7 +271,7 @@ export function findDerivedOffsets(rendered: RenderedFile, { file, start, end }:
   })
 }
 
-/** An offset of a file of the workspace in that file or in an excerpt of it. */
+/** Translates an offset in a workspace file to `target`, which must be that file or an excerpt of it. */
 function translateOffset(target: SourceFile, file: SourceFile, offset: number): number | undefined {
   if (target === file) return offset
   if (!isExcerpt(target) || !isRendered(target)) return undefined
@@ -248,13 +279,17 @@ function translateOffset(target: SourceFile, file: SourceFile, offset: number): 
   return parentOffset === undefined ? undefined : parentOffset - target.declaration.start
 }
 
-/** By its path: what is made stays the same object while an edit only moves what it is made from. */
+/**
+ * Checks whether a file is rendered from a workspace file. Paths are compared, because a rendered file keeps its
+ * identity when an edit only moves its origins.
+ */
 export function isRenderedFrom(file: SourceFile, { path }: SourceFile): boolean {
   return listOriginFiles(file).some(source => source.path === path)
 }
 
 /**
- * The files of the workspace that a file is made from: itself, when nothing renders it. Their texts may be older ones.
+ * Lists the workspace files that a file is rendered from, or the file itself if it is not rendered. Their texts may be
+ * outdated.
  */
 export const listOriginFiles: (file: SourceFile) => readonly SourceFile[] = memoize(file => {
   if (!isRendered(file)) return [file]

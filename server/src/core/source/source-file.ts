@@ -1,38 +1,39 @@
 /**
- * A file's identity and text. An edit makes a new object; what was remembered of the old one (by identity) is garbage.
+ * Source files and operations on their paths. An edit creates a new file object, so results that are memoized on the
+ * old object can be garbage collected.
  */
 
 export interface SourceFile {
-  /** Path relative to the workspace root, with `/`; unique in a workspace. */
+  /** The path relative to the workspace root, with `/` as the separator. It is unique in a workspace. */
   readonly path: string
   readonly text: string
-  /** Why a host has no text of it, in words that follow a colon; then the text is empty. */
+  /** The reason why the host could not read the file, worded to follow a colon. If it is set, the text is empty. */
   readonly readError?: string
-  /** Where the first bytes stood that are no UTF-8: the text has U+FFFD there. */
+  /** The offset of the first bytes that are not valid UTF-8. The text has U+FFFD there. */
   readonly invalidUtf8Offset?: number
 }
 
-/** Why a file is `unread` that is not there. */
+/** The `readError` of a file that does not exist. */
 export const fileNotFoundError = 'no such file or folder'
 
-/** The last segment of a path. */
+/** Returns the last segment of a path. */
 export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
 }
 
-/** The folder of a path without the final slash; empty for a file at the root. */
+/** Returns the folder of a path without a trailing slash, or an empty string for a file at the root. */
 export function dirName(path: string): string {
   const slash = path.lastIndexOf('/')
   return slash < 0 ? '' : path.slice(0, slash)
 }
 
-/** Whether `path` lies in `folder` or below it; the empty folder holds everything. */
+/** Checks whether `path` is `folder` or is below it. The empty folder contains every path. */
 export function isInFolder(path: string, folder: string): boolean {
   return folder === '' || path === folder || path.startsWith(`${folder}/`)
 }
 
 /**
- * A path below a folder, without `.` and `..` where they can be resolved; one that begins with `/` stands for itself.
+ * Joins a folder and a path, resolving `.` and `..` where possible. The folder is ignored if the path starts with `/`.
  */
 export function joinPath(folder: string, path: string): string {
   const fullPath = folder === '' || path.startsWith('/') ? path : `${folder}/${path}`
@@ -45,7 +46,7 @@ export function joinPath(folder: string, path: string): string {
   return (fullPath.startsWith('/') ? '/' : '') + parts.join('/')
 }
 
-/** The longest folder that holds all paths; empty at the root. */
+/** Returns the deepest folder that contains all the paths, or an empty string for the root. */
 export function getCommonFolder(paths: readonly string[]): string {
   let commonParts = dirName(paths[0] ?? '').split('/')
   for (const path of paths) {

@@ -1,14 +1,14 @@
-/** Where something stands: which file, from which offset to which. Every value of the model carries one. */
+/** Spans: a file with a start and an end offset. Every value in the model has one. */
 import type { SourceFile } from './source-file.ts'
 
-/** Offsets in UTF-16 units; `end` is exclusive. */
+/** Offsets count UTF-16 code units, and `end` is exclusive. */
 export interface Span {
   readonly file: SourceFile
   readonly start: number
   readonly end: number
 }
 
-/** A value and the place it was read from. */
+/** A value with the span that it was read from. */
 export interface Located<T> {
   readonly value: T
   readonly span: Span
@@ -26,7 +26,7 @@ export function getSpanText(span: Span): string {
   return span.file.text.slice(span.start, span.end)
 }
 
-/** Up to its last word: blank lines between two things belong to neither. */
+/** Removes trailing whitespace from a span, so that the blank lines between two entries belong to neither. */
 export function trimSpanEnd({ file, start, end }: Span): Span {
   return createSpan(file, start, start + file.text.slice(start, end).trimEnd().length)
 }

@@ -1,4 +1,4 @@
-/** Replacements in files, and applying them. */
+/** Text edits, each of which replaces a span of a file, and the function that applies them. */
 import type { SourceFile } from './source-file.ts'
 import type { Span } from './span.ts'
 
@@ -7,7 +7,10 @@ export interface TextEdit {
   readonly newText: string
 }
 
-/** The text of `file` after all of its edits; of two overlapping edits the one that starts first counts. */
+/**
+ * Returns the text of `file` after applying the edits that belong to it. If two edits overlap, only the one that starts
+ * first is applied.
+ */
 export function applyEdits(file: SourceFile, edits: readonly TextEdit[]): string {
   const fileEdits = edits
     .filter(edit => edit.span.file.path === file.path)

@@ -12,7 +12,7 @@ export interface MappedPiece<V> {
 /** Maps the pieces of the file at `path`. */
 export type PieceMapper<V> = (path: string, pieces: readonly string[]) => readonly MappedPiece<V>[]
 
-/** More than the files of one host. */
+/** Exceeds the number of files that one host has. */
 const maxFileNames = 16
 
 /** Memoizes `compute` for pieces that total at most `maxCharacters`. */
@@ -33,13 +33,13 @@ export function createPieceMapper<V>(maxCharacters: number, compute: (piece: str
 const [lineFeed, hashSign] = [10, 35]
 
 /**
- * Together they are the text. Each begins at the start of a line: with a letter where something is set, with a comment
- * sign or a blank line behind that.
+ * Splits a text into pieces whose concatenation is the text. Each piece starts at the start of a line: a setting starts
+ * with a letter, and the piece after it with `#` or a blank line.
  */
 export function splitIntoPieces(text: string): readonly string[] {
   const pieces: string[] = []
   let start = 0
-  /** Where the last line ends that belongs to the setting. */
+  /** The end of the last line that belongs to the current setting. */
   let settingEnd = 0
   for (let lineStart = 0; lineStart < text.length; ) {
     const nextLineStart = text.indexOf('\n', lineStart) + 1 || text.length

@@ -1,9 +1,9 @@
-/** Numbers in texts as Java's own classes read them: what they take, programs written in Java take. */
+/** Number parsers that accept the same text as Java's standard library, and therefore as programs written in Java. */
 import { trimLikeJava } from './text-ends.ts'
 
 /**
- * `Double.valueOf`: decimal or hexadecimal with an optional type letter, surrounding blanks dropped. Undefined when
- * Java refuses it.
+ * Parses like `Double.valueOf`: decimal or hexadecimal, with an optional type suffix and surrounding whitespace.
+ * Returns undefined if Java rejects the text.
  */
 export function parseJavaDouble(text: string): number | undefined {
   const trimmed = trimLikeJava(text)
@@ -22,8 +22,8 @@ export function parseJavaDouble(text: string): number | undefined {
 }
 
 /**
- * `Integer.parseInt` (32 bits) or `Long.parseLong` (64 bits): one sign and digits. Undefined when Java refuses it; a
- * long is rounded as numbers are.
+ * Parses like `Integer.parseInt` (32 bits) or `Long.parseLong` (64 bits): an optional sign, then digits. Returns
+ * undefined if Java rejects the text. A long is rounded to the nearest JavaScript number.
  */
 export function parseJavaInteger(text: string, bits: 32 | 64): number | undefined {
   if (!/^[+-]?\d+$/.test(text)) return undefined

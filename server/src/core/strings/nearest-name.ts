@@ -1,8 +1,8 @@
-/** Which known name a misspelt one is meant to be. */
+/** Spelling suggestions: finds the valid name that is closest to a misspelled one. */
 
 /**
- * The known name nearest to `name`, if it is near enough to be meant: at most a third of the letters changed, added,
- * dropped or swapped.
+ * Finds the candidate that is closest to `name`, ignoring case. A candidate qualifies if at most a third of the
+ * characters (one, in a short name) are substituted, inserted, deleted or transposed.
  */
 export function findClosestName(name: string, candidates: Iterable<string>): string | undefined {
   let best: string | undefined
@@ -21,8 +21,9 @@ export function findClosestName(name: string, candidates: Iterable<string>): str
 }
 
 /**
- * Optimal string alignment distance: changes, additions, drops and swaps of neighbours. It is counted up to `enough`,
- * which most pairs of names reach within their first letters.
+ * Computes the optimal string alignment distance, which counts substitutions, insertions, deletions and transpositions
+ * of adjacent characters. The result is capped at `limit`, which most pairs of names reach within their first few
+ * characters.
  */
 export function computeEditDistance(a: string, b: string, limit = Math.max(a.length, b.length)): number {
   if (Math.abs(a.length - b.length) >= limit) return limit

@@ -3,34 +3,34 @@
  * costs its square.
  */
 
-/** The longest ending of characters that fit. */
+/** Returns the longest suffix whose characters all satisfy the predicate. */
 export function takeSuffixWhile(text: string, predicate: (character: string) => boolean): string {
   let start = text.length
   while (start > 0 && predicate(text[start - 1]!)) start--
   return text.slice(start)
 }
 
-/** Without any of these signs at the end. */
+/** Removes any of the given characters from the end of the text. */
 export function trimEndChars(text: string, chars: string): string {
   let end = text.length
   while (end > 0 && chars.includes(text[end - 1]!)) end--
   return text.slice(0, end)
 }
 
-/** Without any of these signs at either end. */
+/** Removes any of the given characters from both ends of the text. */
 export function trimChars(text: string, chars: string): string {
   let start = 0
   while (start < text.length && chars.includes(text[start]!)) start++
   return trimEndChars(text.slice(start), chars)
 }
 
-/** What stands before the first such sign; the whole text where there is none. */
+/** Returns the text before the first separator, or the whole text if there is no separator. */
 export function substringBefore(text: string, separator: string): string {
   const index = text.indexOf(separator)
   return index < 0 ? text : text.slice(0, index)
 }
 
-/** java.lang.String.trim: everything up to the blank goes from both ends. */
+/** Trims like `java.lang.String.trim`: removes all characters up to U+0020 (space) from both ends. */
 export function trimLikeJava(text: string): string {
   let start = 0
   let end = text.length

@@ -1,4 +1,4 @@
-/** The order of texts by their UTF-16 units: the same on every machine, whatever its language. */
+/** String comparison by UTF-16 code units, which gives the same order on every machine regardless of locale. */
 
 export function compareStrings(a: string, b: string): number {
   if (a === b) return 0

@@ -1,15 +1,15 @@
 /**
- * Words with wildcards, matched in time that grows with pattern times word. What people write never becomes a regular
- * expression: twelve stars against a long name would take minutes.
+ * Wildcard matching in O(pattern × text) time. Patterns from users are never converted to regular expressions, where
+ * twelve `*` against a long name would take minutes.
  */
 
-/** Whether `*` (any characters) and everything else (itself) match the whole word. */
+/** Checks whether the pattern matches the whole text. `*` matches any characters, and everything else is literal. */
 export function matchesStarPattern(pattern: string, text: string): boolean {
   return matchesWildcards(pattern, text, (index, character) => (pattern[index] === character ? 1 : 0))
 }
 
 /**
- * As `matchesStars`; `signsFor` answers for every place of the pattern but `*` how many of its signs match a character,
+ * As `matchesStarPattern`; `matchElement` answers for every place of the pattern but `*` how many of its signs match a character,
  * 0 when they do not.
  *
  * A star is tried with the fewest characters first; when what follows fails, only the last star takes one more: an

@@ -1,17 +1,19 @@
 /**
- * Files that may declare nodes, or say what such a declaration leaves open, whatever they are called: compose files,
- * manifests, inventories, variables, templates. Most files of such names have nothing to do with Cassandra or
- * WireGuard; a first look at the text drops them.
+ * Cheap tests for files that may declare nodes or supply values for such declarations, whatever their names are:
+ * Compose files, manifests, inventories, variable files and templates.
+ *
+ * Most files with a matching path have nothing to do with Cassandra or WireGuard, and a quick search of their text
+ * excludes them.
  */
 import { baseName } from '../source/source-file.ts'
 import { isOtherServerConfig } from './jvm/recognition.ts'
 
 const candidateNamePattern = /\.(?:ya?ml|ini|env|j2|erb|tmpl|tpl|template)$|^(?:\.env(?:\.[\w-]+)?|hosts|inventory)$/i
-/** Folders of Ansible whose files need no ending, and often not a word that tells what they are for. */
+/** Ansible directories whose files need no extension and often contain no keyword that identifies them. */
 const ansibleDirectoryPattern =
   /(?:^|\/)(?:group_vars|host_vars|inventor(?:y|ies)|vars|roles\/[^/]+\/(?:tasks|defaults|vars|meta))\//
 
-/** By its path alone: whether the text is worth a look. */
+/** Returns whether a file's text is worth searching, based on its path alone. */
 export function mayDeclareNodes(path: string): boolean {
   return (
     candidateNamePattern.test(baseName(path)) ||
@@ -19,17 +21,17 @@ export function mayDeclareNodes(path: string): boolean {
   )
 }
 
-/** Bytes that a declaration of nodes has at least one of. */
+/** A file that declares nodes contains at least one of these keywords. */
 const keywordPattern = /cassandra|scylla|wireguard|\[interface\]|ansible_|\bcreate[ \t]+keyspace\b/i
 const hostsKeyPattern = /^[ \t-]*hosts[ \t]*:/im
-/** Objects of Kubernetes that pods are made with, whatever they speak of. */
+/** Kubernetes objects that pods are built from, even if they contain none of the keywords. */
 const podResourcePattern = /^kind[ \t]*:[ \t]*["']?(?:ConfigMap|Service|StatefulSet|List)\b/m
-/** Small files that say what others leave open. */
+/** The names of small files that supply values to other files. */
 const variableFilePattern =
   /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization\.ya?ml)$/i
 const maxSupportFileLength = 1_000_000
 
-/** After a look at the text: whether it can have to do with a cluster or a mesh. */
+/** Returns whether a file may concern a cluster or a mesh, based on its path and text. */
 export function mayConcernNodes(path: string, text: string): boolean {
   const name = baseName(path)
   const hasKnownPath =

@@ -1,12 +1,14 @@
 /**
- * Files that hold something else than they will when they are used: encrypted as a whole, or a pointer to a text that
- * is kept elsewhere. Their node or host exists; what they say is unknown.
+ * Detects files whose real content is unavailable, because they are encrypted as a whole or are pointers to content
+ * stored elsewhere.
+ *
+ * The node or host of such a file exists, but its configuration is unknown.
  */
 import { baseName, dirName } from '../source/source-file.ts'
 
 export type Encryption = 'ansible-vault' | 'git-crypt' | 'git-lfs' | 'git-annex' | 'sops' | 'pgp' | 'age' | 'openssl'
 
-/** What each kind begins with. */
+/** The signature at the start of each kind of file. */
 const signatures: readonly (readonly [Encryption, RegExp])[] = [
   ['ansible-vault', /^\$ANSIBLE_VAULT;/],
   ['git-crypt', /^\0GITCRYPT\0/],
@@ -18,7 +20,9 @@ const signatures: readonly (readonly [Encryption, RegExp])[] = [
   ['openssl', /^(?:Salted__|U2FsdGVkX1)/],
 ]
 
-/** How a text is kept from being read; undefined for one that can be. Looks at its beginning only. */
+/**
+ * Returns the encryption or pointer format of a text, or undefined for plain text. Examines only the start of the text.
+ */
 export function detectEncryption(text: string): Encryption | undefined {
   if (!/^[\s\ufeff]*[$\0v/{\-aSU]/.test(text.slice(0, 100))) return undefined
   const prefix = text.slice(0, 200).replace(/^[\s\ufeff]+/, '')
@@ -26,8 +30,8 @@ export function detectEncryption(text: string): Encryption | undefined {
 }
 
 /**
- * Whether a file that cannot be read is surely what its name says. `cassandra.yml` among the variables of Ansible and
- * a `.conf` of any program are not.
+ * Returns whether the name of an unreadable file identifies its kind with certainty. That is not the case for
+ * `cassandra.yml` among Ansible variables, or for a `.conf` file that could belong to any program.
  */
 export function hasUnambiguousName(path: string): boolean {
   const name = baseName(path)

@@ -1,4 +1,7 @@
-/** Which parser a file gets: by its name, then by what it holds. The only place that knows names of files. */
+/**
+ * Selects the parser for a file, first by its name and then by its content. This is the only module that maps file
+ * names to file kinds.
+ */
 
 import { stripTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
@@ -25,7 +28,10 @@ export { candidatePrefixLength, mentionsSchema }
 
 export type FileKind = ParsedFile['kind']
 
-/** What a name alone promises; `undefined` when no reader wants such a file. Hosts read only files that are wanted. */
+/**
+ * Returns the kind that a file's name suggests, or undefined if no parser handles that name. Hosts read only files that
+ * are needed.
+ */
 export function detectFileKindByName(path: string): FileKind | undefined {
   const name = baseName(stripTemplateSuffix(path)).toLowerCase()
   if (name === 'foretell.yaml' || name === 'foretell.yml') return 'foretell-yaml'
@@ -41,18 +47,18 @@ export function detectFileKindByName(path: string): FileKind | undefined {
   return undefined
 }
 
-/** Whether a host has to read a file, by its path. */
+/** Returns whether a host must read a file, based on its path. */
 export function shouldReadFile(path: string): boolean {
   return hasCandidateExtension(path) || detectFileKindByName(path) !== undefined || mayDeclareNodes(path)
 }
 
-/** Whether a file is read only because it may hold a schema. Hosts drop it unless it mentions one. */
+/** Returns whether a file is read only because it may contain a schema. Hosts discard it unless it mentions one. */
 export function isSchemaCandidate(path: string): boolean {
-  // `Dockerfile.txt` and `Dockerfile.py` are read for their own sake.
+  // `Dockerfile.txt` and `Dockerfile.py` are read in any case, as image scripts.
   return hasCandidateExtension(path) && !mayBeImageScript(baseName(path))
 }
 
-/** Whether a file that was read only for what it may declare has nothing to declare. */
+/** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
 export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
   if (isSchemaCandidate(path)) return !mentionsSchema(path, file.text)
@@ -71,8 +77,10 @@ const wellKnownKinds: ReadonlySet<FileKind | undefined> = new Set<FileKind>([
 ])
 
 /**
- * Whether a file has a name that Cassandra or WireGuard itself looks for. Such a file counts although git ignores it:
- * what holds keys is kept out of repositories on purpose, and still is what the host runs with.
+ * Returns whether a file has a name that Cassandra or WireGuard looks for.
+ *
+ * Such a file is analyzed even if git ignores it. Files with secrets are deliberately kept out of repositories, but the
+ * host still runs with them.
  */
 export function isWellKnownConfigName(path: string): boolean {
   return (
@@ -81,13 +89,15 @@ export function isWellKnownConfigName(path: string): boolean {
   )
 }
 
-/** Parses a file as what it is. Always answers. */
+/** Parses a file with the parser for its kind. Never fails. */
 export function parseFile(file: SourceFile, blockCache?: BlockCache): ParsedFile {
   const encryption = detectEncryption(file.text)
   return encryption ? parseEncrypted(file, encryption) : parsePlainText(file, blockCache)
 }
 
-/** As a file of its name that says nothing, and may say anything. */
+/**
+ * Treats an encrypted file as an empty file of the kind that its name suggests, in which any setting may be present.
+ */
 function parseEncrypted(file: SourceFile, encryption: Encryption): ParsedFile {
   const kind = detectFileKindByName(file.path)
   const emptyFile = { path: file.path, text: '' }

@@ -1,6 +1,8 @@
 /**
- * What builds or starts a container image: Dockerfiles, and scripts that write into a cassandra.yaml. Only the settings
- * that they name count: what the file says of those is not what Cassandra gets.
+ * Parser for the files that build or start a container image: Dockerfiles, and scripts that modify a cassandra.yaml.
+ *
+ * Only the names of the settings they mention are collected. For those settings, the value in cassandra.yaml is not the
+ * one that Cassandra receives.
  */
 import { getLatestSettingName, listSeriesWithSetting } from '../catalog/settings-catalogue.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../source/source-file.ts'
@@ -9,28 +11,28 @@ export interface ParsedImageScript {
   readonly kind: 'image-script'
   readonly file: SourceFile
   readonly isDockerfile: boolean
-  /** Newest names of the settings that it names; none when it leaves cassandra.yaml alone. */
+  /** The latest names of the settings that the script mentions. Empty if it does not modify cassandra.yaml. */
   readonly settings: ReadonlySet<string>
-  /** What a Dockerfile puts into the image, as written. */
+  /** The source paths that a Dockerfile copies into the image, as written. */
   readonly sources: readonly string[]
   readonly problems: readonly never[]
 }
 
-/** By name only: whether a file may be one. */
+/** Returns whether a file may be an image script, based only on its name. */
 export function mayBeImageScript(name: string): boolean {
   return /^(?:dockerfile|containerfile)(?:[.-][\w.-]+)?$|\.dockerfile$|\.(?:sh|bash)$/i.test(name)
 }
 
-/** Scripts are small; of anything bigger only the beginning is read. */
+/** Scripts are small, so only this prefix of a larger file is read. */
 const maxScanLength = 200_000
 
-/** What the official image's entry point writes at every start. */
+/** The settings that the entry point of the official image writes at every start. */
 const officialImageSettings = `rpc_address listen_address broadcast_address broadcast_rpc_address seed_provider
   cluster_name endpoint_snitch num_tokens start_rpc`.split(/\s+/)
 const officialImagePattern =
   /^[ \t]*FROM[ \t]+(?:--platform=\S{1,40}[ \t]+)?(?:docker\.io\/)?(?:library\/)?cassandra(?::|@|[ \t\r]|$)/im
 
-/** Undefined when it has nothing to do with a cassandra.yaml. */
+/** Parses a Dockerfile or script. Returns undefined if the file is unrelated to cassandra.yaml. */
 export function parseImageScript(file: SourceFile): ParsedImageScript | undefined {
   const isDockerfile = /dockerfile|containerfile/i.test(baseName(file.path))
   const text = file.text.slice(0, maxScanLength).replace(/^[ \t]*#.*$/gm, '')
@@ -49,12 +51,12 @@ export function parseImageScript(file: SourceFile): ParsedImageScript | undefine
   }
 }
 
-/** Newest names of the settings of a cassandra.yaml that a script writes. */
+/** Returns the latest names of the cassandra.yaml settings that a script writes. */
 export function findWrittenSettings(script: string): ReadonlySet<string> {
   return new Set(writesYaml(script) ? findMentionedSettings(script) : [])
 }
 
-/** It names the file and has a tool that changes text, or variables that are meant for it. */
+/** Returns whether a script mentions cassandra.yaml and also uses a text editing tool or `CASSANDRA_` variables. */
 function writesYaml(text: string): boolean {
   return (
     /cassandra\.ya?ml|CASSANDRA_(?:YAML|CONF|CONFIG)\b/i.test(text) &&
@@ -62,7 +64,10 @@ function writesYaml(text: string): boolean {
   )
 }
 
-/** Settings by their own names, by variables such as `CASSANDRA_NUM_TOKENS`, and the seeds by any of theirs. */
+/**
+ * Yields the settings that a text mentions, by name or through variables such as `CASSANDRA_NUM_TOKENS`. All names
+ * related to seeds count as `seed_provider`.
+ */
 function* findMentionedSettings(text: string): Generator<string> {
   for (const word of new Set(text.match(/[A-Za-z][A-Za-z0-9_]{2,99}/g))) {
     const name = word.replace(/^CASSANDRA_/, '').toLowerCase()
@@ -71,7 +76,7 @@ function* findMentionedSettings(text: string): Generator<string> {
   }
 }
 
-/** The first words of COPY and ADD, in both forms; the last one is where they go. */
+/** Returns the sources of COPY and ADD instructions, in shell or JSON form. The last argument is the destination. */
 function listCopySources(text: string): readonly string[] {
   const unwrapped = text.replace(/\\\r?\n/g, ' ')
   return [...unwrapped.matchAll(/^[ \t]*(?:COPY|ADD)[ \t]+(.+)$/gim)].flatMap(match => {
@@ -81,8 +86,10 @@ function listCopySources(text: string): readonly string[] {
 }
 
 /**
- * Whether a Dockerfile puts a file into its image. The folder that is built from is its own or one above; from there a
- * path must be named, not just everything.
+ * Returns whether a Dockerfile copies a file into its image.
+ *
+ * The build context may be the Dockerfile's directory or any ancestor. With an ancestor, the source must be a specific
+ * path, not the whole context.
  */
 export function copiesIntoImage({ file, sources }: ParsedImageScript, path: string): boolean {
   const dockerfileFolder = dirName(file.path)
@@ -96,7 +103,10 @@ export function copiesIntoImage({ file, sources }: ParsedImageScript, path: stri
   }
 }
 
-/** By its own path, that of a folder above it, or a pattern with `*` in its last part. */
+/**
+ * Returns whether a path matches a source: the same path, a parent directory, or a pattern with `*` in its last
+ * segment.
+ */
 function matchesSource(path: string, sourcePath: string): boolean {
   if (sourcePath === '' || path === sourcePath || path.startsWith(`${sourcePath}/`)) return true
   const star = sourcePath.indexOf('*')

@@ -1,5 +1,6 @@
 /**
- * Unresolved merge conflicts: the three marks in their order, in any format. Nothing else in such a file can be judged.
+ * Detects unresolved merge conflicts in any file format, by the three conflict markers in order. Nothing else in such a
+ * file can be checked.
  */
 import type { SourceFile } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
@@ -9,7 +10,7 @@ export interface MergeConflict {
   readonly span: Span
 }
 
-/** The first conflict, from its opening mark to the end of its closing line; undefined when there is none. */
+/** Returns the first conflict, whose span is the line of its opening marker, or undefined if there is none. */
 export function findMergeConflict(file: SourceFile): MergeConflict | undefined {
   const opening = findLineStartingWith(file.text, '<<<<<<< ', 0)
   if (opening < 0) return undefined

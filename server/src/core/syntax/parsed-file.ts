@@ -1,4 +1,7 @@
-/** Everything a file can turn out to be. Parsers always answer; problems stand beside the result. */
+/**
+ * The result types of all parsers. A parser never fails: it returns syntax errors in `problems`, together with the
+ * result.
+ */
 import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedCql } from './cql/file.ts'
 import type { Encryption } from './encrypted-file.ts'
@@ -14,19 +17,24 @@ export interface ParsedCassandraYaml {
   readonly kind: 'cassandra-yaml'
   readonly file: SourceFile
   readonly encryption?: Encryption
-  /** Missing when the top level is no mapping (then a problem says so) or the file is empty. */
+  /** Undefined if the file is empty, or if its top level is not a mapping (which `problems` then reports). */
   readonly root: YamlMapping | undefined
-  /** By suffix, control structures or a placeholder in an identifying value: stands for an unknown number of nodes. */
+  /**
+   * The file is a template and stands for an unknown number of nodes. It has a template suffix, control structures, or
+   * a placeholder in an identifying value.
+   */
   readonly template: boolean
-  /** Loops, includes or whole-line expressions, or a fragment: "key is absent" is unknown. */
+  /** The file is a fragment or has loops, includes or whole-line expressions, so a missing key may still be set. */
   readonly keysMayBeElsewhere: boolean
-  /** Newest names of the settings of which "is absent" is unknown: scripts of an image write them. */
+  /**
+   * The latest names of the settings that image scripts write. They may be set even if they are missing from the file.
+   */
   readonly keysSetByImage?: ReadonlySet<string>
-  /** The shell script that fills the file in for each node, or gives the same file to several nodes. */
+  /** The shell script that fills in the file for each node, or gives the same file to several nodes. */
   readonly provisioning?: { readonly script: string; readonly action: 'fills' | 'shares' }
   /**
-   * By another name than cassandra.yaml, and without any of what makes a node: a part that something appends to another
-   * file, or a file of another tool that takes some of Cassandra's settings.
+   * The file is not named cassandra.yaml and has none of the settings that define a node. It is either appended to
+   * another file, or belongs to another tool that accepts some of Cassandra's settings.
    */
   readonly isFragment: boolean
   readonly problems: readonly (YamlProblem | MergeConflict)[]
@@ -43,7 +51,7 @@ export interface UnrecognizedFile {
   readonly kind: 'unrecognised'
   readonly file: SourceFile
   readonly problems: readonly never[]
-  /** What its reader threw. */
+  /** The exception that the parser threw. */
   readonly error?: unknown
 }
 
@@ -58,6 +66,6 @@ export type ParsedFile = (
   | ParsedImageScript
   | UnrecognizedFile
 ) & {
-  /** The text cannot be read as it stands: its kind is that of its name, and all that it says is unknown. */
+  /** Set if the text is encrypted. The file's kind then comes from its name, and all of its content is unknown. */
   readonly encryption?: Encryption
 }

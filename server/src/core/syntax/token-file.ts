@@ -1,22 +1,26 @@
 /**
- * A file with tokens: a plain list, or what `nodetool ring` or `nodetool info -T` printed. Total; linear in the text.
+ * Parser for files of ring tokens: a plain list, or the output of `nodetool ring` or `nodetool info -T`. It accepts any
+ * text and runs in linear time.
  */
 import { memoize } from '../cache/memo.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { createSpan, type Located, located } from '../source/span.ts'
 
 export interface RingRow {
-  /** As printed: an address, with `-pp` its port too, with `-r` a host name. */
+  /** The address as printed. It includes the port with `-pp`, and is a host name with `-r`. */
   readonly address: string
   readonly token: Located<bigint>
 }
 
 export type TokenFile =
-  /** Tokens of one node, in the order of the file; never empty. */
+  /** The tokens of one node, in file order. Never empty. */
   | { readonly kind: 'tokens'; readonly tokens: readonly Located<bigint>[] }
-  /** The ring as one node sees it; never empty. */
+  /** The ring as one node sees it. Never empty. */
   | { readonly kind: 'ring'; readonly rows: readonly RingRow[] }
-  /** Why in an operator's words, without a text of the file. `at`: the first thing that is no token. */
+  /**
+   * `reason` is a message for users that does not quote the file. `invalidLine` is the line number and span of the
+   * first word that is not a token.
+   */
   | { readonly kind: 'unreadable'; readonly reason: string; readonly invalidLine?: Located<number> }
 
 const tokenPattern = /^[+-]?\d{1,40}$/
@@ -28,7 +32,10 @@ interface Line {
   readonly start: number
 }
 
-/** Source: Cassandra's nodetool (Ring: address, rack, status, state, load, owns, token; Info: `Token : n`). */
+/**
+ * Parses a token file. The formats come from Cassandra's nodetool (Ring: address, rack, status, state, load, owns,
+ * token; Info: `Token : n`).
+ */
 export const parseTokenFile: (file: SourceFile) => TokenFile = memoize(file => {
   const lines = splitLines(file.text)
   const rows = lines.flatMap(line => parseRingRow(file, line) ?? [])
@@ -50,7 +57,7 @@ function splitLines(text: string): Line[] {
 
 function parseRingRow(file: SourceFile, { text, start }: Line): RingRow | undefined {
   const words = text.trim().split(/\s+/)
-  // Racks and loads hold blanks; status and state stand between them.
+  // The rack and load columns can contain spaces, so the row is recognized by the status and state between them.
   const statusIndex = words.findIndex(
     (word, i) => i >= 1 && nodeStatuses.has(word) && nodeStates.has(words[i + 1] ?? ''),
   )
@@ -72,7 +79,10 @@ function parseInfoTokens(file: SourceFile, lines: readonly Line[]): TokenFile {
   return { kind: 'tokens', tokens }
 }
 
-/** Between blanks, commas and lines; `#` begins a comment. The line may be that of a cassandra.yaml. */
+/**
+ * Parses tokens separated by spaces, commas or line breaks. `#` starts a comment. The `initial_token:` line of a
+ * cassandra.yaml is also accepted.
+ */
 function parseTokenList(file: SourceFile, lines: readonly Line[]): TokenFile {
   const tokens: Located<bigint>[] = []
   for (const [index, { text, start }] of lines.entries()) {

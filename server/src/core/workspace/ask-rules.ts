@@ -1,6 +1,6 @@
 /**
- * Rules × subjects → what rules report, each subject's own remembered by identity. Nothing here knows what others say
- * of the same thing.
+ * Runs the rules on each kind of subject and memoizes the findings by the subject's identity. Interactions between
+ * findings, such as supersession, are handled later.
  */
 
 import { lazy, memoize, memoizeGenerator } from '../cache/memo.ts'
@@ -22,7 +22,7 @@ import type { Span } from '../source/span.ts'
 import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
 import { createRuleErrorFinding, getSubjectSpan } from './failed-rule.ts'
 
-/** What a rule asks of one kind of subject. */
+/** A rule's check function for one kind of subject. */
 interface RuleCheck<S extends RuleScope> {
   readonly rule: AnyRule
   readonly run: (subject: RuleSubjects[S]) => Iterable<Violation>
@@ -76,8 +76,8 @@ export const checkTemplateEdit = memoize((edit: Pair<Node>) =>
       ),
 )
 /**
- * What is said of a node by its settings: of another product's file that would be guesses
- * (`migration/unsupported-distribution`).
+ * Rules that are based on a node's settings. For another product's file, their findings would be guesses (see
+ * `migration/unsupported-distribution`).
  */
 const settingsRulePattern = /^(?:settings|disk|hints|timeouts|compaction|streaming|detection)\//
 const dropSettingsFindings = (findings: readonly RawFinding[]) =>
@@ -92,7 +92,10 @@ const checkDatacenter = memoize((datacenter: Datacenter) =>
   checkSubject('datacenter', datacenter, datacenter.cluster.version),
 )
 
-/** In slices: rules about a cluster ask all of its nodes, and what each of its keyspaces survives. */
+/**
+ * Checks a cluster with its datacenters and keyspaces. This is a task because cluster rules visit every node and
+ * compute the failures that each keyspace tolerates.
+ */
 export const checkCluster = memoizeGenerator(function* (cluster: Cluster): Task<readonly RawFinding[]> {
   const findings: RawFinding[] = []
   const context: CheckContext<'cluster'> = {
@@ -118,7 +121,7 @@ export const checkCluster = memoizeGenerator(function* (cluster: Cluster): Task<
 
 const noFindings: readonly RawFinding[] = []
 
-/** Nobody reads more of one rule about one thing; a hostile file would have millions. */
+/** The limit for one rule and one subject. Users do not read more, and a malicious file could produce millions. */
 const maxFindingsPerRule = 2000
 
 function checkSubject<S extends RuleScope>(
@@ -136,11 +139,14 @@ interface CheckContext<S extends RuleScope> {
   readonly scope: S
   readonly subject: RuleSubjects[S]
   readonly version: CassandraVersion | undefined
-  /** What a finding is about when its rule does not say. */
+  /** The entities of a finding whose rule does not specify any. */
   readonly entities: readonly Entity[]
 }
 
-/** A rule of some releases speaks only when every line that the subject may be is among them. */
+/**
+ * Runs a check on a subject. A version-specific rule runs only if it applies to every candidate series of the subject's
+ * version.
+ */
 function runCheck<S extends RuleScope>(
   { rule, run }: RuleCheck<S>,
   { scope, subject, version, entities }: CheckContext<S>,
@@ -155,14 +161,14 @@ function runCheck<S extends RuleScope>(
   )
 }
 
-/** What one rule reports, and where it fails, that it did: the others go on. */
+/** Collects the findings of one rule. An exception becomes a finding, so that the other rules still run. */
 function collectFindings(
   rule: AnyRule,
   run: () => Iterable<Violation>,
   getErrorSpan: () => Span,
   entities: readonly Entity[],
 ): readonly RawFinding[] {
-  // Most rules have nothing to say of most things.
+  // Allocated lazily, because most rules report nothing for most subjects.
   let findings: RawFinding[] | undefined
   try {
     for (const violation of run()) {

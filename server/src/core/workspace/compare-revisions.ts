@@ -1,6 +1,8 @@
 /**
- * What is to say of an edit: findings that are new with it and those that it mends, and what rules about changes say of
- * running clusters. Findings are matched after nodes are: a renamed folder changes nothing.
+ * Compares the findings of two revisions: those that a change introduces, those that it fixes, and those that the
+ * change rules report for running clusters.
+ *
+ * Nodes are matched before findings are, so renaming a folder makes no difference.
  */
 
 import { memoize } from '../cache/memo.ts'
@@ -18,12 +20,12 @@ import type { Snapshot } from './snapshot.ts'
 
 export interface RevisionComparison {
   readonly comparison: Comparison
-  /** Findings of the state that were not there before, and those of the change; by place. */
+  /** The new findings in the later revision and the findings of the change rules, sorted by location. */
   readonly added: readonly Finding[]
   readonly fixed: readonly Finding[]
 }
 
-/** `today` is `YYYY-MM-DD`: suppressions expire by it. */
+/** Compares two snapshots. `today` (`YYYY-MM-DD`) determines which suppressions have expired. */
 export function compareRevisions(before: Snapshot, after: Snapshot, today: string | undefined): RevisionComparison {
   const comparison = compareModels(before, after)
   const resolver = createEntityResolver(after)
@@ -50,7 +52,7 @@ export function compareRevisions(before: Snapshot, after: Snapshot, today: strin
   }
 }
 
-/** What things of the revision before are called now. */
+/** Maps the entities of the earlier revision to their names in the later revision. */
 function mapToCurrentNames(comparison: Comparison, before: Snapshot, after: Snapshot): NameProvider {
   const nodeNames = new Map(
     comparison.clusters.flatMap(change => change.nodes.map(pair => [pair.before, pair.after.name])),

@@ -1,6 +1,8 @@
 /**
- * From what rules report to what is shown: one finding for each cause, under its name, without what is suppressed. It
- * takes as long as there are findings, however many nodes there are.
+ * Turns the raw findings of the rules into the findings that users see: grouped by cause, with ids, and without those
+ * that are superseded or suppressed.
+ *
+ * The running time depends on the number of findings, not on the number of nodes.
  */
 
 import { memoize } from '../cache/memo.ts'
@@ -29,23 +31,26 @@ export interface CheckResult {
   readonly failedRules: readonly string[]
 }
 
-/** What a conclusion goes by beside the findings. */
+/** The inputs other than the findings. */
 export interface FinalizeContext {
-  /** Whose suppressions count. */
+  /** The files whose suppression comments apply. */
   readonly files: readonly ParsedFile[]
   readonly configs: ProjectConfigIndex
   readonly names: EntityResolver
-  /** `YYYY-MM-DD`; without it nothing expires. */
+  /** `YYYY-MM-DD`. Without it, no suppression expires. */
   readonly today: string | undefined
-  /** Each file is judged as if it were alone. */
+  /** Each file is checked as if it were the only one. */
   readonly isolated: boolean
-  /** Some findings may be in files that deployments make. */
+  /** Some findings may be in rendered files. */
   readonly hasRenderedFiles: boolean
-  /** Paths of those that are good enough to draw a picture of the cluster, not to find fault with it. */
+  /**
+   * Paths of rendered files that are based on assumptions. They are good enough to model the cluster, but not to report
+   * findings in.
+   */
   readonly assumedPaths: ReadonlySet<string>
 }
 
-/** Sorted by file, position, rule; precedence and suppressions applied. */
+/** Applies supersession and suppressions, groups the findings by cause, and sorts them by file, position and rule. */
 export function finalizeFindings(rawFindings: readonly RawFinding[], finalizeContext: FinalizeContext): CheckResult {
   const { files, configs, names, today, isolated, hasRenderedFiles, assumedPaths } = finalizeContext
   const { findings: allFindings, failedRules } = deduplicateInternalErrors(rawFindings)
@@ -83,8 +88,8 @@ export function finalizeFindings(rawFindings: readonly RawFinding[], finalizeCon
 }
 
 /**
- * What rules about a change say together with the findings of the state that are new with it: one for each cause, of
- * either kind. Suppressions and severities are those of the files after the edit.
+ * Merges the findings of the change rules with the state findings that the change introduces, keeping one finding of
+ * either kind per cause. Suppressions and severities come from the files after the change.
  */
 export function finalizeChangeFindings(
   rawFindings: readonly RawFinding[],
@@ -118,12 +123,15 @@ export function finalizeChangeFindings(
   )
 }
 
-/** Rules of one thing: where an image or an operator program ships it, they have nothing to say. */
+/**
+ * Rules that check a single file, node or keyspace. Their findings are dropped if they are in a default of an image or
+ * operator.
+ */
 const singleSubjectRules: ReadonlySet<string> = new Set(
   allRules.filter(({ scope }) => scope === 'node' || scope === 'file' || scope === 'keyspace').map(({ id }) => id),
 )
 
-/** At places of the workspace. */
+/** Maps findings in rendered files to the workspace files that they come from. */
 function mapToWorkspaceFiles(
   findings: readonly RawFinding[],
   assumedPaths: ReadonlySet<string>,
@@ -134,14 +142,17 @@ function mapToWorkspaceFiles(
   })
 }
 
-/** Of test resources only what is refused or never works is worth a word: nobody runs a cluster of them. */
+/**
+ * Checks whether a finding is worth reporting. In test resources only errors are, which mean that something is rejected
+ * or never works, because no real cluster runs on those files.
+ */
 function isWorthReporting({ severity, span }: RawFinding, { getConfig }: ProjectConfigIndex): boolean {
   if (severity === 'error') return true
   const { path } = span.file
   return !isTestResource(path, dirName(getConfig(path).file?.path ?? ''))
 }
 
-/** What a foretell.yaml speaks of: its own folder. */
+/** The scope of one foretell.yaml: the files in its folder. */
 interface ConfigScope {
   readonly config: ProjectConfig
   readonly files: readonly ParsedFile[]
@@ -160,7 +171,7 @@ function listConfigScopes(
   }))
 }
 
-/** A merge conflict or an unreadable document: nothing else of that file is said. */
+/** Drops all other findings in a file that has a merge conflict or unreadable YAML. */
 function dropFindingsInUnreadableFiles(findings: readonly RawFinding[]): readonly RawFinding[] {
   const blockingRules = new Map<string, string>()
   for (const finding of findings) {

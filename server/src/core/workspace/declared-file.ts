@@ -1,6 +1,6 @@
 /**
- * What a foretell.yaml declares, for hosts that must know before they read the other files: which are excluded, which
- * are named.
+ * Reads a foretell.yaml on its own, for hosts that must know which files it excludes or references before they read the
+ * other files.
  */
 import type { ProjectConfig } from '../model/project-config/declared.ts'
 import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
@@ -12,7 +12,10 @@ export function loadProjectConfig(file: SourceFile): ProjectConfig {
   return getProjectConfig(parseForetellYaml(file))
 }
 
-/** Whether a foretell.yaml excludes a path below a folder: its own, or the root for one that is given by `--config`. */
+/**
+ * Checks whether a foretell.yaml excludes a path. Patterns are relative to `folder`: the file's own folder, or the root
+ * for a file that is passed with `--config`.
+ */
 export function isExcludedByConfig(
   { exclude, file }: ProjectConfig,
   path: string,
@@ -21,7 +24,7 @@ export function isExcludedByConfig(
   return exclude.length > 0 && matchesAnyPathPattern(path, exclude, folder)
 }
 
-/** The paths of all files that a foretell.yaml names, each once. */
+/** Lists the distinct paths of all files that a foretell.yaml references. */
 export function listReferencedPaths({ files }: ProjectConfig): readonly string[] {
   return [...new Set(files.map(({ path }) => path))]
 }

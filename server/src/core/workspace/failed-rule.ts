@@ -1,6 +1,8 @@
 /**
- * A rule that throws is a fault of Foretell. It costs what this rule had to say and nothing else, and it is said: a
- * judgement with a hole is not taken for a whole one.
+ * Findings for exceptions in rules and parsers.
+ *
+ * A rule that throws is a bug in Foretell. Only that rule's findings are lost, and the error is reported so that an
+ * incomplete result is not mistaken for a complete one.
  */
 
 import type { Deployment } from '../deployments/deployment.ts'
@@ -17,7 +19,7 @@ import type { ParsedFile, UnrecognizedFile } from '../syntax/parsed-file.ts'
 
 export const failedRuleId = 'internal/rule-failed'
 
-/** What is said in the place of a rule that failed. */
+/** Creates the finding that reports an exception in a rule. */
 export function createRuleErrorFinding(
   rule: AnyRule,
   error: unknown,
@@ -30,7 +32,7 @@ export function createRuleErrorFinding(
   }
 }
 
-/** What is said of the files whose readers failed. */
+/** Creates a finding for each file whose parser threw. */
 export function listParserErrorFindings(files: readonly ParsedFile[]): readonly RawFinding[] {
   return files.flatMap(file =>
     file.kind === 'unrecognised' && file.error !== undefined ? [createParserErrorFinding(file)] : [],
@@ -39,7 +41,7 @@ export function listParserErrorFindings(files: readonly ParsedFile[]): readonly 
 
 const parserPseudoRule = { id: 'reader of files', effects: ['informs'], certainty: 'proven' } as const
 
-/** What is said of the forms of deployments whose readers gave up. */
+/** Creates a finding for each kind of deployment whose reader threw or reached the node limit. */
 export function listDeploymentErrorFindings(deployments: readonly Deployment[]): readonly RawFinding[] {
   return deployments.flatMap(({ scope, readError }) => {
     if (!readError) return []
@@ -57,7 +59,7 @@ function createParserErrorFinding({ file, error }: UnrecognizedFile): RawFinding
   return { ...createFinding(parserPseudoRule, violation, [fileEntity(file)]), rule: failedRuleId }
 }
 
-/** Where a subject begins. */
+/** Returns the span at which a subject starts. */
 export function getSubjectSpan<S extends RuleScope>(scope: S, subject: RuleSubjects[S]): Span {
   const spanGetters: { readonly [K in RuleScope]: (subject: RuleSubjects[K]) => Span } = {
     file: ({ parsed }) => createSpan(parsed.file, 0, 0),
@@ -72,7 +74,7 @@ export function getSubjectSpan<S extends RuleScope>(scope: S, subject: RuleSubje
   return spanGetters[scope](subject)
 }
 
-/** Each rule that failed is said once, at the first place; `failed` are the names of all. */
+/** Keeps only the first finding for each rule that threw. `failedRules` lists the names of all those rules. */
 export function deduplicateInternalErrors(findings: readonly RawFinding[]): {
   readonly findings: readonly RawFinding[]
   readonly failedRules: readonly string[]

@@ -1,4 +1,4 @@
-/** Every file of a model as rules about files are shown it. */
+/** Creates the subject that file rules receive for each file of a model. */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { CassandraVersion } from '../catalog/release.ts'
@@ -43,7 +43,7 @@ export function createFileSubjects(
   return subjects
 }
 
-/** The subject for an edited version of its file. Undefined if the subject has spans in the old text. */
+/** Returns the subject for an edited version of its file, or undefined if the subject has spans in the old text. */
 export function withParsedFile(subject: FileSubject, parsed: ParsedFile): FileSubject | undefined {
   if (subject.parsed === parsed) return subject
   return subject.unreadableFiles?.length ? undefined : { ...subject, parsed }

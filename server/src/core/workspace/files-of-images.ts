@@ -1,6 +1,8 @@
 /**
- * A cassandra.yaml that goes into a container image is not what Cassandra gets: the image's scripts write into it. The
- * settings that they name are unknown, whether the file has them or not.
+ * Marks the settings that a container image's scripts overwrite in cassandra.yaml.
+ *
+ * The file that is copied into an image is not the file that Cassandra reads. Every setting that the scripts mention is
+ * unknown, whether or not the file sets it.
  */
 
 import { memoizeByKey } from '../cache/memo.ts'
@@ -10,7 +12,7 @@ import { copiesIntoImage, type ParsedImageScript } from '../syntax/image-script.
 import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
 import type { YamlEntry } from '../syntax/yaml/yaml-tree.ts'
 
-/** The files, each cassandra.yaml of an image with what its scripts leave of it. */
+/** Returns the files, with the settings that image scripts overwrite marked as unknown in each cassandra.yaml. */
 export function applyImageScripts(files: readonly ParsedFile[]): readonly ParsedFile[] {
   const scripts = files.filter((file): file is ParsedImageScript => file.kind === 'image-script')
   if (scripts.length === 0) return files
@@ -21,7 +23,7 @@ export function applyImageScripts(files: readonly ParsedFile[]): readonly Parsed
   })
 }
 
-/** Those that lie beside the file, and those of the image that it goes into. */
+/** Finds the scripts that are in the file's folder or belong to an image that the file is copied into. */
 function findRelatedScripts(
   { file }: ParsedCassandraYaml,
   scripts: readonly ParsedImageScript[],

@@ -1,8 +1,8 @@
-/** The order in which findings are shown everywhere: by file, by place in it, by rule. */
+/** The sort order of findings in all front ends: by file, then by position, then by rule. */
 import type { RawFinding } from '../findings/finding.ts'
 import { compareStrings } from '../strings/text-order.ts'
 
-/** `nameOf`: what a path is shown as, where the list shows another path than the workspace has. */
+/** Compares two findings. `toDisplayPath` is for lists that show other paths than the workspace uses. */
 export function compareByLocation(
   a: RawFinding,
   b: RawFinding,

@@ -1,4 +1,4 @@
-/** Sets aside a jvm.options that does not mention Cassandra and lies next to the configuration of another server. */
+/** Ignores a jvm.options that does not mention Cassandra and is next to the configuration of another server. */
 
 import { memoize } from '../cache/memo.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'

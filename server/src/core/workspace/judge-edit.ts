@@ -1,7 +1,8 @@
 /**
- * What an edit changes at once: what is said of the edited files, and of the nodes that they belong to, by themselves.
- * What was found of several nodes stands until everything is judged again, so that a keystroke costs as much in a
- * cluster of 10,000 nodes as in one of three.
+ * Incremental check after an edit: reruns only the rules for the edited files and the nodes that they belong to.
+ *
+ * Findings that involve several nodes are carried over until the next full pass, so a keystroke costs the same in a
+ * cluster of 10,000 nodes as in a cluster of three.
  */
 
 import { memoize } from '../cache/memo.ts'
@@ -22,7 +23,7 @@ import { withParsedFile } from './file-subjects.ts'
 import type { CheckedModel } from './run-rules.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
-/** The last time that everything was judged. */
+/** The result of the most recent check of the whole workspace. */
 export interface FullPass {
   readonly model: Model
   readonly checked: CheckedModel
@@ -31,13 +32,13 @@ export interface FullPass {
   getFileFindings(path: string): readonly FindingAtOccurrence[]
 }
 
-/** A file before and after. */
+/** A file before and after an edit. */
 export interface EditedFile {
   readonly before: ParsedFile
   readonly after: ParsedFile
 }
 
-/** Files of these kinds can be wrong by themselves or for their own node, whatever else they do. */
+/** Kinds of files that can have findings of their own or for their own node, whatever other effects they have. */
 const incrementalKinds: ReadonlySet<ParsedFile['kind']> = new Set([
   'cassandra-yaml',
   'rackdc',
@@ -50,8 +51,8 @@ const incrementalKinds: ReadonlySet<ParsedFile['kind']> = new Set([
 ])
 
 /**
- * The findings of the edited files and of those that lie beside them, by path; undefined where an edit may change what
- * its file is.
+ * Returns the findings of the edited files and of the other files of their nodes, by path. Returns undefined if a full
+ * pass is needed, for example because the edit may change the kind of a file.
  */
 export function checkIncrementally(
   lastPass: FullPass,
@@ -114,14 +115,15 @@ function reconcileFindings(
 ): readonly FindingAtOccurrence[] {
   return findings.flatMap(finding => {
     if (mapSpan(finding.span) === finding.span) return [restoreOccurrences(finding, previous)]
-    // In the text of before: about a suppression of foretell.yaml. Whether that hides anything only a pass can tell.
+    // The span is in the old text, so the finding is about a suppression in foretell.yaml. Only a full pass can tell
+    // whether the suppression hides anything.
     const wasReported = previous.some(({ rule, span }) => rule === finding.rule && span.start === finding.span.start)
     const moved = moveFinding(finding, mapSpan)
     return wasReported ? [{ ...moved, occurrences: [moved] as const }] : []
   })
 }
 
-/** What was found of several nodes, as far as it bears on what these files show. */
+/** Selects the cross-node findings of the last pass that affect what is shown in these files. */
 function selectCrossNodeFindings(
   checked: CheckedModel,
   paths: ReadonlySet<string>,
@@ -141,7 +143,10 @@ const indexCrossNodeFindings = memoize(({ crossNodeFindings }: CheckedModel) => 
   return { byRule, byPath }
 })
 
-/** Of the same fault on other hosts nothing was asked: those places are where they were. */
+/**
+ * Restores the occurrences of the same problem on other hosts from the last pass, because those hosts were not
+ * rechecked.
+ */
 function restoreOccurrences(
   finding: FindingAtOccurrence,
   previous: readonly FindingAtOccurrence[],
@@ -152,7 +157,7 @@ function restoreOccurrences(
   return { ...finding, occurrences: [first!, ...rest] }
 }
 
-/** Of more nodes one file is a base, and everything is judged anew as quickly. */
+/** A file that belongs to more nodes is a shared base file, and a full pass is just as fast. */
 const maxOwners = 10
 
 function canCheckIncrementally(before: ParsedFile, after: ParsedFile): boolean {
@@ -166,7 +171,7 @@ function canCheckIncrementally(before: ParsedFile, after: ParsedFile): boolean {
   )
 }
 
-/** Files that nodes are made from by some other program. */
+/** Returns the paths of the files that deployments generate nodes from. */
 const getDeploymentInputs = memoize(({ deployments, renderedFiles }: Model): ReadonlySet<string> => {
   const originPaths = renderedFiles.flatMap(({ file }) => listOriginFiles(file).map(({ path }) => path))
   return new Set([...originPaths, ...deployments.flatMap(({ usedPaths }) => [...usedPaths])])
@@ -190,7 +195,8 @@ interface ChangedNode {
 }
 
 /**
- * What others know by the object that it was before: by those findings give way to each other, and have their names.
+ * Returns a function that maps an entity to its object in the last pass. Other findings refer to the old objects, and
+ * supersession and finding names depend on them.
  */
 function createEntityMapper(edited: readonly EditedFile[], nodes: readonly ChangedNode[]): (entity: Entity) => Entity {
   const previousNodes = new Map(nodes.map(({ node, updated }) => [updated, node]))
@@ -212,7 +218,10 @@ function createEntityMapper(edited: readonly EditedFile[], nodes: readonly Chang
   }
 }
 
-/** Places in edited files as they are now; what stood in the changed part covers all of it. */
+/**
+ * Returns a function that maps spans to the new text of the edited files. A span in the changed region covers the whole
+ * region.
+ */
 function createSpanMapper(edited: readonly EditedFile[]): (span: Span) => Span {
   const mappers = new Map(
     edited.map(({ before, after }) => [before.file, createFileSpanMapper(before.file, after.file)]),
@@ -231,12 +240,13 @@ function createFileSpanMapper({ text: oldText }: SourceFile, file: SourceFile): 
     oldText.charCodeAt(oldText.length - 1 - suffixLength) === text.charCodeAt(text.length - 1 - suffixLength)
   )
     suffixLength++
-  // Of a line that came or went, the first letters may be those of the next one: whole lines come and go.
+  // An inserted or deleted line may start with the same characters as the next line, so align the change to whole
+  // lines.
   const lineStart = oldText.lastIndexOf('\n', start - 1) + 1
   if (lineStart >= minLength - suffixLength) start = Math.min(start, lineStart)
   suffixLength = Math.min(suffixLength, minLength - start)
   const [oldChangeEnd, delta] = [oldText.length - suffixLength, text.length - oldText.length]
-  // What is written right before a place moves it, what is written right behind does not.
+  // An insertion directly before a span shifts it. An insertion directly after it does not.
   const mapStart = (offset: number) => (offset >= oldChangeEnd ? offset + delta : Math.min(offset, start))
   const mapEnd = (offset: number) => (offset <= start ? offset : Math.max(offset, oldChangeEnd) + delta)
   return span => ({ file, start: mapStart(span.start), end: Math.max(mapStart(span.start), mapEnd(span.end)) })

@@ -1,5 +1,5 @@
 /**
- * Marks each cassandra.yaml that a shell script fills in, or hands to several nodes. Such a file stands for an unknown
+ * Marks each cassandra.yaml that a shell script fills in or copies to several nodes. Such a file represents an unknown
  * number of nodes, although it has neither the name nor the placeholder syntax of a template.
  */
 
@@ -18,7 +18,7 @@ import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../syntax/yaml/yaml-tree.ts'
 
 interface ScriptInWorkspace extends ProvisioningScript {
-  /** Workspace paths that the script's paths can mean. */
+  /** The workspace paths that the paths in the script can refer to. */
   readonly referencedYamls: ReadonlySet<string>
   readonly sharedYamls: ReadonlySet<string>
   /** Search texts that can only be placeholders, such as `NODE_IP` and `%seeds%`. */
@@ -67,7 +67,7 @@ interface Identity {
   readonly addressLines: string
   readonly seedLine: string
   readonly values: readonly string[]
-  /** It has a literal network address, so it can be used by one node only. */
+  /** The file has a literal network address, so only one node can use it. */
   readonly hasOwnAddress: boolean
 }
 
@@ -99,7 +99,7 @@ const minSearchLength = 4
 function findAction(script: ScriptInWorkspace, path: string, identity: Identity, isOnlyYaml: boolean) {
   const { addressLines, seedLine, values, hasOwnAddress } = identity
   if (script.markers.some(marker => values.some(value => containsMarker(value, marker)))) return 'fills'
-  // A script that edits /etc/cassandra/cassandra.yaml means the file in the workspace only if there is no other.
+  // A script that edits /etc/cassandra/cassandra.yaml refers to the file in the workspace only if there is no other.
   const isTarget = hasOwnAddress
     ? script.referencedYamls.has(path) && isOnlyYaml
     : script.referencedYamls.has(path) || isOnlyYaml

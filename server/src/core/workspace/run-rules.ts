@@ -1,4 +1,6 @@
-/** All that rules report of a model, and what is shown of it: in slices, as many nodes take long. */
+/**
+ * Runs all rules on a model and finalizes their findings. This is a task, because it takes a long time with many nodes.
+ */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { Task } from '../control-flow/in-slices.ts'
@@ -26,14 +28,14 @@ import type { WorkspaceOptions } from './workspace-options.ts'
 export interface CheckedModel extends CheckResult {
   readonly names: EntityResolver
   readonly subjects: ReadonlyMap<ParsedFile, FileSubject>
-  /** What was reported of more than one file or node. */
+  /** The raw findings that involve more than one file or node. */
   readonly crossNodeFindings: readonly RawFinding[]
 }
 
-/** Files and nodes that are judged between two slices. */
+/** The number of files and nodes to check before yielding. */
 const subjectsPerStep = 100
 
-/** All findings of a model. What did not change since the last time is not judged again. */
+/** Computes all findings of a model. Subjects that have not changed since the last run are not checked again. */
 export function* checkModel(
   model: Model,
   files: readonly ParsedFile[],
@@ -43,7 +45,7 @@ export function* checkModel(
   const isolated = options.isolated === true
   const rawFindings: RawFinding[] = []
   let checkedCount = 0
-  // One by one: a hostile file has more findings than a call takes arguments.
+  // Push one by one: a malicious file can have more findings than a call accepts arguments.
   const add = (findings: readonly RawFinding[]) => {
     for (const finding of findings) rawFindings.push(finding)
     return ++checkedCount % subjectsPerStep === 0

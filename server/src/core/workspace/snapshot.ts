@@ -1,4 +1,4 @@
-/** One consistent view of a workspace: what was parsed, what it means, what the rules found. Immutable. */
+/** Snapshot: an immutable, consistent state of a workspace, with its parsed files, model and findings. */
 
 import type { CassandraVersion } from '../catalog/release.ts'
 import type { Task } from '../control-flow/in-slices.ts'
@@ -16,8 +16,8 @@ import type { TextEdit } from '../source/text-edit.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 /**
- * Paths of the files that are configuration of Cassandra or WireGuard, in order: by their kind, or because nodes are
- * made from them. Scripts of images only explain it.
+ * Lists, in order, the paths of the files that configure Cassandra or WireGuard, either by their kind or because a
+ * deployment generates nodes from them. Image scripts are excluded, because they only provide context.
  */
 export function listConfigurationPaths({ parsed, deployments }: Pick<Snapshot, 'parsed' | 'deployments'>): string[] {
   const deploymentPaths = new Set(deployments.flatMap(listDeploymentPaths))
@@ -26,7 +26,7 @@ export function listConfigurationPaths({ parsed, deployments }: Pick<Snapshot, '
   )
 }
 
-/** How much was judged. */
+/** Counts the files, nodes and clusters that were checked. */
 export function countChecked(snapshot: Pick<Snapshot, 'parsed' | 'deployments' | 'clusters'>) {
   const { clusters } = snapshot
   return {
@@ -37,42 +37,42 @@ export function countChecked(snapshot: Pick<Snapshot, 'parsed' | 'deployments' |
 }
 
 export interface Snapshot {
-  /** By path; excluded files are left out. */
+  /** The files by path, without the excluded ones. */
   readonly parsed: ReadonlyMap<string, ParsedFile>
   readonly clusters: readonly Cluster[]
-  /** Counted nodes, in path order. */
+  /** The counted nodes, in path order. */
   readonly nodes: readonly Node[]
-  /** What is no node of its own, templates among it: judged file by file. */
+  /** Configurations that are not nodes of their own, including templates. They are checked file by file. */
   readonly templates: readonly Node[]
-  /** What no cluster has, and why: for people who miss a file. */
+  /** The files that belong to no cluster, with the reasons, for users who wonder why a file is missing. */
   readonly omitted: OmittedFiles
   readonly keyspaces: readonly Keyspace[]
   readonly unassignedKeyspaces: Model['unassignedKeyspaces']
   readonly reportingClusters: Model['reportingClusters']
   readonly meshes: readonly Mesh[]
   readonly configs: ProjectConfigIndex
-  /** What compose files, manifests, resources of operators and inventories declare. */
+  /** The deployments that Compose files, manifests, operator resources and inventories declare. */
   readonly deployments: readonly Deployment[]
-  /** What they make for their nodes; no file of the workspace. */
+  /** The files that the deployments render for their nodes. They are not in the workspace. */
   readonly renderedFiles: readonly ParsedFile[]
-  /** A file of the workspace, or a rendered one. */
+  /** Finds a workspace file or a rendered file. */
   findFile(path: string): ParsedFile | undefined
-  /** The release of a file that belongs to no node. */
+  /** Returns the version for a file that belongs to no node. */
   getFallbackVersion(path: string): CassandraVersion
-  /** Sorted by file, position, rule; what is suppressed is left out. */
+  /** Sorted by file, position and rule. Suppressed findings are left out. */
   readonly findings: readonly Finding[]
-  /** What comments and foretell.yaml suppress. */
+  /** The findings that comments and foretell.yaml suppress. */
   readonly suppressed: readonly SuppressedFinding[]
-  /** Rules that threw: what they had to say is missing. */
+  /** Rules that threw. Their findings are missing. */
   readonly failedRules: readonly string[]
-  /** Rules whose fixes threw when they were asked for, so far. */
+  /** Rules whose fixes have thrown so far. Fixes are computed on demand. */
   readonly failedFixes: readonly string[]
-  /** The workspace as it would be after edits, judged; this one and the real one stay as they are. */
+  /** Returns the checked snapshot that the edits would produce. This snapshot and the workspace are not changed. */
   withEdits(edits: readonly TextEdit[]): Task<Snapshot>
-  /** The workspace as it would be with these texts by path; a file without one is gone. */
+  /** Returns the snapshot in which the files at these paths have these texts. An undefined text deletes the file. */
   withTexts(texts: ReadonlyMap<string, string | undefined>): Snapshot
-  /** The workspace as it would be with its files at other paths. */
+  /** Returns the snapshot in which the files are moved to other paths. */
   withPaths(mapPath: (path: string) => string): Snapshot
-  /** As an editor shows them: of each finding every place in the file by itself. */
+  /** Returns the findings of a file as an editor shows them, with one entry for each occurrence. */
   getFileFindings(path: string): readonly FindingAtOccurrence[]
 }

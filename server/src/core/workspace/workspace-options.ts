@@ -4,16 +4,18 @@ import type { CassandraVersion } from '../catalog/release.ts'
 import type { SourceFile } from '../source/source-file.ts'
 
 export interface WorkspaceOptions {
-  /** From `--cassandra` or the editor's command; stands over everything. */
+  /** The version from `--cassandra` or the editor command. It takes precedence over all other evidence. */
   readonly versionOverride?: CassandraVersion
-  /** Instead of it for paths that begin so: an editor has settings for each folder. */
+  /**
+   * Replaces `versionOverride` for paths with these prefixes, because an editor has settings for each workspace folder.
+   */
   readonly folderVersionOverrides?: ReadonlyMap<string, CassandraVersion | undefined>
-  /** From `--config`; stands in for the foretell.yaml of the workspace. */
+  /** The file from `--config`. It replaces the workspace's foretell.yaml. */
   readonly configFile?: SourceFile
-  /** Each file judged as if it were alone in an empty folder. */
+  /** Check each file as if it were alone in an empty folder. */
   readonly isolated?: boolean
-  /** `YYYY-MM-DD`, given by the host: suppressions expire by it. */
+  /** The current date as `YYYY-MM-DD`, provided by the host. It determines which suppressions have expired. */
   readonly today?: string
-  /** Paths that count although foretell.yaml excludes them: files named one by one. */
+  /** Paths that are checked even if foretell.yaml excludes them, because the user named them individually. */
   readonly neverExcluded?: ReadonlySet<string>
 }

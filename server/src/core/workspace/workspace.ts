@@ -1,6 +1,9 @@
 /**
- * The only mutable object of the core: files go in by `apply`, a snapshot comes out. An edit makes a new SourceFile;
- * all else follows by identity.
+ * The workspace: the only mutable object in the core. `apply` changes its files, and `snapshot` returns its current
+ * state.
+ *
+ * An edit creates a new `SourceFile`. Everything derived from a file is cached by identity, so nothing else needs to be
+ * invalidated.
  */
 
 import { GenerationalCache } from '../cache/generational-cache.ts'
@@ -43,7 +46,7 @@ import type { WorkspaceOptions } from './workspace-options.ts'
 
 export interface WorkspaceChange {
   readonly set?: readonly SourceFile[]
-  /** Paths. */
+  /** The paths of the files to remove. */
   readonly remove?: readonly string[]
   /** Replaces all options. */
   readonly options?: WorkspaceOptions
@@ -52,18 +55,21 @@ export interface WorkspaceChange {
 export interface Workspace {
   apply(change: WorkspaceChange): void
   snapshot(): Snapshot
-  /** The same snapshot with all of its findings, judged in slices. */
+  /** Returns the current snapshot after computing all its findings as a task. */
   check(): Task<Snapshot>
   /**
-   * What edits since the last time that everything was judged change at once: findings of the edited files and of those
-   * beside them, by path. Undefined where an edit may mean more: then only a snapshot tells.
+   * Incrementally checks the edits since the last full pass. Returns the findings of the edited files and of the other
+   * files of their nodes, by path. Returns undefined if an edit may have wider effects, which only a snapshot shows.
    */
   checkEdits(): ReadonlyMap<string, readonly FindingAtOccurrence[]> | undefined
 }
 
 const emptyConfig = createEmptyProjectConfig()
 
-/** `isFrugal`: for a process that stays and shares its machine. It keeps the places of few files. */
+/**
+ * Creates an empty workspace. `saveMemory` is for a long-running process on a shared machine: it caches the spans of
+ * only a few files.
+ */
 export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemory = false): Workspace {
   const files = new Map<string, SourceFile>()
   const blocks = createBlockCache(saveMemory ? 8 : 1500)
@@ -95,7 +101,7 @@ export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemor
     *check() {
       const target = snapshot()
       yield* target.check()
-      // Few of them are asked for again, and they are most of what a large workspace weighs.
+      // Few of these entries are needed again, and they take most of the memory of a large workspace.
       blocks.locatedEntries.clear()
       return target
     },
@@ -103,21 +109,24 @@ export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemor
   }
 }
 
-/** Source code, SQL or text that mentions no schema. A host need not keep it. */
+/** Checks whether a file is source code, SQL or text that mentions no schema. A host need not keep such a file. */
 export function isUnrelatedCandidate(file: SourceFile): boolean {
   return isSchemaCandidate(file.path) && isIrrelevantFile(file)
 }
 
-/** foretell.yaml can name a `.txt` file. Hosts drop the ones that it does not name and that hold no schema. */
+/** foretell.yaml can reference a `.txt` file. Hosts drop the unreferenced ones that contain no schema. */
 const mayBeTokenFile = ({ path }: SourceFile): boolean => path.toLowerCase().endsWith('.txt')
 
-/** What was judged last, and what happened since. */
+/** Tracks the last full pass and the edits made since then. */
 function createEditTracker() {
   let lastPass: FullPass | undefined
   const edited = new Map<string, SourceFile>()
   let changeCount = 0
   return {
-    /** For a snapshot of this moment: what it says counts unless something changes before it has judged. */
+    /**
+     * Returns a callback that records the pass of a snapshot taken now. The pass is discarded if the workspace changes
+     * before it completes.
+     */
     createPassRecorder(): (pass: FullPass) => void {
       const initialCount = changeCount
       return pass => {
@@ -128,7 +137,7 @@ function createEditTracker() {
     },
     recordChange({ set = [], remove = [], options }: WorkspaceChange): void {
       changeCount++
-      // Files that come or go may change what any other file is.
+      // Adding or removing a file can change how any other file is interpreted.
       if (options || remove.length > 0 || !set.every(({ path }) => lastPass?.parsed.has(path))) lastPass = undefined
       for (const file of set) edited.set(file.path, file)
     },
@@ -143,7 +152,7 @@ function createEditTracker() {
   }
 }
 
-/** A snapshot whose findings can be worked out in slices, before somebody reads them. */
+/** A snapshot whose findings can be computed as a task before they are read. */
 interface CheckableSnapshot extends Snapshot {
   check(): Task<void>
 }
@@ -192,7 +201,8 @@ function takeSnapshot(
     onChecked({ model, checked, parsed: filesByPath, options, getFileFindings })
     return checked
   }
-  // Rules cost most of the time, and who asks only what a loss does never reads them.
+  // Findings are computed lazily: rules take most of the time, and a caller that only simulates a failure never reads
+  // them.
   const getChecked = () => checked ?? runToCompletion(check())
   const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, subtract(parsed, included)))
   const getAllFilesByPath = lazy(
@@ -246,7 +256,10 @@ function applyFileContext(files: readonly ParsedFile[]): readonly ParsedFile[] {
   return applyImageScripts(applyProvisioningScripts(ignoreForeignJvmOptions(files)))
 }
 
-/** Of files that are not there: what is remembered of the others is used, and stays as it is. */
+/**
+ * Takes a snapshot of hypothetical files. It reuses the cached results for unchanged files without modifying the
+ * workspace's caches.
+ */
 function takeForkedSnapshot(
   before: readonly SourceFile[],
   files: readonly SourceFile[],
@@ -279,7 +292,7 @@ function editFiles(files: readonly SourceFile[], edits: readonly TextEdit[]): re
   return files.map(file => (edited.has(file.path) ? { ...file, text: applyEdits(file, edits) } : file))
 }
 
-/** A reader that throws is a fault of Foretell: it costs this one file, and it is said. */
+/** Parses a file. An exception is a bug in Foretell: it affects only this file, and it is reported as a finding. */
 function parseSafely(file: SourceFile, blockCache: BlockCache): ParsedFile {
   try {
     return parseFile(file, blockCache)
@@ -288,7 +301,10 @@ function parseSafely(file: SourceFile, blockCache: BlockCache): ParsedFile {
   }
 }
 
-/** Each foretell.yaml with what lies below it; with `--config` that one stands over all. */
+/**
+ * Builds the index in which each foretell.yaml applies to the files below it. A file from `--config` applies to all
+ * files instead.
+ */
 function buildConfigIndex(
   files: readonly ParsedFile[],
   config: ParsedForetellYaml | undefined,
@@ -307,7 +323,10 @@ function buildConfigIndex(
   return createProjectConfigIndex(effective, emptyConfig)
 }
 
-/** Files that no foretell.yaml excludes; those that one names, and those that were named one by one, always. */
+/**
+ * Drops the files that a foretell.yaml excludes. Files that a foretell.yaml references or that the user named
+ * individually are always kept.
+ */
 function dropExcludedFiles(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,

@@ -1,18 +1,17 @@
 /**
- * Which units (nodes, racks, datacenters) occur together in replica sets: the smallest combinations that take away
- * enough replicas of some range, how many different ones there are, and the first of them by name. Counted over replica
- * sets, never by trying combinations of all units.
+ * Minimal cut sets of failure units (nodes, racks or datacenters), found by enumerating the subsets of each replica
+ * set.
+ *
+ * A cut set is a combination of units that holds enough replicas of some token range to make it unavailable. The result
+ * has the smallest size, the number of distinct sets of that size, and the first sets by name. Only units that occur
+ * together in a replica set are combined, never all units of the cluster.
  */
 
-/**
- * Rows of unit numbers, one row for each range (or each different one), put together from columns of one or more
- * sources.
- */
 import { type CutCondition, maxListedSets, type ReplicaMatrix, type UnitCutSets } from './cut-set-rows.ts'
 import { createDistinctCounter, createSetEncoder, maxCountedSets } from './distinct-sets.ts'
 import { compareUnitSets, keepFirstSets } from './node-co-occurrence.ts'
 
-/** One row's units with their weights (how many of the row's elements each takes away), ascending by unit. */
+/** The units of one row in ascending order. The weight of a unit is the number of the row's replicas that it holds. */
 interface WeightedRow {
   unitCount: number
   replicaCount: number
@@ -45,7 +44,7 @@ function readRow(matrix: ReplicaMatrix, row: number, result: WeightedRow): void 
   }
 }
 
-/** Keeps the units of the row ascending; one that is there already weighs more. */
+/** Inserts a unit in sorted order, or increments its weight if the row already has it. */
 function addUnit(row: WeightedRow, unit: number): void {
   const { units, weights } = row
   let index = row.unitCount
@@ -63,7 +62,7 @@ function addUnit(row: WeightedRow, unit: number): void {
   row.unitCount++
 }
 
-/** How many units it takes at least to take away `enough` elements; Infinity when all together do not. */
+/** Returns the minimum number of units that hold `replicasToFail` replicas, or Infinity if all together hold fewer. */
 function countUnitsToCut(row: WeightedRow, replicasToFail: number): number {
   if (replicasToFail <= 0) return 0
   const sorted = [...row.weights.subarray(0, row.unitCount)].sort((a, b) => b - a)
@@ -75,7 +74,7 @@ function countUnitsToCut(row: WeightedRow, replicasToFail: number): number {
   return Number.POSITIVE_INFINITY
 }
 
-/** The smallest fatal sets over all rows of all of `fatal`. */
+/** Finds the smallest cut sets over all rows of all conditions. */
 export function findUnitCutSets(conditions: readonly CutCondition[]): UnitCutSets {
   const sizes = conditions.map(condition => findMinCutSize(condition))
   const size = Math.min(Number.POSITIVE_INFINITY, ...sizes)
@@ -99,15 +98,15 @@ function findMinCutSize({ matrix, needed }: CutCondition): number {
   return minSize
 }
 
-/** Sets of so many units that take away enough elements. */
+/** Describes the sets of `size` units that hold at least `replicasToFail` replicas. */
 interface CutTarget {
   readonly size: number
   readonly replicasToFail: number
 }
 
 /**
- * Calls back with each set of `size` units of the row that takes away `enough` elements, in ascending order, until it
- * returns false.
+ * Enumerates the row's cut sets of the given size in lexicographic order, by backtracking. Writes each set to `set` and
+ * calls `visit`. Stops and returns false when `visit` returns false.
  */
 function forEachCutSet(
   row: WeightedRow,
@@ -152,8 +151,8 @@ function countDistinctSets(conditions: readonly CutCondition[], size: number): n
 }
 
 /**
- * The first ten sets in the order of unit numbers. Looks at rows unit by unit: those that hold the first unit give the
- * first sets.
+ * Lists the first ten cut sets in lexicographic order. Proceeds unit by unit, because the first sets come from the rows
+ * that contain the first unit.
  */
 function listFirstSets(conditions: readonly CutCondition[], size: number): readonly (readonly number[])[] {
   const sets = new Map<string, readonly number[]>()
@@ -164,7 +163,7 @@ function listFirstSets(conditions: readonly CutCondition[], size: number): reado
   return [...sets.values()]
 }
 
-/** Sets whose first unit is this one, the first ten in order. */
+/** Lists the first ten cut sets whose lowest unit is `unit`, in lexicographic order. */
 function listSetsStartingWith(
   conditions: readonly CutCondition[],
   size: number,
@@ -192,7 +191,6 @@ function listSetsStartingWith(
   return [...sets.values()]
 }
 
-/** Rows in which the unit occurs. */
 function* scanRowsWithUnit({ rowCount, blocks, unitByNode }: ReplicaMatrix, unit: number): Generator<number> {
   for (let row = 0; row < rowCount; row++) {
     const occurs = blocks.some(block => {

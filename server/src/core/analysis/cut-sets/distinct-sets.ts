@@ -1,12 +1,18 @@
-/** Counts different sets of units without keeping them: hundreds of thousands of ranges have millions of subsets. */
+/**
+ * Counter for distinct sets of failure units. It stores an integer key instead of each set, because hundreds of
+ * thousands of token ranges have millions of subsets.
+ */
 
-/** So many different sets are counted; `counted` is then null. */
+/** Counting stops above this many distinct sets, and the count is then reported as null. */
 export const maxCountedSets = 100_000
 
-/** Takes a set as a number below `keys`, and says how many different ones there were so far. */
+/** Adds a set, encoded as an integer below `keyCount`, and returns the number of distinct sets added so far. */
 export type DistinctCounter = (key: number) => number
 
-/** A bitmap where the numbers are small, else a hash table, which holds a little more than the limit. */
+/**
+ * Uses a bitmap if the keys are small. Otherwise uses a hash table with linear probing, which stores up to one key more
+ * than `maxCountedSets`.
+ */
 export function createDistinctCounter(keyCount: number): DistinctCounter {
   let count = 0
   if (keyCount <= 1 << 22) {
@@ -33,15 +39,18 @@ export function createDistinctCounter(keyCount: number): DistinctCounter {
 }
 
 /**
- * Sets of `size` units as numbers: all but the last unit make the first part of the number, to be multiplied by `units`
- * and completed by the last one.
+ * Encodes sets of a fixed size as integers below `keyCount`. The key of a set is `encodePrefix`, which reads all units
+ * but the last, plus the last unit.
  */
 export interface SetEncoder {
   readonly keyCount: number
   readonly encodePrefix: (units: ArrayLike<number>) => number
 }
 
-/** Positional, or, where that is more than numbers hold exactly, by order of appearance. */
+/**
+ * Encodes a set as a number in base `unitCount`. If that would exceed the safe integers, the prefixes are numbered in
+ * order of appearance instead.
+ */
 export function createSetEncoder(unitCount: number, size: number): SetEncoder {
   const keyCount = unitCount ** size
   if (keyCount < 2 ** 53)

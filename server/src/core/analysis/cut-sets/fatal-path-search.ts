@@ -1,48 +1,53 @@
 /**
- * The search for smallest fatal sets where paths matter: whichever coordinator can still serve must lose something, so
- * one of the units that it depends on is lost next. Every set of the smallest size is found once. Sizes are tried in
- * ascending order, and a loss that cannot end within its size is left at once.
+ * Branch-and-bound search with iterative deepening for the minimal cut sets of a network.
+ *
+ * A cut set must stop every coordinator that can still serve the request, so the search picks one such coordinator and
+ * branches on the units that it depends on. Each set of the smallest size is found exactly once. Sizes are tried in
+ * ascending order, and a branch is pruned as soon as a lower bound shows that it cannot finish within the current size.
  */
 
-/** Replicas of which so many must be reached. A member is the units any of which cuts it off; none: it always stays. */
+/**
+ * A coordinator must reach `needed` of these replicas. The path to a replica is the list of units whose failure cuts it
+ * off. An empty path never fails.
+ */
 export interface PathThreshold {
   readonly paths: readonly (readonly number[])[]
   readonly needed: number
 }
 
 export interface PathCoordinator {
-  /** The unit that it is lost with; -1: it stays. */
+  /** The unit that the coordinator fails with, or -1 if it never fails. */
   readonly ownUnit: number
-  /** It serves as long as all of them are met. */
+  /** The coordinator can serve the request while all of these are met. */
   readonly thresholds: readonly PathThreshold[]
-  /** It is asked only when all others are lost. */
+  /** The coordinator is used only when all other coordinators are down. */
   readonly isFallback?: boolean
 }
 
-/** Steps that are left, shared by searches that belong to one answer. */
+/** The remaining number of steps, shared by all searches that contribute to one result. */
 export interface SearchBudget {
   remaining: number
 }
 
 export type CutSetSearchResult =
   | { readonly kind: 'found'; readonly size: number; readonly sets: readonly (readonly number[])[] }
-  /** Losing every unit leaves it served. */
+  /** The request still succeeds when every unit is down. */
   | { readonly kind: 'never' }
-  /** The search ended before an answer: no smaller set is fatal. */
+  /** The search stopped without a result. No cut set is smaller than `atLeast`. */
   | { readonly kind: 'unfinished'; readonly atLeast: number }
 
 interface SearchState {
   readonly coordinators: readonly PathCoordinator[]
-  /** By need: how many members so many units cut off at most. */
+  /** For each threshold, the result of `computeMaxCuts`. */
   readonly maxCuts: ReadonlyMap<PathThreshold, readonly number[]>
   readonly failed: Set<number>
-  /** Units whose sets were all seen. */
+  /** Units that this branch skips, because an earlier branch already visited all sets that contain them. */
   readonly excluded: Set<number>
   readonly sets: number[][]
   readonly budget: SearchBudget
 }
 
-/** All smallest fatal sets of at most `limit` units. */
+/** Finds all cut sets of the smallest size, if that size is at most `limit`. */
 export function searchCutSets(
   coordinators: readonly PathCoordinator[],
   limit: number,
@@ -82,8 +87,8 @@ function collectUnits(coordinators: readonly PathCoordinator[]): ReadonlySet<num
 }
 
 /**
- * Whether nothing that can be lost is fatal. A coordinator that may be lost itself does not show it: once it is lost,
- * others decide.
+ * Returns whether it is certain that no cut set exists. A coordinator that can fail itself is no proof on its own,
+ * because the other coordinators decide once it is down.
  */
 function isUncuttable(search: SearchState, units: ReadonlySet<number>): boolean {
   const canServe = (coordinator: PathCoordinator) =>
@@ -103,7 +108,7 @@ function isCut(path: readonly number[], failed: ReadonlySet<number>): boolean {
   return false
 }
 
-/** Index 0 and up: members that no unit, the heaviest one, the two heaviest … cut off at most. */
+/** Returns prefix sums: entry k is an upper bound on the number of paths that any k units can cut. */
 function computeMaxCuts({ paths }: PathThreshold): readonly number[] {
   const weights = new Map<number, number>()
   for (const path of paths) for (const unit of path) weights.set(unit, (weights.get(unit) ?? 0) + 1)
@@ -112,7 +117,10 @@ function computeMaxCuts({ paths }: PathThreshold): readonly number[] {
   return sums
 }
 
-/** A lower bound of the units that must still be lost: some coordinator, and each that stays, must come short. */
+/**
+ * Returns a lower bound on the number of additional units that must fail. At least one coordinator must miss a
+ * threshold, and so must every coordinator that cannot fail itself.
+ */
 function computeLowerBound(search: SearchState): number {
   let minCost = Number.POSITIVE_INFINITY
   let forcedCost = 0
@@ -142,7 +150,10 @@ function boundThresholdCut({ failed, excluded, maxCuts, budget }: SearchState, t
   return maxCuts.get(threshold)!.findIndex(sum => sum >= pathsToCut)
 }
 
-/** The first coordinator that serves. That none is left is not what is asked: then all of them are looked at. */
+/**
+ * Finds the first coordinator that can serve the request. If all coordinators are down, all are considered, because
+ * having no coordinator does not count as a cut here.
+ */
 function findServingCoordinator({ coordinators, failed, budget }: SearchState): PathCoordinator | undefined {
   const canServe = ({ thresholds }: PathCoordinator) =>
     thresholds.every(({ paths, needed }) => {
@@ -156,7 +167,7 @@ function findServingCoordinator({ coordinators, failed, budget }: SearchState): 
   return (live.length > 0 ? live : coordinators).find(isMatch)
 }
 
-/** Units that are lost with a coordinator, or cut off what it still reaches: a fatal loss has one of them. */
+/** Lists the coordinator's own unit and the units on its intact paths. Every cut set contains one of them. */
 function listBranchUnits({ ownUnit, thresholds }: PathCoordinator, failed: ReadonlySet<number>): ReadonlySet<number> {
   const candidates = new Set(ownUnit >= 0 ? [ownUnit] : [])
   const intactPaths = thresholds.flatMap(({ paths }) => paths.filter(path => !isCut(path, failed)))
@@ -164,7 +175,7 @@ function listBranchUnits({ ownUnit, thresholds }: PathCoordinator, failed: Reado
   return candidates
 }
 
-/** Notes every fatal set that has so many units more than are lost; false when the budget is used up. */
+/** Records every cut set that adds exactly `depth` units to the failed ones. Returns false if the budget runs out. */
 function visit(search: SearchState, depth: number): boolean {
   if (search.budget.remaining <= 0) return false
   const serving = findServingCoordinator(search)

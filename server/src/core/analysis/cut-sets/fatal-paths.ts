@@ -1,7 +1,9 @@
 /**
- * Smallest fatal sets where paths matter: tunnels, gateways, and hosts that route on for others. A range is unserved
- * when every live coordinator of the client's datacenter is short; a scan, when each is short of some range. Searched
- * once for each kind of replica set that the network tells apart; the sets of all alike ones follow by exchange.
+ * Minimal cut sets for clusters whose network paths can fail: tunnels, gateways and nodes that forward traffic.
+ *
+ * A token range is unavailable when no live coordinator in the client's datacenter reaches enough of its replicas. A
+ * scan fails when each coordinator reaches too few replicas of some range. The search runs once per replica pattern.
+ * The cut sets of the other replica sets with that pattern follow by symmetry.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -27,13 +29,14 @@ import { expandCutSets, isFixedUnit, type PatternCutSets } from './path-set-name
 import { listPossiblePatterns, listRingPatterns, type ReplicaPattern } from './replica-patterns.ts'
 import type { FailureUnitKind, MinimalCutSets } from './unit-rows.ts'
 
+/** A summary of a cluster's network. `classes` is undefined if the cluster has no network model. */
 export interface PathContext {
   readonly classes: RouteClasses | undefined
   readonly tunnelCount: number
   readonly gateways: readonly number[]
-  /** Whether some pair of nodes does not talk as it is. */
+  /** Whether some pair of nodes cannot communicate even without a failure. */
   readonly hasUnreachablePairs: boolean
-  /** Whether some node routes on for others. */
+  /** Whether some Cassandra node forwards traffic for other hosts. */
   readonly hasGatewayNodes: boolean
 }
 
@@ -51,7 +54,7 @@ export function createPathContext({ topology, network }: SimulatedCluster): Path
   }
 }
 
-/** Whether losing units of this kind can cut paths, or some pair does not talk as it is. */
+/** Returns whether failures of this kind of unit can cut paths, or some pair of nodes already cannot communicate. */
 export function needsPathAnalysis(paths: PathContext, kind: FailureUnitKind): boolean {
   if (!paths.classes) return false
   if (kind === 'tunnels') return paths.tunnelCount > 0 || paths.hasUnreachablePairs
@@ -68,14 +71,17 @@ export interface CutSetQuery {
   readonly operation: Operation
 }
 
-/** Sets of more units than this are not searched for unless a larger loss is known to be fatal. */
+/** Larger cut sets are not searched for, unless a larger one is known to exist. */
 const maxSearchDepth = 6
-/** Replicas that are looked at for one answer. */
+/** The search budget for one result, in replicas visited. */
 const maxSearchSteps = 400_000
-/** Coordinators times replica sets that a scan is searched over. */
+/** The largest product of coordinators and replica sets for which a scan is searched exactly. */
 const maxScanPairs = 2_000
 
-/** `atMost`: a fatal set that is known to be one whatever the paths are; nodes, racks and datacenters have one. */
+/**
+ * Finds the minimal cut sets of one kind of unit, taking network paths into account. `upperBound` holds cut sets that
+ * are valid for any network. It exists for nodes, racks and datacenters.
+ */
 export function findPathCutSets(
   query: CutSetQuery,
   kind: FailureUnitKind,
@@ -85,7 +91,7 @@ export function findPathCutSets(
   if (result.atLeast === undefined) return result
   const lowerBound = computeCutSizeLowerBound(query, kind)
   if (lowerBound <= result.atLeast) return result
-  // All units together take too few copies.
+  // Infinity means that even all units together cut off too few replicas.
   return lowerBound === Number.POSITIVE_INFINITY
     ? { size: null, count: 0, sets: [], basis: 'exact' }
     : createBoundedResult(lowerBound, upperBound)
@@ -119,13 +125,16 @@ function searchPathCutSets(
   if (!patterns) return createBoundedResult(atLeast, upperBound)
   const results = searchPatterns(pathQuery, patterns, { atLeast, atMost: upperBound?.size ?? undefined })
   const rangeCuts = combineResults(pathQuery, results, ring && { ring, parts }, upperBound)
-  // One coordinator must serve every range.
+  // A scan needs one coordinator that can serve every range.
   return operation === 'scan' && rangeCuts.size !== 0
     ? findScanCutSets(pathQuery, patterns, rangeCuts, ring && { ring, parts })
     : rangeCuts
 }
 
-/** Whether every range is served with nothing lost; without tokens, for every assignment of them or for none. */
+/**
+ * Returns whether every range is available without a failure. If tokens are unknown, `yes` and `no` hold for every
+ * token assignment.
+ */
 const getHealthyAvailability = memoize((query: CutSetQuery): 'yes' | 'no' | 'unknown' => {
   const { cluster, replication, clientDatacenter, requirements, operation } = query
   const groups = getLiveCoordinators(cluster, noFailure, clientDatacenter)
@@ -141,7 +150,7 @@ interface PatternResult {
   readonly result: CutSetSearchResult | { readonly kind: 'counted'; readonly size: number }
 }
 
-/** Sizes that are known before any search. */
+/** Bounds on the size of a cut set that are known before the search. */
 interface SizeBounds {
   readonly atLeast: number
   readonly atMost: number | undefined
@@ -164,7 +173,7 @@ function searchPatterns(
     const tunnelCut = isLargeMesh(query) && !isForwarded ? computeTunnelCutSize(query, replicas, budget) : undefined
     if (tunnelCut) return { pattern, result: toPatternResult(tunnelCut, 0) }
     const coordinators = buildPathCoordinators(query, [replicas], { limit, choices })
-    // To find what cuts them off costs more than a look at them.
+    // Building the paths costs more than visiting them once.
     budget.remaining -= 5 * coordinators.length * replicas.length
     const result = searchCutSets(coordinators, limit, budget)
     if (result.kind === 'found') limit = Math.min(limit, result.size)
@@ -175,20 +184,21 @@ function searchPatterns(
   })
 }
 
-/** So many tunnels it takes at least, where a search of up to `limit` leaves that open; else 0. */
+/** Returns a lower bound on the number of tunnels if a search up to `limit` was inconclusive, and 0 otherwise. */
 function getTunnelLowerBound(query: PathQuery, result: CutSetSearchResult, limit: number): number {
   if (query.kind !== 'tunnels') return 0
   if (result.kind === 'unfinished') return result.atLeast
-  // A node that stands for more than `limit` others keeps its own tunnels: all of them may lose theirs.
+  // The search assumes that a node representing more than `limit` others keeps its own tunnels, but a larger failure
+  // can cut them all.
   return result.kind === 'never' && hasMoreCoordinatorsThan(query, limit) ? limit + 1 : 0
 }
 
-/** In a mesh every coordinator has a tunnel to each node: counting is exact, and quicker than searching. */
+/** In a full mesh every coordinator has a tunnel to each node, so counting is exact and faster than searching. */
 function isLargeMesh(query: PathQuery): boolean {
   return query.kind === 'tunnels' && query.classes.isFullMesh && hasMoreCoordinatorsThan(query, 2 * maxSearchDepth)
 }
 
-/** Whether the client's datacenter has more nodes than this. */
+/** Returns whether the client's datacenter has more than `count` nodes. */
 function hasMoreCoordinatorsThan({ topology, clientDatacenter }: PathQuery, count: number): boolean {
   return topology.nodesByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!.length > count
 }
@@ -202,13 +212,15 @@ function toPatternResult(
   return { kind: 'unfinished', atLeast: Math.max(lowerBound, tunnelCut.atLeast) }
 }
 
-/** Known replica sets, to which what was found for one of a kind is carried over. */
+/** The actual replica sets, to which the cut sets found for a pattern are mapped. */
 interface RingPlacement {
   readonly ring: TokenRing
   readonly parts: readonly PlacementPart[]
 }
 
-/** The smallest of all patterns; as far as the searches went, else what is known without them. */
+/**
+ * Returns the smallest cut sets over all patterns. If the searches did not get far enough, returns the known bounds.
+ */
 function combineResults(
   query: PathQuery,
   results: readonly PatternResult[],
@@ -222,7 +234,8 @@ function combineResults(
   )
   if (size > minUnfinished) return createBoundedResult(minUnfinished, upperBound)
   if (size === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [], basis: 'exact' }
-  // Without tokens some assignment has each pattern, and none has to have it but the only one.
+  // Without tokens, each pattern occurs in some token assignment, but a pattern is only certain to occur if it is the
+  // only one.
   const basis = placement || sizes.every(patternSize => patternSize === size) ? 'exact' : 'bounds'
   if (size === 0) return { size: 0, count: basis === 'exact' ? 1 : null, sets: basis === 'exact' ? [[]] : [], basis }
   const patternSets = results.flatMap(({ pattern, result }): readonly PatternCutSets[] =>
@@ -245,7 +258,7 @@ function findMin(sizes: readonly number[]): number {
   return sizes.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY)
 }
 
-/** Without tokens: sets that are fatal to every pattern, and whose hosts no other could stand for. */
+/** Finds the sets that are valid for unknown tokens: they cut every pattern and contain no interchangeable host. */
 function findCertainSets(query: PathQuery, patternSets: readonly PatternCutSets[]): MinimalCutSets['sets'] {
   const [first, ...rest] = patternSets.map(({ sets }) => new Map(sets.map(set => [set.join(), set])))
   const certain = [...(first ?? [])].flatMap(([key, set]) =>
@@ -254,7 +267,9 @@ function findCertainSets(query: PathQuery, patternSets: readonly PatternCutSets[
   return expandCutSets(query, [{ pattern: { replicas: [] }, sets: certain }], undefined).sets.slice(0, maxListedSets)
 }
 
-/** No smaller set is fatal. Where a fatal set of that very size is known, that is the answer. */
+/**
+ * Reports that no cut set is smaller than `atLeast`. If a cut set of exactly that size is known, returns it instead.
+ */
 function createBoundedResult(atLeast: number, upperBound: MinimalCutSets | undefined): MinimalCutSets {
   if (upperBound && upperBound.size !== null && upperBound.size <= atLeast) return { ...upperBound, count: null }
   return { size: null, atLeast, count: null, sets: [], basis: 'bounds' }
@@ -262,7 +277,9 @@ function createBoundedResult(atLeast: number, upperBound: MinimalCutSets | undef
 
 // Scans
 
-/** `range`: the answer for single ranges, whose sets are fatal to a scan, too. */
+/**
+ * Finds the minimal cut sets of a scan. `rangeCuts` is the result for single ranges, whose cut sets also break a scan.
+ */
 function findScanCutSets(
   query: PathQuery,
   patterns: readonly ReplicaPattern[],
@@ -292,7 +309,10 @@ function findScanCutSets(
   return lowerBound === Number.POSITIVE_INFINITY ? rangeCuts : createBoundedResult(lowerBound, rangeCuts)
 }
 
-/** What it takes at least until one coordinator of a class is short of some range: a replica of it, or not. */
+/**
+ * Returns a lower bound on the failures that leave one coordinator of a class with too few replicas of some range.
+ * Tries a coordinator that is a replica of the range and one that is not.
+ */
 function boundScanCutForClass(
   query: PathQuery,
   classMembers: readonly number[],
@@ -305,7 +325,7 @@ function boundScanCutForClass(
       node => node !== undefined,
     )
     return nodes.map(node => {
-      // Nothing is known of a coordinator that is not looked at.
+      // The budget is used up, so nothing is known about this coordinator.
       if (budget.remaining <= 0) return 0
       budget.remaining -= replicas.length
       const result = searchCutSets([buildIsolatedCoordinator(query, node, [replicas])], limit, budget)

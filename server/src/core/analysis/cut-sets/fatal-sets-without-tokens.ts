@@ -1,4 +1,4 @@
-/** Smallest fatal sets when tokens are not known: what racks and factors alone decide. */
+/** Minimal cut sets for clusters whose tokens are unknown, derived from racks and replication factors alone. */
 
 import type { Interval } from '../failure/interval.ts'
 import { boundReplicasPerRack } from '../failure/token-free-bounds.ts'
@@ -22,9 +22,11 @@ import {
 } from './unit-rows.ts'
 
 /**
- * Sizes from the racks alone. Nodes: each holds at most one replica of a range, so the size is exact and only the sets
- * are unknown. Racks: exact where every assignment puts as many copies on each rack. Datacenters: exact with
- * NetworkTopologyStrategy.
+ * Finds the size of the minimal cut sets from the topology alone.
+ *
+ * - Nodes: the size is exact, because a node holds at most one replica of a range. Only the sets are unknown.
+ * - Racks: exact if every token assignment puts the same number of replicas on each rack.
+ * - Datacenters: exact with NetworkTopologyStrategy.
  */
 export function findCutSetsWithoutTokens(query: UnitQuery, thresholds: readonly ReplicaThreshold[]): MinimalCutSets {
   const cutSets = findReplicaCutSets(query, thresholds)
@@ -34,7 +36,8 @@ export function findCutSetsWithoutTokens(query: UnitQuery, thresholds: readonly 
   if (kind === 'datacenters' && fullThreshold.datacenter === clientDatacenter && replication.kind !== 'simple')
     return cutSets
   const isLocalSimple = replication.kind === 'simple' && fullThreshold.datacenter !== null
-  // Which copies are the full ones is the tokens' matter: one unit may hold all of them, and each node holds one.
+  // The tokens decide which replicas are full. One rack or datacenter may hold all of them, while a node holds only
+  // one.
   const minUnits = kind === 'nodes' ? countFullReplicas(query, fullThreshold) : 1
   const atLeast = isLocalSimple ? 0 : Math.min(minUnits, cutSets.size ?? cutSets.atLeast ?? minUnits)
   if (atLeast === cutSets.size) return cutSets
@@ -44,11 +47,11 @@ export function findCutSetsWithoutTokens(query: UnitQuery, thresholds: readonly 
     : { size: null, atLeast, count: null, sets: [], basis: 'bounds' }
 }
 
-/** Full copies of every range that count. */
+/** Counts the full replicas per range that count toward the threshold. */
 function countFullReplicas({ topology, replication }: UnitQuery, threshold: ReplicaThreshold): number {
   const countFull = ({ total, transient }: ReplicationFactor, nodeCount: number) => {
     const placed = Math.min(total, nodeCount)
-    // With fewer nodes than copies there are fewer transient ones.
+    // If there are fewer nodes than the RF, the missing replicas are transient ones.
     return placed - Math.max(0, transient - (total - placed))
   }
   if (replication.kind === 'simple') return countFull(replication.rf, topology.ownersByDatacenter.flat().length)
@@ -91,7 +94,7 @@ function findReplicaCutSets(query: UnitQuery, thresholds: readonly ReplicaThresh
   return { size: minSize, count: null, sets: [], basis: minSize === maxSize ? 'exact' : 'bounds' }
 }
 
-/** Every range has its replicas on as many of each unit as the row says. */
+/** Finds the cut sets when every range has the same number of replicas in each unit as `row`. */
 function findRowCutSets(
   query: UnitQuery,
   row: readonly number[],
@@ -110,13 +113,13 @@ function findRowCutSets(
     return { matrix, needed: count => (threshold.fullOnly ? 0 : countNeededReplicas(threshold.needed, count)) }
   })
   const sets = nameCutSets(query, findUnitCutSets(conditions))
-  // The sets are sure; how many there are is said for known tokens only.
+  // The sets are certain, but their count is only reported for known tokens.
   return sets.size ? { ...sets, count: null } : sets
 }
 
 /**
- * The racks that hold `enough` copies of some range: the fewest when copies lie as close together as some assignment of
- * tokens puts them, and when they are spread as evenly as they can be, which no assignment undercuts.
+ * Bounds the number of racks that hold `replicasToFail` replicas of some range. `min` is for the most concentrated
+ * placement that a token assignment can produce. `max` is for the most even one, so no assignment needs more racks.
  */
 function boundRacksToFail(
   topology: ClusterTopology,
@@ -172,8 +175,8 @@ function countUnitsHolding(counts: readonly number[], replicasToFail: number): n
 }
 
 /**
- * One node for each replica, standing for its unit, where tokens decide nothing: every assignment places as many copies
- * on each unit.
+ * Returns one node per replica, each representing its unit, if every token assignment places the same number of
+ * replicas in each unit. Returns undefined if the tokens make a difference.
  */
 function findFixedRow(
   topology: ClusterTopology,
@@ -203,7 +206,7 @@ function findFixedRow(
   return row
 }
 
-/** SimpleStrategy ignores places: any nodes may hold a range together. */
+/** SimpleStrategy ignores racks and datacenters, so any nodes can be the replicas of a range. */
 function findSimpleStrategyCutSets(query: UnitQuery, thresholds: readonly ReplicaThreshold[]): MinimalCutSets {
   const { topology, replication, kind } = query
   const nodeCount = topology.ownersByDatacenter.flat().length
@@ -213,7 +216,7 @@ function findSimpleStrategyCutSets(query: UnitQuery, thresholds: readonly Replic
   for (const threshold of thresholds) {
     if (threshold.fullOnly) continue
     const scope = threshold.datacenter === null ? undefined : topology.datacenters.indexOf(threshold.datacenter)
-    // A range may have none of its replicas in the datacenter, unless there are too few nodes elsewhere.
+    // A range may have no replica in the datacenter, unless the other datacenters have too few nodes.
     const replicasInScope =
       scope === undefined
         ? replicaCount
@@ -236,7 +239,7 @@ function findSimpleStrategyCutSets(query: UnitQuery, thresholds: readonly Replic
   }
 }
 
-/** The fewest units that have so many nodes (of one datacenter, where it is given) together. */
+/** Returns the minimum number of units that contain `nodeCount` nodes. Only counts the datacenter `scope`, if given. */
 function countUnitsContaining(
   { topology, kind, clientDatacenter }: UnitQuery,
   scope: number | undefined,

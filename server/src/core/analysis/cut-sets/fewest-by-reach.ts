@@ -1,7 +1,9 @@
 /**
- * How many units it takes at least to break a request, by counting alone: where a search ends before an answer, for
- * the nodes of a mesh with gaps differ too much. A coordinator that misses so many nodes misses no more copies of any
- * range, and each lost unit takes no more than it can hold.
+ * Lower bound on the size of a cut set, from a counting argument.
+ *
+ * It is the fallback when the search stops without a result, because the nodes of an incomplete mesh have too little
+ * symmetry. A coordinator that cannot reach n nodes misses at most n replicas of any range, and a failed unit removes
+ * no more replicas than it can hold.
  */
 import { memoizeWithKey } from '../../cache/memo.ts'
 import type { SimulatedCluster } from '../failure/cluster-view.ts'
@@ -21,7 +23,7 @@ interface LowerBoundQuery {
   readonly requirements: readonly Requirement[]
 }
 
-/** 0: nothing is proven. Only where no host routes on for others. */
+/** Returns 0 if nothing can be proven. The bound only applies to networks without gateways. */
 export function computeCutSizeLowerBound(
   { cluster, replication, clientDatacenter, requirements }: LowerBoundQuery,
   kind: FailureUnitKind,
@@ -34,7 +36,7 @@ export function computeCutSizeLowerBound(
   if (groups.length === 0) return 0
   const unreachable = countUnreachableOwners(topology, groups)
   const forwarderMisses = isForwardedWrite(requirements) ? countForwarderMisses(topology, groups) : undefined
-  /** So many copies more than a need asks for stay within a group's reach. */
+  /** Returns how many of the replicas that a group reaches must fail, at least, before the threshold is missed. */
   const getMargin = (threshold: ReplicaThreshold, group: number) => {
     if (threshold.fullOnly) return 0
     let [placed, reached] = [0, 0]
@@ -49,11 +51,11 @@ export function computeCutSizeLowerBound(
   }
   const thresholds = listReplicaThresholds(requirements)
   if (kind === 'tunnels') {
-    // A tunnel between others takes copies of those writes only that others pass on.
+    // A tunnel between two other nodes only matters for forwarded writes, which this bound does not cover.
     if (isForwardedWrite(requirements)) return 0
     const margins = groups.map((_, group) => findMin(thresholds.map(threshold => getMargin(threshold, group))))
     if (findMin(margins) === 0) return 0
-    // Every coordinator must lose so many of its own, and one between two of them counts for both.
+    // Every coordinator must lose that many of its own tunnels, and a tunnel between two coordinators counts for both.
     return Math.ceil(
       groups.reduce((sum, { coordinators }, group) => sum + coordinators.length * margins[group]!, 0) / 2,
     )
@@ -62,7 +64,7 @@ export function computeCutSizeLowerBound(
     thresholds.map(threshold => {
       const margin = findMin(groups.map((_, group) => getMargin(threshold, group)))
       if (margin === 0 || kind === 'nodes') return margin
-      // No host routes on, so that there is no gateway.
+      // No host forwards traffic, so there is no gateway that could fail.
       if (kind === 'gateways') return Number.POSITIVE_INFINITY
       return countUnitsHolding(listUnitCapacities({ topology, replication, clientDatacenter }, threshold, kind), margin)
     }),
@@ -74,7 +76,7 @@ const findMin = (numbers: readonly number[]) => numbers.reduce((a, b) => Math.mi
 const countOwners = ({ ownersByDatacenter }: ClusterTopology, datacenter: number) =>
   ownersByDatacenter[datacenter]!.length
 
-/** By group and datacenter: token owners that the coordinators do not reach. */
+/** Counts the token owners that the coordinators cannot reach, by group and datacenter. */
 const countUnreachableOwners = memoizeWithKey(
   (topology: ClusterTopology, groups: readonly CoordinatorClass[]): readonly Int32Array[] => {
     return groups.map(({ reaches }) =>
@@ -84,7 +86,7 @@ const countUnreachableOwners = memoizeWithKey(
   (_shape, groups) => [groups],
 )
 
-/** By datacenter: how many of it a node there misses at most that passes a write on. */
+/** Returns, for each datacenter, the maximum number of its token owners that one of its forwarders cannot reach. */
 const countForwarderMisses = memoizeWithKey(
   (topology: ClusterTopology, groups: readonly CoordinatorClass[]): Int32Array => {
     const forwarderReach = groups[0]!.forwarderReach
@@ -103,7 +105,7 @@ const countForwarderMisses = memoizeWithKey(
   (_shape, groups) => [groups],
 )
 
-/** Copies of one range that each rack or datacenter can hold at most. */
+/** Lists the maximum number of replicas of one range that each rack or datacenter can hold. */
 function listUnitCapacities(
   {
     topology,
@@ -126,7 +128,7 @@ function listUnitCapacities(
   })
 }
 
-/** Infinity: all of them together hold fewer. */
+/** Returns the minimum number of units that hold `replicaCount` replicas, or Infinity if all together hold fewer. */
 function countUnitsHolding(capacities: readonly number[], replicaCount: number): number {
   let remaining = replicaCount
   const sorted = [...capacities].sort((a, b) => b - a)

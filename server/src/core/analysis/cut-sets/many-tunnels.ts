@@ -1,6 +1,9 @@
 /**
- * Fatal sets of tunnels where every coordinator has tunnels of its own: too many to search for, but they add up. Each
- * coordinator that is no replica must lose its own; the replicas of the datacenter share those among themselves.
+ * Size of the minimal tunnel cut sets when every coordinator has its own tunnels.
+ *
+ * These sets are too large to search for, but their size is a sum. Each coordinator that is not a replica must lose its
+ * own tunnels. The replicas in the client's datacenter share the tunnels between them, so they are counted as one
+ * group.
  */
 
 import { getTunnelEnds, routeKind } from '../network/reachability.ts'
@@ -15,13 +18,13 @@ import {
 } from './path-coordinators.ts'
 import { listReplicaThresholds } from './unit-rows.ts'
 
-/** So many are the fewest; or it takes at least so many; or no loss of tunnels is enough. */
+/** The exact minimum number of tunnels, a lower bound, or `never` if no tunnel failure breaks the request. */
 export type TunnelCutSize = { readonly size: number } | { readonly atLeast: number } | 'never'
 
-/** Tunnels that are searched for one coordinator, or for the replicas among themselves. */
+/** The largest cut set that is searched for one coordinator, or for the group of replicas. */
 const maxSearchDepth = 12
 
-/** How many tunnels must be lost until no coordinator of the client's datacenter serves one replica set. */
+/** Counts the tunnels that must fail until no coordinator in the client's datacenter can serve one replica set. */
 export function computeTunnelCutSize(
   query: PathQuery,
   replicas: readonly PatternReplica[],
@@ -33,7 +36,8 @@ export function computeTunnelCutSize(
   const failsWhenIsolated = listReplicaThresholds(requirements).some(
     ({ datacenter, needed }) => datacenter === clientDatacenter && typeof needed === 'number' && needed > 1,
   )
-  // A node that no other of its datacenter reaches has no place for the batchlog. That takes a tunnel to each of them.
+  // A node that reaches no other node in its datacenter cannot store the batchlog. That takes one tunnel per other
+  // node.
   const isolationCost = topology.ownersByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!.length - 1
   if (cutSize === 'never') return { atLeast: isolationCost }
   if ('atLeast' in cutSize) return { atLeast: Math.min(cutSize.atLeast, isolationCost) }
@@ -65,7 +69,10 @@ function sumOverCoordinators(
   return { size }
 }
 
-/** By searching, where no tunnel on the way serves a coordinator outside of the group. */
+/**
+ * Searches for the group's cut size. Only applies if no tunnel on its paths is shared with a coordinator outside the
+ * group.
+ */
 function searchGroupCutSize(
   query: PathQuery,
   replicas: readonly PatternReplica[],
@@ -83,8 +90,9 @@ function searchGroupCutSize(
 }
 
 /**
- * Where every way to a replica is one tunnel: a coordinator outside of a scope loses a tunnel for each copy too many;
- * those within share the tunnels between them. Undefined where some way is another.
+ * Computes the group's cut size if every route to a replica is a single tunnel, and returns undefined otherwise. A
+ * coordinator that is not among a threshold's replicas loses one tunnel per replica that must be cut off. Coordinators
+ * that are among them share the tunnels between them.
  */
 function computeDirectCutSize(
   query: PathQuery,
@@ -104,13 +112,16 @@ function computeDirectCutSize(
     const insideCount = group.filter(node => threshold.nodes.includes(node)).length
     if (insideCount === 0) outsideCut = Math.min(outsideCut, cut)
     else if (insideCount < group.length) return undefined
-    // Its own copy is never cut off.
+    // A coordinator is never cut off from its own replica.
     else if (threshold.needed > 1) insideCut = Math.min(insideCut, cut)
   }
   return findCheapestSplit(group.length, insideCut, outsideCut)
 }
 
-/** Some of the nodes come short of copies that they are among, and share tunnels; the others of copies elsewhere. */
+/**
+ * Finds the cheapest way to split the nodes in two. Some miss a threshold whose replicas they are among, and share
+ * tunnels. The rest miss a threshold on other replicas.
+ */
 function findCheapestSplit(nodeCount: number, insideCut: number, outsideCut: number): TunnelCutSize {
   let minSize = Number.POSITIVE_INFINITY
   for (let sharing = 0; sharing <= nodeCount; sharing++) {
@@ -121,7 +132,10 @@ function findCheapestSplit(nodeCount: number, insideCut: number, outsideCut: num
   return minSize === Number.POSITIVE_INFINITY ? 'never' : { size: minSize }
 }
 
-/** The fewest tunnels such that each of `nodes` loses `cut`, when those between them count for both ends. */
+/**
+ * Returns the minimum number of tunnels that cuts `cut` tunnels of every node. A tunnel between two of the nodes counts
+ * for both.
+ */
 function countSharedTunnels(nodeCount: number, cut: number): number {
   const pairCount = (nodeCount * (nodeCount - 1)) / 2
   return cut >= nodeCount - 1 ? pairCount + nodeCount * (cut - nodeCount + 1) : Math.ceil((nodeCount * cut) / 2)

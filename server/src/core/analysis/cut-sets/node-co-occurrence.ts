@@ -1,7 +1,9 @@
 /**
- * Smallest fatal sets of nodes on large rings, where every replica is a unit of its own: then any `enough` of a range's
- * replicas are fatal, and only counting them and finding the first by name takes thought. Same answers as
- * co-occurrence.ts, for hundreds of thousands of ranges.
+ * Fast path for the minimal cut sets of nodes on large rings.
+ *
+ * When every replica is its own failure unit, any k replicas of a range form a cut set, where k follows from the
+ * consistency level. Only counting the distinct k-subsets and listing the first ones by name takes work. The results
+ * equal those of unit-cut-sets.ts, but this code scales to hundreds of thousands of ranges.
  */
 import { memoize, memoizeWithKey } from '../../cache/memo.ts'
 import {
@@ -14,7 +16,8 @@ import {
 import { createDistinctCounter, createSetEncoder, maxCountedSets } from './distinct-sets.ts'
 
 /**
- * For rows whose elements are units (nodes), all of which count: each node at most once in a row, and as many in each.
+ * Finds the smallest cut sets when the units are nodes and every replica counts. A row must not repeat a node, and all
+ * rows must have the same number of nodes.
  */
 export function findNodeCutSets(conditions: readonly CutCondition[]): UnitCutSets {
   const sized = conditions.map(condition => ({ ...condition, size: countNodesToCut(condition) }))
@@ -27,7 +30,7 @@ export function findNodeCutSets(conditions: readonly CutCondition[]): UnitCutSet
   return listSets(matrices, size)
 }
 
-/** The size alone, of the same rows. */
+/** Returns only the size that `findNodeCutSets` would report. */
 export function findNodeCutSize(conditions: readonly CutCondition[]): number | null {
   const size = Math.min(Number.POSITIVE_INFINITY, ...conditions.map(countNodesToCut))
   return size === Number.POSITIVE_INFINITY ? null : size
@@ -52,7 +55,7 @@ const createSourceNumbering = memoize((_unitOf: Int32Array) => {
   return memoize((_elements: Int32Array) => count++)
 })
 
-/** Tells the sources of one cluster's units apart, for as long as the units are known. */
+/** Returns an id that distinguishes the blocks of one cluster. It is stable for the lifetime of `unitByNode`. */
 export function getBlockId({ unitByNode }: Pick<ReplicaMatrix, 'unitByNode'>, { nodes }: ReplicaBlock): number {
   return createSourceNumbering(unitByNode)(nodes)
 }
@@ -65,7 +68,7 @@ function countNodesToCut({ matrix, needed }: CutCondition): number {
   return replicasToFail > placed ? Number.POSITIVE_INFINITY : Math.max(0, replicasToFail)
 }
 
-/** Drops rows whose every source is among another's: what is fatal there is fatal here. */
+/** Removes each matrix whose blocks are all part of another matrix, because the other one has all of its cut sets. */
 function removeContained(matrices: readonly ReplicaMatrix[]): readonly ReplicaMatrix[] {
   const isContainedIn = (a: ReplicaMatrix, b: ReplicaMatrix) =>
     a.blocks.every(x => b.blocks.some(y => y.nodes === x.nodes && countColumns(x) <= countColumns(y)))
@@ -82,7 +85,7 @@ function countCutSets(matrices: readonly ReplicaMatrix[], size: number): number 
   const sharesBlocks =
     new Set(matrices.flatMap(matrix => matrix.blocks.map(block => block.nodes))).size <
     matrices.reduce((sum, matrix) => sum + matrix.blocks.length, 0)
-  // Rows of different datacenters have no node in common, so their sets are different ones.
+  // Matrices of different datacenters have no node in common, so their counts can be added.
   if (sharesBlocks) count = countDistinctSubsets(matrices, size)
   else for (const matrix of matrices) count = Math.min(maxCountedSets + 1, count + countMatrixSubsets(matrix, size))
   return count > maxCountedSets ? null : count
@@ -93,7 +96,7 @@ function countMatrixSubsets(matrix: ReplicaMatrix, size: number): number {
   if (size === 1) return matrix.blocks.reduce((sum, block) => sum + countBlockSubsets(matrix, block, 1), 0)
   const width = matrix.blocks.reduce((sum, block) => sum + countColumns(block), 0)
   for (const block of matrix.blocks) {
-    // Every subset of one datacenter's replicas is completed by some subset of the others'.
+    // Each subset of one datacenter's replicas extends to a cut set, so these subsets are a lower bound on the count.
     const blockSize = Math.min(size, countColumns(block))
     if (size - blockSize <= width - countColumns(block) && countBlockSubsets(matrix, block, blockSize) > maxCountedSets)
       return maxCountedSets + 1
@@ -102,8 +105,8 @@ function countMatrixSubsets(matrix: ReplicaMatrix, size: number): number {
 }
 
 /**
- * Different subsets of so many nodes in the rows of one source; counting stops above the limit. Kept for the life of
- * the placement.
+ * Counts the distinct subsets of `size` nodes in the rows of one block, and stops above the limit. Cached for the
+ * lifetime of the replica placement.
  */
 const countBlockSubsets = memoizeWithKey(
   (matrix: ReplicaMatrix, block: ReplicaBlock, size: number): number => {
@@ -123,7 +126,7 @@ const countBlockSubsets = memoizeWithKey(
   (_rows, block, size) => [block.nodes, `${size} ${countColumns(block)}`],
 )
 
-/** Different subsets in all rows; stops above the limit. */
+/** Counts the distinct subsets of `size` nodes in all rows, and stops above the limit. */
 function countDistinctSubsets(matrices: readonly ReplicaMatrix[], size: number): number {
   if (size === 1) return countDistinctNodes(matrices)
   const unitCount = Math.max(1, ...matrices.map(matrix => matrix.unitCount))
@@ -132,7 +135,9 @@ function countDistinctSubsets(matrices: readonly ReplicaMatrix[], size: number):
   let count = 0
   const subset = new Int32Array(size)
   const indexes = new Int32Array(size - 1)
-  /** Subsets of a line: every choice of all but the last, and each that may follow. */
+  /**
+   * Adds all subsets of a row. Encodes each choice of all but the last unit once, then tries every possible last unit.
+   */
   const addSubsets = (rowUnits: Int32Array) => {
     for (let i = 0; i < indexes.length; i++) indexes[i] = i
     do {
@@ -154,7 +159,7 @@ function countDistinctSubsets(matrices: readonly ReplicaMatrix[], size: number):
   return count
 }
 
-/** How many nodes occur; every row of a source is the row of some range. */
+/** Counts the distinct nodes. Blocks can be read directly, because each of their rows belongs to some range. */
 function countDistinctNodes(matrices: readonly ReplicaMatrix[]): number {
   let count = 0
   const seen = new Uint8Array(Math.max(0, ...matrices.map(matrix => matrix.unitByNode.length)))
@@ -174,7 +179,9 @@ function countDistinctNodes(matrices: readonly ReplicaMatrix[]): number {
   return count
 }
 
-/** The next combination of positions below `width`, in ascending order; false after the last. */
+/**
+ * Advances to the next combination of indexes below `width`, in lexicographic order. Returns false after the last one.
+ */
 function nextCombination(indexes: Int32Array, width: number): boolean {
   const size = indexes.length
   let i = size - 1
@@ -185,7 +192,7 @@ function nextCombination(indexes: Int32Array, width: number): boolean {
   return true
 }
 
-/** The units of one row, ascending. */
+/** Reads the units of one row into `result`, in ascending order (insertion sort). */
 function readSortedRow({ blocks, unitByNode }: ReplicaMatrix, row: number, result: Int32Array): void {
   let count = 0
   for (const block of blocks) {
@@ -203,9 +210,12 @@ function readSortedRow({ blocks, unitByNode }: ReplicaMatrix, row: number, resul
   }
 }
 
-// The first by name
+// Listing the first sets by name
 
-/** The first sets in order: those that begin with the first node, then with the next, until there are ten. */
+/**
+ * Lists the first ten cut sets in lexicographic order: those that start with the first node, then the second, and so
+ * on.
+ */
 function listFirstSets(matrices: readonly ReplicaMatrix[], size: number): readonly (readonly number[])[] {
   const sets: (readonly number[])[] = []
   const unitCount = Math.max(0, ...matrices.map(matrix => matrix.unitCount))
@@ -214,7 +224,7 @@ function listFirstSets(matrices: readonly ReplicaMatrix[], size: number): readon
   return sets
 }
 
-/** Sets whose first node is this one, the first ten in order. */
+/** Lists the first ten cut sets whose lowest node is `unit`, in lexicographic order. */
 function listSetsStartingWith(
   matrices: readonly ReplicaMatrix[],
   size: number,
@@ -239,7 +249,7 @@ function listSetsStartingWith(
   return [...sets.values()]
 }
 
-/** Positions of each subset of a line whose first node is this one, in ascending order; always the same array. */
+/** Yields the indexes of each subset that starts with `unit`, in lexicographic order. Reuses one array. */
 function* enumerateSubsets(rowUnits: Int32Array, size: number, unit: number): Generator<Int32Array> {
   const first = rowUnits.indexOf(unit)
   if (first < 0 || first > rowUnits.length - size) return
@@ -256,7 +266,7 @@ function isAtOrAfter(indexes: Int32Array, rowUnits: Int32Array, set: readonly nu
   return true
 }
 
-/** Leaves the first ten in the map, in order; the last of them, when there are as many. */
+/** Trims the map to its first ten sets, in order. Returns the tenth set, or undefined if there are fewer. */
 export function keepFirstSets(sets: Map<string, readonly number[]>): readonly number[] | undefined {
   const kept = [...sets.values()].sort(compareUnitSets).slice(0, maxListedSets)
   sets.clear()
@@ -269,8 +279,12 @@ export function compareUnitSets(a: ArrayLike<number>, b: ArrayLike<number>): num
   return 0
 }
 
+/** An inverted index from units to the rows of a block, in compressed sparse row (CSR) format. */
 interface InvertedIndex {
-  /** Rows in which each unit occurs: `rows` from `starts[unit]` to before `starts[unit + 1]`. */
+  /**
+   * The rows that contain a unit are the entries of `rows` from `starts[unit]` up to, but excluding, `starts[unit +
+   * 1]`.
+   */
   readonly starts: Int32Array
   readonly rows: Int32Array
 }
@@ -289,7 +303,7 @@ const getInvertedIndex = memoizeWithKey(
   (_rows, block) => [block.nodes],
 )
 
-/** Rows in which the unit occurs in some source. */
+/** Yields the matrix rows in which some block contains the unit. */
 export function* findRowsWithUnit(matrix: ReplicaMatrix, unit: number): Generator<number> {
   for (const block of matrix.blocks) {
     const { starts, rows: blockRows } = getInvertedIndex(matrix, block)
@@ -300,7 +314,10 @@ export function* findRowsWithUnit(matrix: ReplicaMatrix, unit: number): Generato
   }
 }
 
-/** The ranges between the datacenter's previous token and this one; for the first also those after its last. */
+/**
+ * Yields the ring positions between the datacenter's previous token and its token number `blockRow`. The first token
+ * also gets the positions after the last token, where the ring wraps around.
+ */
 function* listRingPositions(lastRows: Int32Array, blockRow: number, rowCount: number): Generator<number> {
   for (let row = blockRow === 0 ? 0 : lastRows[blockRow - 1]! + 1; row <= lastRows[blockRow]!; row++) yield row
   if (blockRow === 0) for (let row = lastRows[lastRows.length - 1]! + 1; row < rowCount; row++) yield row

@@ -1,6 +1,7 @@
 /**
- * Who may pass a write on in the other datacenters, as the search for fatal sets needs it: a coordinator serves as long
- * as some choice of these replicas does, so it is looked at once for each choice.
+ * Enumerates the replicas that may forward a write within each remote datacenter, for the cut set search.
+ *
+ * A coordinator can serve a write if some choice of forwarders works, so the search considers it once per choice.
  */
 
 import { countNeededReplicas } from '../requests/request-answer.ts'
@@ -14,10 +15,10 @@ import {
 } from './path-coordinators.ts'
 import { listReplicaThresholds } from './unit-rows.ts'
 
-/** More choices than these are not looked at. */
+/** The search gives up on a replica set with more choices than this. */
 const maxChoices = 27
 
-/** Undefined where they are too many; one empty choice where nothing depends on it. */
+/** Returns undefined if there are too many choices, and one empty choice if the forwarders make no difference. */
 export function listForwarderChoices(
   query: PathQuery,
   replicas: readonly PatternReplica[],
@@ -39,7 +40,7 @@ export function listForwarderChoices(
   return choices
 }
 
-/** Whether a loss can part two of these, or they do not talk as it is. */
+/** Returns whether a failure can partition two of the nodes, or whether they already cannot communicate. */
 function canPartition(query: PathQuery, nodes: readonly number[]): boolean {
   return nodes.some(a => {
     return nodes.some(b => {

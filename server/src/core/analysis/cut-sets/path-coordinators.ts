@@ -1,4 +1,7 @@
-/** What each coordinator of a datacenter must reach for a request, and which units cut it off from that. */
+/**
+ * Builds the input of the cut set search: the nodes that each coordinator of a datacenter must reach for a request, and
+ * the failure units on the path to each of them.
+ */
 
 import { getTunnelEnds, getTunnelKey, listChainTunnels, routeKind } from '../network/reachability.ts'
 import type { RouteClasses } from '../network/route-classes.ts'
@@ -15,7 +18,7 @@ export interface PatternReplica {
   readonly isFull: boolean
 }
 
-/** One request from one datacenter, and the kind of units that are lost. */
+/** One request from one datacenter, and the kind of unit that fails. */
 export interface PathQuery {
   readonly topology: ClusterTopology
   readonly classes: RouteClasses
@@ -23,13 +26,13 @@ export interface PathQuery {
   readonly requirements: readonly Requirement[]
   readonly operation: Operation
   readonly kind: FailureUnitKind
-  /** Units that cut one node off from another; undefined where the two do not talk as it is. Kept between patterns. */
+  /** Results of `getPathUnits`, shared between replica patterns. */
   readonly pathCache: Map<number, readonly number[] | undefined>
 }
 
 /**
- * Who decides whether a range is served: the nodes of the client's datacenter; of a counter those that hold it, where
- * some do.
+ * Lists the nodes that decide whether a range is available: all nodes in the client's datacenter. For a counter write,
+ * only the replicas among them decide, if there are any.
  */
 export function listDecidingNodes(
   { topology, clientDatacenter, operation }: PathQuery,
@@ -41,9 +44,11 @@ export function listDecidingNodes(
 }
 
 /**
- * The coordinators of the client's datacenter with what they need to serve all of `ranges`. Of a class of more than
- * `limit` nodes that are no replicas some node keeps all that is its own, whatever is lost: one such node stands for
- * the class. Each is there once for every choice of who passes its writes on.
+ * Builds the coordinators of the client's datacenter, with the thresholds they must meet to serve all of `ranges`.
+ *
+ * If a route class has more than `limit` nodes that are not replicas, every failure within the limit leaves one of them
+ * and its own tunnels intact, so one such node represents the class. Each coordinator appears once per choice of
+ * forwarders.
  */
 export function buildPathCoordinators(
   query: PathQuery,
@@ -53,7 +58,7 @@ export function buildPathCoordinators(
   const { topology, classes } = query
   const replicaNodes = new Set(ranges.flatMap(replicas => replicas.map(({ node }) => node)))
   const deciding = new Set(listDecidingNodes(query, replicaNodes))
-  // Tunnels take no node, so that those that decide stay.
+  // A tunnel failure takes no node down, so no fallback coordinators are needed.
   const nodes =
     query.kind === 'tunnels'
       ? [...deciding]
@@ -61,10 +66,10 @@ export function buildPathCoordinators(
   const coordinators = new Set(nodes)
   const individual = nodes.filter(node => replicaNodes.has(node))
   const representatives: number[] = []
-  // The batchlog is lost with all nodes but one.
+  // The batchlog is already unavailable when a single node remains.
   const maxFailed = query.requirements.some(({ kind }) => kind === 'batchlog') ? limit + 1 : limit
   for (const classId of new Set(nodes.map(node => classes.classByNode[node]!))) {
-    // A class is of those that talk alike: new nodes are among them, and coordinate nothing yet.
+    // A route class can also contain new nodes, which do not coordinate requests yet.
     const nonReplicas = classes.members[classId]!.filter(node => coordinators.has(node) && !replicaNodes.has(node))
     if (nonReplicas.length > maxFailed) representatives.push(nonReplicas[0]!)
     else individual.push(...nonReplicas)
@@ -80,13 +85,13 @@ export function buildPathCoordinators(
 }
 
 interface CoordinatorOptions {
-  /** Nodes that stand for a class. */
+  /** Nodes that represent a whole route class. */
   readonly representatives: ReadonlySet<number>
   readonly limit: number
   readonly forwarders?: PassingReplicas
 }
 
-/** One coordinator, whatever else is alive: `own` is never lost. */
+/** Builds one coordinator in isolation from the others. The coordinator itself never fails. */
 export function buildIsolatedCoordinator(
   query: PathQuery,
   node: number,
@@ -140,6 +145,7 @@ interface NodeThreshold {
   readonly needed: number
 }
 
+/** Resolves the request's replica thresholds to the nodes of one replica set. */
 export function resolveReplicaThresholds(
   { topology, requirements }: PathQuery,
   replicas: readonly PatternReplica[],
@@ -155,8 +161,8 @@ export function resolveReplicaThresholds(
 }
 
 /**
- * What is needed besides replicas: a second node of the datacenter for the batchlog, every node for TRUNCATE. Of many
- * alike nodes a few more than can be lost one by one tell as much as all.
+ * Lists the nodes that a request needs besides replicas: a second node in the datacenter for the batchlog, or every
+ * node for TRUNCATE. From a large route class, a few more nodes than can fail give the same result as all of them.
  */
 function listNodeThresholds(
   { topology, classes, requirements, clientDatacenter }: PathQuery,
@@ -186,7 +192,7 @@ function isTunnelEnd(classes: RouteClasses, tunnel: number, host: number): boole
   return a === host || b === host
 }
 
-/** The number of the unit that a host is lost with, or -1. Tunnels: none is lost with a host. */
+/** Returns the number of the unit that a host fails with, or -1. No host fails with a tunnel. */
 export function getHostUnit({ topology, classes, kind, clientDatacenter }: PathQuery, host: number): number {
   if (kind === 'tunnels') return -1
   if (kind === 'gateways') return classes.gateways.includes(host) ? host : -1
@@ -196,7 +202,10 @@ export function getHostUnit({ topology, classes, kind, clientDatacenter }: PathQ
   return topology.nodes[host]!.datacenter === clientDatacenter ? -1 : topology.datacenterByNode[host]!
 }
 
-/** Units that cut one node off from another, `to` itself among them; undefined where they do not talk as it is. */
+/**
+ * Returns the units whose failure cuts one node off from another, including the unit of `to`. Returns undefined if the
+ * nodes cannot communicate even without a failure.
+ */
 export function getPathUnits(query: PathQuery, from: number, to: number): readonly number[] | undefined {
   const { pathCache, topology } = query
   const key = from * topology.nodes.length + to

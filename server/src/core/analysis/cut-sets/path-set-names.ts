@@ -1,4 +1,7 @@
-/** Fatal sets of one replica set, told of all its like: by exchange of nodes within a class, and by name. */
+/**
+ * Expands the cut sets found for one replica set to all replica sets with the same pattern, by permuting nodes within
+ * their route classes, and converts unit numbers to names.
+ */
 
 import { formatTunnelName, getTunnelEnds, getTunnelKey } from '../network/reachability.ts'
 import type { RouteClasses } from '../network/route-classes.ts'
@@ -10,20 +13,23 @@ import type { PathQuery, PatternReplica } from './path-coordinators.ts'
 import { getPatternReplicas, type ReplicaPattern } from './replica-patterns.ts'
 import type { FailureUnitKind } from './unit-rows.ts'
 
-/** A replica set, and its fatal sets as numbers of units. */
+/** A replica pattern and its cut sets, as unit numbers. */
 export interface PatternCutSets {
   readonly pattern: ReplicaPattern
   readonly sets: readonly (readonly number[])[]
 }
 
 export interface NamedCutSets {
-  /** All that were found, sorted. */
+  /** All sets that were found, sorted. */
   readonly sets: readonly (readonly string[])[]
-  /** There are no others. */
+  /** Whether the list has every set. */
   readonly isComplete: boolean
 }
 
-/** Names of the sets as they were found; and, where a ring is given, of those of all replica sets that are alike. */
+/**
+ * Converts the cut sets to names. If a placement is given, also adds the cut sets of all replica sets with the same
+ * pattern.
+ */
 export function expandCutSets(
   { topology, classes, kind }: PathQuery,
   patternSets: readonly PatternCutSets[],
@@ -56,14 +62,16 @@ function sortSets(sets: ReadonlyMap<string, readonly string[]>): readonly (reado
   return [...sets].sort(([a], [b]) => compareCodeUnits(a, b)).map(([, names]) => names)
 }
 
-/** Whether a unit is the same whatever replica set is meant: no other host could stand in its place. */
+/**
+ * Returns whether a unit is the same for every replica set of a pattern, because none of its hosts is interchangeable.
+ */
 export function isFixedUnit({ topology, classes, kind }: PathQuery, unit: number): boolean {
   if (kind === 'racks' || kind === 'datacenters') return true
   const hosts = kind === 'tunnels' ? getTunnelEnds(classes.network.hosts.length, unit) : [unit]
   return hosts.every(host => host >= topology.nodes.length || classes.members[classes.classByNode[host]!]!.length === 1)
 }
 
-/** The exchange of nodes within classes that turns one replica set into a like one. */
+/** Builds the permutation of nodes within route classes that maps one replica set to another with the same pattern. */
 function buildPermutation(
   classes: RouteClasses,
   from: readonly PatternReplica[],
@@ -79,7 +87,7 @@ function buildPermutation(
     taken.add(unmatched[index]!.node)
     unmatched.splice(index, 1)
   }
-  // The rest of each class that lost or gained places, in order.
+  // Map the remaining nodes of each affected class to the unused nodes, in order.
   for (const classId of new Set(from.map(({ node }) => classes.classByNode[node]!))) {
     const members = classes.members[classId]!
     const free = members.filter(node => !taken.has(node))

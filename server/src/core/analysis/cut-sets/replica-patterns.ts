@@ -1,6 +1,8 @@
 /**
- * Replica sets told apart by the classes of their members only: what holds for one holds for its like. Of a known ring
- * those that occur; without tokens those that some assignment of tokens could make.
+ * Replica patterns: equivalence classes of replica sets whose nodes belong to the same route classes.
+ *
+ * A result for one replica set holds for all sets with the same pattern. For a known ring, this file lists the patterns
+ * that occur. For unknown tokens, it lists the patterns that some token assignment could produce.
  */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
@@ -16,22 +18,26 @@ import {
 import type { TokenRing } from '../ring/token-ring.ts'
 import type { PatternReplica } from './path-coordinators.ts'
 
+/** A pattern, represented by one replica set that has it. */
 export interface ReplicaPattern {
   readonly replicas: readonly PatternReplica[]
-  /** Ring positions with such a set; undefined without a ring, or where all positions have it. */
+  /** The ring positions that have this pattern. Undefined without a ring, or if all positions have it. */
   readonly positions?: readonly number[]
 }
 
-/** Classes of nodes by node, and how many there are. */
+/** The class of each node, and the number of classes. */
 export interface NodeClasses {
   readonly classByNode: Int32Array
   readonly classCount: number
 }
 
-/** More patterns than these are not looked at one by one: hardly two nodes are alike. */
+/** A ring with more patterns has hardly any interchangeable nodes, and its patterns are not searched one by one. */
 const maxRingPatterns = 3_000
 
-/** Undefined where they are too many. Kept for as long as the placement: every request asks for the same. */
+/**
+ * Lists the patterns that occur on a ring, or returns undefined if there are too many. Cached for the lifetime of the
+ * placement, because every request needs the same patterns.
+ */
 export const listRingPatterns = memoizeWithKey(collectRingPatterns, (_ring, parts, { classByNode }) => [
   parts,
   classByNode,
@@ -65,7 +71,7 @@ function collectRingPatterns(
   return [...patterns.values()]
 }
 
-/** Positions whose replicas are of the same classes in the same order. */
+/** Groups the ring positions whose replicas have the same classes in the same order. */
 function groupPositionsByClasses(
   ring: TokenRing,
   parts: readonly PlacementPart[],
@@ -98,13 +104,14 @@ export function getPatternReplicas(parts: readonly PlacementPart[], position: nu
   })
 }
 
-// Without tokens
+// Unknown tokens
 
 const maxPossiblePatterns = 300
 
 /**
- * Every pattern that some assignment of tokens makes; undefined where they are too many, or transient copies leave open
- * which node is full. Kept for as long as the classes: every request asks for the same.
+ * Lists every pattern that some token assignment produces. Returns undefined if there are too many, or if transient
+ * replication leaves open which replicas are full. Cached for the lifetime of the classes, because every request needs
+ * the same patterns.
  */
 export const listPossiblePatterns = memoizeWithKey(enumeratePatterns, (_shape, replication, classByNode) => [
   classByNode,
@@ -149,14 +156,16 @@ function toPattern(nodes: readonly number[]): ReplicaPattern {
   return { replicas: nodes.map(node => ({ node, isFull: true })) }
 }
 
-/** Nodes of which a range takes at least and at most so many. */
+/** Nodes of which at least `min` and at most `max` are replicas of a range. */
 interface NodePool {
   readonly owners: readonly number[]
   readonly min: number
   readonly max: number
 }
 
-/** One choice of nodes for each different way to take so many by class; undefined above the limit. */
+/**
+ * Lists one choice of `replicaCount` nodes for each distinct multiset of classes. Returns undefined above the limit.
+ */
 function enumerateChoices(
   pools: readonly NodePool[],
   replicaCount: number,
@@ -181,13 +190,13 @@ function enumerateChoices(
 }
 
 /**
- * There are at least so many choices, without trying them: a pool that must give some nodes can give one of each class,
- * whatever the others give.
+ * Returns a lower bound on the number of choices without enumerating them. A pool that must contribute nodes can
+ * contribute one of any of its classes, independently of the other pools.
  */
 function boundChoiceCount(pools: readonly NodePool[], classByNode: Int32Array): number {
   const classesByPool = pools.map(({ owners }) => new Set(owners.map(node => classByNode[node]!)))
   const allClasses = new Set(classesByPool.flatMap(classes => [...classes]))
-  // Where pools share classes, different choices may be alike.
+  // If pools share classes, different choices can have the same pattern.
   if (classesByPool.reduce((sum, { size }) => sum + size, 0) > allClasses.size) return 0
   return pools.reduce(
     (product, { min, max }, pool) => (min > 0 ? product * Math.ceil(classesByPool[pool]!.size / max) : product),
@@ -204,7 +213,7 @@ function enumeratePoolChoices({ owners, min, max }: NodePool, classByNode: Int32
       const maxCount = Math.min(classMembers.length, max - prefix.length)
       return Array.from({ length: maxCount + 1 }, (_, count) => [...prefix, ...classMembers.slice(0, count)])
     })
-    // Far too many already: whoever asks gives up on so many, too.
+    // Stop early. The caller also gives up at this many choices.
     if (choices.length > 100 * maxPossiblePatterns) break
   }
   return choices.length > 100 * maxPossiblePatterns ? choices : choices.filter(nodes => nodes.length >= min)

@@ -1,7 +1,9 @@
 /**
- * Which nodes may be restarted together: a partition of the nodes such that losing one whole batch leaves every
- * workload served. Whole racks where the factor allows it, node by node otherwise; first fit, so few batches, not
- * provably the fewest.
+ * Plans a rolling restart: partitions the nodes into batches so that every workload stays available while one batch is
+ * down.
+ *
+ * Whole racks are placed where the replication factor allows it, and single nodes otherwise. The first-fit heuristic
+ * gives few batches, but not necessarily the minimum.
  */
 
 import { type ResolvedRequest, resolveRequest } from '../failure/asked-request.ts'
@@ -36,19 +38,18 @@ export interface RestartWorkload {
 }
 
 export interface RestartPlan {
-  /** Names of nodes, each node in one batch; batches and names in order. */
+  /** Node names, with each node in exactly one batch. Batches and names are sorted. */
   readonly batches: readonly (readonly string[])[]
-  /**
-   * Workloads that no batch can spare: restarting some single node interrupts them, or they are not served as it is.
-   */
+  /** Workloads that no plan can protect, because restarting some single node interrupts them or they already fail. */
   readonly interruptedWorkloads: readonly RestartWorkload[]
-  /** No workload on replicas is known, so that no two nodes can be said to be safe together: one node at a time. */
+  /** No workload that needs replicas is known. No two nodes can be proven safe together, so each batch has one node. */
   readonly hasNoWorkloads: boolean
 }
 
 /**
- * LOCAL_QUORUM from each datacenter of the map, and QUORUM from each datacenter, for every keyspace with replicas.
- * Reads stand for writes, but where writes are passed on over tunnels, or taken by copies that answer no reads yet.
+ * Lists the default workloads of every keyspace that has replicas: QUORUM from each datacenter, and LOCAL_QUORUM from
+ * each datacenter in its replication map. Reads also cover writes, except when writes are forwarded over tunnels or go
+ * to replicas that do not serve reads yet.
  */
 export function listDefaultWorkloads(
   cluster: SimulatedCluster,
@@ -70,13 +71,16 @@ export function listDefaultWorkloads(
   })
 }
 
-/** One request that is to stay served, for all workloads that ask the same. */
+/** A request that must stay available, shared by all workloads that make the same request. */
 interface RequestGuard {
   readonly request: ResolvedRequest
   readonly workloads: readonly RestartWorkload[]
-  /** Nodes that surely interrupt it alone: what is restarted together with one of them makes no difference to it. */
+  /**
+   * Nodes whose restart alone is certain to interrupt the request. The rest of such a node's batch makes no difference
+   * to it.
+   */
   readonly criticalNodes: Set<number>
-  /** Whether some node may interrupt it alone. */
+  /** Whether restarting some single node may interrupt the request. */
   isAtRisk: boolean
 }
 
@@ -89,10 +93,10 @@ export function planRestartBatches(
   const guards = collectGuards(cluster, keyspaces, workloads)
   if (guards.length === 0)
     return { batches: listSingleNodeBatches(topology), interruptedWorkloads: [], hasNoWorkloads: true }
-  // What may be served as it is, by tokens that are not known, is not given up.
+  // Only drop requests that are certain to fail already, not those that depend on unknown tokens.
   const alreadyFailing = new Set(createRestartChecker(cluster, guards).listInterrupted([]))
   const active = guards.filter(guard => !alreadyFailing.has(guard))
-  // Nothing is left that a batch could interrupt, which makes none of them safe.
+  // No request is left that a batch could interrupt, so no batch can be proven safe.
   if (active.length === 0)
     return {
       batches: listSingleNodeBatches(topology),
@@ -120,7 +124,7 @@ function listSingleNodeBatches({ nodes }: ClusterTopology): readonly (readonly s
     .map(name => [name])
 }
 
-/** Requests to keep served; keyspaces that are placed alike need asking once. */
+/** Collects the requests that must stay available. Keyspaces with the same replication share one guard. */
 function collectGuards(
   cluster: SimulatedCluster,
   keyspaces: readonly SimulatedKeyspace[],
@@ -140,34 +144,34 @@ function collectGuards(
     const clientRequest = { operation, level, datacenter: clientDatacenter, ...(commitLevel ? { commitLevel } : {}) }
     const resolved = resolveRequest(cluster, replication, clientRequest)
     if (!resolved) continue
-    // That empty copies may answer is so whatever is restarted.
+    // Whether empty replicas may serve a read does not depend on what is restarted.
     const { emptyRead: _, ...request } = resolved
     guards.set(key, { request, workloads: [workload], criticalNodes: new Set(), isAtRisk: false })
   }
   return [...guards.values()]
 }
 
-// What a loss interrupts
+// Effects of a restart
 
 interface RestartChecker {
-  /** What is not surely served. */
+  /** Lists the requests that are not certain to succeed while the nodes are down. */
   readonly listAtRisk: (nodes: readonly number[]) => readonly RequestGuard[]
-  /** What is surely not served for some range. */
+  /** Lists the requests that are certain to fail for some range while the nodes are down. */
   readonly listInterrupted: (nodes: readonly number[]) => readonly RequestGuard[]
-  /** Whether something is interrupted that none of the nodes interrupts alone. */
+  /** Returns whether the nodes together interrupt a request that none of them interrupts alone. */
   readonly isUnsafe: (nodes: readonly number[]) => boolean
 }
 
-/** Where more than so many kinds of nodes reach others, each loss takes long to judge on known tokens. */
+/** With more route classes than this, evaluating each failure on the known tokens is too slow. */
 const maxRouteClasses = 50
 
 function createRestartChecker(original: SimulatedCluster, guards: readonly RequestGuard[]): RestartChecker {
   const { ring: _, ...withoutTokens } = original
   const classCount = original.network ? getRouteClasses(original.topology, original.network, true).members.length : 0
-  // What holds for every assignment of tokens holds for this one.
+  // Ignoring the tokens is safe: a result for every token assignment also holds for the actual one.
   const cluster: SimulatedCluster = classCount > maxRouteClasses ? withoutTokens : original
   const evaluate = createRequestEvaluator(cluster)
-  // Without tokens only the number of nodes of each kind matters.
+  // Without tokens, only the number of failed nodes of each class matters.
   const classByNode = cluster.ring ? undefined : classifyNodes(cluster)
   const cache = new Map<string, readonly RequestGuard[]>()
   const listAtRisk = (nodes: readonly number[]) => {
@@ -186,7 +190,7 @@ function createRestartChecker(original: SimulatedCluster, guards: readonly Reque
     const failure = { ...noFailure, hosts: new Set(nodes) }
     return listAtRisk(nodes).filter(({ request }) => isCertainlyUnavailable(cluster, request, failure, evaluate))
   }
-  // Whoever was interrupted last will most likely be again.
+  // Move-to-front heuristic: the request that was interrupted last is the most likely to be interrupted again.
   const checkOrder = [...guards]
   const isUnsafe = (nodes: readonly number[]) => {
     const failure = { ...noFailure, hosts: new Set(nodes) }
@@ -200,7 +204,7 @@ function createRestartChecker(original: SimulatedCluster, guards: readonly Reque
   return { listAtRisk, listInterrupted, isUnsafe }
 }
 
-/** The same number for nodes of which each could stand in the other's place: rack, ways to others, owner of tokens. */
+/** Assigns the same number to interchangeable nodes, which have the same rack, routes and token ownership. */
 function classifyNodes({ topology, network }: SimulatedCluster): Int32Array {
   const classByNode = network ? getRouteClasses(topology, network, true).classByNode : topology.rackByNode
   const encodeFlags = (node: RingNode) => Number(ownsTokens(node)) + 2 * Number(node.coordinates !== false)
@@ -210,8 +214,8 @@ function classifyNodes({ topology, network }: SimulatedCluster): Int32Array {
 // Batches
 
 /**
- * Whether some promise is not surely served with nothing lost, nor surely interrupted by any one node: then no two
- * nodes can be said to be safe together.
+ * Returns whether some request is neither certain to succeed without a failure nor certain to be interrupted by a
+ * single node. In that case no two nodes can be proven safe together.
  */
 function isUndecidable(cluster: SimulatedCluster, guards: readonly RequestGuard[]): boolean {
   if (cluster.ring) return false
@@ -243,7 +247,7 @@ function buildBatches(cluster: SimulatedCluster, guards: readonly RequestGuard[]
   const racks = interleaveRacks(cluster.topology)
   const checker = createRestartChecker(cluster, guards)
   const ring = cluster.ring && !needsPathAnalysis(createPathContext(cluster), 'nodes') ? cluster.ring : undefined
-  // A rack that may be lost shows that its nodes may, one by one; elsewhere each node is tried.
+  // If a whole rack can be down, so can each of its nodes. Only the nodes of the other racks are tested individually.
   const nodesToTest = racks.filter(rack => checker.listAtRisk(rack).length > 0).flat()
   if (!ring) markCriticalNodes(checker, nodesToTest)
   else if (nodesToTest.length > 0)
@@ -272,15 +276,15 @@ function markCriticalNodes(checker: RestartChecker, nodes: readonly number[]): v
   }
 }
 
-/** -1: into a batch of their own. */
+/** Adds the nodes to the batch at `index`, or to a new batch if `index` is -1. */
 function addToBatch(batches: number[][], nodes: readonly number[], index: number): void {
   if (index >= 0) batches[index]!.push(...nodes)
   else batches.push([...nodes])
 }
 
 /**
- * Nodes by rack: the first rack of each datacenter, then the second of each, so that racks of different datacenters
- * meet in one batch.
+ * Lists the nodes by rack, in round-robin order: the first rack of each datacenter, then the second, and so on. This
+ * puts racks of different datacenters in the same batch.
  */
 function interleaveRacks(topology: ClusterTopology): readonly number[][] {
   const byDatacenter = topology.datacenters.map((_, datacenter) =>
@@ -294,9 +298,12 @@ function interleaveRacks(topology: ClusterTopology): readonly number[][] {
   return Array.from({ length: maxRacks }, (_, i) => byDatacenter.flatMap(racks => (racks[i] ? [racks[i]!] : []))).flat()
 }
 
-// On a known ring, where everyone reaches everyone
+// Known ring with full connectivity
 
-/** The only coordinator; or all nodes where a range stops with a single copy. */
+/**
+ * Marks the datacenter's only coordinator as critical, and all nodes if one failed replica makes some range
+ * unavailable.
+ */
 function markCriticalReplicas(
   { topology }: SimulatedCluster,
   ring: TokenRing,
@@ -311,7 +318,7 @@ function markCriticalReplicas(
   if (first !== undefined && second === undefined) criticalNodes.add(first)
 }
 
-/** By a text that is the same for alike ones. */
+/** Builds the request's cut conditions, under keys that are equal for equivalent conditions. */
 function buildConditionsByKey(
   topology: ClusterTopology,
   ring: TokenRing,
@@ -336,7 +343,7 @@ function buildConflicts(
   batches: readonly (readonly number[])[],
 ): RestartConflicts {
   const active = guards.filter(({ criticalNodes }) => criticalNodes.size < topology.nodes.length)
-  // What each row of replicas must keep; alike ones once.
+  // Collect the number of replicas that each range must keep, without duplicates.
   const conditions = new Map<string, CutCondition>()
   for (const { request } of active)
     for (const [key, condition] of buildConditionsByKey(topology, ring, request)) conditions.set(key, condition)

@@ -1,6 +1,8 @@
 /**
- * Which batch a node may join, on a known ring: one where no range that the node holds loses too many. Looks at the
- * node's own ranges only, and only at the conditions that others do not imply.
+ * First-fit assignment of nodes to restart batches on a known ring.
+ *
+ * A node fits a batch if none of its token ranges would have too many replicas down. Only the node's own ranges are
+ * checked, and only against conditions that no other condition implies.
  */
 
 import type { TokenRing } from '../ring/token-ring.ts'
@@ -11,20 +13,21 @@ interface BatchCondition {
   readonly cut: CutCondition
   readonly width: number
   /**
-   * How many replicas of a row may be lost together; where only some of its elements count, that is told row by row.
+   * The number of replicas of a row that may be down together. Undefined if only some nodes count, in which case it is
+   * computed per row.
    */
   readonly tolerance: number | undefined
 }
 
 export interface RestartConflicts {
-  /** The first of so many batches that the node fits, or -1. */
+  /** Returns the first of `batchCount` batches that the node fits, or -1. */
   readonly findFirstFit: (node: number, batchCount: number) => number
   readonly add: (node: number, batch: number) => void
 }
 
-/** Batches that a node might join; those that it does not fit are ruled out one by one. */
+/** The batches that a node might join. Those that it does not fit are ruled out one by one. */
 interface CandidateBatches {
-  /** 1: ruled out. */
+  /** 1 for each batch that is ruled out. */
   readonly isRuledOut: Uint8Array
   remaining: number
 }
@@ -34,7 +37,7 @@ function ruleOut(candidates: CandidateBatches, batch: number): void {
   candidates.isRuledOut[batch] = 1
 }
 
-/** `clients`: datacenters that must keep a coordinator. */
+/** Creates the tracker for the initial `batches`. Each of `clientDatacenters` must always keep a live coordinator. */
 export function createRestartConflicts(
   { topology }: TokenRing,
   conditions: readonly CutCondition[],
@@ -51,7 +54,7 @@ export function createRestartConflicts(
   batches.forEach((batch, index) => {
     for (const node of batch) add(node, index)
   })
-  /** The one batch that holds all other coordinators of the node's datacenter; -1: there are others. */
+  /** Returns the batch that contains all other coordinators in the node's datacenter, or -1 if there is none. */
   const findBatchOfPeers = (node: number): number => {
     const peers = topology.nodesByDatacenter[topology.datacenterByNode[node]!]!.filter(peer => peer !== node)
     const peerBatches = new Set(peers.map(peer => batchByNode[peer]!))
@@ -82,12 +85,12 @@ export function createRestartConflicts(
 interface FitContext {
   readonly node: number
   readonly batchByNode: Int32Array
-  /** Room for the batches of a row's other replicas. */
+  /** Scratch buffer for the batches of a row's other replicas. */
   readonly rowBatches: Int32Array
   readonly candidates: CandidateBatches
 }
 
-/** Rules out batches that would take too many replicas of one range together with the node. */
+/** Rules out the batches that, together with the node, would take down too many replicas of one range. */
 function ruleOutByRow({ cut, tolerance: fixedTolerance }: BatchCondition, row: number, context: FitContext): void {
   const { rowBatches, candidates } = context
   const { placed, otherCount } = collectRowBatches(cut.matrix, row, context)
@@ -100,7 +103,10 @@ function ruleOutByRow({ cut, tolerance: fixedTolerance }: BatchCondition, row: n
   }
 }
 
-/** Notes in `met` the open batches of a row's other replicas: how many, and how many replicas the row has. */
+/**
+ * Writes the candidate batches of the row's other replicas to `rowBatches`. Returns their number and the number of
+ * replicas in the row.
+ */
 function collectRowBatches(
   { blocks, inScope }: ReplicaMatrix,
   row: number,
@@ -128,9 +134,9 @@ function toBatchCondition(cut: CutCondition): BatchCondition {
 }
 
 /**
- * Drops conditions that others imply: replicas among another's that spare no more; and a sum over datacenters that the
- * single ones keep anyway (QUORUM next to LOCAL_QUORUM of each). Those that spare the fewest come first, for they rule
- * out the most.
+ * Removes the conditions that others imply. A condition is implied if its replicas are a subset of those of a condition
+ * with no higher tolerance, or if it sums over datacenters whose own conditions already guarantee it (QUORUM, given
+ * LOCAL_QUORUM in each). The result is sorted by tolerance, because the strictest conditions rule out the most batches.
  */
 function removeImplied(conditions: readonly BatchCondition[]): readonly BatchCondition[] {
   const sorted = [...conditions].sort((a, b) => (a.tolerance ?? 0) - (b.tolerance ?? 0) || b.width - a.width)
@@ -157,13 +163,13 @@ function removeImplied(conditions: readonly BatchCondition[]): readonly BatchCon
           ),
         0,
       ) <= condition.tolerance!
-    // Sorted by what they spare, so that whatever implies another comes before it.
+    // The conditions are sorted by tolerance, so a condition comes before those that it implies.
     if (!isComparable(condition) || !isImpliedBy(kept.filter(isComparable))) kept.push(condition)
   }
   return kept
 }
 
-/** Whether every row of a source lies within the same row of another; each pair is compared once. */
+/** Returns a memoized test for whether every row of one block is a subset of the same row of another block. */
 function createContainmentTest(): (a: ReplicaBlock, b: ReplicaBlock) => boolean {
   const cache = new Map<Int32Array, Map<Int32Array, boolean>>()
   return (a, b) => {

@@ -1,7 +1,9 @@
 /**
- * What breaks a keyspace first: the smallest sets of nodes, racks, datacenters, tunnels or gateways whose loss leaves
- * some range unserved, for every operation, level and client datacenter. Only replicas and paths count: that a
- * datacenter has no coordinator left is the simulator's matter, and datacenters as units leave out the client's own.
+ * Resilience analysis: the smallest sets of nodes, racks, datacenters, tunnels or gateways whose failure makes some
+ * token range unavailable, for every keyspace, operation, consistency level and client datacenter.
+ *
+ * Only replicas and network paths count. A datacenter without a live coordinator is left to the failure simulation, and
+ * the client's own datacenter is not a failure unit.
  */
 
 import { hasScatteredEmptyReplicas, type ResolvedRequest, resolveRequests } from '../failure/asked-request.ts'
@@ -31,12 +33,13 @@ export interface ResilienceRow {
   readonly level: ConsistencyLevel
   readonly commitLevel?: ConsistencyLevel
   readonly clientDatacenter: string
+  /** The minimal cut sets for each kind of failure unit. */
   readonly smallestFatal: { readonly [K in FailureUnitKind]: MinimalCutSets }
-  /** Any choice of so many units is survived. */
+  /** The tolerance for each kind of failure unit: the request succeeds with any this many units down. */
   readonly tolerates: { readonly [K in FailureUnitKind]: number }
 }
 
-/** One row for each keyspace × client datacenter with nodes × operation × level of the filter. */
+/** Returns one row for each keyspace, client datacenter with nodes, operation and consistency level in the filter. */
 export function computeResilienceRows(
   cluster: SimulatedCluster,
   keyspaces: readonly SimulatedKeyspace[],
@@ -70,7 +73,7 @@ export function computeResilienceRows(
 }
 
 const undeterminedCutSets: MinimalCutSets = { size: null, atLeast: 0, count: null, sets: [], basis: 'bounds' }
-/** Some keys may be unserved as it is. */
+/** The result when some keys may be unavailable even without a failure. */
 const undeterminedResult: ResilienceRow['smallestFatal'] = {
   nodes: undeterminedCutSets,
   racks: undeterminedCutSets,
@@ -89,13 +92,20 @@ function findRequestCutSets(
   return request.emptyRead && sets.nodes.size !== 0 ? undeterminedResult : sets
 }
 
-/** Who is asked besides differs: one coordinator for everything, or one replica for the others. */
+/**
+ * Operations with extra constraints: a scan needs one coordinator for all ranges, and one replica leads a counter
+ * write.
+ */
 const specialOperations: ReadonlySet<Operation> = new Set(['scan', 'counter'])
 
-/** Answers of one call: many keyspaces are placed alike, and many levels ask the same. */
+/**
+ * Cache for one call. Many keyspaces have the same replication, and many consistency levels have the same requirements.
+ */
 interface CutSetCache {
   readonly byRequest: Map<string, ResilienceRow['smallestFatal']>
-  /** Which replicas of nodes and racks are lost is the same whoever asks; the rest is seen from a datacenter. */
+  /**
+   * Node and rack cut sets that do not depend on the client's datacenter. All others are only cached in `byRequest`.
+   */
   readonly clientIndependent: Map<string, MinimalCutSets>
 }
 
@@ -151,17 +161,17 @@ function findAllCutSets(query: CutSetQuery, cache: CutSetCache): ResilienceRow['
 
 function findCutSetsOfKind(query: CutSetQuery, kind: FailureUnitKind): MinimalCutSets {
   const isHostKind = kind === 'nodes' || kind === 'racks' || kind === 'datacenters'
-  // Copies that are lost are lost whatever the paths are.
+  // A failed replica is down in any network, so these cut sets are an upper bound.
   const withoutPaths = isHostKind ? findReplicaCutSets(query, kind) : undefined
   if (needsPathAnalysis(query.paths, kind)) return findPathCutSets(query, kind, withoutPaths)
   if (withoutPaths) return withoutPaths
   const nodeCutSets = findReplicaCutSets(query, 'nodes')
-  // Where some keys may be unserved as it is, they are without any of these, too.
+  // If some keys may be unavailable without a failure, they also may be with any tunnel or gateway down.
   const mayAlreadyFail = nodeCutSets.size === 0 || nodeCutSets.atLeast === 0
   return mayAlreadyFail ? nodeCutSets : { size: null, count: 0, sets: [], basis: 'exact' }
 }
 
-/** What the loss of copies alone does, where everyone reaches everyone. */
+/** Finds the cut sets from replica failures alone, assuming full connectivity. */
 function findReplicaCutSets(
   { cluster: { topology, ring }, replication, clientDatacenter, requirements }: CutSetQuery,
   kind: HostUnitKind,

@@ -1,4 +1,7 @@
-/** Units by name, and rows of units for each range of a known ring: what the counting of fatal sets works on. */
+/**
+ * Failure units and replica matrices, the input of the cut set enumeration. Numbers the units by name, and builds a row
+ * of replicas for each token range of a known ring.
+ */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
 import { refinePartition } from '../replicas/range-states.ts'
@@ -13,54 +16,61 @@ import { findNodeCutSets } from './node-co-occurrence.ts'
 
 export const failureUnitKinds = ['nodes', 'racks', 'datacenters', 'tunnels', 'gateways'] as const
 export type FailureUnitKind = (typeof failureUnitKinds)[number]
-/** Kinds of units that hosts belong to. */
+/** The kinds of failure unit that consist of Cassandra nodes. */
 export type HostUnitKind = 'nodes' | 'racks' | 'datacenters'
 
+/** The cut sets of the smallest size, for one request and one kind of failure unit. */
 export interface MinimalCutSets {
-  /** 0: unserved as it is. null: no set of these units is fatal; with `atLeast`: the search ended before an answer. */
+  /**
+   * The number of units in each set. 0 if the request fails without any failure. Null if no set of these units is a cut
+   * set or, when `atLeast` is present, if the search stopped without a result.
+   */
   readonly size: number | null
-  /** Only where the search ended before an answer: no smaller set is fatal. */
+  /** A lower bound on the size. Only present if the search stopped without a result. */
   readonly atLeast?: number
-  /** null above 100,000, or when tokens are unknown and decide. */
+  /** The number of sets. Null above 100,000, or if it depends on unknown tokens. */
   readonly count: number | null
-  /** The first ten by name; each in the order of names. Racks are `DC/RACK`, tunnels `A/B`. */
+  /** The first ten sets by name, each sorted by name. Racks are written `DC/RACK` and tunnels `A/B`. */
   readonly sets: readonly (readonly string[])[]
   /**
-   * exact; bounds: no smaller set can be fatal, and this size, where there is one, is for some assignment of tokens.
+   * `bounds` means that no smaller cut set can exist, and that `size`, if not null, applies to some token assignment.
    */
   readonly basis: 'exact' | 'bounds'
 }
 
-/** A clause of a check as fatal sets need it: which replicas count, and how many must stay. */
+/**
+ * One clause of a replica requirement, flattened for the cut set analysis: which replicas count and how many must be
+ * up.
+ */
 export interface ReplicaThreshold {
   readonly datacenter: string | null
   readonly needed: number | 'majority of placed'
   /** Only full replicas count. */
   readonly fullOnly: boolean
-  /** Datacenters whose copies do not count. */
+  /** Datacenters whose replicas do not count, because they have no data yet. */
   readonly emptyDatacenters: readonly string[]
 }
 
-/** Whether copies of a datacenter count. */
+/** Returns whether the replicas in a datacenter count toward the threshold. */
 export function isDatacenterCounted({ datacenter, emptyDatacenters }: ReplicaThreshold, name: string): boolean {
   return (datacenter === null || datacenter === name) && !emptyDatacenters.includes(name)
 }
 
-/** Copies of a keyspace whose loss is counted in units of one kind. */
+/** A keyspace's replication, and the kind of unit that fails. */
 export interface UnitQuery {
   readonly topology: ClusterTopology
   readonly replication: RingReplication
   readonly kind: HostUnitKind
-  /** Datacenters as units leave out the client's own. */
+  /** This datacenter is not a failure unit. */
   readonly clientDatacenter: string
 }
 
-/** The same, with all tokens known. */
+/** A `UnitQuery` for a cluster whose tokens are all known. */
 export interface RingQuery extends UnitQuery {
   readonly ring: TokenRing
 }
 
-/** The different clauses of all replica checks; for the others see `nodesNeeded`. */
+/** Lists the distinct clauses of all replica requirements. See `buildNodeCondition` for the other requirements. */
 export function listReplicaThresholds(requirements: readonly Requirement[]): readonly ReplicaThreshold[] {
   const thresholds: ReplicaThreshold[] = []
   for (const requirement of requirements) {
@@ -83,15 +93,15 @@ export function listReplicaThresholds(requirements: readonly Requirement[]): rea
   return thresholds.filter((threshold, i) => thresholds.findIndex(other => isEqual(other, threshold)) === i)
 }
 
-// Units by name
+// Unit numbering
 
 export interface NumberedUnits {
   readonly names: readonly string[]
-  /** Of each node; -1: never lost. */
+  /** The unit number of each node, or -1 if the node never fails. */
   readonly unitByNode: Int32Array
 }
 
-/** Units of a kind, numbered in the order of their names. */
+/** Returns the units of one kind, numbered in the order of their names. */
 export const getFailureUnits = memoizeWithKey(
   (topology: ClusterTopology, kind: HostUnitKind, clientDatacenter: string): NumberedUnits => {
     const getUnitName = (node: number): string => {
@@ -108,7 +118,7 @@ export const getFailureUnits = memoizeWithKey(
   (topology, kind, clientDatacenter) => [topology, kind === 'datacenters' ? `datacenters ${clientDatacenter}` : kind],
 )
 
-/** Sets of unit numbers by their names. */
+/** Converts cut sets from unit numbers to unit names. */
 export function nameCutSets({ topology, kind, clientDatacenter }: UnitQuery, cutSets: UnitCutSets): MinimalCutSets {
   const { names } = getFailureUnits(topology, kind, clientDatacenter)
   return {
@@ -134,8 +144,8 @@ export function findRingCutSets(
 }
 
 /**
- * What a request needs besides replicas: a logged batch two nodes of the client's datacenter, or the only one; TRUNCATE
- * every node.
+ * Builds the condition for the nodes that a request needs besides replicas. A logged batch needs two nodes in the
+ * client's datacenter, or the only one. TRUNCATE needs every node.
  */
 export function buildNodeCondition(
   { topology, kind, clientDatacenter }: UnitQuery,
@@ -151,7 +161,7 @@ export function buildNodeCondition(
   if (requirements.some(requirement => requirement.kind === 'every node'))
     return { matrix: toMatrix([...topology.nodes.keys()]), needed: count => count }
   if (!requirements.some(requirement => requirement.kind === 'batchlog')) return undefined
-  // That no coordinator is left is not what is asked: then one node is enough.
+  // Having no coordinator does not count as a cut here, so a datacenter with a single node has no condition.
   return {
     matrix: toMatrix(topology.ownersByDatacenter[topology.datacenters.indexOf(clientDatacenter)] ?? []),
     needed: count => (count < 2 ? 0 : 2),
@@ -180,7 +190,7 @@ export function buildCutCondition(
   return { matrix, needed: placed => (needed === undefined ? 1 : countNeededReplicas(needed, placed)) }
 }
 
-/** The parts that count; the same array each time. */
+/** Returns the placement parts that count toward the threshold. Repeated calls return the same array. */
 const getCountedParts = memoizeWithKey(
   (
     { datacenters }: ClusterTopology,
@@ -200,7 +210,7 @@ interface UnitPlacement {
   readonly units: NumberedUnits
 }
 
-/** Rows of parts; for racks and datacenters only different ones. */
+/** Builds the matrix rows of the placement parts. For racks and datacenters, duplicate rows are removed. */
 function buildRows(
   { ring, parts, kind, units }: UnitPlacement,
   fullOnly: boolean,
@@ -217,7 +227,7 @@ function buildRows(
     return { rowCount: ring.owners.length, blocks: parts.map(part => toBlock(part, part.indexOf)) }
   }
   if (parts.length === 0) return { rowCount: 0, blocks: [] }
-  // With NetworkTopologyStrategy every range has as many replicas in each datacenter.
+  // With NetworkTopologyStrategy, all ranges have the same number of replicas in a datacenter, so one row is enough.
   if (kind === 'datacenters' && parts.every(part => part.datacenter !== undefined)) {
     return { rowCount: Math.min(1, ring.owners.length), blocks: parts.map(part => toBlock(part, new Int32Array(1))) }
   }
@@ -233,7 +243,7 @@ function buildRows(
   }
 }
 
-/** One ring position for each different row of racks (or datacenters). */
+/** Returns one ring position for each distinct row of racks or datacenters. */
 const findDistinctPositions = memoizeWithKey(
   (
     ring: TokenRing,
@@ -262,8 +272,8 @@ function findFirstIndexes({ codes, count }: { readonly codes: Int32Array; readon
 }
 
 /**
- * As above for several columns: the first position of every combination that occurs, ascending. Looks no further once
- * all were met.
+ * Returns the first ring position of each combination of codes that occurs, in ascending order. This is
+ * `findFirstIndexes` for several columns. Stops once every combination has been seen.
  */
 function findFirstCombinations(
   size: number,

@@ -16,13 +16,13 @@ import {
 import { type ClientRequest, getRequirements, type Requirement } from '../requests/request-checks.ts'
 import { type ClusterTopology, getDatacenterRf, type RingReplication } from '../ring/cluster-shape.ts'
 
-/** What of a cluster decides what a request needs. */
+/** The properties of a cluster that determine the requirements of a request. */
 export interface RequestContext {
   readonly topology: ClusterTopology
   readonly version: VersionSeries
-  /** `paxos_variant` of the coordinators; v1 when left out. */
+  /** `paxos_variant` of the coordinators. Defaults to v1. */
   readonly paxos?: 'v1' | 'v2'
-  /** Datacenters whose nodes hold nothing yet. */
+  /** Datacenters whose nodes have no data yet. */
   readonly joiningDatacenters?: ReadonlySet<string>
 }
 
@@ -30,23 +30,24 @@ export interface ResolvedRequest {
   readonly operation: Operation
   readonly level: ConsistencyLevel
   readonly commitLevel?: ConsistencyLevel
-  /** Of the clients, and so of the coordinators. */
+  /** The datacenter of the clients, and therefore of the coordinators. */
   readonly datacenter: string
   readonly requirements: readonly Requirement[]
   readonly replication: RingReplication
-  /** Joining datacenters with copies that do not count for what is read, by name. */
+  /** The names of the joining datacenters whose replicas do not count for reads. */
   readonly emptyDatacenters: readonly string[]
   /**
-   * The same read of empty copies alone, where they are enough for it: its answer may be theirs. The dynamic snitch
-   * sends a read that is not confined to the clients' datacenter to whoever answered quickest, and to whom it never
-   * asked (DynamicEndpointSnitch.sortedByProximityWithBadness, measured by test/lab).
+   * The same read restricted to empty replicas. Present if those alone can satisfy it, so that it may return no data.
+   * The dynamic snitch sends a read that is not confined to the client's datacenter to the replicas that responded
+   * fastest, and to those it has never contacted (DynamicEndpointSnitch.sortedByProximityWithBadness, measured by
+   * test/lab).
    */
   readonly emptyRead?: EmptyRead
 }
 
 export type EmptyRead = Pick<ResolvedRequest, 'operation' | 'requirements' | 'replication'>
 
-/** Undefined where the server refuses the request as such. */
+/** Returns undefined if Cassandra rejects the request as invalid. */
 export function resolveRequest(
   cluster: RequestContext,
   replication: RingReplication,
@@ -73,7 +74,7 @@ export function resolveRequest(
   const context = { topology: cluster.topology, replication, emptyDatacenters, datacenter }
   return {
     ...common,
-    // A commit is a write, which the nodes of a joining datacenter take.
+    // A commit is a write, and the nodes of a joining datacenter accept writes.
     requirements: result.requirements.map(requirement =>
       requirement.kind === 'replicas' && !requirement.isCommit
         ? {
@@ -89,14 +90,14 @@ export function resolveRequest(
 
 const readingOperations: ReadonlySet<Operation> = new Set(['read', 'scan', 'lwt'])
 
-/** Joining datacenters that the keyspace has copies in. */
+/** Lists the joining datacenters in which the keyspace has replicas. */
 function listEmptyDatacenters({ joiningDatacenters }: RequestContext, replication: RingReplication): readonly string[] {
   return [...(joiningDatacenters ?? [])].filter(name => getDatacenterRf(replication, name) > 0).sort()
 }
 
 /**
- * Whether some keys have empty copies and others none: SimpleStrategy puts copies anywhere, so that what reads find is
- * not told.
+ * Returns whether only some keys have empty replicas. SimpleStrategy places replicas in any datacenter, so the result
+ * of a read is then not predicted.
  */
 export function hasScatteredEmptyReplicas({
   replication,
@@ -105,7 +106,7 @@ export function hasScatteredEmptyReplicas({
   return replication.kind === 'simple' && emptyDatacenters.length > 0
 }
 
-/** Clients of a datacenter, and copies of which some hold nothing. */
+/** The clients of one datacenter, reading from a keyspace that has empty replicas. */
 interface EmptyReadContext {
   readonly topology: ClusterTopology
   readonly replication: Extract<RingReplication, { kind: 'networkTopology' }>
@@ -114,8 +115,9 @@ interface EmptyReadContext {
 }
 
 /**
- * As many as the configured copies ask for, of those with data. The nearest copies answer first: where the empty ones
- * of the clients' own datacenter are enough, nobody else is asked, and the answer is that there is nothing.
+ * Returns a clause that requires the configured number of replicas from those that have data. The nearest replicas
+ * respond first. If the empty replicas in the client's own datacenter are enough, no others are contacted and the read
+ * returns no data.
  */
 function adjustClauseForEmptyReplicas(
   { topology, replication, emptyDatacenters, datacenter }: EmptyReadContext,
@@ -138,7 +140,7 @@ function buildEmptyRead(
 ): Pick<ResolvedRequest, 'emptyRead'> {
   if (requirement?.kind !== 'replicas' || requirement.clauses.some(clause => clause.datacenter !== null)) return {}
   const emptyCount = emptyDatacenters.reduce((sum, name) => sum + countPlacedReplicas(topology, replication, name), 0)
-  // Where the nearest copies are empty and enough, theirs is the answer for sure: see `clauseForData`.
+  // If the nearest replicas are empty and sufficient, they always serve the read. See `adjustClauseForEmptyReplicas`.
   const localEmptyCount = emptyDatacenters.includes(datacenter)
     ? countPlacedReplicas(topology, replication, datacenter)
     : 0
@@ -165,7 +167,7 @@ export interface RequestFilter {
 
 const defaultOperations: readonly Operation[] = ['read', 'write', 'lwt']
 
-/** Every request of the filter from one datacenter that the server does not refuse as such. */
+/** Resolves every request in the filter from one datacenter, except those that Cassandra rejects as invalid. */
 export function resolveRequests(
   cluster: RequestContext,
   replication: RingReplication,

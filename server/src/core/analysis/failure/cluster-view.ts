@@ -1,4 +1,4 @@
-/** What the analysis is told of a cluster: its ring, its network and how its coordinators behave. */
+/** The cluster as input to the analysis: its topology, token ring, network and coordinator settings. */
 
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { Network } from '../network/reachability.ts'
@@ -8,16 +8,16 @@ import type { TokenRing } from '../ring/token-ring.ts'
 
 export interface SimulatedCluster {
   readonly topology: ClusterTopology
-  /** Missing when tokens of some owner are not known. */
+  /** Missing if the tokens of some token owner are unknown. */
   readonly ring?: TokenRing
   readonly partitioner: Partitioner
   readonly network?: Network
   readonly version: VersionSeries
-  /** `paxos_variant` of the coordinators; v1 when left out. */
+  /** `paxos_variant` of the coordinators. Defaults to v1. */
   readonly paxos?: 'v1' | 'v2'
-  /** Datacenters whose nodes are up and hold nothing yet: their copies do not count for reads. */
+  /** Datacenters whose nodes are up but have no data yet. Their replicas do not count for reads. */
   readonly joiningDatacenters?: ReadonlySet<string>
-  /** How nodes whose tokens are unknown would get them. */
+  /** The allocation method for nodes whose tokens are unknown. */
   readonly allocation?: RingAllocation
 }
 

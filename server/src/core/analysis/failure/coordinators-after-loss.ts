@@ -1,4 +1,4 @@
-/** Who is left to coordinate in a datacenter after a loss, and what they see. */
+/** Finds the live coordinators of a datacenter during a failure, and the nodes that they can reach. */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
 import { getForwarderReach } from '../network/passed-on-writes.ts'
@@ -7,7 +7,7 @@ import type { Failure } from '../network/reachability.ts'
 import type { CoordinatorClass } from '../requests/verdict-of-ranges.ts'
 import type { SimulatedCluster } from './cluster-view.ts'
 
-/** Live coordinators by what they reach; none when nobody is left, or the datacenter has no node. */
+/** Returns the live coordinators, grouped by reachability. Empty if all are down or the datacenter has no nodes. */
 export function getLiveCoordinators(
   { topology, network }: Pick<SimulatedCluster, 'topology' | 'network'>,
   failure: Failure,

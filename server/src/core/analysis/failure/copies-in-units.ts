@@ -1,11 +1,17 @@
-/** How much of a known ring hangs on single units: racks or nodes that hold several copies of a range. */
+/**
+ * Measures the share of a known ring that depends on a single failure unit, such as a rack with several replicas of a
+ * range.
+ */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
 import { getPlacementParts, type PlacementPart } from '../replicas/replica-placement.ts'
 import type { RingReplication } from '../ring/cluster-shape.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 
-/** Units that hold so many copies of some range that it is fatal, those that cost most first. */
+/**
+ * Finds the units that hold enough replicas of some range to break a request, sorted by affected share of the ring,
+ * largest first. `failedReplicas` and `share` describe the first unit.
+ */
 export function findCriticalUnits(
   ring: TokenRing,
   part: PlacementPart,
@@ -38,7 +44,10 @@ export function findCriticalUnits(
   }
 }
 
-/** Share of the ring, 0 to 1, of each position of a part; of ranges, where the ring's width is unknown. */
+/**
+ * Returns the share of the ring, 0 to 1, for each position of a part. If the ring's width is unknown, all ranges count
+ * equally.
+ */
 export const getPartShares = memoizeWithKey(
   (ring: TokenRing, part: PlacementPart): Float64Array => {
     const shares = new Float64Array(part.at.length)
@@ -50,8 +59,8 @@ export const getPartShares = memoizeWithKey(
 )
 
 /**
- * Racks that alone hold every copy of some range, those with most of the ring first, and the share of the ring that any
- * of them holds alone.
+ * Finds the racks that hold every replica of some range, sorted by share of the ring, largest first. Also returns the
+ * total share of those ranges.
  */
 export function findRacksWithAllReplicas(
   ring: TokenRing,

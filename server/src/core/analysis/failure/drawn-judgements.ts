@@ -1,6 +1,8 @@
 /**
- * One request judged on hundreds of drawn rings. Most of them are made of the same few kinds of ranges, in other
- * shares: each combination is judged once, and of a ring only its shares are kept.
+ * Evaluates one request on hundreds of sampled rings.
+ *
+ * Most rings consist of the same few range states in different proportions. Each combination of states is evaluated
+ * once, and only the shares are stored per ring.
  */
 
 import { type CoordinatorReach, countMissedReplicas } from '../network/passed-on-writes.ts'
@@ -13,13 +15,14 @@ import {
 } from '../requests/verdict-of-ranges.ts'
 import type { ClusterTopology } from '../ring/cluster-shape.ts'
 
+/** Sampled rings that have the same range states. */
 export interface SampledRingGroup {
   readonly states: readonly RangeState[]
-  /** Of every ring with such states, in their order; rings by number. */
+  /** The share of each state, in the order of `states`, by ring number. */
   readonly shares: ReadonlyMap<number, Float64Array>
 }
 
-/** `statesOf`: by ring, as `views` see them. */
+/** Groups the rings that look the same to all `views`. `rings` holds the range states of each ring. */
 export function groupSampledRings(
   topology: ClusterTopology,
   rings: readonly (readonly RangeState[])[],
@@ -41,7 +44,7 @@ export function groupSampledRings(
   return [...groups.values()]
 }
 
-/** The same text for ranges that no request tells apart: what each view counts of their replicas. */
+/** Returns a key that is equal for ranges that no request can distinguish: the replica counts in each view. */
 function getStateKey(
   { datacenters, datacenterByNode }: ClusterTopology,
   state: RangeState,
@@ -62,12 +65,12 @@ function getStateKey(
 }
 
 export interface SampledEvaluation {
-  /** Share of this ring that is served. */
+  /** The available share of this ring. */
   readonly fraction: number
   readonly evaluation: RangeEvaluation
 }
 
-/** By ring, in order. */
+/** Returns one evaluation per ring, in ring order. */
 export function evaluateSampledRings(
   topology: ClusterTopology,
   ringGroups: readonly SampledRingGroup[],

@@ -62,7 +62,7 @@ export function computeExpectedAvailability(
         evaluateRequirements(requirements, createCoordinatorView(topology, group, classes, replicas)).kind === 'ok',
     )
     .reduce((sum, { probability }) => sum + probability, 0)
-  // The order of the additions must not show in the result.
+  // Round, so that the order of the floating-point additions does not affect the result.
   return Number(available.toFixed(12))
 }
 

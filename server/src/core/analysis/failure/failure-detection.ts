@@ -1,28 +1,34 @@
-/** How long it takes until others hold a silent node for dead, and what happens to requests meanwhile. */
+/**
+ * Timing of Cassandra's phi accrual failure detector: how long other nodes take to mark a silent node down (to convict
+ * it), and how many requests are affected until then.
+ */
 
-/** Seconds between two heartbeats of a node that all hear of: the gossip interval, which no setting changes. */
+/** The time between two heartbeats of a node, in seconds. No setting changes it. */
 export const gossipIntervalSeconds = 1
 
 /**
- * Seconds of silence until conviction: phi / ln(10) grows with silence over the mean interval. 8 → 18.4, 12 → 27.6 at
- * the usual interval.
+ * Returns the seconds of silence until a node is convicted. The detector compares the threshold with phi / ln(10),
+ * where phi is the silence divided by the mean heartbeat interval. At the default interval, 8 gives 18.4 s and 12 gives
+ * 27.6 s.
  */
 export function computeConvictionSeconds(phiConvictThreshold: number, meanInterval = gossipIntervalSeconds): number {
   return phiConvictThreshold * Math.LN10 * meanInterval
 }
 
-/** The same in the first minutes after a start, when the one sample in the window is two intervals long. */
+/**
+ * Returns the conviction time in the first minutes after startup, when the window's only sample is two intervals long.
+ */
 export function computeStartupConvictionSeconds(phiConvictThreshold: number): number {
   return computeConvictionSeconds(phiConvictThreshold, 2 * gossipIntervalSeconds)
 }
 
-/** Requests a second that cannot do without what is lost, and how long each waits. */
+/** The rate of requests that depend on the failed nodes, and how long each one waits. */
 export interface WaitingRequests {
   readonly perSecond: number
   readonly timeoutMillis: number
 }
 
-/** How many time out until the conviction, and how many wait at any moment (Little's law). */
+/** Returns how many requests time out before the conviction, and how many are waiting at any moment (Little's law). */
 export function countRequestsBeforeConviction(
   { perSecond, timeoutMillis }: WaitingRequests,
   phiConvictThreshold: number,

@@ -1,6 +1,8 @@
 /**
- * What a loss does to every keyspace, operation and level, from each client datacenter: the coordinator's view of every
- * range after the loss. A range is served if the best live coordinator of the datacenter can serve it.
+ * Simulates a failure for every keyspace, operation, consistency level and client datacenter.
+ *
+ * Each token range is evaluated from the coordinators' point of view. A range is available if the best live coordinator
+ * in the client's datacenter can serve it.
  */
 
 import type { Failure } from '../network/reachability.ts'
@@ -30,11 +32,14 @@ import {
 export interface SimulationFilter extends RequestFilter {
   readonly clientDatacenters?: readonly string[]
   readonly keyspaces?: readonly string[]
-  /** Seed of drawn rings; the same seed gives the same numbers. */
+  /** The seed for sampled rings. The same seed gives the same results. */
   readonly seed?: number
 }
 
-/** Whether a request is served for every range after a loss; with unknown tokens, for every assignment of them. */
+/**
+ * Returns whether a request succeeds for every range during a failure. If tokens are unknown, it must do so for every
+ * token assignment.
+ */
 export function isCertainlyAvailable(
   cluster: SimulatedCluster,
   request: ResolvedRequest,
@@ -46,10 +51,11 @@ export function isCertainlyAvailable(
 }
 
 /**
- * Whether the loss of nothing or of one node surely leaves some range unserved. Where tokens are not known, a node
- * holds its own ranges wherever the others' are: what its loss breaks while everyone reaches everyone is broken on
- * every ring. Who holds copies together with a node that is out of reach differs from ring to ring, and so does the
- * datacenter of SimpleStrategy's copies.
+ * Returns whether some range is certain to be unavailable. The failure must be empty or a single node.
+ *
+ * If tokens are unknown, a node still replicates its own ranges on every ring, so a request that its failure breaks
+ * under full connectivity is broken on every ring. Two things differ between rings and are never certain: which nodes
+ * share ranges with an unreachable node, and the datacenters of SimpleStrategy replicas.
  */
 export function isCertainlyUnavailable(
   cluster: SimulatedCluster,
@@ -66,7 +72,7 @@ export function isCertainlyUnavailable(
   return !isCertainlyAvailable(fullyConnected, request, failure, evaluate)
 }
 
-/** Clients of one datacenter, and who is left there to coordinate. */
+/** The clients of one datacenter, and the live coordinators there. */
 interface ClientGroup {
   readonly datacenter: string
   readonly groups: readonly CoordinatorClass[]
@@ -75,7 +81,7 @@ interface ClientGroup {
 interface SimulationContext {
   readonly cluster: SimulatedCluster
   readonly clients: readonly ClientGroup[]
-  /** Datacenters whose live nodes do not all reach each other. */
+  /** Datacenters whose live nodes cannot all reach each other. */
   readonly partitionedDatacenters: readonly string[]
   readonly evaluate: RequestEvaluator
 }
@@ -92,8 +98,9 @@ function listPartitionedDatacenters(
 }
 
 /**
- * Writes that wait for several copies, which may be several of another datacenter; and counters, which one copy of the
- * clients' own datacenter writes first.
+ * Selects the partitioned datacenters that affect a request. Remote ones affect writes that wait for several replicas,
+ * which may be in the same remote datacenter. The client's own affects counter writes, which a local replica applies
+ * first.
  */
 function selectRelevantPartitions(
   { requirements, operation, level }: ResolvedRequest,
@@ -108,9 +115,9 @@ function selectRelevantPartitions(
 }
 
 /**
- * All outcomes, keyspace by keyspace in the order given. Keyspaces of LocalStrategy give none, for they are no
- * distributed data; nor do those whose placement is not known. Says what comes next before each client datacenter, so
- * that whoever asks can do something else, or give it up.
+ * Computes all outcomes, keyspace by keyspace in the given order. Skips LocalStrategy keyspaces, which are not
+ * distributed, and keyspaces whose replica placement is unknown. Yields a progress label before each client datacenter,
+ * so that the caller can do other work or cancel.
  */
 export function* computeFailureOutcomes(
   cluster: SimulatedCluster,

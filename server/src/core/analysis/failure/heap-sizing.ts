@@ -1,13 +1,13 @@
-/** The heap that cassandra-env.sh chooses when nothing sets one; the same in every release. */
+/** The heap size that cassandra-env.sh calculates when none is set. The formula is the same in every version. */
 
 export interface HeapSizes {
-  /** -Xms and -Xmx, MB. */
+  /** -Xms and -Xmx, in MB. */
   readonly heap: number
-  /** HEAP_NEWSIZE, MB; -Xmn with CMS only. */
+  /** HEAP_NEWSIZE, in MB. Passed as -Xmn only with CMS. */
   readonly newSize: number
 }
 
-/** From the machine's memory in MB and its cores; shell arithmetic, so fractions are cut off. */
+/** Computes the heap from the machine's memory and cores. Fractions are truncated, as in shell arithmetic. */
 export function computeDefaultHeap(memoryMegabytes: number, cores: number): HeapSizes {
   const half = Math.min(Math.trunc(memoryMegabytes / 2), 1024)
   const quarter = Math.min(Math.trunc(memoryMegabytes / 4), 8192)

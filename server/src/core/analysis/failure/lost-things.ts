@@ -1,14 +1,22 @@
-/** What a loss took, in as few names as say it: a datacenter or a rack stands for all its nodes. */
+/**
+ * Summarizes a failure in as few names as possible. A datacenter or rack that is completely down replaces its nodes.
+ */
 
 import { type Failure, formatTunnelName, getHostNames, type Network } from '../network/reachability.ts'
 import { type ClusterTopology, compareCodeUnits, unknownDatacenter } from '../ring/cluster-shape.ts'
 
-/** What was lost decides how it comes back: `way` is a tunnel or a host without Cassandra, both ends of which live. */
+/**
+ * The extent of a failure, which determines the recovery. `way` means that only tunnels or hosts without Cassandra are
+ * down, and that the nodes at both ends are up.
+ */
 export type FailureExtent = 'node' | 'nodes' | 'datacenter' | 'way'
 
 export interface FailureSummary {
   readonly kind: FailureExtent
-  /** `datacenter us-east`, `rack us-east/r1`, `db1`, `gateway gw1`, `tunnel db1/db2`; wholly lost datacenters first. */
+  /**
+   * For example `datacenter us-east`, `rack us-east/r1`, `db1`, `gateway gw1` or `tunnel db1/db2`. Datacenters come
+   * first.
+   */
   readonly names: readonly string[]
   readonly datacenters: readonly string[]
 }
@@ -23,7 +31,7 @@ export function summarizeFailure(
   const racks: string[] = []
   const coverIfDown = (members: readonly number[], list: string[], name: string) => {
     const uncovered = members.filter(node => !covered.has(node))
-    // A single node is better known by its own name.
+    // A rack with a single node is clearer under the node's name.
     if (uncovered.length < 2 || members.some(node => !failure.hosts.has(node))) return
     for (const node of members) covered.add(node)
     list.push(name)
@@ -57,13 +65,13 @@ export function summarizeFailure(
   }
 }
 
-/** Whether a datacenter has nodes, and none of them is left. */
+/** Returns whether a datacenter has nodes and all of them are down. */
 export function isDatacenterDown(topology: ClusterTopology, failure: Failure, datacenter: string): boolean {
   const members = topology.nodesByDatacenter[topology.datacenters.indexOf(datacenter)] ?? []
   return members.length > 0 && members.every(node => failure.hosts.has(node))
 }
 
-/** Every node lives, and the way to some of them is gone. */
+/** Returns whether only tunnels or gateways have failed, and every node is up. */
 export function isNetworkOnlyFailure(topology: ClusterTopology, { hosts, tunnels }: Failure): boolean {
   return hosts.size + tunnels.size > 0 && [...hosts].every(host => host >= topology.nodes.length)
 }

@@ -1,10 +1,10 @@
 /**
- * The numbers that hovers cite: how likely many tokens make an outage, how likely simultaneous failures lose data, how
- * stale reads can be. Each formula names its source; test/analysis/cited-numbers.test.ts holds them to the published
- * digits.
+ * Published probability formulas that hovers cite: outages as a function of tokens per node, data loss from
+ * simultaneous failures, and stale reads. Each formula names its source, and test/analysis/cited-numbers.test.ts checks
+ * it against the published digits.
  */
 
-/** Binomial coefficient as a double. */
+/** Returns the binomial coefficient "n choose k" as a double. */
 export function binomialCoefficient(n: number, k: number): number {
   if (k < 0 || k > n) return 0
   let result = 1
@@ -15,14 +15,15 @@ export function binomialCoefficient(n: number, k: number): number {
 export interface VnodeCluster {
   readonly nodes: number
   readonly racks: number
-  /** Tokens a node. */
+  /** Tokens per node. */
   readonly tokens: number
   readonly replicationFactor: number
 }
 
 /**
- * Expected number of nodes that share a range with a node (Lynch and Snyder 2018, their notebook): racks and factor
- * alike, k = 2v(R - 1) neighbours drawn among the nodes of other racks.
+ * Returns the expected number of nodes that share a range with a given node (Lynch and Snyder 2018, from their
+ * notebook). The model has as many racks as replicas, and draws k = 2v(R - 1) neighbors from the nodes of the other
+ * racks.
  */
 export function computeExpectedNeighbors({ nodes, tokens, replicationFactor }: Omit<VnodeCluster, 'racks'>): number {
   const draws = 2 * tokens * (replicationFactor - 1)
@@ -32,13 +33,15 @@ export function computeExpectedNeighbors({ nodes, tokens, replicationFactor }: O
 }
 
 export interface RebuildRates {
-  /** MB a node holds, what it takes in while it is rebuilt, and what each neighbour gives, MB/s. */
+  /** The data on one node, in MB. */
   readonly nodeMegabytes: number
+  /** The rate at which a node receives data while it is rebuilt, in MB/s. */
   readonly inboundRate: number
+  /** The rate at which each neighbor sends data, in MB/s. */
   readonly neighborOutboundRate: number
 }
 
-/** As in their notebook. */
+/** The values from Lynch and Snyder's notebook. */
 export const publishedRebuildRates: RebuildRates = {
   nodeMegabytes: 307_200,
   inboundRate: 125,
@@ -47,8 +50,8 @@ export const publishedRebuildRates: RebuildRates = {
 const secondsPerCentury = 3.1536e9
 
 /**
- * Expected outages in a century of a cluster in which each node fails so often in a century and is rebuilt: two
- * neighbours down at once.
+ * Returns the expected number of outages per century, if each node fails at the given rate and is then rebuilt. An
+ * outage means that two neighbors are down at the same time.
  */
 export function computeOutagesPerCentury(
   cluster: Omit<VnodeCluster, 'racks'>,
@@ -61,7 +64,10 @@ export function computeOutagesPerCentury(
   return failuresPerNodeCentury * cluster.nodes * probability
 }
 
-/** Chance that so many nodes, failing at once, include all nodes of some replica set (Cidon et al., ATC 2013). */
+/**
+ * Returns the probability that `failed` simultaneous node failures include a whole replica set (Cidon et al., ATC
+ * 2013).
+ */
 export function computeSimultaneousLossProbability(
   nodes: number,
   replicationFactor: number,
@@ -73,8 +79,8 @@ export function computeSimultaneousLossProbability(
 }
 
 /**
- * Chance of losing some partition when each node is down with probability p (Kleppmann 2017): sets of `factor` of
- * `nodes`, drawn `partitions` times.
+ * Returns the probability of losing some partition if each node is down with probability `p` (Kleppmann 2017). Each
+ * partition has an independent random set of `replicationFactor` nodes.
  */
 export function computeIndependentLossProbability(
   nodes: number,
@@ -83,7 +89,7 @@ export function computeIndependentLossProbability(
   p: number,
 ): number {
   let sum = 0
-  // log of Binom(nodes, f, p), step by step: the products leave the range of doubles.
+  // Update the logarithm of the binomial probability incrementally, because the products exceed the range of a double.
   let logProbability = nodes * Math.log1p(-p)
   const logOdds = Math.log(p) - Math.log1p(-p)
   const possibleSets = binomialCoefficient(nodes, replicationFactor)
@@ -99,29 +105,29 @@ export function computeIndependentLossProbability(
 }
 
 /**
- * Chance that a read misses the last `versions` acknowledged writes altogether (PBS, Bailis et al. 2012): ((N-W choose
- * R) / (N choose R))^k.
+ * Returns the probability that a read misses all of the last `versions` acknowledged writes (PBS, Bailis et al. 2012):
+ * ((N-W choose R) / (N choose R))^k.
  */
 export function computeStaleReadProbability(replicas: number, reads: number, writes: number, versions = 1): number {
   return (binomialCoefficient(replicas - writes, reads) / binomialCoefficient(replicas, reads)) ** versions
 }
 
-/** Chance that a read sees one of the last `versions` writes. */
+/** Returns the probability that a read sees one of the last `versions` writes. */
 export function computeFreshReadProbability(replicas: number, reads: number, writes: number, versions: number): number {
   return 1 - computeStaleReadProbability(replicas, reads, writes, versions)
 }
 
 export interface QuorumSummary {
   readonly quorum: number
-  /** R + W > RF: a read sees the latest write. */
+  /** Whether R + W > RF, so that a read sees the latest write. */
   readonly consistent: boolean
-  /** Nodes that may be down with reads and writes still served. */
+  /** The number of nodes that can be down while reads and writes still succeed. */
   readonly survives: number
-  /** Nodes whose disks may be lost without losing an acknowledged write. */
+  /** The number of nodes that can lose their disks without losing an acknowledged write. */
   readonly durableLoss: number
 }
 
-/** The single-datacenter calculator. */
+/** Computes the quorum arithmetic for a single datacenter. */
 export function summarizeQuorum(replicationFactor: number, reads: number, writes: number): QuorumSummary {
   return {
     quorum: Math.floor(replicationFactor / 2) + 1,

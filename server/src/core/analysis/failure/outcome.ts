@@ -1,12 +1,16 @@
-/** What a loss does to one keyspace, operation and level, from one client datacenter: facts, without words. */
+/**
+ * The outcome of a failure for one keyspace, operation, consistency level and client datacenter. It holds data only,
+ * and no text for users.
+ */
 import type { ConsistencyLevel, Operation } from '../requests/consistency-level.ts'
 import type { Requirement } from '../requests/request-checks.ts'
 import type { RangeEvaluation, RequirementCount } from '../requests/verdict-of-ranges.ts'
 
+/** Whether all (`survives`), some (`partial`) or no (`fails`) token ranges are available. */
 export type Verdict = 'survives' | 'partial' | 'fails' | 'unknown'
 
 export interface RingAvailability {
-  /** Of the ring, still served: 0 to 1; null where the partitioner's ring has no known width. */
+  /** The available share of the ring, 0 to 1. Null if the width of the partitioner's ring is unknown. */
   readonly fraction: number | null
   readonly basis: 'exact' | 'bounds' | 'expected' | 'unknown'
   readonly lower: number
@@ -14,7 +18,8 @@ export interface RingAvailability {
 }
 
 /**
- * Whether some data is unavailable in a typical ring, rather than only with unlucky tokens or for an unknown reason.
+ * Returns whether some data is unavailable in a typical ring, rather than only with unlucky tokens or for an unknown
+ * reason.
  */
 export function isLikelyPartial({ verdict, ring }: Pick<FailureOutcome, 'verdict' | 'ring'>): boolean {
   return verdict === 'partial' || (verdict === 'unknown' && ring.basis === 'expected' && ring.lower < ring.fraction!)
@@ -27,40 +32,47 @@ export interface FailureOutcome {
   readonly commitLevel?: ConsistencyLevel
   readonly clientDatacenter: string
   readonly verdict: Verdict
+  /** The share of the ring that stays available. */
   readonly ring: RingAvailability
+  /** The needed and the live replicas in the worst range. */
   readonly required: readonly RequirementCount[]
   readonly dependsOnCoordinator: boolean
   readonly reason: OutcomeReason
-  /** Joining datacenters whose copies do not count for it. */
+  /** Joining datacenters whose replicas do not count for this request. */
   readonly emptyDatacenters: readonly string[]
   /**
-   * Datacenters whose live nodes do not all reach each other: one replica there passes the write on, and the verdict is
-   * that of the best one. The server may choose another, and then wait in vain. The clients' own is one for counters.
+   * Datacenters whose live nodes cannot all reach each other. One replica there forwards the write, and the verdict
+   * assumes the best forwarder. Cassandra may choose another one and then time out. The client's own datacenter is only
+   * listed for counter writes.
    */
   readonly partitionedDatacenters: readonly string[]
 }
 
 export type OutcomeReason =
-  /** By the states of all ranges of a known ring. */
+  /** Evaluated on the states of all ranges of a known ring. */
   | { readonly kind: 'judged'; readonly evaluation: RangeEvaluation }
-  /** Whatever the tokens are. */
+  /** Proven for every token assignment. */
   | {
       readonly kind: 'bounds'
       readonly verdict: 'survives' | 'fails'
       readonly requirement: Requirement
-      /** In the worst range that any assignment could make; `most` in the best. */
+      /**
+       * The counts in the worst range that any token assignment can produce. `bestCase` has those in the best range.
+       */
       readonly required: readonly RequirementCount[]
       readonly bestCase: readonly RequirementCount[]
-      /** Coordinators, by index, of which the first serves every range and the second may not. */
+      /** The indexes of two coordinators. The first serves every range and the second may not. */
       readonly differingCoordinators?: readonly [number, number]
     }
-  /** By rings drawn from a seed. */
+  /** Estimated from sampled rings. */
   | { readonly kind: 'expected'; readonly ringCount: number; readonly ring: RingAvailability }
-  /** SimpleStrategy has copies in a joining datacenter: which keys are read from them is not told. */
+  /** SimpleStrategy has replicas in a joining datacenter, and the keys that are read from them are not predicted. */
   | { readonly kind: 'empty copies anywhere' }
-  /** So many copies of joining datacenters are reached that the read may be answered by them alone. */
+  /** Enough replicas in joining datacenters are reachable that they alone may serve the read. */
   | { readonly kind: 'empty copies possible' }
-  /** Nobody is left to ask; what clients would get elsewhere. */
+  /**
+   * The datacenter has no live coordinator. `elsewhere` has the verdicts that clients would get in other datacenters.
+   */
   | {
       readonly kind: 'no coordinator'
       readonly elsewhere: readonly { readonly datacenter: string; readonly verdict: Verdict }[]

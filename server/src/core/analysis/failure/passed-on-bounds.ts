@@ -1,6 +1,8 @@
 /**
- * How many replicas take a write that one of them passes on, whatever the tokens are: of those that a coordinator
- * reaches in another datacenter, whose nodes do not all reach each other.
+ * Bounds for cross-datacenter writes when tokens are unknown.
+ *
+ * A coordinator sends a write to one replica per remote datacenter, which forwards it to the others. If that datacenter
+ * is partitioned, replicas that the forwarder cannot reach miss the write, even though the coordinator reaches them.
  */
 
 import { type CoordinatorReach, countReceivingReplicas } from '../network/passed-on-writes.ts'
@@ -8,9 +10,9 @@ import type { ClusterTopology } from '../ring/cluster-shape.ts'
 import type { Interval } from './interval.ts'
 
 interface PartitionSummary {
-  /** Nodes that miss others. */
+  /** The number of nodes that cannot reach all the others. */
   readonly partitionedNodes: number
-  /** Of those one misses so many at most, and one so many at least. */
+  /** The largest and the smallest number of nodes that any one node cannot reach. */
   readonly maxUnreachable: number
   readonly minUnreachable: number
 }
@@ -27,7 +29,10 @@ function summarizePartition(reachableNodes: readonly number[], { forwarderReach 
   }
 }
 
-/** `live`: copies of any one range in the datacenter that the coordinator reaches; `placed`: all of them. */
+/**
+ * Bounds the number of replicas in a datacenter that receive a forwarded write, for any range. `live` bounds the
+ * replicas there that the coordinator reaches, and `placed` counts all replicas there.
+ */
 export function boundForwardedWrite(
   { ownersByDatacenter, datacenterByNode }: ClusterTopology,
   datacenter: number,
@@ -43,13 +48,13 @@ export function boundForwardedWrite(
   const reachableNodes = owners.filter(node => reachability.reaches[node])
   const { partitionedNodes, maxUnreachable, minUnreachable } = summarizePartition(reachableNodes, reachability)
   return {
-    // More copies than there are parted nodes: one lies on a node that misses none.
+    // With more live replicas than partitioned nodes, one replica is on a node that reaches all the others.
     min: live.min > partitionedNodes ? live.min : Math.max(Math.min(1, live.min), live.min - maxUnreachable),
     max: Math.min(live.max, reachableNodes.length - minUnreachable),
   }
 }
 
-/** Of `live` copies anywhere outside of the coordinator's datacenter, so many take the write at least. */
+/** Returns the minimum number of replicas that receive the write, out of `live` replicas in any remote datacenters. */
 export function countMinReceivers(
   { ownersByDatacenter }: ClusterTopology,
   reachability: CoordinatorReach,

@@ -1,6 +1,8 @@
 /**
- * Judges requests on what the live coordinators of a datacenter see of every range. Tokens known: exactly. Unknown: by
- * bounds that hold for every assignment, else on rings drawn from a seed.
+ * Evaluates requests against the replicas that a datacenter's live coordinators can reach in each token range.
+ *
+ * With known tokens the result is exact. With unknown tokens it comes from bounds that hold for every token assignment
+ * or, if those are inconclusive, from sampled rings (Monte Carlo).
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -42,14 +44,16 @@ import { evaluateBounds } from './token-free-bounds.ts'
 
 export type RequestOutcome = Pick<FailureOutcome, 'verdict' | 'ring' | 'required' | 'dependsOnCoordinator' | 'reason'>
 
-/** What is asked, and the copies that count for it. */
+/** A request's requirements and the replicas that count for it. */
 export type EvaluatorRequest = Pick<ResolvedRequest, 'operation' | 'requirements' | 'replication'> &
   Partial<Pick<ResolvedRequest, 'emptyDatacenters' | 'emptyRead'>>
 
-/** `groups`: the live coordinators, at least one. */
+/** Evaluates one request. `groups` holds the live coordinators and must not be empty. */
 export type RequestEvaluator = (groups: readonly CoordinatorClass[], request: EvaluatorRequest) => RequestOutcome
 
-/** The verdict where it is sure whatever is not known: no rings are drawn. `judge` belongs to the cluster. */
+/**
+ * Returns the outcome only if it is certain, without sampling any rings. `evaluate` must belong to the same cluster.
+ */
 export function findCertainOutcome(
   { ring, topology }: SimulatedCluster,
   evaluate: RequestEvaluator,
@@ -71,7 +75,7 @@ export function findCertainOutcome(
 const isNeverAvailable = (topology: ClusterTopology, groups: readonly CoordinatorClass[], request: EmptyRead) =>
   evaluateBounds(topology, groups, request)?.verdict === 'fails'
 
-/** One judge for all questions to a cluster: what is the same for several keyspaces and clients is done once. */
+/** Creates an evaluator for one cluster. It caches the work that several keyspaces and client datacenters share. */
 export function createRequestEvaluator(cluster: SimulatedCluster, seed = 1): RequestEvaluator {
   const evaluateCounts = createCountEvaluator(cluster, seed)
   const evaluate: RequestEvaluator = (groups, request) => {
@@ -86,7 +90,7 @@ export function createRequestEvaluator(cluster: SimulatedCluster, seed = 1): Req
   }
 }
 
-/** Where nobody passes a request on, who would do so only tells more ranges apart. */
+/** Drops the forwarder data unless the request is a forwarded write, because it would only create more range states. */
 function selectCoordinators(
   groups: readonly CoordinatorClass[],
   { requirements }: EvaluatorRequest,
@@ -94,12 +98,15 @@ function selectCoordinators(
   return !groups[0]?.forwarderReach || isForwardedWrite(requirements) ? groups : dropForwarders(groups)
 }
 
-/** The same coordinators, as they ask every replica themselves. */
+/** Returns the same coordinators without forwarder data, for requests that contact every replica directly. */
 const dropForwarders = memoize((groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] =>
   groups.map(({ forwarderReach: _, ...group }) => group),
 )
 
-/** Who coordinates in their datacenter with nothing lost, seen the same way; undefined where few do. */
+/**
+ * Returns the coordinators of the same datacenter without a failure, with forwarder data only if `groups` has it.
+ * Returns undefined if there are too few coordinator classes to condense.
+ */
 function getHealthyCoordinators(
   cluster: SimulatedCluster,
   groups: readonly CoordinatorClass[],
@@ -111,11 +118,11 @@ function getHealthyCoordinators(
   return first.forwarderReach ? healthyGroups : dropForwarders(healthyGroups)
 }
 
-/** Nobody knows how often the copies that hold nothing answer. */
+/** Makes the outcome unknown, because there is no way to tell how often the empty replicas serve the read. */
 function toEmptyReadOutcome({ ring, required, dependsOnCoordinator }: RequestOutcome): RequestOutcome {
   return {
     verdict: 'unknown',
-    // Rings that were drawn are no bound.
+    // An estimate from sampled rings is not an upper bound.
     ring: { fraction: null, basis: 'bounds', lower: 0, upper: ring.basis === 'exact' ? ring.upper : 1 },
     required,
     dependsOnCoordinator,
@@ -189,12 +196,15 @@ function createCountEvaluator(cluster: SimulatedCluster, seed: number): RequestE
   return evaluateWithoutTokens
 }
 
-/** Of many coordinators a few stand for all, and no longer tell who of them holds a counter. */
+/**
+ * Treats a counter write as a plain write. Condensed coordinators are only representatives, and do not show which
+ * coordinators are replicas of the counter.
+ */
 function toPlainWrite(request: EvaluatorRequest): EvaluatorRequest {
   return request.operation === 'counter' ? { ...request, operation: 'write' } : request
 }
 
-/** What tells ranges apart: for counters also which coordinators hold them. */
+/** Returns the views that distinguish ranges. For a counter write, it also matters which coordinators are replicas. */
 function getViews({ operation }: EvaluatorRequest, groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] {
   return operation !== 'counter' || groups.length === 1 ? groups : withLeaderViews(groups)
 }
@@ -208,14 +218,14 @@ const withLeaderViews = memoize((groups: readonly CoordinatorClass[]): readonly 
   return [...groups, ...leaders]
 })
 
-/** Rings that many coordinators are asked about: fewer, as each costs more. */
+/** Fewer rings are sampled when there are many coordinator classes, because each ring costs more. */
 const condensedRingCount = 20
-/** Together they take a tenth of a second on 1,000 nodes. */
+/** This many rings take about 0.1 s for 1,000 nodes. */
 const ringsPerStep = 4
 
 /**
- * What the judge will ask of drawn rings where coordinators are many, a few rings at a time: it is remembered. Says
- * before each step how far it is.
+ * Fills the cache of condensed ranges that the evaluator will need for sampled rings with many coordinator classes.
+ * Works on a few rings at a time, and yields a progress label before each step.
  */
 export function* precomputeSampledRings(
   cluster: SimulatedCluster,
@@ -240,7 +250,9 @@ export function* precomputeSampledRings(
   }
 }
 
-/** Judgements of drawn rings where coordinators are many. */
+/**
+ * Evaluates a request on sampled rings with many coordinator classes. Returns undefined if condensing does not apply.
+ */
 function evaluateCondensedRings(
   cluster: SimulatedCluster,
   seed: number,
@@ -261,7 +273,7 @@ function evaluateCondensedRings(
   return evaluations.length > 0 ? evaluations : undefined
 }
 
-/** The share of the ring where nobody knows how wide its ranges are. */
+/** The availability when the widths of the ring's ranges are unknown. */
 const unknownAvailability: RingAvailability = { fraction: null, basis: 'unknown', lower: 0, upper: 1 }
 
 export function createCertainAvailability(fraction: number, basis: 'exact' | 'bounds'): RingAvailability {
@@ -278,7 +290,10 @@ function toOutcome(evaluation: RangeEvaluation, ring: RingAvailability): Request
   }
 }
 
-/** The mean and the middle 90 % of the sampled rings. A computed mean replaces the sampled one. */
+/**
+ * Summarizes sampled rings by the mean and the middle 90% of their availability. `computedMean` replaces the sampled
+ * mean.
+ */
 function summarizeSamples(
   evaluations: readonly SampledEvaluation[],
   hasWidth: boolean,
@@ -310,11 +325,11 @@ function summarizeSamples(
 
 interface RangeStateLookup {
   (ring: TokenRing, replication: RingReplication, groups: readonly CoordinatorClass[]): readonly RangeState[]
-  /** The same text for coordinators that see the same. */
+  /** Returns a key that is equal for coordinators with the same reachability. */
   getViewsKey(groups: readonly CoordinatorClass[]): string
 }
 
-/** States of ranges, kept by what is missing from the views. */
+/** Creates a cache of range states, keyed by replication and by the nodes that the coordinators cannot reach. */
 function createRangeStateLookup(): RangeStateLookup {
   const byView = new Map<string, RangeStateCache>()
   const cache = new Map<string, readonly RangeState[]>()

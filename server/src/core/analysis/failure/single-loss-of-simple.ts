@@ -1,6 +1,8 @@
 /**
- * What one lost node, rack or datacenter takes from keyspaces of SimpleStrategy: racks and datacenters mean nothing to
- * it, so only known tokens tell; a node takes one copy of some range.
+ * Single points of failure of SimpleStrategy keyspaces.
+ *
+ * SimpleStrategy ignores racks and datacenters, so the effect of their failure can only be computed from known tokens.
+ * A failed node always removes one replica of some range.
  */
 
 import { getPlacementParts, type PlacementPart } from '../replicas/replica-placement.ts'
@@ -36,7 +38,7 @@ export function findSimpleStrategyFailurePoints(
     const localCount = replicas.reduce((sum, node) => sum + (topology.datacenterByNode[node] === local ? 1 : 0), 0)
     if (shortages.whenHealthy(localCount)) return []
     for (const [unit, { failedReplicas, node }] of groupReplicasByUnit(topology, replicas, kind)) {
-      // The clients' own datacenter is not lost as one.
+      // The client's own datacenter is not a failure unit.
       if (kind === 'datacenter' && unit === local) continue
       const short = shortages.afterFailure(localCount, failedReplicas, topology.datacenterByNode[node] === local)
       if (short)
@@ -93,11 +95,14 @@ function findNodeFailureWithoutTokens(
 
 interface ShortageLookup {
   readonly whenHealthy: (localCount: number) => ReplicaShortage | undefined
-  /** `own`: copies in the clients' datacenter; `isLocal`: whether the lost ones are among them. */
+  /**
+   * `localCount` is the number of replicas in the client's datacenter. `isLocal` says whether the failed ones are among
+   * them.
+   */
   readonly afterFailure: (localCount: number, failedReplicas: number, isLocal: boolean) => ReplicaShortage | undefined
 }
 
-/** Ranges differ in few numbers only, so that each question is answered once. */
+/** Memoizes the shortages, because ranges differ in only a few counts. */
 function createShortageLookup({ requirements }: SingleFailureQuery, total: number): ShortageLookup {
   const cache = new Map<string, ReplicaShortage | undefined>()
   const afterFailure = (localCount: number, failedReplicas: number, isLocal: boolean) => {
@@ -112,7 +117,7 @@ function createShortageLookup({ requirements }: SingleFailureQuery, total: numbe
   return { whenHealthy: localCount => afterFailure(localCount, 0, false), afterFailure }
 }
 
-/** Units of a range: how many of its copies go with each, and one node of them. */
+/** Returns the units of a range, each with the number of replicas that it holds and one of its nodes. */
 function groupReplicasByUnit(
   topology: ClusterTopology,
   replicas: PlacementPart['replicas'],
@@ -128,7 +133,7 @@ function groupReplicasByUnit(
   return units
 }
 
-/** What one unit takes from all ranges. */
+/** The effect of one unit's failure, accumulated over all ranges. */
 interface UnitImpact {
   readonly share: number
   readonly failedReplicas: number
@@ -142,7 +147,7 @@ function addRangeImpact(previous: UnitImpact | undefined, range: UnitImpact): Un
   return { ...range, share: previous.share + range.share, failedReplicas: worst.failedReplicas, short: worst.short }
 }
 
-/** One loss for each datacenter that has fatal units: the worst of them. */
+/** Returns one entry for each datacenter that has critical units, with the numbers of the worst unit. */
 function groupByDatacenter(
   { topology, datacentersWithUnknownRacks }: SingleFailureQuery,
   kind: SingleFailureKind,

@@ -1,7 +1,9 @@
 /**
- * What one lost node, rack or datacenter takes from requests: exactly where all tokens are known, else what holds for
- * every assignment of tokens (by the pigeonhole some rack holds at least copies / racks of a range) and what some
- * assignment allows. Only replicas count here, no tunnels.
+ * Finds single points of failure: a node, rack or datacenter whose failure alone breaks a request.
+ *
+ * The result is exact if all tokens are known. Otherwise it says what holds for every token assignment (by the
+ * pigeonhole principle, some rack holds at least replicas / racks of a range) and what is possible for some. Only
+ * replicas count here, not tunnels.
  */
 
 import { getPlacementParts } from '../replicas/replica-placement.ts'
@@ -21,8 +23,8 @@ import { findSimpleStrategyFailurePoints } from './single-loss-of-simple.ts'
 import { boundReplicasPerRack } from './token-free-bounds.ts'
 
 /**
- * Units of one kind whose loss alone leaves some range unserved, one entry for each datacenter; none when the request
- * fails as it is.
+ * Finds the units of one kind whose failure alone makes some range unavailable, with one entry per datacenter. Returns
+ * no entries if the request already fails.
  */
 export function findSinglePointsOfFailure(
   query: SingleFailureQuery,
@@ -44,14 +46,14 @@ export function findSinglePointsOfFailure(
   })
 }
 
-/** Copies of a range in one datacenter, and what a request lacks without so many of them. */
+/** The replicas of a range in one datacenter, and the request's shortage after some of them fail. */
 interface DatacenterReplicas {
   readonly datacenter: string
   readonly placed: number
   readonly afterFailure: (failedReplicas: number) => ReplicaShortage | undefined
 }
 
-/** What the loss of one thing takes from some range, and what the request then lacks. */
+/** The replicas that one unit's failure removes from some range, and the resulting shortage. */
 type FailureImpact = Pick<SinglePointOfFailure, 'units' | 'certainty' | 'failedReplicas' | 'short' | 'share'>
 
 const impactFinders: {
@@ -110,7 +112,7 @@ function findRackImpact(
   return findRackImpactWithoutTokens(namedBounds, replicasToFail, { datacenter, placed, afterFailure })
 }
 
-/** Some rack holds at least its even share of the copies, and none more than its most. */
+/** Some rack holds at least an even share of the replicas, and no rack holds more than its upper bound. */
 function findRackImpactWithoutTokens(
   racks: readonly (Interval & { readonly name: string })[],
   replicasToFail: number,

@@ -8,48 +8,50 @@ import type { TokenRing } from '../ring/token-ring.ts'
 export type SingleFailureKind = 'node' | 'rack' | 'datacenter'
 
 export interface SinglePointOfFailure {
-  /** Tunnels and gateways are told by whoever knows the network. */
+  /** Entries for tunnels and gateways are created by callers that know the network. */
   readonly kind: SingleFailureKind | 'tunnel' | 'gateway'
-  /** Datacenter of the lost thing; of a tunnel or gateway, the clients' own. */
+  /** The datacenter of the failed unit. For a tunnel or gateway, the client's datacenter. */
   readonly datacenter: string
   /**
-   * Racks or nodes that are fatal, by name; one of them where tokens are unknown and `certainty` is not exact. Empty
-   * for nodes: any one.
+   * The names of the critical units. If `certainty` is not `exact`, the tokens may decide which one of them is
+   * critical. Empty for nodes, where it means any node.
    */
   readonly units: readonly string[]
   /**
-   * exact: with the tokens as they are. certain: for every assignment of tokens, some unit and some range. possible:
-   * for some assignment.
+   * `exact`: with the actual tokens. `certain`: for some unit and range in every token assignment. `possible`: in some
+   * token assignment.
    */
   readonly certainty: 'exact' | 'certain' | 'possible'
   /**
-   * Copies of one range that go with it, in the worst case, of `placed` in that datacenter (SimpleStrategy: anywhere).
+   * The replicas of one range that fail with the unit in the worst case, out of `placed` in that datacenter (with
+   * SimpleStrategy, in the whole cluster).
    */
   readonly failedReplicas: number
   readonly placed: number
-  /** What the request then lacks. */
+  /** The replica shortage that the failure causes. */
   readonly short: ReplicaShortage
-  /** Share of the ring that the worst unit leaves unserved; undefined unless exact. */
+  /** The share of the ring that the worst unit makes unavailable. Undefined unless it is known exactly. */
   readonly share: number | undefined
 }
 
 export interface ReplicaShortage {
-  /** null: anywhere. */
+  /** Null if replicas in any datacenter count. */
   readonly datacenter: string | null
   readonly needed: number
   readonly remaining: number
-  /** The datacenter is joining: its copies hold nothing yet. */
+  /** The datacenter is joining, so its replicas have no data yet. */
   readonly joining?: true
 }
 
-/** Copies of a range by datacenter with nothing lost. */
+/** The number of replicas of each range, by datacenter and in total, without a failure. */
 export interface ReplicaCounts {
   readonly byDatacenter: ReadonlyMap<string, number>
   readonly total: number
 }
 
 /**
- * Copies that are placed. `complete` false: the cluster may have more nodes than are known, so the factor counts.
+ * Counts the replicas of each range. If `isComplete` is false, the cluster may have more nodes than are known, so the
+ * RF is not capped by the number of nodes.
  */
 export function countReplicasPerRange(
   topology: ClusterTopology,
@@ -61,7 +63,7 @@ export function countReplicasPerRange(
     const ownerCount = topology.ownersByDatacenter.reduce((sum, owners) => sum + owners.length, 0)
     const total = isComplete ? Math.min(replication.rf.total, ownerCount) : replication.rf.total
     const [only] = topology.datacenters
-    // In a cluster of one datacenter every copy is local.
+    // In a cluster with one datacenter, every replica is local.
     return { byDatacenter: new Map(isComplete && topology.datacenters.length === 1 ? [[only!, total]] : []), total }
   }
   const byDatacenter = new Map<string, number>()
@@ -75,7 +77,7 @@ export function countReplicasPerRange(
   return { byDatacenter, total }
 }
 
-/** The first shortage of a request when the copies of a range are so many; undefined when it is served. */
+/** Finds a request's first shortage for the given replica counts. Returns undefined if the request succeeds. */
 export function findShortage(
   requirements: readonly Requirement[],
   alive: (datacenter: string | null) => number,
@@ -94,11 +96,13 @@ export function findShortage(
   return undefined
 }
 
+/** Returns a function that counts the replicas in a datacenter or, for null, in all datacenters. */
 export const createReplicaCounter = (counts: ReplicaCounts) => (datacenter: string | null) =>
   datacenter === null ? counts.total : (counts.byDatacenter.get(datacenter) ?? 0)
 
 /**
- * What a request lacks with nothing lost. Undefined for SimpleStrategy where local copies count: it depends on the key.
+ * Finds a request's shortage without any failure. Returns undefined for SimpleStrategy if only local replicas count,
+ * because the result then depends on the key.
  */
 export function findShortageWhenHealthy(
   replication: RingReplication,
@@ -110,7 +114,7 @@ export function findShortageWhenHealthy(
   return findShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))
 }
 
-/** Whether a check counts the replicas of one datacenter alone. */
+/** Returns whether some requirement counts only the replicas in one datacenter. */
 export function hasDatacenterClause(requirements: readonly Requirement[]): boolean {
   return requirements.some(
     requirement => requirement.kind === 'replicas' && requirement.clauses.some(clause => clause.datacenter !== null),
@@ -119,14 +123,14 @@ export function hasDatacenterClause(requirements: readonly Requirement[]): boole
 
 export interface SingleFailureQuery {
   readonly topology: ClusterTopology
-  /** Missing when tokens are not known. */
+  /** Undefined if the tokens are unknown. */
   readonly ring: TokenRing | undefined
   readonly replication: RingReplication
   readonly requirements: readonly Requirement[]
-  /** Every node is known; without, racks are not judged. */
+  /** Whether every node is known. If not, racks are not analyzed. */
   readonly isComplete: boolean
-  /** Datacenters whose racks are not all known. */
+  /** Datacenters in which some racks are unknown. */
   readonly datacentersWithUnknownRacks: ReadonlySet<string>
-  /** The clients' own, which is not lost as a datacenter. */
+  /** This datacenter is not a failure unit. */
   readonly clientDatacenter: string | undefined
 }

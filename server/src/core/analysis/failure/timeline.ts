@@ -1,35 +1,38 @@
-/** What happens when, after a loss: the clock that starts with it. Seconds throughout; the words are others' matter. */
+/**
+ * The timeline of events that follow a failure, such as the end of the hint window. All times are in seconds. The text
+ * for each event is written elsewhere.
+ */
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { computeConvictionSeconds } from './failure-detection.ts'
 
 export type TimelineEvent = 'convicted' | 'hints-stop' | 'hints-expire' | 'tombstones-expire'
 
 export interface TimelineEntry {
-  /** Seconds after the loss. */
+  /** Seconds after the failure. */
   readonly after: number
   readonly event: TimelineEvent
-  /** Tables whose gc_grace_seconds decides it; none when no table is known. */
+  /** The tables whose gc_grace_seconds determines the time. Empty if no table is known. */
   readonly tables: readonly string[]
 }
 
 export interface TimelineSettings {
-  /** phi_convict_threshold; 8 when not set. */
+  /** phi_convict_threshold. Defaults to 8. */
   readonly phiConvictThreshold?: number
-  /** max_hint_window; three hours when not set. */
+  /** max_hint_window. Defaults to three hours. */
   readonly maxHintWindow?: number
-  /** Whether coordinators keep hints for what is lost. */
+  /** Whether coordinators store hints for the failed nodes. */
   readonly hintsEnabled?: boolean
   /** -Dcassandra.maxHintTTL. */
   readonly maxHintTimeToLive?: number
-  /** gc_grace_seconds of the tables that are concerned; ten days for a table that says nothing. */
+  /** The affected tables. gc_grace_seconds is ten days for a table that does not set it. */
   readonly tables?: readonly { readonly name: string; readonly gcGraceSeconds: number }[]
 }
 
 export const defaultHintWindowSeconds = 3 * 3600
 
 /**
- * The events of a loss, by time; only those up to `until` when it is given. Tables without any grace lose their hints
- * at once and are an event of their own: they do not hide when the others' grace ends.
+ * Lists the events of a failure in time order, up to `until`. Hints for tables with gc_grace_seconds 0 expire
+ * immediately. These tables get a separate event, so that they do not hide the end of the other tables' grace period.
  */
 export function buildTimeline(settings: TimelineSettings, until = Number.POSITIVE_INFINITY): readonly TimelineEntry[] {
   const {

@@ -1,8 +1,9 @@
 /**
- * What holds for every assignment of tokens: how many replicas of any range a loss can take at least and at most, from
- * racks alone. With racks >= factor a rack holds at most one copy of a range (exactly one when equal). With fewer racks
- * than R' = min(factor, nodes), a rack with n nodes holds between max(1, R' - the other racks' nodes) and min(n, R' -
- * racks + 1).
+ * Bounds that hold for every token assignment: the minimum and maximum number of replicas of any range that a failure
+ * can remove, derived from racks alone.
+ *
+ * With racks >= RF, a rack holds at most one replica of a range, and exactly one if racks = RF. With fewer racks than
+ * R' = min(RF, nodes), a rack of n nodes holds between max(1, R' - nodes in other racks) and min(n, R' - racks + 1).
  */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
@@ -21,7 +22,7 @@ import type { Interval } from './interval.ts'
 import type { OutcomeReason } from './outcome.ts'
 import { boundForwardedWrite, countMinReceivers } from './passed-on-bounds.ts'
 
-/** What a request needs, and where the copies lie that count for it. */
+/** A request's requirements, and the replication that places its replicas. */
 export interface BoundedRequest {
   readonly operation?: Operation
   readonly requirements: readonly Requirement[]
@@ -36,7 +37,8 @@ export interface BoundedVerdict {
 }
 
 /**
- * Copies of any one range that the racks of a datacenter can hold, in the order of `racks`: `nodes` token owners each.
+ * Bounds the number of replicas of one range in each rack of a datacenter. `rackSizes` has the number of token owners
+ * in each rack.
  */
 export function boundReplicasPerRack(rf: number, rackSizes: readonly number[]): readonly Interval[] {
   const nodeCount = rackSizes.reduce((sum, size) => sum + size, 0)
@@ -52,7 +54,7 @@ export function boundReplicasPerRack(rf: number, rackSizes: readonly number[]): 
   })
 }
 
-/** Live copies of any one range in a datacenter whose racks have so many token owners, of which so many are alive. */
+/** Bounds the live replicas of any range in a datacenter, given the total and the live token owners of each rack. */
 export function boundLiveReplicas(
   rf: number,
   racks: readonly { readonly nodes: number; readonly alive: number }[],
@@ -81,7 +83,10 @@ export function boundLiveReplicas(
   }
 }
 
-/** The most copies that can lie on marked nodes: `marked` of each rack, within each rack's bounds. */
+/**
+ * Returns the maximum number of replicas on marked nodes, within each rack's bounds. `marked` counts these nodes per
+ * rack.
+ */
 function countMaxOnMarked(replicaCount: number, bounds: readonly Interval[], marked: readonly number[]): number {
   let count = 0
   let remaining = replicaCount
@@ -97,7 +102,10 @@ function countMaxOnMarked(replicaCount: number, bounds: readonly Interval[], mar
   return count
 }
 
-/** `survives` or `fails` where every assignment of tokens agrees; undefined where it depends on the tokens. */
+/**
+ * Returns `survives` or `fails` if every token assignment gives that verdict, and undefined if it depends on the
+ * tokens.
+ */
 export function evaluateBounds(
   topology: ClusterTopology,
   groups: readonly CoordinatorClass[],
@@ -122,7 +130,7 @@ export function evaluateBounds(
   const observer = { group: reported.group, datacenter: topology.nodes[reported.group.coordinators[0]!]!.datacenter }
   const required = getRequirementCounts(requirement, worst, observer)
   const verdict = serving ? 'survives' : 'fails'
-  // Some assignment of tokens leaves another coordinator short of some range.
+  // Find another coordinator that some token assignment leaves with too few replicas of a range.
   const failing = serving && results.find(result => !result.ok.every(Boolean))
   return {
     verdict,
@@ -139,7 +147,7 @@ export function evaluateBounds(
   }
 }
 
-/** Whether some replica of the coordinators' datacenter writes a counter first, and which one is the tokens' matter. */
+/** Returns whether the tokens decide which local replica leads a counter write, that is, applies it first. */
 function isLeaderUnknown(
   { datacenterByNode, ownersByDatacenter, datacenters }: ClusterTopology,
   groups: readonly CoordinatorClass[],
@@ -151,14 +159,14 @@ function isLeaderUnknown(
   return rf > 0 && (replication.kind === 'simple' || rf < ownersByDatacenter[local]!.length)
 }
 
-/** Whether all coordinators reach each other. */
+/** Returns whether all coordinators can reach each other. */
 function isFullyConnected(groups: readonly CoordinatorClass[]): boolean {
   return groups.every(({ reaches }) => groups.every(other => reaches[other.coordinators[0]!] === 1))
 }
 
 type ViewsByGroup = readonly (readonly CoordinatorView[])[]
 
-/** Kept where coordinators are many: every level asks for the same. */
+/** Cached if there are several coordinator classes, because every consistency level needs the same views. */
 function getViewsByGroup(
   topology: ClusterTopology,
   replication: RingReplication,
@@ -175,8 +183,8 @@ const memoizedViews = memoizeWithKey(
 )
 
 /**
- * Views that some range under some assignment could give, from the worst on: with NetworkTopologyStrategy the worst and
- * the best are enough.
+ * Lists the views that some range can have under some token assignment, worst first. With NetworkTopologyStrategy, the
+ * worst and the best are enough.
  */
 function listPossibleViews(
   topology: ClusterTopology,
@@ -216,7 +224,7 @@ function listPossibleViews(
   ]
 }
 
-/** Live copies of any one range in a datacenter, as the coordinators see it. */
+/** Bounds the replicas of any range in a datacenter that the coordinators can reach. */
 function boundReachableReplicas(
   { ownersByDatacenter, ownersByRack, racks }: ClusterTopology,
   datacenter: number,
@@ -224,7 +232,7 @@ function boundReachableReplicas(
 ): Interval {
   const countAlive = (nodes: readonly number[]) => nodes.reduce((sum, node) => sum + group.reaches[node]!, 0)
   const alive = countAlive(ownersByDatacenter[datacenter]!)
-  // Most datacenters are untouched by a loss: racks make no difference there.
+  // Most datacenters are unaffected by a failure, and racks make no difference there.
   if (alive === ownersByDatacenter[datacenter]!.length) return { min: placed, max: placed }
   if (alive === 0) return { min: 0, max: 0 }
   return boundLiveReplicas(
@@ -235,12 +243,12 @@ function boundReachableReplicas(
   )
 }
 
-/** Copies that nobody places for want of nodes are transient ones. */
+/** Counts the transient replicas. If there are fewer nodes than the RF, the missing replicas are transient ones. */
 function countTransient({ total, transient }: ReplicationFactor, placed: number): number {
   return Math.max(0, transient - (total - placed))
 }
 
-/** How the copies of a range may be split between the datacenter of the coordinators and the others. */
+/** One way to divide the replicas of a range between the coordinators' datacenter and the others. */
 interface ReplicaSplit {
   readonly here: number
   readonly there: number
@@ -249,8 +257,8 @@ interface ReplicaSplit {
 }
 
 /**
- * SimpleStrategy knows no racks or datacenters: any nodes may hold a range, so every split between the local datacenter
- * and the rest may occur.
+ * SimpleStrategy ignores racks and datacenters. Any nodes can be the replicas of a range, so every split between the
+ * local datacenter and the rest is possible.
  */
 function listSimpleStrategyViews(
   topology: ClusterTopology,
@@ -277,7 +285,7 @@ function listSimpleStrategyViews(
     if (datacenter === null) return here + there
     return datacenter === topology.datacenters[local] ? here : there
   }
-  // Those that are lost may be full replicas or transient ones.
+  // The failed replicas may be full or transient.
   const failedAreFull = transient === 0 ? [true] : [true, false]
   const listReceiverCounts = (live: number) =>
     group.forwarderReach ? [countMinReceivers(topology, group, live), live] : [live]

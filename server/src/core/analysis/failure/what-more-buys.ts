@@ -1,6 +1,6 @@
 /**
- * What one more node, rack or replica would buy: the smallest fatal sets of nodes and racks before and after, which
- * racks and factors alone decide.
+ * Evaluates the effect of adding one node, rack or replica. Compares the minimal cut sets of nodes and racks before and
+ * after, as far as racks and replication factors determine them.
  */
 
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -10,29 +10,29 @@ import { type ClientRequest, getRequirements } from '../requests/request-checks.
 import { type ClusterTopology, createTopology, type RingNode, type RingReplication } from '../ring/cluster-shape.ts'
 
 export type Expansion =
-  /** A node in the rack of the datacenter that has fewest. */
+  /** One node in the datacenter's smallest rack. */
   | { readonly kind: 'node'; readonly datacenter: string; readonly rack: string }
-  /** A rack of its own with as many nodes as the smallest rack of the datacenter. */
+  /** A new rack with as many nodes as the datacenter's smallest rack. */
   | { readonly kind: 'rack'; readonly datacenter: string; readonly nodes: number }
-  /** One more in the replication map (of all datacenters, with SimpleStrategy). */
+  /** An RF increase of one. With SimpleStrategy it applies to the whole cluster. */
   | { readonly kind: 'replica'; readonly datacenter: string | null }
 
 export interface ExpansionEffect {
   readonly expansion: Expansion
-  /** Smallest fatal sets without and with it; of racks and nodes. Sizes are for the worst assignment of tokens. */
+  /** The minimal cut sets without and with the expansion. Sizes are for the worst token assignment. */
   readonly before: { readonly nodes: MinimalCutSets; readonly racks: MinimalCutSets }
   readonly after: { readonly nodes: MinimalCutSets; readonly racks: MinimalCutSets }
   /**
-   * Whether a larger loss is survived with it, and whether a smaller one becomes fatal (a replica more raises what is
-   * required, too).
+   * Whether the expansion makes a minimal cut set larger, and whether it makes one smaller. An extra replica can do the
+   * latter, because it also raises the number of replicas needed.
    */
   readonly isBetter: boolean
   readonly isWorse: boolean
 }
 
 /**
- * Every addition of one node, rack or replica, for one request on one keyspace; empty where the server refuses the
- * request.
+ * Evaluates every expansion by one node, rack or replica, for one request on one keyspace. Returns an empty list if
+ * Cassandra rejects the request.
  */
 export function evaluateExpansions(
   topology: ClusterTopology,

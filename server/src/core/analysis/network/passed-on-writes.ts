@@ -1,9 +1,11 @@
 /**
- * Who gets a write in another datacenter. A coordinator sends it to one replica there, which passes it on to the others
- * of that datacenter; each of them answers the coordinator itself (StorageProxy.sendToHintedReplicas, measured by
- * test/lab). So a replica counts if the coordinator reaches it and the one that passes the write on does, too. Which
- * one that is, the server leaves to chance; here it is the best. Reads and the commits of conditional updates go to
- * every replica directly (StorageProxy.commitPaxos, PaxosCommit.isSelfOrSend).
+ * Determines which replicas in remote datacenters receive a write.
+ *
+ * A coordinator sends a write to one replica per remote datacenter, which forwards it to the others there. Each of them
+ * responds directly to the coordinator (StorageProxy.sendToHintedReplicas, measured by test/lab). A replica therefore
+ * counts only if both the coordinator and the forwarder reach it. Cassandra picks the forwarder at random, and this
+ * model assumes the best one. Reads and LWT commits go directly to every replica (StorageProxy.commitPaxos,
+ * PaxosCommit.isSelfOrSend).
  */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
@@ -12,19 +14,22 @@ import { type CoordinatorGroup, groupCoordinators } from './reach-after-loss.ts'
 import type { Failure, Network } from './reachability.ts'
 
 /**
- * By node: 1 for each node that it reaches. Only of datacenters whose live nodes do not all reach each other: in any
- * other a write gets to every replica that the coordinator reaches.
+ * Maps each possible forwarder to an array with 1 for each node that it reaches. Only covers partitioned datacenters,
+ * whose live nodes cannot all reach each other. Elsewhere a write gets to every replica that the coordinator reaches.
  */
 export type ForwarderReach = ReadonlyMap<number, Uint8Array>
 
-/** What a coordinator reaches, and what others reach that pass its writes on. */
+/** The nodes that a coordinator reaches, and the nodes that the forwarders of its writes reach. */
 export interface CoordinatorReach {
   readonly reaches: Uint8Array
-  /** Missing where no other datacenter is parted. */
+  /** Missing if no remote datacenter is partitioned. */
   readonly forwarderReach?: ForwarderReach
 }
 
-/** For the coordinators of a datacenter: the nodes of all others that are parted; undefined where none is. */
+/**
+ * Returns the reachability of the nodes in all partitioned datacenters except the client's, or undefined if there are
+ * none.
+ */
 export function getForwarderReach(
   { topology, network }: { readonly topology: ClusterTopology; readonly network?: Network | undefined },
   failure: Failure,
@@ -54,7 +59,7 @@ const findPartitionGroups = memoizeWithKey(
   (_shape, network, failure, datacenter) => [network, failure, datacenter],
 )
 
-/** How many of these replicas, of any datacenters, take a write from the coordinator. */
+/** Counts the replicas, in any datacenter, that receive a write from the coordinator. */
 export function countReceivingReplicas(
   replicas: readonly number[],
   reachability: CoordinatorReach,
@@ -68,7 +73,10 @@ export function countReceivingReplicas(
   return receiving
 }
 
-/** Of those that the coordinator reaches in one datacenter: how many miss a write although the best passes it on. */
+/**
+ * Counts the replicas in one datacenter that the coordinator reaches but that miss a write, even with the best
+ * forwarder.
+ */
 export function countMissedReplicas(
   datacenter: number,
   replicas: Iterable<number>,

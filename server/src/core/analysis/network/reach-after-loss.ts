@@ -1,18 +1,18 @@
-/** Who reaches whom after a loss, and which coordinators see the same. */
+/** Computes reachability between nodes during a failure, and groups the coordinators that reach the same nodes. */
 
 import { memoize } from '../../cache/memo.ts'
 import type { ClusterTopology } from '../ring/cluster-shape.ts'
 import { type Failure, getTunnelEnds, getTunnelKey, type Network, routeKind } from './reachability.ts'
 import { getRoute } from './routes.ts'
 
-/** Coordinators of one datacenter that see the same nodes. */
+/** Coordinators in one datacenter that reach the same nodes. */
 export interface CoordinatorGroup {
   readonly coordinators: readonly number[]
-  /** 1 for each live node that they reach, themselves included. */
+  /** 1 for each live node that the coordinators reach, including themselves. */
   readonly reaches: Uint8Array
 }
 
-/** Live coordinators of a datacenter, grouped by what they reach. No group: no live coordinator. */
+/** Groups the live coordinators of a datacenter by the nodes that they reach. Returns no groups if all are down. */
 export function groupCoordinators(
   topology: ClusterTopology,
   network: Network | undefined,
@@ -60,9 +60,9 @@ function hashRow(row: Uint8Array): number {
 }
 
 interface ReachabilityMatrix {
-  /** The same number for nodes that surely see the same; undefined where each must be asked. */
+  /** Returns the same number for nodes known to have the same row, or undefined if the node's row must be computed. */
   getClass(node: number): number | undefined
-  /** 1 for each node that the node reaches, itself included. */
+  /** Returns an array with 1 for each node that the node reaches, including itself. */
   getRow(node: number): Uint8Array
 }
 
@@ -86,7 +86,7 @@ function createReachabilityMatrix(network: Network, nodeCount: number, failure: 
   const isConnected = createConnectivityTest(network, failure)
   const tunnelHosts = new Set([...failure.tunnels].flatMap(key => getTunnelEnds(network.hosts.length, key)))
   const isUnaffected = (node: number) => !tunnelHosts.has(node) && !failure.hosts.has(node)
-  // Of a group whose nodes do not talk among themselves each one sees another part of it.
+  // If the nodes of a group cannot reach each other, each reaches only itself in the group, so their rows differ.
   const classes = groups.map((nodes, group) => {
     const a = nodes.find(isUnaffected)
     const b = nodes.find(node => node !== a && isUnaffected(node))
@@ -97,7 +97,7 @@ function createReachabilityMatrix(network: Network, nodeCount: number, failure: 
     getRow(node) {
       const row = new Uint8Array(nodeCount)
       for (const nodes of groups) {
-        // One answers for all of its group that have lost nothing of their own.
+        // One node represents all nodes of its group that are up and have no failed tunnel.
         const representative = nodes.find(to => to !== node && isUnaffected(to))
         if (representative !== undefined && isConnected(node, representative)) for (const to of nodes) row[to] = 1
       }
@@ -109,19 +109,21 @@ function createReachabilityMatrix(network: Network, nodeCount: number, failure: 
 }
 
 /**
- * The others that each node no longer talks to, where only its own tunnels are lost; undefined where a lost one may be
- * part of anybody's way.
+ * Maps each node to the peers that it can no longer reach, if the failure only affects direct tunnels. Returns
+ * undefined if the failure may affect a route through a gateway.
  */
 function findCutPeers(network: Network, failure: Failure): ReadonlyMap<number, readonly number[]> | undefined {
   if (network.chains.length === 0) return collectTunnelPeers(network, failure)
   return failure.tunnels.size === 0 && !findBrokenChains(network, failure).includes(1) ? new Map() : undefined
 }
 
-/** Who talks to whom while nothing is lost. */
+/** Connectivity between route groups without a failure. */
 interface HealthyConnectivity {
-  /** `groups × groups`, 1 where their nodes talk; of a group with itself: its nodes to each other. */
+  /**
+   * A `groups × groups` matrix with 1 where the nodes can communicate. The diagonal is for two nodes of the same group.
+   */
   readonly connected: Uint8Array
-  /** By group: the same number where nodes talk to the same nodes; undefined where each node must be asked. */
+  /** The same number for groups that reach the same nodes. Undefined if each node of the group needs its own row. */
   readonly classByGroup: readonly (number | undefined)[]
 }
 
@@ -149,7 +151,7 @@ const getHealthyConnectivity = memoize((network: Network): HealthyConnectivity =
   return { connected, classByGroup }
 })
 
-/** Of each node the others that it talked to through a tunnel that is lost, in a network without chains. */
+/** Maps each node to the peers that it reached through a failed tunnel. The network must have no gateway chains. */
 function collectTunnelPeers({ hosts, routes }: Network, failure: Failure): ReadonlyMap<number, readonly number[]> {
   const peers = new Map<number, number[]>()
   const nodeCount = routes.groupByNode.length
@@ -164,8 +166,8 @@ function collectTunnelPeers({ hosts, routes }: Network, failure: Failure): Reado
 }
 
 /**
- * 1 for each chain that runs over a lost gateway, or over a lost tunnel between two gateways. Its ends' own tunnels
- * differ from pair to pair.
+ * Returns 1 for each chain with a failed gateway or a failed tunnel between two gateways. The first and the last tunnel
+ * are not checked here, because they differ for each pair of nodes.
  */
 function findBrokenChains(network: Network, failure: Failure): Uint8Array {
   const broken = new Uint8Array(network.chains.length)
@@ -183,7 +185,10 @@ function findBrokenChains(network: Network, failure: Failure): Uint8Array {
   return broken
 }
 
-/** Answers whether a live node talks to another after the loss: the way there and the way back are whole. */
+/**
+ * Returns a test for whether a live node can communicate with another one. The routes in both directions must be
+ * intact.
+ */
 function createConnectivityTest(network: Network, failure: Failure): (from: number, to: number) => boolean {
   const broken = findBrokenChains(network, failure)
   const isTunnelDown = (a: number, b: number) => failure.tunnels.has(getTunnelKey(network.hosts.length, a, b))
@@ -199,7 +204,7 @@ function createConnectivityTest(network: Network, failure: Failure): (from: numb
   return (from, to) => !failure.hosts.has(to) && isRouteIntact(from, to) && isRouteIntact(to, from)
 }
 
-/** Whether two nodes are alive and talk after the loss. */
+/** Returns whether two nodes are up and can communicate during the failure. */
 export function canNodesCommunicate(
   { network }: { readonly network?: Network | undefined },
   failure: Failure,

@@ -1,46 +1,48 @@
 /**
- * Who can talk to whom after a loss. The network is given as it routes before the loss: static AllowedIPs choose the
- * way, nothing fails over. Talking needs both ways: the request's and the answer's. Without a network everyone reaches
- * everyone.
+ * The network model and the failures that can be applied to it.
+ *
+ * Routes are those from before the failure, because AllowedIPs are static and nothing fails over. Two hosts can
+ * communicate only if the routes of both the request and the response are intact. Without a network model, every node
+ * reaches every other.
  */
 import type { ClusterTopology } from '../ring/cluster-shape.ts'
 import { createGroupRoutes, filterUsedRoutes, getRoute, type RouteTable } from './routes.ts'
 
 /**
- * How a host gets to another: not at all, over no tunnel, through one tunnel between the two; or the index of a chain
- * (0 and up).
+ * The kinds of route from one host to another: none, over the underlay, or through one direct tunnel. Any other route
+ * is the index of a gateway chain (0 or higher).
  */
 export const routeKind = { none: -1, underlay: -2, tunnel: -3 } as const
 
 /**
- * A way over other hosts. `tunnels` has one entry for each hop, one more than `via`: whether the hop is a tunnel or
- * goes over the underlay.
+ * A route through other hosts. `tunnels` has one entry per hop, so one more than `via`. An entry is true if the hop is
+ * a tunnel and false if it uses the underlay.
  */
 export interface GatewayChain {
-  /** Hosts in between, in order: the gateways that route on. */
+  /** The gateways that forward the traffic, in order. */
   readonly via: readonly number[]
   readonly tunnels: readonly boolean[]
 }
 
 export interface Network {
   /**
-   * Names of hosts: the nodes of the cluster in their order, then hosts without Cassandra. Hosts are spoken of by
-   * index.
+   * Host names: first the cluster's nodes in order, then hosts without Cassandra. Hosts are referred to by their index
+   * here.
    */
   readonly hosts: readonly string[]
   readonly routes: RouteTable
   readonly chains: readonly GatewayChain[]
-  /** What was taken for granted: `db3 has no WireGuard files: taken as reachable`. */
+  /** The assumptions that were made, such as that a node without WireGuard files is reachable. */
   readonly assumptions: readonly string[]
-  /** Every tunnel that the files describe, by `tunnelKey`: some may carry nothing between nodes. */
+  /** The keys of all tunnels in the configuration files. Some may carry no traffic between nodes. */
   readonly configuredTunnels?: ReadonlySet<number>
 }
 
-/** What is lost; hosts and nodes by index (a node is the host of the same index). */
+/** The hosts and tunnels that are down. A node is the host with the same index. */
 export interface Failure {
-  /** Lost hosts: nodes and gateways. They neither coordinate, answer nor route on. */
+  /** Failed nodes and gateways. They do not coordinate, respond or forward traffic. */
   readonly hosts: ReadonlySet<number>
-  /** Lost tunnels by `tunnelKey`. */
+  /** Failed tunnels, by `getTunnelKey`. */
   readonly tunnels: ReadonlySet<number>
 }
 
@@ -53,7 +55,7 @@ export type FailureUnit =
   | { readonly kind: 'tunnel'; readonly between: readonly [string, string] }
   | { readonly kind: 'gateway'; readonly name: string }
 
-/** A tunnel's number, the same for both directions. */
+/** Returns a number that identifies a tunnel, in either direction. */
 export function getTunnelKey(hostCount: number, a: number, b: number): number {
   return a < b ? a * hostCount + b : b * hostCount + a
 }
@@ -62,7 +64,7 @@ export function getTunnelEnds(hostCount: number, key: number): readonly [number,
   return [Math.floor(key / hostCount), key % hostCount]
 }
 
-/** `A/B`, the names in order of code unit. */
+/** Formats a tunnel as `A/B`, with the host names sorted by code unit. */
 export function formatTunnelName(names: readonly string[], key: number): string {
   const [a, b] = getTunnelEnds(names.length, key).map(host => names[host]!) as [string, string]
   return a < b ? `${a}/${b}` : `${b}/${a}`
@@ -74,13 +76,13 @@ export function getHostNames(topology: ClusterTopology, network: Network | undef
 
 export interface ResolvedFailure {
   readonly failure: Failure
-  /** Units that name nothing known. */
+  /** Units that match nothing in the cluster. */
   readonly unknownUnits: readonly FailureUnit[]
-  /** Tunnels that are known and that no way between nodes uses: without them nothing changes. */
+  /** Tunnels that exist but are on no route between nodes, so their failure changes nothing. */
   readonly idleTunnels: readonly number[]
 }
 
-/** The loss that the units make together. */
+/** Resolves named failure units to the hosts and tunnels that are down. */
 export function resolveFailureUnits(
   topology: ClusterTopology,
   network: Network | undefined,
@@ -135,13 +137,13 @@ function usesTunnel(network: Network, nodeCount: number, key: number): boolean {
   return collectChainTunnels(network).has(key)
 }
 
-/** Tunnels that chains use; those between two nodes that talk directly are not listed. */
+/** Collects the tunnels that gateway chains use. Direct tunnels between two nodes are not included. */
 function collectChainTunnels(network: Network): ReadonlySet<number> {
   const keys = new Set<number>()
   if (network.chains.length === 0) return keys
   for (const { from, to, route } of filterUsedRoutes(network.routes, route => route >= 0)) {
     const chain = network.chains[route]!
-    // Between hosts on the way it is the same one for all.
+    // Tunnels between gateways are the same for all pairs, so one node is enough at an end that has no tunnel.
     const sources = chain.tunnels[0] ? from : from.slice(0, 1)
     const targets = chain.tunnels.at(-1) ? to : to.slice(0, 1)
     for (const a of sources)
@@ -157,12 +159,12 @@ export function listChainTunnels(network: Network, chain: GatewayChain, from: nu
   )
 }
 
-/** Hosts that route on for others, ascending. */
+/** Lists the hosts that forward traffic for others, in ascending order. */
 export function listGateways(network: Network): readonly number[] {
   return [...new Set(network.chains.flatMap(chain => chain.via))].sort((a, b) => a - b)
 }
 
-/** Every tunnel that some route uses, ascending by key. A full mesh of n nodes has n(n-1)/2. */
+/** Lists the keys of all tunnels that some route uses, in ascending order. A full mesh of n nodes has n(n-1)/2. */
 export function listUsedTunnels(network: Network): readonly number[] {
   const keys = new Set(collectChainTunnels(network))
   for (const { from, to } of filterUsedRoutes(network.routes, route => route === routeKind.tunnel))
@@ -170,7 +172,7 @@ export function listUsedTunnels(network: Network): readonly number[] {
   return [...keys].sort((a, b) => a - b)
 }
 
-/** A network in which every pair of nodes has a tunnel of its own. */
+/** Creates a network in which every pair of nodes has a direct tunnel. */
 export function createFullMesh(topology: ClusterTopology): Network {
   return {
     hosts: topology.nodes.map(node => node.name),

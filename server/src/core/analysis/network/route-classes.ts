@@ -1,6 +1,7 @@
 /**
- * Nodes that a network treats alike: exchanging two of a class changes no way between any nodes, so what holds for one
- * replica set holds for its like.
+ * Route classes: equivalence classes of nodes that the network treats identically.
+ *
+ * Swapping two nodes of a class changes no route, so a result for one replica set also holds for all symmetric ones.
  */
 import { memoizeWithKey } from '../../cache/memo.ts'
 import type { ClusterTopology } from '../ring/cluster-shape.ts'
@@ -10,28 +11,31 @@ import { filterUsedRoutes, getDistinctRoutes, type RouteTable } from './routes.t
 export interface RouteClasses {
   readonly network: Network
   /**
-   * Class of each node; nodes of a class share their datacenter (and rack, where asked), and none routes on for others.
+   * The class of each node. The nodes of a class share a datacenter and, if requested, a rack. A node that forwards
+   * traffic is alone in its class.
    */
   readonly classByNode: Int32Array
-  /** Members of each class, token owners first, each ascending. */
+  /** The nodes of each class: token owners first, then the others, each in ascending order. */
   readonly members: readonly (readonly number[])[]
   readonly gateways: readonly number[]
-  /** Number of different tunnels. */
+  /** The number of distinct tunnels. */
   readonly tunnelCount: number
-  /** Whether every pair of nodes has a tunnel of its own. */
+  /** Whether every pair of nodes has a direct tunnel. */
   readonly isFullMesh: boolean
-  /** By datacenter: whether its nodes and all others talk directly, over no third host. */
+  /** For each datacenter, whether its nodes communicate with all other nodes without a gateway. */
   readonly isDirect: readonly boolean[]
 }
 
-/** `byRack` keeps racks apart, for whoever loses racks. */
+/**
+ * Returns the route classes of a network. `byRack` puts different racks in different classes, as rack failures require.
+ */
 export const getRouteClasses = memoizeWithKey(
   (topology: ClusterTopology, network: Network, byRack: boolean = false): RouteClasses =>
     computeRouteClasses(topology, deduplicateChains(network), byRack),
   (topology, network, byRack = false) => [network, topology, byRack],
 )
 
-/** Chains of the same hosts and tunnels get the same number. */
+/** Gives identical gateway chains the same index. */
 function deduplicateChains(network: Network): Network {
   if (network.chains.length === 0) return network
   const firstIndexes = new Map<string, number>()
@@ -85,7 +89,7 @@ function computeRouteClasses(topology: ClusterTopology, network: Network, byRack
   }
 }
 
-/** By datacenter: whether its nodes and all others talk over no third host. */
+/** Returns, for each datacenter, whether its nodes communicate with all other nodes without a gateway. */
 function findDirectDatacenters(
   { nodesByDatacenter, datacenterByNode }: ClusterTopology,
   { groups, matrix }: RouteTable,
@@ -104,14 +108,15 @@ function findDirectDatacenters(
   return isDirect
 }
 
-/** Whether exchanging two nodes changes no way. */
+/** Returns a test for whether swapping two nodes leaves all routes unchanged. */
 function createSymmetryTest({ groupByNode, groups, matrix }: RouteTable): (a: number, b: number) => boolean {
   const count = groups.length
   return (a, b) => {
     const [groupA, groupB] = [groupByNode[a]!, groupByNode[b]!]
     if (groupA === groupB) return true
     if (matrix[groupA * count + groupB] !== matrix[groupB * count + groupA]) return false
-    // Asked for nearly every two nodes of a rack: an entry for each group would be gigabytes.
+    // Compare in place. This runs for nearly every pair of nodes in a rack, and an entry per group would allocate
+    // gigabytes.
     for (let third = 0; third < count; third++) {
       if (groups[third]!.length === Number(third === groupA) + Number(third === groupB)) continue
       if (matrix[groupA * count + third] !== matrix[groupB * count + third]) return false
@@ -127,7 +132,7 @@ function countTunnels(network: Network): number {
   if ([...getDistinctRoutes(network.routes)].some(route => route >= 0)) return listUsedTunnels(network).length
   for (const { from, to } of filterUsedRoutes(network.routes, route => route === routeKind.tunnel)) {
     const [a, b] = [groupByNode[from[0]!]!, groupByNode[to[0]!]!]
-    // A tunnel that both ends use is counted from one of them.
+    // A tunnel that is used in both directions is counted once.
     if (a === b) count += (from.length * (from.length - 1)) / 2
     else if (a < b || matrix[b * groups.length + a] !== routeKind.tunnel) count += from.length * to.length
   }

@@ -1,27 +1,29 @@
 /**
- * How each node sends to each other one. Behind a gateway all hosts are treated alike: ways are kept between groups of
- * such nodes, so that a cluster of thousands costs as much as its datacenters.
+ * Route table: the route from each node to every other node.
+ *
+ * All hosts behind a gateway have the same routes, so the table stores routes between groups of such nodes. Its size
+ * then depends on the number of datacenters, even for thousands of nodes.
  */
 import { memoize } from '../../cache/memo.ts'
 
 export interface RouteTable {
-  /** By node. */
+  /** The group of each node. */
   readonly groupByNode: Int32Array
-  /** The nodes of each group, ascending. */
+  /** The nodes of each group, in ascending order. */
   readonly groups: readonly (readonly number[])[]
   /**
-   * `groups × groups`, row by row: how a node of the row's group sends to a node of the column's. Between a group and
-   * itself: to another one of it.
+   * A `groups × groups` matrix in row-major order, with the route from a node of the row's group to a node of the
+   * column's group. The diagonal has the route between two different nodes of one group.
    */
   readonly matrix: Int32Array
 }
 
-/** How a node sends to another; of a node to itself it means nothing. */
+/** Returns the route from one node to another. The result is meaningless if both are the same node. */
 export function getRoute({ groupByNode, groups, matrix }: RouteTable, from: number, to: number): number {
   return matrix[groupByNode[from]! * groups.length + groupByNode[to]!]!
 }
 
-/** Every node a group of its own: `ways` are `nodes × nodes`. */
+/** Creates a table in which every node is its own group, from a `nodes × nodes` matrix. */
 export function createPairwiseRoutes(matrix: Int32Array): RouteTable {
   const size = Math.round(Math.sqrt(matrix.length))
   return {
@@ -39,7 +41,7 @@ export interface GroupRoute {
   readonly route: number
 }
 
-/** The ways between two groups, or inside of one, that some node takes: of millions only those that are asked for. */
+/** Yields the routes between or within groups that some node uses. There can be millions, so `filter` selects which. */
 export function* filterUsedRoutes(
   { groups, matrix }: RouteTable,
   filter: (route: number) => boolean,
@@ -52,7 +54,7 @@ export function* filterUsedRoutes(
     }
 }
 
-/** Every way that some node takes to another one. */
+/** Returns the distinct routes that some node uses to reach another node. */
 export const getDistinctRoutes = memoize((routes: RouteTable): ReadonlySet<number> => {
   const { groups, matrix } = routes
   const distinct = new Set<number>()
@@ -62,7 +64,7 @@ export const getDistinctRoutes = memoize((routes: RouteTable): ReadonlySet<numbe
   return distinct
 })
 
-/** The same with some nodes that nobody sends to, and that send to nobody. */
+/** Returns a copy of the table in which the nodes in `cutOff` have the route `none` to and from every node. */
 export function isolateNodes(
   { groupByNode, groups, matrix }: RouteTable,
   cutOff: readonly number[],

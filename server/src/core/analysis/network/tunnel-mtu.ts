@@ -1,16 +1,18 @@
 /**
- * Packet sizes of a WireGuard tunnel. Every packet inside gets 32 bytes of WireGuard, 8 of UDP and an IP header of 20
- * (IPv4) or 40 (IPv6) bytes; before that it is padded to 16 bytes, but not beyond the sender's MTU.
+ * Packet size and MTU arithmetic for WireGuard tunnels.
+ *
+ * Each inner packet is first padded to a multiple of 16 bytes, but not beyond the sender's MTU. It then gains 32 bytes
+ * for WireGuard, 8 for UDP, and 20 (IPv4) or 40 (IPv6) for the IP header.
  */
 
 export type OuterIpVersion = 4 | 6
 
-/** Bytes around the padded packet. */
+/** Returns the bytes that are added around the padded packet. */
 export function getTunnelOverhead(outer: OuterIpVersion): number {
   return outer === 4 ? 60 : 80
 }
 
-/** The largest tunnel MTU that needs no outer fragments. */
+/** Returns the largest tunnel MTU that does not fragment the outer packets. */
 export function computeMaxTunnelMtu(underlayMtu: number, outer: OuterIpVersion): number {
   return underlayMtu - getTunnelOverhead(outer)
 }
@@ -18,22 +20,25 @@ export function computeMaxTunnelMtu(underlayMtu: number, outer: OuterIpVersion):
 const ceil16 = (length: number) => Math.ceil(length / 16) * 16
 const floor16 = (length: number) => Math.floor(length / 16) * 16
 
-/** Length of the outer IP packet for an inner one, from a sender with this tunnel MTU. */
+/** Returns the length of the outer IP packet for an inner packet, given the sender's tunnel MTU. */
 export function computeOuterPacketLength(innerLength: number, senderMtu: number, outer: OuterIpVersion): number {
   return Math.min(ceil16(innerLength), senderMtu) + getTunnelOverhead(outer)
 }
 
-/** IPv6 needs this much; below it the kernel removes IPv6 from the interface. */
+/** Below this MTU, the kernel removes IPv6 from the interface. */
 export const minIpv6Mtu = 1280
 
-/** The largest TCP segment that fits the path although the tunnel's MTU is too large for it: padding counts. */
+/**
+ * Returns the largest TCP segment that fits the path, including padding, when the tunnel's MTU is too large for the
+ * path.
+ */
 export function computeSafeSegmentSize(underlayMtu: number, outer: OuterIpVersion, inner: 4 | 6): number {
   return floor16(underlayMtu - getTunnelOverhead(outer)) - (inner === 4 ? 40 : 60)
 }
 
 /**
- * The path from which packets of two ends with different MTUs get through both ways: the larger end pads what the
- * smaller one allows.
+ * Returns the smallest path MTU that carries traffic in both directions between two ends with different MTUs. The end
+ * with the larger MTU pads the packets that the smaller MTU allows.
  */
 export function computePathMtuForUnequalEnds(smaller: number, larger: number, outer: OuterIpVersion): number {
   return computeOuterPacketLength(smaller, larger, outer)
@@ -41,16 +46,17 @@ export function computePathMtuForUnequalEnds(smaller: number, larger: number, ou
 
 export interface AutomaticMtuInput {
   /**
-   * MTU towards each peer's numeric endpoint: of its route, else of the local device; undefined when no route is known.
+   * The MTU toward each peer's numeric endpoint, from its route or else the local device. Undefined if no route is
+   * known.
    */
   readonly endpoints: readonly (number | undefined)[]
-  /** MTU of the default route's device. */
+  /** The MTU of the default route's device. */
   readonly defaultRoute: number | undefined
 }
 
 /**
- * What wg-quick sets when there is no MTU: the largest towards an endpoint with the tools of 2021, the smallest since
- * 1.0.20260223, minus 80.
+ * Returns the MTU that wg-quick sets when the file has none: an endpoint's MTU minus 80. The 2021 tools use the largest
+ * endpoint MTU, and versions since 1.0.20260223 use the smallest.
  */
 export function computeAutomaticMtu(input: AutomaticMtuInput, usesSmallest: boolean): number {
   const knownMtus = input.endpoints.filter(mtu => mtu !== undefined)
@@ -59,5 +65,5 @@ export function computeAutomaticMtu(input: AutomaticMtuInput, usesSmallest: bool
   return underlayMtu - 80
 }
 
-/** wg-quick takes the loopback device for an endpoint that is the machine itself. */
+/** wg-quick uses the MTU of the loopback device for an endpoint on the same machine. */
 export const loopbackDeviceMtu = 65536

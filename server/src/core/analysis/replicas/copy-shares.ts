@@ -1,9 +1,15 @@
-/** Which share of all keys each node has a copy of: from tokens where they are known, else as racks spread them. */
+/**
+ * Effective ownership: the share of all keys that each node replicates. It is computed from the tokens if they are
+ * known, and estimated from the racks otherwise.
+ */
 import type { SimulatedCluster } from '../failure/cluster-view.ts'
 import type { RingReplication } from '../ring/cluster-shape.ts'
 import { computeEffectiveOwnership, placeReplicas } from './replica-placement.ts'
 
-/** By node index, 0 to 1. With as many racks as copies each rack holds everything once, evenly among its nodes. */
+/**
+ * Returns the share, 0 to 1, by node index. With as many racks as replicas, each rack holds one replica of every key,
+ * spread evenly over its nodes.
+ */
 export function estimateEffectiveOwnership(
   { topology, ring }: SimulatedCluster,
   replication: RingReplication,

@@ -1,6 +1,9 @@
 /**
- * All ranges of a ring, gathered by what each group of coordinators sees of their replicas: 256,000 ranges become a
- * handful of states, on which every level is then judged at once.
+ * Range states: equivalence classes of token ranges in which every coordinator group reaches the same number of
+ * replicas.
+ *
+ * Partition refinement reduces 256,000 ranges to a handful of states, on which every consistency level is then
+ * evaluated.
  */
 import { type CoordinatorReach, countMissedReplicas } from '../network/passed-on-writes.ts'
 import type { ClusterTopology } from '../ring/cluster-shape.ts'
@@ -8,23 +11,25 @@ import type { TokenRing } from '../ring/token-ring.ts'
 import type { PlacementPart } from './replica-placement.ts'
 
 export interface RangeState {
-  /** Share of the ring in this state, 0 to 1; counts ranges when the ring's width is unknown. */
+  /** The share of the ring in this state, 0 to 1. If the ring's width is unknown, all ranges count equally. */
   readonly share: number
-  /** A ring position in this state: the first. */
+  /** The first ring position in this state. */
   readonly position: number
-  /** The replicas of that range, part by part. */
+  /** The replicas of the range at `position`, ordered by placement part. */
   readonly replicas: readonly number[]
-  /** Of each member, whether it is a full replica. */
+  /** For each replica, whether it is full rather than transient. */
   readonly isFull: readonly boolean[]
 }
 
-/** What keyspaces share that are judged on the same ring and views: whoever asks for several keeps it. */
+/**
+ * Work that is shared by keyspaces with the same ring and views. A caller that evaluates several keyspaces keeps it.
+ */
 export interface RangeStateCache {
-  /** Numbers of states by position of a part; parts in the order in which they were met. */
+  /** The state of each position of a part. Parts are numbered in the order of their first use. */
   readonly parts: Map<PlacementPart, PartStates>
   /**
-   * Combinations by the parts that the views tell apart: a lost node of one datacenter leaves the factors of all others
-   * without meaning.
+   * The combined states, keyed by the parts that have more than one state. If a node fails in one datacenter, the RFs
+   * of all other datacenters make no difference.
    */
   readonly combined: Map<string, CombinedStates>
 }
@@ -44,7 +49,7 @@ export function createRangeStateCache(): RangeStateCache {
   return { parts: new Map(), combined: new Map() }
 }
 
-/** The states of all ranges, as seen by each of `views`: for reads, these are without `passesOn`. */
+/** Groups all ranges into states, as seen by each of `views`. For reads, the views have no `forwarderReach`. */
 export function computeRangeStates(
   ring: TokenRing,
   parts: readonly PlacementPart[],
@@ -79,7 +84,7 @@ export function computeRangeStates(
 
 type CodedPart = { readonly part: PlacementPart; readonly stateByPosition: Int32Array; readonly count: number }
 
-/** Share and first position of every combination of states that occurs, of parts that have more than one. */
+/** Returns the share and the first position of each combination of states that occurs. Each part has several states. */
 function combineStates(ring: TokenRing, varying: readonly CodedPart[]): CombinedStates {
   const size = ring.owners.length
   const { shares } = ring
@@ -95,7 +100,7 @@ function combineStates(ring: TokenRing, varying: readonly CodedPart[]): Combined
   return { share: occurring.map(code => share[code]!), first: occurring.map(code => first[code]!) }
 }
 
-/** A number for the combination of states at each ring position, below `count`. */
+/** Assigns each ring position a code below `count` for its combination of states. */
 function combineCodes(
   size: number,
   varying: readonly CodedPart[],
@@ -161,7 +166,7 @@ function computePartStates(
   return { stateByPosition: codes ?? new Int32Array(size), count }
 }
 
-/** Of each replica set of a part, how many of a datacenter take a write that one of them passes on. */
+/** Counts, for each replica set of a part, the replicas in one datacenter that receive a forwarded write. */
 function countReceiversByRange(
   { datacenterByNode }: ClusterTopology,
   { at, replicaCount, replicas }: PlacementPart,
@@ -183,7 +188,7 @@ function countReceiversByRange(
   return receiving
 }
 
-/** Whether it makes a difference which nodes of a datacenter hold a range. */
+/** Returns whether it makes a difference which nodes of a datacenter are the replicas of a range. */
 export function canDistinguishNodes(
   topology: ClusterTopology,
   datacenter: number,
@@ -192,7 +197,7 @@ export function canDistinguishNodes(
   return findDistinguishingViews(topology.ownersByDatacenter[datacenter]!, views).length > 0
 }
 
-/** The views that tell the nodes apart, those that are alike once. */
+/** Returns the views that distinguish between the nodes, without duplicates. */
 function findDistinguishingViews(
   nodes: readonly number[],
   views: readonly CoordinatorReach[],
@@ -207,7 +212,10 @@ function findDistinguishingViews(
   return distinct
 }
 
-/** Numbers the pairs (code, value) that occur, in order of appearance. */
+/**
+ * Performs one step of partition refinement: numbers the distinct (code, value) pairs in order of appearance. Codes
+ * must be below `count`, and values below `bound`.
+ */
 export function refinePartition(
   codes: Int32Array | undefined,
   count: number,

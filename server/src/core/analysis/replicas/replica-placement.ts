@@ -1,10 +1,10 @@
 /**
- * Natural replicas of every range of a ring, in the server's order, for NetworkTopologyStrategy and SimpleStrategy (all
- * releases place alike).
+ * Replica placement for NetworkTopologyStrategy and SimpleStrategy, in Cassandra's order. It is the same in all
+ * versions.
  *
- * Per datacenter, clockwise from the range's end: a node whose rack is unseen is taken; another only while fewer than
- * factor - racks repeats were taken; until min(factor, nodes) are taken. Rings are walked once, backwards, keeping
- * racks in the order in which they come next (move to front), so that a far-away rack costs nothing.
+ * In each datacenter, Cassandra walks clockwise from the end of a range until it has min(RF, nodes) replicas. It
+ * accepts a node from a new rack, and at most RF - racks nodes from repeated racks. This code instead makes one
+ * backward pass with a move-to-front list of the racks that come next, so that a distant rack costs nothing.
  */
 import { memoizeByKey, memoizeWithKey } from '../../cache/memo.ts'
 import {
@@ -18,31 +18,31 @@ import { findTokenPosition, type TokenRing } from '../ring/token-ring.ts'
 export interface ReplicaPlacement {
   readonly ring: TokenRing
   readonly replication: RingReplication
-  /** Replicas of each range: the same number for all. */
+  /** The number of replicas, which is the same for every range. */
   readonly replicaCount: number
-  /** Node indexes, `copies` for each position of the ring, in replica order: the first is the primary. */
+  /** Node indexes, `replicaCount` per ring position, in replica order. The first is the primary replica. */
   readonly replicas: Int32Array
-  /** 1 where the replica of the same index is transient; undefined when none is. */
+  /** 1 where the replica with the same index is transient. Undefined if none is. */
   readonly transient: Uint8Array | undefined
 }
 
 /**
- * The replicas that one datacenter (with SimpleStrategy: the whole ring) holds. Keyspaces with the same factor there
- * share it, which is what makes many keyspaces on a large ring cheap: everything but display works on parts.
+ * The replica placement in one datacenter or, with SimpleStrategy, on the whole ring. Keyspaces with the same RF there
+ * share it, which makes many keyspaces on a large ring cheap. Everything except display works on parts.
  */
 export interface PlacementPart {
-  /** Index of the datacenter; undefined with SimpleStrategy. */
+  /** The index of the datacenter. Undefined with SimpleStrategy. */
   readonly datacenter: number | undefined
-  /** Ring positions whose owners are in this part, ascending. */
+  /** The ring positions whose owners are in this part, in ascending order. */
   readonly at: Int32Array
-  /** For each position of the whole ring, the position within the part whose replicas its range has. */
+  /** Maps each position of the whole ring to the index in `at` that has the replicas of its range. */
   readonly indexOf: Int32Array
   readonly replicaCount: number
-  /** How many of the copies, from the first on, are full replicas. */
+  /** The number of full replicas. They come before the transient ones. */
   readonly fullCount: number
-  /** Node indexes, `copies` for each position of the part, in replica order. */
+  /** Node indexes, `replicaCount` per position of the part, in replica order. */
   readonly replicas: Int32Array
-  /** The ring positions of the tokens at which they were met. */
+  /** The ring position of the token at which each replica was found. */
   readonly foundAt: Int32Array
 }
 
@@ -52,17 +52,13 @@ interface PartPositions {
 }
 
 /**
- * Places the replicas of every range. A datacenter without nodes adds nothing; a factor above the number of nodes takes
- * every node.
+ * Places the replicas of every range. An RF above a datacenter's node count selects all of its nodes, if it has any.
  */
 export function placeReplicas(ring: TokenRing, replication: RingReplication): ReplicaPlacement {
   return mergeParts(ring, replication, getPlacementParts(ring, replication))
 }
 
-/**
- * The parts of a placement, one for each datacenter that holds replicas. The same array for the same ring and
- * replication.
- */
+/** Returns one part for each datacenter that has replicas. The same ring and replication give the same array. */
 export const getPlacementParts = memoizeWithKey(
   (ring: TokenRing, replication: RingReplication): readonly PlacementPart[] => {
     const { topology } = ring
@@ -83,9 +79,9 @@ export const getPlacementParts = memoizeWithKey(
 )
 
 /**
- * As `placementParts`, for who asks hundreds of rings and needs no names. Any nodes of a datacenter stand for its
- * replicas where `tellsApart` says that it makes no difference which of them they are. Nothing is kept: what is placed
- * on drawn rings weighs more than all else.
+ * Like `getPlacementParts`, for callers that process hundreds of rings and need no node names. Where `isDistinguished`
+ * is false, arbitrary nodes of the datacenter serve as its replicas. Nothing is cached, because the placements of
+ * sampled rings would use more memory than everything else.
  */
 export function computeUncachedParts(
   ring: TokenRing,
@@ -104,7 +100,7 @@ export function computeUncachedParts(
   })
 }
 
-/** One set of replicas for all ranges; `indexOf`: zeros, as many as there are ranges. */
+/** Creates a part with one replica set for all ranges. `indexOf` must have one zero per range. */
 function createUniformPart(
   topology: ClusterTopology,
   datacenter: number,
@@ -125,24 +121,24 @@ function createUniformPart(
   }
 }
 
-/** Cassandra takes what is missing of the factor from the transient copies. */
+/** If there are fewer nodes than the RF, Cassandra drops transient replicas first. */
 const countFullReplicas = ({ total, transient }: ReplicationFactor, replicaCount: number) =>
   replicaCount - Math.max(transient - (total - replicaCount), 0)
 
-/** Kept for the life of the ring. */
+/** Cached for the lifetime of the ring. */
 const getPart = memoizeWithKey(
   (ring: TokenRing, datacenter: number | undefined, rf: ReplicationFactor): PlacementPart | undefined =>
     walkRing(ring, datacenter, rf, getPositions(ring, datacenter)),
   (ring, datacenter, { total, transient }) => [ring, `${datacenter}:${total}/${transient}`],
 )
 
-/** Positions of one part, as the walk needs them: who owns each, and of which group that is. */
+/** The input of the ring walk: the positions of one part, each with its owner and the owner's group (rack or node). */
 interface WalkInput {
   readonly at: Int32Array
   readonly owner: Int32Array
   readonly group: Int32Array
   readonly replicaCount: number
-  /** How many nodes may be taken of groups that have one already. */
+  /** The number of replicas that may come from groups that already have one. */
   readonly repeats: number
 }
 
@@ -156,7 +152,7 @@ function walkRing(
   const nodeCount = datacenter === undefined ? countOwners(topology) : topology.ownersByDatacenter[datacenter]!.length
   const replicaCount = Math.min(rf.total, nodeCount)
   if (at.length === 0 || replicaCount <= 0) return undefined
-  // When every node is taken, or racks do not count, each node is its own group: then nothing is ever a repeat.
+  // If every node is a replica or racks are ignored, each node is its own group, so nothing counts as a repeat.
   const byNode = datacenter === undefined || rf.total >= nodeCount
   const racks = topology.racks.filter(
     (rack, i) => rack.datacenter === datacenter && topology.ownersByRack[i]!.length > 0,
@@ -181,16 +177,16 @@ function walkRing(
   }
 }
 
-/** Groups in the order in which they come next on the ring, as a linked list; -1 ends it. */
+/** A move-to-front list of groups, in the order in which they come next on the ring. -1 ends the list. */
 interface GroupList {
   head: number
   readonly next: Int32Array
   readonly previous: Int32Array
-  /** The position at which each group comes next; -1: not met yet. */
+  /** The position at which each group comes next, or -1 if it has not been seen yet. */
   readonly nearest: Int32Array
 }
 
-/** Ring positions of the replicas of every position, in replica order. Twice round, for the ring has no end. */
+/** Returns the ring positions of each position's replicas, in replica order. Goes around twice, as the ring wraps. */
 function findReplicaPositions(part: WalkInput, groupCount: number): Int32Array {
   const { at, group, replicaCount, repeats } = part
   const size = at.length
@@ -232,14 +228,14 @@ function moveToFront(list: GroupList, group: number, position: number): void {
 
 interface WalkState {
   readonly list: GroupList
-  /** The last position whose replicas have a node of the group. */
+  /** For each group, the last position that has a replica in it. */
   readonly seenAt: Int32Array
   readonly foundAt: Int32Array
-  /** Room for the nodes of one range. */
+  /** Scratch buffer for the replicas of one range. */
   readonly taken: Int32Array
 }
 
-/** With fewer racks than copies: nodes as they come while repeats are left, then the racks that are still missing. */
+/** With fewer racks than replicas, takes nodes in ring order while repeats remain, and then the missing racks. */
 function takeWithRepeats(part: WalkInput, i: number, { list, seenAt, foundAt, taken }: WalkState): void {
   const { at, owner, group, replicaCount } = part
   const size = at.length
@@ -266,7 +262,7 @@ function countOwners(topology: ClusterTopology): number {
   return topology.ownersByDatacenter.reduce((sum, nodes) => sum + nodes.length, 0)
 }
 
-/** The same for all factors of a datacenter. */
+/** Cached, because the positions are the same for every RF in a datacenter. */
 const getPositions = memoizeByKey(computePositions)
 
 function computePositions(ring: TokenRing, datacenter: number | undefined): PartPositions {
@@ -282,7 +278,7 @@ function computePositions(ring: TokenRing, datacenter: number | undefined): Part
   return { at: at.slice(0, size), indexOf }
 }
 
-/** Replicas of all parts, interleaved in the order in which the walk meets them. */
+/** Merges the replicas of all parts in the order in which a clockwise walk finds them. */
 function mergeParts(ring: TokenRing, replication: RingReplication, parts: readonly PlacementPart[]): ReplicaPlacement {
   const size = ring.owners.length
   const replicaCount = parts.reduce((sum, part) => sum + part.replicaCount, 0)
@@ -307,13 +303,13 @@ function mergeParts(ring: TokenRing, replication: RingReplication, parts: readon
   return { ring, replication, replicaCount, replicas, transient }
 }
 
-/** Values from `at` on move by one, the last of them to `end`. */
+/** Inserts a value at `index`, shifting the following values up to `end`. */
 function insertValue(values: Int32Array | Uint8Array, index: number, end: number, value: number): void {
   for (let k = end; k > index; k--) values[k] = values[k - 1]!
   values[index] = value
 }
 
-/** Puts a distance in its place among the first `count`, which are ascending; the place. */
+/** Inserts a distance among the first `count`, which are sorted, and returns its index. */
 function insertSorted(distances: Int32Array, count: number, distance: number): number {
   let index = count
   while (index > 0 && distances[index - 1]! > distance) {
@@ -324,7 +320,7 @@ function insertSorted(distances: Int32Array, count: number, distance: number): n
   return index
 }
 
-/** Node indexes that hold the key with this token, in replica order. */
+/** Returns the indexes of the nodes that store the key with this token, in replica order. */
 export function getTokenReplicas(placement: ReplicaPlacement, token: bigint): readonly number[] {
   const position = findTokenPosition(placement.ring, token)
   return position < 0 ? [] : getPositionReplicas(placement, position)
@@ -335,14 +331,14 @@ export function getPositionReplicas(placement: ReplicaPlacement, position: numbe
 }
 
 export interface ReplicatedRange {
-  /** Exclusive; the first range's lies at the end of the ring and wraps. */
+  /** The exclusive start. For the first range it is the ring's last token, because that range wraps around. */
   readonly after: bigint
   readonly upTo: bigint
-  /** Names, in replica order. */
+  /** Node names, in replica order. */
   readonly replicas: readonly string[]
 }
 
-/** Every range of the ring with the names of its replicas, ascending by token. */
+/** Yields every range of the ring with the names of its replicas, in ascending token order. */
 export function* listReplicatedRanges(placement: ReplicaPlacement): Generator<ReplicatedRange> {
   const { ring, replicaCount, replicas } = placement
   const { tokens, topology } = ring
@@ -354,7 +350,8 @@ export function* listReplicatedRanges(placement: ReplicaPlacement): Generator<Re
 }
 
 /**
- * Share of the ring, 0 to 1, that each node replicates (transient copies too); undefined without a known ring width.
+ * Returns the share of the ring, 0 to 1, that each node replicates, including transient replicas. Returns undefined if
+ * the ring's width is unknown.
  */
 export function computeEffectiveOwnership(placement: ReplicaPlacement): Float64Array | undefined {
   const { ring, replicaCount, replicas } = placement

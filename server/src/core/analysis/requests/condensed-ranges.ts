@@ -1,7 +1,9 @@
 /**
- * All ranges of a ring as many different coordinators see them. In a sparse mesh every coordinator reaches other nodes,
- * and no two ranges look alike to all of them; but what is asked is only which counts of live replicas some coordinator
- * sees. So ranges with the same set of counts are one state, and a few coordinators stand for all.
+ * Condenses the token ranges of a ring when there are many coordinator classes.
+ *
+ * In a sparse mesh every coordinator reaches different nodes, so no two ranges look the same to all of them. A verdict
+ * only depends on the set of live replica counts that the coordinators see. Ranges with the same set therefore form one
+ * state, and a few coordinators represent all.
  */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
@@ -19,15 +21,16 @@ export interface CondensedRanges {
   readonly states: readonly RangeState[]
   /** The state of each ring position. */
   readonly stateByPosition: Int32Array
-  /** For every state, whatever some coordinator of all sees one of these sees. */
+  /** The representatives. In every state, each count that some coordinator sees is also seen by one of them. */
   readonly groups: readonly CoordinatorClass[]
 }
 
-/** As many coordinators as this are asked one by one. */
+/** Up to this many coordinator classes are evaluated individually, without condensing. */
 export const maxUncondensedGroups = 12
 
 /**
- * Undefined where it gains nothing, and where one coordinator must serve the whole ring: then each is asked by itself.
+ * Condenses the ranges for a request. Returns undefined if that gains nothing, or if one coordinator must serve the
+ * whole ring. The caller then evaluates each coordinator class individually.
  */
 export function condenseRanges(
   ring: TokenRing,
@@ -41,7 +44,7 @@ export function condenseRanges(
   return condenseAfterFailure(ring, parts, { groups, healthyGroups, forwarderReach }, request)
 }
 
-/** Keyed by the coordinators or, for forwarded writes, by their forwarders. `atRest` only saves time. */
+/** Keyed by the coordinators or, for forwarded writes, by their forwarders. `healthyGroups` only saves time. */
 const condenseAfterFailure = memoizeWithKey(
   (
     ring: TokenRing,
@@ -59,13 +62,16 @@ const condenseAfterFailure = memoizeWithKey(
   (_ring, parts, { groups, forwarderReach }) => [parts, forwarderReach ?? groups],
 )
 
-/** Who is left to coordinate, and who does with nothing lost, where that is known. */
+/** The live coordinators and, if known, the coordinators without the failure. */
 export interface CoordinatorSets {
   readonly groups: readonly CoordinatorClass[]
   readonly healthyGroups?: readonly CoordinatorClass[] | undefined
 }
 
-/** Undefined where some range may have no coordinator that sees its replicas as most do: then any may matter. */
+/**
+ * Finds the nodes that the failure affects. Returns undefined if some range may have no coordinator with the majority
+ * view of its replicas, because any node may then matter.
+ */
 function findAffectedNodes(
   { topology }: TokenRing,
   parts: readonly PlacementPart[],
@@ -85,7 +91,7 @@ function findAffectedNodes(
 
 interface CondenseOptions {
   readonly forwarderReach: ForwarderReach | undefined
-  /** With nothing lost; ranges without a touched node are seen as they were. */
+  /** The result without the failure. Ranges with no affected node keep their state. */
   readonly healthy?: CondensedRanges | undefined
   readonly affected?: AffectedNodes
 }
@@ -125,7 +131,7 @@ function buildCondensedRanges(
   return { states, stateByPosition, groups: [...representatives].sort((a, b) => a - b).map(group => groups[group]!) }
 }
 
-/** Looks only at ranges that may not be seen as they were with nothing lost, and once at each state that is kept. */
+/** Assigns a state to each position. Only examines the affected ranges, and one range for each state that is kept. */
 function assignStates(
   getReplicas: CountEncoder['getReplicas'],
   getState: (replicas: Int32Array, position: number) => number,
@@ -133,7 +139,7 @@ function assignStates(
   size: number,
 ): Int32Array {
   const stateByPosition = new Int32Array(size)
-  /** States by those that they were. */
+  /** Maps each state without the failure to its new state. */
   const newStates = new Int32Array(healthy ? healthy.states.length : 0).fill(-1)
   for (let position = 0; position < size; position++) {
     const replicas = getReplicas(position)
@@ -154,13 +160,13 @@ function hasMarkedNode(marked: Uint8Array, nodes: Int32Array): boolean {
 interface InternedState {
   readonly placed: number
   readonly counts: Float64Array
-  /** The first one. */
+  /** The first ring position in this state. */
   readonly position: number
   readonly id: number
   share: number
 }
 
-/** Ranges by what is seen of them. Hundreds of thousands are asked for: a text for each would be most of the work. */
+/** Interns states in a hash table. Building a string key for each of hundreds of thousands of ranges would dominate. */
 function createStateTable() {
   const states: InternedState[] = []
   const byHash = new Map<number, InternedState[]>()
@@ -186,16 +192,19 @@ function createStateTable() {
 }
 
 interface CountEncoder {
-  /** The same array each time. */
+  /** Returns the replicas of a position. Reuses one array. */
   getReplicas(position: number): Int32Array
   readonly isFull: readonly boolean[]
-  /** What a live replica adds to the number that stands for all counts, by its place among the members and its node. */
+  /** Returns what a live replica adds to the encoded counts, given its index in the replica set and its node. */
   getWeight(index: number, node: number): number
-  /** What one live replica of a datacenter adds, full or not. */
+  /** Returns what one live replica in a datacenter adds, not counting the digit for full replicas. */
   getDatacenterWeight(datacenter: number): number
 }
 
-/** Counts of live and of full live replicas for each datacenter as one number; undefined where that gets too large. */
+/**
+ * Encodes the live and the full live replicas of each datacenter as the digits of one number. Returns undefined if that
+ * number would be too large.
+ */
 function createCountEncoder({ topology }: TokenRing, parts: readonly PlacementPart[]): CountEncoder | undefined {
   const replicaCount = parts.reduce((sum, part) => sum + part.replicaCount, 0)
   const isFull = parts.flatMap(part =>
@@ -226,18 +235,18 @@ function createCountEncoder({ topology }: TokenRing, parts: readonly PlacementPa
   }
 }
 
-/** What all groups see of one range. The same object each time: good until the next question. */
+/** The counts that all groups see for one range. The object is reused, so it is only valid until the next call. */
 interface Observation {
-  /** All replicas, as their weights add up. */
+  /** The total weight of all replicas. */
   placed: number
-  /** The different counts that some group sees, ascending, twice each and one more for groups with the trait. */
+  /** The distinct encoded counts, in ascending order. Each is doubled, plus 1 if the group can store a batchlog. */
   readonly counts: Float64Array
   length: number
-  /** One group for each of the counts. */
+  /** Returns one group for each of the counts. */
   listExamples(): readonly number[]
 }
 
-/** What those replicas weigh that a coordinator reaches, and that miss its write as others pass it on. */
+/** Returns the total weight of the replicas that a coordinator reaches but that miss its forwarded write. */
 type MissedWeight = (replicas: Int32Array, reaches: Uint8Array, encoder: CountEncoder) => number
 
 function createMissedWeight(
@@ -263,7 +272,7 @@ function createObserver(
   const batchlogGroups = hasBatchlog.reduce((sum, flag) => sum + flag, 0)
   const counter = createDeviationCounter(views, groups.length)
   const { deviating, delta, hits } = counter
-  /** A group that sees the count; -1 and -2 stand for the rest, without the trait and with it. */
+  /** A group that sees each count. -1 and -2 mean any group with the majority view, without and with a batchlog. */
   const example = new Int32Array(groups.length + 2)
   const observation: Observation = {
     placed: 0,
@@ -299,12 +308,12 @@ function createObserver(
     for (let i = 0; i < length; i++) {
       const group = deviating[i]!
       deviatingWithBatchlog += hasBatchlog[group]!
-      // The only replica that is reached passes the write on to itself.
+      // If only one replica is reachable, it is the forwarder and cannot miss the write.
       const misses =
         getMissed && (base > 0 || hits[group]! > 1) ? getMissed(replicas, groups[group]!.reaches, encoder) : 0
       record((base + delta[group]! - misses) * 2 + hasBatchlog[group]!, group)
     }
-    // The rest sees what most see.
+    // All other groups have the majority view.
     const majorityCount = base - (getMissed && base > 0 ? getMissed(replicas, majority, encoder) : 0)
     if (groups.length - batchlogGroups > length - deviatingWithBatchlog) record(majorityCount * 2, -1)
     if (batchlogGroups > deviatingWithBatchlog) record(majorityCount * 2 + 1, -2)
@@ -312,16 +321,16 @@ function createObserver(
   }
 }
 
-/** Counts for one range after the other, in the same arrays. */
+/** Computes how each group's counts differ from the majority view. The arrays are reused for each range. */
 interface DeviationCounter {
   count(replicas: Int32Array, encoder: CountEncoder): void
-  /** All replicas, and those that most groups reach, as their weights add up. */
+  /** The total weight of all replicas, and of those that the majority of groups reach. */
   placed: number
   base: number
-  /** So many groups see some replica otherwise: the first of `touched`. */
+  /** The number of groups that deviate on some replica. They are the first entries of `deviating`. */
   length: number
   readonly deviating: Int32Array
-  /** By group: by how much its sum differs, and how many replicas it sees otherwise. */
+  /** For each group, the difference in total weight and the number of replicas on which it deviates. */
   readonly delta: Float64Array
   readonly hits: Uint8Array
 }

@@ -1,4 +1,4 @@
-/** Consistency levels: which exist, where each is allowed, and how many replicas each requires of a replication. */
+/** Consistency levels, the operations that accept them, and the number of replicas that each level requires. */
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../ring/cluster-shape.ts'
 
 export const consistencyLevels = [
@@ -20,7 +20,7 @@ export type SerialLevel = 'SERIAL' | 'LOCAL_SERIAL'
 export const operations = ['read', 'write', 'lwt', 'counter', 'batch', 'scan', 'truncate'] as const
 export type Operation = (typeof operations)[number]
 
-/** The commit levels of LWT that a simulation reports unless asked for others. */
+/** The LWT commit levels that a simulation reports by default. */
 export const defaultCommitLevels = ['QUORUM', 'LOCAL_QUORUM'] as const
 
 export function isConsistencyLevel(text: string): text is ConsistencyLevel {
@@ -31,14 +31,14 @@ export function isSerialLevel(level: ConsistencyLevel): level is SerialLevel {
   return level === 'SERIAL' || level === 'LOCAL_SERIAL'
 }
 
-/** Levels that only replicas of the coordinator's own datacenter can satisfy. */
+/** Returns whether only replicas in the coordinator's datacenter can satisfy the level. */
 export function isLocalLevel(level: ConsistencyLevel): boolean {
   return level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL'
 }
 
 /**
- * Levels that the server accepts for an operation; of LWT, the serial ones. TRUNCATE has no level of its own: it asks
- * every node.
+ * Lists the levels that Cassandra accepts for an operation. For an LWT, these are the serial levels. TRUNCATE has no
+ * level of its own, because it contacts every node.
  */
 export function listAllowedLevels(operation: Operation): readonly ConsistencyLevel[] {
   switch (operation) {
@@ -58,24 +58,24 @@ export function listAllowedLevels(operation: Operation): readonly ConsistencyLev
   }
 }
 
-/** More than half of them: floor(n / 2) + 1. The quorum of nothing is 1, which nothing can reach. */
+/** Returns a majority, floor(n / 2) + 1. The quorum of zero replicas is 1, which can never be reached. */
 export function computeQuorum(replicas: number): number {
   return Math.floor(replicas / 2) + 1
 }
 
-/** At least `needed` live replicas in the datacenter, or anywhere when it is null. */
+/** Requires at least `needed` live replicas in the datacenter, or in any datacenter if it is null. */
 export interface ReplicaClause {
   readonly datacenter: string | null
   /**
-   * A number from the configured factors, or the majority of the replicas that are really placed (Paxos' electorate).
+   * A number derived from the configured RFs, or a majority of the replicas that actually exist (the Paxos electorate).
    */
   readonly needed: number | 'majority of placed'
 }
 
 /**
- * What an ordinary read or write at the level requires, from the configured factors (whether or not so many nodes
- * exist). EACH_QUORUM gives a clause for each datacenter of the map, by name; with SimpleStrategy it is QUORUM. Serial
- * levels: the electorate alone.
+ * Returns the clauses that an ordinary read or write at the level must meet. They follow from the configured RFs, even
+ * if there are fewer nodes. EACH_QUORUM has one clause per datacenter in the replication map, and equals QUORUM with
+ * SimpleStrategy. For serial levels, only the electorate is returned.
  */
 export function getLevelClauses(
   level: ConsistencyLevel,
@@ -112,7 +112,7 @@ export function getLevelClauses(
   }
 }
 
-/** How many acknowledgements a level waits for in all (the server's blockFor). */
+/** Returns the total number of acknowledgments that a level waits for (Cassandra's blockFor). */
 export function computeBlockFor(
   level: ConsistencyLevel,
   replication: RingReplication,
@@ -127,16 +127,16 @@ export function computeBlockFor(
   )
 }
 
-/** A level, and the datacenter that it is asked from. */
+/** A consistency level and the datacenter of the coordinator that uses it. */
 export interface DatacenterLevel {
   readonly level: ConsistencyLevel
   readonly datacenter: string
 }
 
 /**
- * Whether a read at one level, from one datacenter, must see what a write at another level from another (or the same)
- * acknowledged: whether every set of replicas that answers the read meets every set that took the write, for every
- * range.
+ * Returns whether a read is guaranteed to see an acknowledged write, each with its own level and datacenter. That is
+ * quorum intersection: in every range, each replica set that can serve the read overlaps each set that can accept the
+ * write.
  */
 export function isStronglyConsistent(
   replication: RingReplication,
@@ -147,7 +147,7 @@ export function isStronglyConsistent(
   const reads = toNumericClauses(getLevelClauses(toNonSerialLevel(read.level), replication, read.datacenter))
   const writes = toNumericClauses(getLevelClauses(toNonSerialLevel(write.level), replication, write.datacenter))
   if (reads.some(r => writes.some(w => mustIntersect(replication, r, w)))) return true
-  // A set that everybody may choose from must miss a quorum of some datacenter to stay apart from a quorum of each.
+  // A set from any datacenters avoids a quorum in each datacenter only if all of them together fit in the total RF.
   const [perDatacenter, otherClauses] = reads.length > 1 ? [reads, writes] : [writes, reads]
   const total = [...perDatacenter, ...otherClauses].reduce((sum, clause) => sum + clause.needed, 0)
   return (
@@ -162,21 +162,21 @@ interface NumericClause {
   readonly needed: number
 }
 
-/** Whether so many of the ones and so many of the others have one in common, whichever they are. */
+/** Returns whether any two replica sets that meet the two clauses have a replica in common. */
 function mustIntersect(replication: RingReplication, a: NumericClause, b: NumericClause): boolean {
   const needed = a.needed + b.needed
-  // With SimpleStrategy the replicas of a datacenter are as many as the key makes them: local sets of two datacenters
-  // never must meet.
+  // With SimpleStrategy, the number of replicas in a datacenter depends on the key. Local sets of two different
+  // datacenters are never guaranteed to overlap.
   if (a.datacenter === b.datacenter && a.datacenter !== null) return needed > getDatacenterRf(replication, a.datacenter)
   return (a.datacenter === null || b.datacenter === null) && needed > getTotalRf(replication)
 }
 
-/** A serial level reads and commits at a quorum. */
+/** Maps a serial level to the quorum at which it reads and commits. */
 function toNonSerialLevel(level: ConsistencyLevel): ConsistencyLevel {
   return isSerialLevel(level) ? getSerialReadLevel(level) : level
 }
 
-/** The level of the ordinary read that follows Paxos v1's electorate. */
+/** Returns the level of the ordinary read that Paxos v1 performs after checking the electorate. */
 export function getSerialReadLevel(serial: SerialLevel): 'QUORUM' | 'LOCAL_QUORUM' {
   return serial === 'SERIAL' ? 'QUORUM' : 'LOCAL_QUORUM'
 }

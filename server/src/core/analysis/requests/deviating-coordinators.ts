@@ -1,17 +1,22 @@
-/** Which coordinators see a node otherwise than most do, and which ranges that makes alike. */
+/**
+ * Sparse representation of reachability: the majority view of each node, and the coordinator groups that deviate from
+ * it. Also identifies the token ranges that this makes equivalent.
+ */
 import { memoizeWithKey } from '../../cache/memo.ts'
 import type { ClusterTopology } from '../ring/cluster-shape.ts'
 import type { CoordinatorClass } from './verdict-of-ranges.ts'
 
 export interface ReachDeviations {
-  /** 1 for a node that most groups reach. */
+  /** 1 for each node that the majority of groups reach. */
   readonly majority: Uint8Array
-  /** The groups that see a node otherwise than most: from `from[node]` to `from[node + 1]`. */
+  /**
+   * The groups that deviate on each node, in compressed sparse row format: from `starts[node]` to `starts[node + 1]`.
+   */
   readonly deviants: Int32Array
   readonly starts: Int32Array
-  /** Of one node. */
+  /** The largest number of groups that deviate on one node. */
   readonly maxDeviants: number
-  /** 1 for a group that finds two nodes for a batchlog. */
+  /** 1 for each group that reaches enough local nodes to store a batchlog. */
   readonly hasBatchlog: Uint8Array
 }
 
@@ -39,14 +44,20 @@ export const getReachDeviations = memoizeWithKey(
 )
 
 interface NodeKinds {
-  /** Equal for nodes of one datacenter that as many groups, with the trait and without, see in the same way. */
+  /**
+   * Nodes have the same kind if they share a datacenter and a majority view, and equally many groups with and without a
+   * batchlog deviate on them.
+   */
   readonly kindByNode: Int32Array
   readonly kindCount: number
-  /** `nodes × nodes`, 1 where some group deviates on both. */
+  /** A `nodes × nodes` matrix with 1 where some group deviates on both nodes. */
   readonly conflicts: Uint8Array
 }
 
-/** Entries of `together`, and steps to fill it. Beyond that a mesh is not sparse, and few ranges would gain. */
+/**
+ * The limit on the entries of `conflicts` and on the steps to fill it. A larger mesh is not sparse, and few ranges
+ * would gain.
+ */
 const maxPairs = 1 << 22
 
 const computeNodeKinds = memoizeWithKey(
@@ -79,9 +90,10 @@ const computeNodeKinds = memoizeWithKey(
 )
 
 /**
- * Where no group deviates on two replicas of a range, the kinds of its replicas tell all that is seen of it. Answers
- * with one number for equal kinds, and with -1 for a range that has to be looked at. Of writes that are passed on
- * that holds only while no coordinator reaches two replicas.
+ * Returns a function that gives equivalent ranges the same number, or -1 if a range must be examined individually.
+ *
+ * If no group deviates on two replicas of a range, the kinds of the replicas determine every count. For forwarded
+ * writes, that only holds if no coordinator reaches two replicas.
  */
 export function createRangeClassifier(
   topology: ClusterTopology,

@@ -1,15 +1,13 @@
-/**
- * The text that a client and the log of an operator show when a request is not served, release by release (measured).
- */
+/** The error messages that clients and logs show when a request fails, as measured for each Cassandra version. */
 import { createSeriesLookup } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { RequestResult } from './request-answer.ts'
 import type { ClientRequest } from './request-checks.ts'
 
 interface MessageStyle {
-  /** Whether the text of a plain Unavailable ends with the numbers. */
+  /** Whether a plain Unavailable message ends with the required and live replica counts. */
   readonly includesCounts: boolean
-  /** Whether the batchlog has a text of its own. */
+  /** Whether a batchlog failure has its own message. */
   readonly hasBatchlogMessage: boolean
 }
 
@@ -20,8 +18,8 @@ const getMessageStyle = createSeriesLookup<MessageStyle>({
 })
 
 /**
- * The error's text; undefined for an answer that is none. How many answers a timeout received is not deterministic and
- * left out.
+ * Returns Cassandra's error message, or undefined if the request succeeded. The number of responses that a timeout
+ * received is not deterministic, so it is left out.
  */
 export function formatRequestError(
   result: RequestResult,

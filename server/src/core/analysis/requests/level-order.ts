@@ -16,7 +16,10 @@ export const levelOrder: readonly ConsistencyLevel[] = [
   'SERIAL',
 ]
 
-/** EACH_QUORUM is the same as QUORUM in a single datacenter. */
+/**
+ * Lists the levels that reports show by default. EACH_QUORUM is left out for a single datacenter, where it equals
+ * QUORUM.
+ */
 export function listCommonLevels(datacenterCount: number): readonly ConsistencyLevel[] {
   return ['LOCAL_ONE', 'LOCAL_QUORUM', 'QUORUM', ...(datacenterCount > 1 ? (['EACH_QUORUM'] as const) : []), 'ALL']
 }

@@ -1,4 +1,4 @@
-/** Why a server refuses a request as such: a level that the operation does not take. */
+/** Messages for requests that Cassandra rejects because the operation does not support the consistency level. */
 import type { ConsistencyLevel, Operation } from './consistency-level.ts'
 
 export function describeUnsupportedLevel(operation: Operation, level: ConsistencyLevel): string {

@@ -1,20 +1,25 @@
-/** What the server answers to a request for one range, given how many of its replicas the coordinator sees alive. */
+/**
+ * Computes Cassandra's response to a request for one token range, from the replicas that the coordinator sees as alive.
+ */
 import type { ReplicaRequirement, Requirement } from './request-checks.ts'
 
-/** What one coordinator sees of one range, and of the cluster. */
+/** One coordinator's view of one token range and of the cluster. */
 export interface CoordinatorView {
-  /** Live replicas of the range that the coordinator reaches, in a datacenter or (null) anywhere. */
+  /** Counts the live replicas that the coordinator reaches in a datacenter or, for null, in all datacenters. */
   alive(datacenter: string | null): number
-  /** Those of them that take a write which others pass on; missing where all do. */
+  /** Counts the live replicas that receive a forwarded write. Missing if all of them do. */
   receiving?(datacenter: string | null): number
-  /** Natural replicas of the range, alive or not. */
+  /** Counts the natural replicas of the range, whether up or down. */
   placed(datacenter: string | null): number
-  /** As `alive`, full replicas only. Same as `alive` when nothing is transient. */
+  /** Like `alive`, but only counts full replicas. The two are equal without transient replication. */
   fullAlive(datacenter: string | null): number
-  /** Token owners of the coordinator's datacenter, and how many of them it sees alive, itself included. */
+  /**
+   * The number of token owners in the coordinator's datacenter, and how many of them it sees as alive, including
+   * itself.
+   */
   readonly localNodes: number
   readonly localAlive: number
-  /** Whether it reaches every node of the cluster. */
+  /** Whether the coordinator reaches every node in the cluster. */
   readonly reachesAllNodes: boolean
 }
 
@@ -24,17 +29,17 @@ export type RequestResult =
       readonly kind: 'unavailable' | 'timeout'
       readonly level: string
       readonly required: number
-      /** As the error gives it: EACH_QUORUM gives 0 since 4.0. */
+      /** The count in the error. For EACH_QUORUM it is 0 since Cassandra 4.0. */
       readonly alive: number
       /**
-       * Of EACH_QUORUM: which of several short datacenters is named is arbitrary in the server; here the first of the
-       * map.
+       * The datacenter that an EACH_QUORUM error names. If several have too few replicas, Cassandra picks an arbitrary
+       * one, and this is the first in the replication map.
        */
       readonly datacenter: string | null
     }
   | { readonly kind: 'truncate error' }
 
-/** The first check that fails decides. */
+/** Evaluates the requirements in order. The first one that fails determines the result. */
 export function evaluateRequirements(requirements: readonly Requirement[], view: CoordinatorView): RequestResult {
   for (const requirement of requirements) {
     const error = checkRequirement(requirement, view)
@@ -48,7 +53,7 @@ function checkRequirement(requirement: Requirement, view: CoordinatorView): Requ
     case 'every node':
       return view.reachesAllNodes ? undefined : { kind: 'truncate error' }
     case 'batchlog':
-      // The batchlog goes to two nodes of the datacenter, or to the only one there is.
+      // The batchlog is written to two nodes in the datacenter, or to its only node.
       if (view.localAlive >= Math.min(2, view.localNodes)) return undefined
       return {
         kind: 'unavailable',
@@ -77,7 +82,7 @@ function checkReplicas(requirement: ReplicaRequirement, view: CoordinatorView): 
     const responding = countRespondingReplicas(requirement, view, clause.datacenter)
     if (responding < required)
       return {
-        // Those that get nothing count as alive: the coordinator waits for them.
+        // Replicas that miss a forwarded write still count as alive, so the coordinator waits for them and times out.
         kind: view.alive(clause.datacenter) < required ? requirement.errorKind : 'timeout',
         level: requirement.level,
         required,
@@ -92,7 +97,7 @@ function checkReplicas(requirement: ReplicaRequirement, view: CoordinatorView): 
   return undefined
 }
 
-/** Live replicas that the request gets to, and that count for it. */
+/** Counts the live replicas that receive the request and count toward the requirement. */
 export function countRespondingReplicas(
   requirement: ReplicaRequirement,
   view: CoordinatorView,
@@ -105,7 +110,7 @@ export function countRespondingReplicas(
   )
 }
 
-/** Replicas in a datacenter or (null) anywhere, without those that hold nothing yet. */
+/** Counts the replicas in a datacenter or, for null, in all datacenters, excluding those that have no data yet. */
 export function countNonEmptyReplicas(
   { emptyDatacenters = [] }: Pick<ReplicaRequirement, 'emptyDatacenters'>,
   count: (datacenter: string | null) => number,
@@ -115,7 +120,7 @@ export function countNonEmptyReplicas(
   return emptyDatacenters.reduce((sum, name) => sum - count(name), count(null))
 }
 
-/** The number that a clause asks for, of so many placed replicas. */
+/** Returns the number of replicas that a clause needs, given the number that are placed. */
 export function countNeededReplicas(needed: number | 'majority of placed', placed: number): number {
   return needed === 'majority of placed' ? Math.floor(placed / 2) + 1 : needed
 }

@@ -1,7 +1,9 @@
 /**
- * What a server tests before and while it serves a request, in its order, as data: live replicas in one or more scopes,
- * the batchlog, every node. Release lines differ in the table below only. Measured on 3.11.19, 4.0.19, 4.1.10, 5.0.9
- * and 6.0-alpha2 (test/conformance/cluster).
+ * The requirements that Cassandra checks before and during a request, as data and in Cassandra's order: live replicas
+ * in one or more scopes, nodes for the batchlog, or every node.
+ *
+ * All differences between versions are in the table below. Measured on 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2
+ * (test/conformance/cluster).
  */
 import { createSeriesLookup } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -21,40 +23,45 @@ import { describeUnsupportedLevel } from './refusal-words.ts'
 
 export interface ClientRequest {
   readonly operation: Operation
-  /** Of an LWT: the serial level. */
+  /** For an LWT, the serial level. */
   readonly level: ConsistencyLevel
-  /** Of an LWT only; QUORUM when left out. */
+  /** Only for an LWT. Defaults to QUORUM. */
   readonly commitLevel?: ConsistencyLevel
-  /** `paxos_variant`; v2 exists from 4.1. v1, the default everywhere, when left out. */
+  /** `paxos_variant`. Defaults to v1, as in every Cassandra version. v2 exists since 4.1. */
   readonly paxos?: 'v1' | 'v2'
-  /** Datacenter of the coordinator. */
+  /** The datacenter of the coordinator. */
   readonly datacenter: string
 }
 
 export interface ReplicaRequirement {
   readonly kind: 'replicas'
-  /** The level that an error names. */
+  /** The level that an error message names. */
   readonly level: ConsistencyLevel
-  /** All must hold. */
+  /** All clauses must be met. */
   readonly clauses: readonly ReplicaClause[]
-  /** What a client gets when a clause is short: at once, or after the request's timeout. */
+  /** The error for an unmet clause: Unavailable immediately, or a timeout after the request's time limit. */
   readonly errorKind: 'unavailable' | 'timeout'
-  /** At least one live replica must be a full one (reads since 4.0; matters with transient replicas only). */
+  /**
+   * At least one live replica must be full. Applies to reads since 4.0, and only matters with transient replication.
+   */
   readonly needsFull: boolean
-  /** Errors of EACH_QUORUM give 0 as the number alive since 4.0. */
+  /** Whether the error reports the live replicas. Since 4.0, EACH_QUORUM errors report 0 instead. */
   readonly reportsAlive: boolean
-  /** A counter's write looks for any live replica first, and then names the sum of what is needed. */
+  /**
+   * Set for a counter write, which first looks for any live replica. If there is none, the error reports this number,
+   * the total of all clauses, as required.
+   */
   readonly counterBlockFor?: number
-  /** The commit of a conditional update: a write. */
+  /** This is the commit of an LWT, which is a write. */
   readonly isCommit?: true
-  /** Datacenters that are joining: a read does not count their copies, for they hold nothing yet. */
+  /** Joining datacenters. A read does not count their replicas, because they have no data yet. */
   readonly emptyDatacenters?: readonly string[]
-  /** In each other datacenter one replica passes it on to the rest: see network/passed-on-writes.ts. */
+  /** In each remote datacenter, one replica forwards the write to the others. See network/forwarded-writes.ts. */
   readonly forwarded?: true
 }
 export interface BatchlogRequirement {
   readonly kind: 'batchlog'
-  /** As an error names it, when the coordinator is alone. */
+  /** The level and the counts that the error reports when the coordinator is the only live node in its datacenter. */
   readonly level: ConsistencyLevel
   readonly required: number
   readonly alive: number
@@ -64,7 +71,7 @@ export interface AllNodesRequirement {
 }
 export type Requirement = ReplicaRequirement | BatchlogRequirement | AllNodesRequirement
 
-/** Whether it is a write that replicas pass on to others. */
+/** Returns whether the request is a write that replicas forward within remote datacenters. */
 export function isForwardedWrite(requirements: readonly Requirement[]): boolean {
   return requirements.some(requirement => requirement.kind === 'replicas' && requirement.forwarded)
 }
@@ -74,7 +81,7 @@ export type RequirementsResult =
   | { readonly kind: 'refused'; readonly reason: string }
 
 interface RequestBehavior {
-  /** An LWT that applied and cannot commit at its level. */
+  /** The error for an LWT that was applied but cannot commit at its level. */
   readonly commitErrorKind: 'unavailable' | 'timeout'
   readonly eachQuorumReportsAlive: boolean
   /** Whether a coordinator that is alone in its datacenter writes the batchlog to itself for a logged batch at ANY. */
@@ -91,7 +98,7 @@ const behaviorSince40 = {
   readsNeedFull: true,
 } as const
 
-/** What a line does, newer ones do too, until the table says otherwise. */
+/** Returns the request behavior of a version series. Each entry also applies to later series, up to the next entry. */
 export const getRequestBehavior = createSeriesLookup<RequestBehavior>({
   '3.11': {
     commitErrorKind: 'timeout',
@@ -106,7 +113,10 @@ export const getRequestBehavior = createSeriesLookup<RequestBehavior>({
   '6.0': { ...behaviorSince40, allowsLocalBatchlogAtAny: true, supportsPaxosV2: true },
 })
 
-/** The checks of a request, in the order in which the server makes them; or why it refuses the request as such. */
+/**
+ * Returns a request's requirements in the order in which Cassandra checks them, or the reason why it rejects the
+ * request.
+ */
 export function getRequirements(
   request: ClientRequest,
   replication: RingReplication,
@@ -152,7 +162,7 @@ export function getRequirements(
 
 const forwarded = { forwarded: true } as const
 
-/** Who is asked what, of which data. */
+/** A request with the keyspace's replication and the version's behavior. */
 interface RequirementContext {
   readonly request: ClientRequest
   readonly replication: RingReplication
@@ -174,7 +184,7 @@ function requireLevel(
     needsFull: false,
     reportsAlive: level !== 'EACH_QUORUM' || replication.kind === 'simple' || behavior.eachQuorumReportsAlive,
   }
-  // Nothing is required of a keyspace without any replica, and nobody answers: the request waits for its timeout.
+  // A keyspace without replicas requires none, but no node responds either, so the request times out.
   if (level !== 'ANY' && getTotalRf(replication) === 0 && clauses.every(({ needed }) => needed === 0))
     return { ...base, clauses: [{ datacenter: null, needed: 1 }], errorKind: 'timeout' }
   return { ...base, ...overrides }
@@ -184,7 +194,7 @@ function isPaxosV2({ request, behavior }: RequirementContext): boolean {
   return request.paxos === 'v2' && behavior.supportsPaxosV2
 }
 
-/** After the electorate Paxos v1 reads as an ordinary read does. */
+/** After checking the electorate, Paxos v1 performs an ordinary read. */
 function requireSerialRead(
   context: RequirementContext,
   serial: SerialLevel,
@@ -209,8 +219,8 @@ function getLwtRequirements(context: RequirementContext, serial: SerialLevel, ne
 }
 
 /**
- * Under Paxos v2 a commit at the quorum of the electorate needs no more, and EACH_QUORUM counts the sum of the quorums
- * over all replicas.
+ * With Paxos v2, a commit at the electorate's quorum adds no requirement, and EACH_QUORUM counts the sum of the quorums
+ * across all replicas.
  */
 function requirePaxosV2Commit(
   context: RequirementContext,

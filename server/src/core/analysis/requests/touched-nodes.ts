@@ -1,18 +1,18 @@
 /**
- * Which nodes a loss makes look different to the coordinators of a large sparse mesh: what they see of all other ranges
- * is what they saw before, and is not looked at again.
+ * Finds the nodes whose reachability a failure changes in a large sparse mesh. Ranges without such a node look the same
+ * as before to the coordinators, and are not evaluated again.
  */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
 import type { ForwarderReach } from '../network/passed-on-writes.ts'
 import type { CoordinatorClass } from './verdict-of-ranges.ts'
 
-/** 1 for each node that some coordinator, or some node that passes a write on, reaches otherwise than before. */
+/** 1 for each node whose reachability has changed for some coordinator or forwarder. */
 export type AffectedNodes = Uint8Array
 
 /**
- * `usual`: 1 for nodes that most coordinators reach with nothing lost. Undefined where the loss changes more than who
- * is reached.
+ * Returns the affected nodes, or undefined if the failure changes more than reachability. `majority` has 1 for each
+ * node that most coordinators reach without the failure.
  */
 export function getAffectedNodes(
   healthyGroups: readonly CoordinatorClass[],
@@ -42,7 +42,8 @@ const diffReachability = memoizeWithKey(
         compare(before.get(node) ?? majority, reaches)
         before.delete(node)
       }
-    // Whoever coordinates no longer saw what most see of the others, and most still do.
+    // For a coordinator that is down, only its deviations matter, because most coordinators still have the majority
+    // view.
     for (const [node, reaches] of before) {
       compare(reaches, majority)
       affected[node] = 1

@@ -1,6 +1,6 @@
 /**
- * One request judged on the states of all ranges: who of the coordinators can serve which part of the ring, and where
- * it is tightest.
+ * Evaluates one request on the states of all token ranges. Finds the share of the ring that the coordinators can serve,
+ * and the range with the least slack.
  */
 
 import { type CoordinatorReach, countMissedReplicas } from '../network/passed-on-writes.ts'
@@ -16,30 +16,31 @@ import {
 } from './request-answer.ts'
 import type { ReplicaRequirement, Requirement } from './request-checks.ts'
 
-/** Coordinators that see the same, and what they see of their datacenter and the cluster. */
+/** Coordinators with the same reachability, and their view of their datacenter and the cluster. */
 export interface CoordinatorClass extends CoordinatorReach {
   readonly coordinators: readonly number[]
-  /** Token owners of the datacenter, and how many of them are alive and reached. */
+  /** The number of token owners in the datacenter, and how many of them are up and reachable. */
   readonly localNodes: number
   readonly localAlive: number
   readonly reachesAllNodes: boolean
 }
 
+/** The needed and the live replicas for one clause of a requirement. */
 export interface RequirementCount {
-  /** null: replicas of all datacenters count. */
+  /** Null if replicas in all datacenters count. */
   readonly datacenter: string | null
   readonly needed: number
-  /** In the worst range, as the best coordinator sees it. */
+  /** The live replicas in the worst range, as seen by the best coordinator. */
   readonly alive: number
-  /** Only full replicas count, no transient ones; told where none is left. */
+  /** Only full replicas count, not transient ones. Only reported when no full replica is up. */
   readonly full?: true
-  /** The datacenter is joining: its copies hold nothing yet. */
+  /** The datacenter is joining, so its replicas have no data yet. */
   readonly joining?: true
   /** The numbers count nodes that can store the batchlog of a logged batch, not replicas. */
   readonly batchlog?: true
 }
 
-/** What is asked, and what the server tests for it. */
+/** An operation and the requirements that Cassandra checks for it. */
 export interface RangeRequest {
   readonly operation: Operation
   readonly requirements: readonly Requirement[]
@@ -47,14 +48,14 @@ export interface RangeRequest {
 
 export interface RangeEvaluation {
   readonly verdict: 'survives' | 'partial' | 'fails'
-  /** Share of the ring that the best coordinator serves; exactly 1 or 0 when all or nothing is. */
+  /** The share of the ring that the best coordinator can serve. Exactly 1 for all ranges and exactly 0 for none. */
   readonly fraction: number
-  /** By state: whether the best coordinator serves it. */
+  /** For each state, whether the best coordinator can serve it. */
   readonly isAvailable: readonly boolean[]
   readonly dependsOnCoordinator: boolean
-  /** The tightest range for the best coordinator, and the check that fails there or comes nearest to failing. */
+  /** The range with the least slack for the best coordinator, and the requirement that fails there or comes closest. */
   readonly worst: WorstRange
-  /** Of a request that depends on the coordinator: one that can serve a range and one that cannot. */
+  /** If the result depends on the coordinator, one coordinator class that can serve a range and one that cannot. */
   readonly disagreement:
     | { readonly serving: CoordinatorClass; readonly failing: CoordinatorClass; readonly state: RangeState }
     | undefined
@@ -67,7 +68,7 @@ export interface WorstRange {
   readonly required: readonly RequirementCount[]
 }
 
-/** Judges a request; `groups` must not be empty. */
+/** Evaluates a request on all range states. `groups` must not be empty. */
 export function evaluateRanges(
   topology: ClusterTopology,
   states: readonly RangeState[],
@@ -80,7 +81,7 @@ export function evaluateRanges(
   )
   const canServe =
     operation === 'counter' && groups.length > 1 ? evaluateCounterLeaders(states, groups, succeeds) : succeeds
-  // One coordinator serves the whole of these, or none of it.
+  // These operations need one coordinator to serve the whole ring.
   if (operation === 'scan' || operation === 'truncate') for (const row of canServe) row.fill(row.every(Boolean))
   const isAvailable = states.map((_, s) => canServe.some(row => row[s]))
   let fraction = 0
@@ -92,7 +93,7 @@ export function evaluateRanges(
     if (failingIndex >= 0)
       disagreement ??= { serving: groups[canServe.findIndex(row => row[s])]!, failing: groups[failingIndex]!, state }
   })
-  // A cluster without a ring has no ranges to serve from, yet the request is asked.
+  // A cluster without tokens has no ranges, but the request must still be evaluated.
   const succeedsWithoutRanges =
     states.length === 0 && evaluateRequirements(requirements, createEmptyView(groups[0]!)).kind === 'ok'
   let worst: WorstRange | undefined
@@ -113,9 +114,10 @@ export function evaluateRanges(
 }
 
 /**
- * A counter is written by one live replica of the coordinators' datacenter first, and what that one reaches decides
- * (StorageProxy.findSuitableReplica, measured by test/lab). The server leaves to chance which one; here it is the best.
- * Where none lives there, one elsewhere does it, which is taken to reach what the coordinator reaches.
+ * Computes the availability of a counter write. A live replica in the coordinators' datacenter, the leader, applies it
+ * first, so the leader's reachability decides (StorageProxy.findSuitableReplica, measured by test/lab). Cassandra picks
+ * the leader at random, and this model assumes the best one. Without a live local replica a remote one leads, and is
+ * assumed to reach the same nodes as the coordinator.
  */
 function evaluateCounterLeaders(
   states: readonly RangeState[],
@@ -189,7 +191,7 @@ function createEmptyView(group: CoordinatorClass): CoordinatorView {
   }
 }
 
-/** With live replicas beyond what is needed: negative where the check fails. */
+/** The slack is the number of live replicas beyond those needed. It is negative if the requirement fails. */
 type RangeWithSlack = WorstRange & { readonly slack: number }
 
 /**
@@ -225,7 +227,7 @@ function findWorstRange(
   )
 }
 
-/** The first check that fails, else the one with the least slack. */
+/** Returns the first requirement that fails, or else the one with the least slack. */
 function findTightestRequirement(
   topology: ClusterTopology,
   state: RangeState | undefined,
@@ -240,7 +242,7 @@ function findTightestRequirement(
       datacenter: topology.nodes[group.coordinators[0]!]!.datacenter,
     })
     const slack = Math.min(...required.map(count => count.alive - count.needed))
-    // Where the batchlog has its nodes, the replicas say more.
+    // If the batchlog has enough nodes, the replica counts are more informative.
     if (!tightest || slack < tightest.slack || (tightest.requirement.kind === 'batchlog' && tightest.slack >= 0))
       tightest = { state, group, requirement, required, slack }
     if (slack < 0) break
@@ -248,7 +250,9 @@ function findTightestRequirement(
   return tightest!
 }
 
-/** What a check asks of a range, as the coordinators of a datacenter see it. */
+/**
+ * Returns the needed and the live counts of a requirement for one range, as seen by the coordinators of a datacenter.
+ */
 export function getRequirementCounts(
   requirement: Requirement,
   view: CoordinatorView,
@@ -276,6 +280,6 @@ function getReplicaCounts(requirement: ReplicaRequirement, view: CoordinatorView
   const scope = requirement.clauses.length === 1 ? requirement.clauses[0]!.datacenter : null
   if (requirement.needsFull && countNonEmptyReplicas(requirement, view.fullAlive, scope) === 0)
     required.push({ datacenter: scope, needed: 1, alive: 0, full: true })
-  // A map without datacenters requires nothing by EACH_QUORUM.
+  // EACH_QUORUM requires nothing if the replication map has no datacenters.
   return required.length > 0 ? required : [{ datacenter: null, needed: 0, alive: 0 }]
 }

@@ -1,4 +1,4 @@
-/** What a server prints when it cannot allocate tokens, word for word: TokenAllocation, BootStrapper. */
+/** Cassandra's exact error messages for a failed token allocation, from TokenAllocation and BootStrapper. */
 
 export function formatTokenTakenError(token: bigint, node: string): string {
   return `Allocated token ${token} already assigned to node ${node}. Is another node also allocating tokens?`

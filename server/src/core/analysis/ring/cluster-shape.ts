@@ -1,89 +1,98 @@
 /**
- * The analysis room's own plain input: nodes with their places and tokens, and the replication of a keyspace. The model
- * room projects its facts into these types; nothing here knows of files or spans. What hangs together by datacenter and
- * rack is indexed once, in `clusterShape`.
+ * Cluster topology and keyspace replication, the plain input types of the analysis module.
  *
- * Overview of the room (all functions pure, all inputs plain, answers are facts: survival/ has the words):
+ * The model module converts its facts to these types, so nothing here depends on files or spans. `createTopology`
+ * indexes the nodes by datacenter and rack once.
  *
- * - who holds which range: `clusterShape`, `tokenRing`, `placementParts`; who holds a key: `tokenOfKey`
- * - what a request needs and what the server answers: `checksOf`, `answerTo`, `readSeesWrite`
- * - which copies count for it, where some datacenter is joining: `askedRequest`
- * - who talks to whom after a loss: `lossOf`, `coordinatorsAfter`
- * - what a loss does: `lossOutcomes`; one request: `requestJudge`; whatever the tokens are: `boundsOf`
- * - what breaks first: `resilienceRows`; what may restart together: `restartBatches`; what more would buy:
- *   `whatMoreBuys`
- * - rings as nodes allocate them: `allocateTokens`; when what happens: `timelineOf`
- * - how long and how much: `requestTime`, `hintBacklog`, `streamingTime`, `readLoad`, `cycleSeconds`
+ * All functions in the analysis module are pure, take plain data and return data. The text for users is in simulation/.
+ * The main entry points are:
+ *
+ * - Replica placement: `createTopology`, `resolveTokenRing`, `getPlacementParts`, and `computeKeyToken` for one key
+ * - Requirements and responses: `getRequirements`, `evaluateRequirements`, `isStronglyConsistent`
+ * - Requests while a datacenter is joining: `resolveRequest`
+ * - Reachability during a failure: `resolveFailureUnits`, `getLiveCoordinators`
+ * - Effects of a failure: `computeFailureOutcomes`, `createRequestEvaluator` for one request, `evaluateBounds` for
+ *   unknown tokens
+ * - Resilience: `computeResilienceRows`, `planRestartBatches`, `evaluateExpansions`
+ * - Token allocation: `allocateTokens`
+ * - Events after a failure: `buildTimeline`
+ * - Estimates: `computeMinLatency`, `estimateHintBacklog`, `estimateStreamingTime`, `computeReadLoad`,
+ *   `estimateRepairCycleSeconds`
  */
 import { memoize } from '../../cache/memo.ts'
 
-/** The placeholder datacenter of nodes that no file places. */
+/** The placeholder datacenter of nodes that no file assigns to one. */
 export const unknownDatacenter = '(unknown)'
 
 export interface RingNode {
-  /** Unique within the cluster: answers name it. */
+  /** Unique within the cluster. Results refer to the node by this name. */
   readonly name: string
   readonly datacenter: string
   readonly rack: string
   /**
-   * Every token of the node; missing when only their number is known. An empty list: the node owns nothing (join_ring
-   * false, witness).
+   * All tokens of the node, or missing if only their number is known. Empty if the node owns no tokens
+   * (join_ring=false, or a witness).
    */
   readonly tokens?: readonly bigint[]
-  /** num_tokens; ignored when `tokens` is given. */
+  /** num_tokens. Ignored if `tokens` is given. */
   readonly tokenCount: number
-  /** False for a node that has yet to join: it takes no requests. */
+  /** False for a node that has not joined yet and therefore accepts no requests. */
   readonly coordinates?: false
 }
 
 export interface ReplicationFactor {
-  /** All replicas, transient ones included (the 3 of `3/1`). */
+  /** All replicas, including transient ones (the 3 in `3/1`). */
   readonly total: number
-  /** How many of them are transient (the 1 of `3/1`). */
+  /** The number of transient replicas (the 1 in `3/1`). */
   readonly transient: number
 }
 
 export type Replication =
   | { readonly kind: 'networkTopology'; readonly rfByDatacenter: ReadonlyMap<string, ReplicationFactor> }
   | { readonly kind: 'simple'; readonly rf: ReplicationFactor }
-  /** LocalStrategy: every node holds its own rows; nothing is replicated. */
+  /** LocalStrategy: each node stores its own rows, and nothing is replicated. */
   | { readonly kind: 'local' }
-  /** A strategy whose placement is not known here; `name` is what the keyspace says. */
+  /** A strategy whose placement is unknown. `name` is the class that the keyspace specifies. */
   | { readonly kind: 'unrecognised'; readonly name: string }
 
 /** The strategies that place replicas on a ring. */
 export type RingReplication = Extract<Replication, { kind: 'networkTopology' | 'simple' }>
 
-/** Murmur3: tokens -2^63 .. 2^63 - 1. Random: 0 .. 2^127 - 1. Any other has no ring width that is known here. */
+/**
+ * Murmur3 tokens are -2^63 .. 2^63 - 1, and Random tokens are 0 .. 2^127 - 1. For other partitioners the ring's width
+ * is unknown.
+ */
 export type Partitioner = 'murmur3' | 'random' | 'other'
 
 /**
- * Nodes by datacenter and rack. Nodes, datacenters and racks are spoken of by index below; indexes follow the order of
- * `nodes`.
+ * The nodes of a cluster by datacenter and rack. Nodes, datacenters and racks are referred to by their index in these
+ * arrays.
  */
 export interface ClusterTopology {
   readonly nodes: readonly RingNode[]
-  /** Datacenters by name, ascending by code unit. */
+  /** Datacenter names, sorted by code unit. */
   readonly datacenters: readonly string[]
   readonly racks: readonly { readonly datacenter: number; readonly name: string }[]
-  /** Of each node. */
+  /** The datacenter index and the rack index of each node. */
   readonly datacenterByNode: Int32Array
   readonly rackByNode: Int32Array
-  /** Nodes that own tokens, by datacenter; and by rack. */
+  /** The nodes that own tokens, by datacenter and by rack. */
   readonly ownersByDatacenter: readonly (readonly number[])[]
   readonly ownersByRack: readonly (readonly number[])[]
-  /** Nodes of each datacenter that clients may ask: all that have joined, token owners or not. */
+  /** The nodes in each datacenter that can coordinate requests: all that have joined, with or without tokens. */
   readonly nodesByDatacenter: readonly (readonly number[])[]
-  /** Position of each node in the order of names. */
+  /** The position of each node when the nodes are sorted by name. */
   readonly nameRank: Int32Array
 }
 
-/** Whether a node owns tokens: one without is a coordinator only. */
+/** Returns whether a node owns tokens. A node without tokens is only a coordinator. */
 export function ownsTokens(node: RingNode): boolean {
   return node.tokens ? node.tokens.length > 0 : node.tokenCount > 0
 }
 
-/** Indexes nodes by datacenter and rack. Racks of different datacenters are different racks, whatever their names. */
+/**
+ * Indexes nodes by datacenter and rack. Racks in different datacenters are distinct, even if they have the same name.
+ */
 export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
   const datacenters = [...new Set(nodes.map(node => node.datacenter))].sort(compareCodeUnits)
   const datacenterIndex = new Map(datacenters.map((name, index) => [name, index]))
@@ -130,7 +139,7 @@ export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
 }
 
 /**
- * Groups of racks that are in one datacenter and whose nodes have the same token counts. Each rack is the list of its
+ * Groups the racks that are in one datacenter and whose nodes have the same token counts. Each rack is the list of its
  * token owners, ordered by token count.
  */
 export function groupInterchangeableRacks(topology: ClusterTopology): readonly (readonly (readonly number[])[])[] {
@@ -151,14 +160,14 @@ export function compareCodeUnits(a: string, b: string): number {
 }
 
 /**
- * The configured factor in a datacenter: 0 where the map leaves it out; the whole factor with SimpleStrategy, which
- * knows no datacenters.
+ * Returns the configured RF in a datacenter, or 0 if the replication map omits it. With SimpleStrategy, which ignores
+ * datacenters, returns the keyspace's whole RF.
  */
 export function getDatacenterRf(replication: RingReplication, datacenter: string): number {
   return replication.kind === 'simple' ? replication.rf.total : (replication.rfByDatacenter.get(datacenter)?.total ?? 0)
 }
 
-/** Sum of all factors: what QUORUM and ALL count, whether or not so many nodes exist. */
+/** Returns the sum of all RFs. QUORUM and ALL are based on it, even if there are fewer nodes. */
 export function getTotalRf(replication: RingReplication): number {
   if (replication.kind === 'simple') return replication.rf.total
   let sum = 0
@@ -166,7 +175,7 @@ export function getTotalRf(replication: RingReplication): number {
   return sum
 }
 
-/** Two replications with the same text place and require the same. */
+/** Returns a key that is equal for replication settings with the same placement and requirements. */
 export const getReplicationKey = memoize((replication: Replication): string => {
   switch (replication.kind) {
     case 'simple':

@@ -1,6 +1,6 @@
 /**
- * Rings drawn from a seed for nodes whose tokens are not known, as their release would give them out. The same seed
- * draws the same rings.
+ * Samples token rings for nodes whose tokens are unknown, assigning tokens as their Cassandra version would. The same
+ * seed gives the same rings.
  */
 import { memoizeWithKey } from '../../cache/memo.ts'
 import { type ClusterTopology, groupInterchangeableRacks, type RingNode } from './cluster-shape.ts'
@@ -14,22 +14,22 @@ export type RingAllocation =
 
 const defaultRingCount = 200
 /**
- * Fewer rings are drawn where 200 would take more positions than this, and nodes get fewer tokens where one ring would
- * have more than the second.
+ * Fewer than 200 rings are sampled if they would have more than `maxTotalTokens` together. Nodes get fewer tokens if
+ * one ring would have more than `maxRingTokens`.
  */
 const maxTotalTokens = 200_000
 const maxRingTokens = 10_000
 
 /**
- * Larger rings are drawn at random even where nodes allocate: allocating for each joining node takes the square of the
- * positions.
+ * Larger rings get random tokens even if the nodes use the allocator, because running it for each joining node takes
+ * time quadratic in the number of tokens.
  */
 const maxAllocatedTokens = 1_000
 
 export const sampleRings = memoizeWithKey(
   (topology: ClusterTopology, allocation: RingAllocation | undefined, seed: number): readonly TokenRing[] => {
     const totalTokens = topology.nodes.reduce((sum, node) => sum + (node.tokens?.length ?? node.tokenCount), 0)
-    // Fewer tokens make uneven rings: intervals come out wider than they are, never narrower.
+    // Fewer tokens make a ring less even, so the intervals come out wider than they really are, never narrower.
     const scale = Math.min(1, maxRingTokens / Math.max(1, totalTokens))
     const ringTokens = Math.ceil(totalTokens * scale)
     const count = Math.max(20, Math.min(defaultRingCount, Math.floor(maxTotalTokens / Math.max(1, ringTokens))))
@@ -47,9 +47,9 @@ export const sampleRings = memoizeWithKey(
 )
 
 /**
- * Rings from the replication-aware allocator, for an unknown join order. A few orders are allocated in full. Any node
- * of a rack, and any of several equal racks, may have joined first, so their tokens are then shuffled. Nodes for which
- * the allocator would fail get random tokens.
+ * Returns a sampler that uses the replication-aware allocator, for an unknown join order. A few orders are allocated in
+ * full. Any node of a rack, and any of several equal racks, may have joined first, so their tokens are then shuffled.
+ * Nodes for which the allocator would fail get random tokens.
  */
 function createAllocatorSampler(
   topology: ClusterTopology,
@@ -82,7 +82,7 @@ function createAllocatorSampler(
   }
 }
 
-/** The node of each token, where they are node by node. */
+/** Returns the node of each token, for tokens that are listed node by node. */
 function listClaimants(counts: readonly number[]): Int32Array {
   const claimants = new Int32Array(counts.reduce((sum, count) => sum + count, 0))
   let index = 0
@@ -103,7 +103,7 @@ function allocateInRandomOrder(
     const j = randomBelow(next, i + 1)
     ;[order[i], order[j]] = [order[j]!, order[i]!]
   }
-  // In turn by rack, as rings are built that want to be even.
+  // Join the racks in round-robin order, which is how balanced rings are built.
   const joinedByRack = new Map<number, number>()
   const roundByNode = new Map(
     order.map(node => {
@@ -137,7 +137,7 @@ function randomBelow(next: () => bigint, bound: number): number {
   return Number(BigInt.asUintN(64, next()) % BigInt(bound))
 }
 
-/** Tokens that are known stay; the others are drawn from the whole Murmur3 range. */
+/** Returns a sampler that keeps the known tokens and draws the others uniformly from the whole Murmur3 range. */
 function createRandomSampler(nodes: readonly RingNode[], scale: number, next: HalvesGenerator): () => ClaimedTokens {
   const countSampledTokens = ({ tokenCount }: RingNode) =>
     tokenCount === 0 ? 0 : Math.max(1, Math.round(tokenCount * scale))
@@ -154,7 +154,7 @@ function createRandomSampler(nodes: readonly RingNode[], scale: number, next: Ha
   }
 }
 
-/** splitmix64: signed 64-bit numbers, evenly spread. */
+/** Creates a SplitMix64 generator of uniformly distributed signed 64-bit integers. */
 export function createSplitMix64(seed: bigint): () => bigint {
   let state = BigInt.asUintN(64, seed)
   return () => {
@@ -166,10 +166,13 @@ export function createSplitMix64(seed: bigint): () => bigint {
   }
 }
 
-/** Writes the next number into its place. */
+/** Writes the next random number to the given index. */
 type HalvesGenerator = (halves: Int64Halves, index: number) => void
 
-/** As `splitMix64`, in halves of 32 bits: rings are drawn by the hundred, and their BigInts weigh more than they do. */
+/**
+ * Like `createSplitMix64`, but computes in 32-bit halves. Hundreds of rings are sampled, and their BigInt values would
+ * use more memory than the rings themselves.
+ */
 export function createSplitMix64Halves(seed: number): HalvesGenerator {
   const state = new Uint32Array(2)
   const start = BigInt.asUintN(64, BigInt(seed))
@@ -179,7 +182,7 @@ export function createSplitMix64Halves(seed: number): HalvesGenerator {
     const sum = state[0]! + 0x7f4a7c15
     state[0] = sum
     state[1]! += 0x9e3779b9 + (sum > 0xffffffff ? 1 : 0)
-    // Shifted into itself, times a constant, and again: as above.
+    // The same xorshift and multiply steps as in `createSplitMix64`.
     let [x, y] = [state[0]! | 0, state[1]! | 0]
     x ^= (x >>> 30) | (y << 2)
     y ^= y >>> 30
@@ -194,7 +197,7 @@ export function createSplitMix64Halves(seed: number): HalvesGenerator {
   }
 }
 
-/** The upper 32 bits of the product of two numbers of 32 bits. */
+/** Returns the upper 32 bits of the product of two 32-bit integers. */
 function multiplyHigh(a: number, b: number): number {
   const [aHigh, bHigh] = [a >>> 16, b >>> 16]
   const [aLow, bLow] = [a & 0xffff, b & 0xffff]

@@ -1,12 +1,15 @@
 /**
- * What Java's standard library does where Cassandra's token allocation depends on it: java.util.Random and the order of
- * java.util.PriorityQueue.
+ * Ports of java.util.Random and java.util.PriorityQueue. Cassandra's token allocation depends on their exact sequence
+ * and order.
  */
 
 const multiplier = 0x5deece66dn
 const mask = (1n << 48n) - 1n
 
-/** `nextDouble` of `new java.util.Random(seed)`: the linear congruential generator that its documentation fixes. */
+/**
+ * Returns `nextDouble` of `new java.util.Random(seed)`, the linear congruential generator that its documentation
+ * specifies.
+ */
 export function createJavaRandom(seed: number): () => number {
   let state = (BigInt(seed) ^ multiplier) & mask
   const next = (bits: bigint) => {
@@ -16,10 +19,10 @@ export function createJavaRandom(seed: number): () => number {
   return () => Number((next(26n) << 27n) + next(27n)) / 2 ** 53
 }
 
-/** A binary heap whose heaviest comes first and whose ties come out as those of java.util.PriorityQueue do. */
+/** A binary max-heap that breaks ties in the same way as java.util.PriorityQueue. */
 export interface JavaMaxHeap<T> {
   add(weight: number, value: T): void
-  /** Removes and returns the heaviest; undefined when empty. */
+  /** Removes and returns the entry with the highest weight, or undefined if the heap is empty. */
   poll(): { readonly weight: number; readonly value: T } | undefined
   peek(): { readonly weight: number; readonly value: T } | undefined
 }
@@ -60,7 +63,7 @@ export function createJavaMaxHeap<T>(): JavaMaxHeap<T> {
   }
 }
 
-/** Double.compare: 0.0 is greater than -0.0. */
+/** Compares like Java's Double.compare, where 0.0 is greater than -0.0. */
 function compareDoubles(a: number, b: number): number {
   if (a < b) return -1
   if (a > b) return 1

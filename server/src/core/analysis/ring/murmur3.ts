@@ -1,6 +1,6 @@
 /**
- * Murmur3Partitioner's token of a serialized partition key: the first half of MurmurHash3 x64_128, seed 0, whose last
- * bytes Cassandra reads as signed.
+ * Murmur3Partitioner's token for a serialized partition key: the first half of MurmurHash3 x64_128 with seed 0.
+ * Cassandra's variant reads the tail bytes as signed.
  */
 
 const mask = (1n << 64n) - 1n
@@ -21,7 +21,7 @@ function finalMix(value: bigint): bigint {
   return k ^ (k >> 33n)
 }
 
-/** The token, -2^63 .. 2^63 - 1. The empty key has -2^63; a hash of -2^63 becomes 2^63 - 1. */
+/** Returns the token, -2^63 .. 2^63 - 1. The empty key has the token -2^63, and a hash of -2^63 becomes 2^63 - 1. */
 export function computeMurmur3Token(key: Uint8Array): bigint {
   if (key.length === 0) return minToken
   const hash = BigInt.asIntN(64, hashMurmur3(key))

@@ -1,6 +1,6 @@
 /**
- * Partition keys as Cassandra serializes them: one column's bytes as they are; of several each with two bytes of length
- * before and a zero after.
+ * Serializes partition keys as Cassandra does. A single column is just its bytes. In a composite key, each column has a
+ * two-byte length before it and a zero byte after it.
  */
 import { computeMurmur3Token } from './murmur3.ts'
 import { computeRandomPartitionerToken } from './random-partitioner-token.ts'
@@ -31,8 +31,8 @@ export type KeyType = (typeof keyTypes)[number]
 export interface KeyColumn {
   readonly type: KeyType
   /**
-   * As cqlsh takes it, without quotes: `42`, `2024-02-29`, `0x00ff`, a timestamp in milliseconds or as an ISO date (UTC
-   * unless it names a zone).
+   * The value as cqlsh accepts it, without quotes: `42`, `2024-02-29`, `0x00ff`. A timestamp is in milliseconds or an
+   * ISO date, in UTC unless it has a time zone.
    */
   readonly value: string
 }
@@ -45,7 +45,7 @@ export function isKeyType(text: string): text is KeyType {
   return (keyTypes as readonly string[]).includes(text)
 }
 
-/** The token of a partition key, or why a value is none of its type. */
+/** Returns the token of a partition key, or the reason why a value is invalid for its type. */
 export function computeKeyToken(
   columns: readonly KeyColumn[],
   partitioner: 'murmur3' | 'random' = 'murmur3',
@@ -83,7 +83,6 @@ function reject(reason: string): { readonly kind: 'refused'; readonly reason: st
   return { kind: 'refused', reason }
 }
 
-/** One column's bytes. */
 export function serializeColumn({ type, value }: KeyColumn): SerializedKey {
   const bytes = serializers[type](value)
   return bytes ? { kind: 'bytes', bytes } : reject(`${JSON.stringify(value)} is no ${type}`)
@@ -113,7 +112,7 @@ const serializers: { readonly [T in KeyType]: (value: string) => Uint8Array | un
 
 const uuidPattern = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i
 
-/** UTF-8; a lone surrogate becomes a question mark, as Java encodes it. */
+/** Encodes text as UTF-8. A lone surrogate becomes a question mark, as in Java. */
 export function encodeJavaUtf8(text: string): Uint8Array {
   const bytes: number[] = []
   for (const character of text) {
@@ -144,7 +143,7 @@ function serializeInteger(text: string, width: number): Uint8Array | undefined {
   return BigInt.asIntN(width * 8, value) === value ? toBigEndian(value, width) : undefined
 }
 
-/** The shortest two's complement, as java.math.BigInteger.toByteArray. */
+/** Returns the shortest two's complement representation, like java.math.BigInteger.toByteArray. */
 function toTwosComplement(value: bigint): Uint8Array {
   const size = (value < 0n ? -value - 1n : value).toString(16).length
   let width = Math.max(1, Math.ceil(size / 2))
@@ -207,7 +206,7 @@ function serializeTimestamp(text: string): Uint8Array | undefined {
   return toBigEndian(BigInt(days) * millisecondsPerDay + BigInt(milliseconds), 8)
 }
 
-/** Days since 1970-01-01 in the proleptic Gregorian calendar. */
+/** Returns the days since 1970-01-01 in the proleptic Gregorian calendar, or undefined for an invalid date. */
 function toEpochDays(year: string, month: string, day: string): number | undefined {
   const [y, m, d] = [Number(year), Number(month), Number(day)]
   const isLeapYear = (y % 4 === 0 && y % 100 !== 0) || y % 400 === 0

@@ -1,10 +1,10 @@
 /**
- * RandomPartitioner's token of a serialized partition key: the absolute value of its MD5 digest read as a signed
- * 128-bit number.
+ * RandomPartitioner's token for a serialized partition key: the absolute value of its MD5 digest, read as a signed
+ * 128-bit integer.
  */
 import { md5 } from '@noble/hashes/legacy.js'
 
-/** 0 to 2^127; the empty key has the minimum token, -1. */
+/** Returns the token, 0 to 2^127. The empty key has the minimum token, -1. */
 export function computeRandomPartitionerToken(key: Uint8Array): bigint {
   if (key.length === 0) return -1n
   let value = 0n

@@ -1,7 +1,9 @@
 /**
- * Tokens for a node that joins a ring in which a range is held by several groups (racks or nodes): candidates halve
- * every range, and the best by variance of ownership are taken one by one. Follows the server's
- * ReplicationAwareTokenAllocator, ties and rounding included, so that plans are what a bootstrap will do.
+ * Port of Cassandra's ReplicationAwareTokenAllocator, for rings in which several groups (racks or nodes) replicate each
+ * range.
+ *
+ * The midpoint of every range is a candidate token. A greedy algorithm repeatedly takes the candidate that most reduces
+ * the variance of ownership. Ties and rounding match Cassandra, so that a plan predicts what a bootstrap will do.
  */
 import { createJavaMaxHeap } from './java-random.ts'
 import { computeMidpoint, computeRangeSize } from './token-arithmetic.ts'
@@ -16,16 +18,16 @@ interface Unit {
   ownership: number
   tokenCount: number
   adjustedOwnership: number
-  /** Chain of units that a candidate affects; the last points to itself. */
+  /** Links the units that a candidate affects. The last one points to itself. */
   previous: Unit | undefined
 }
 
 interface TokenInfo {
   readonly token: bigint
   readonly unit: Unit
-  /** First token of the range that the unit replicates up to this token. */
+  /** The start of the range that the unit replicates up to this token. */
   start: bigint
-  /** The nearest position that a new token can take to become the start. */
+  /** The nearest position at which a new token would become the start. */
   threshold: bigint
   ownership: number
 }
@@ -36,7 +38,7 @@ interface Vnode extends TokenInfo {
 }
 
 interface Candidate extends TokenInfo {
-  /** The token whose range it halves. */
+  /** The vnode whose range the candidate splits in half. */
   readonly split: Vnode
   prev: Candidate
   next: Candidate
@@ -44,15 +46,15 @@ interface Candidate extends TokenInfo {
 
 export interface NewNodeOptions {
   readonly newNode: string
-  /** Rack of a node, or the node itself. */
+  /** Returns the rack of a node, or the node itself if racks are ignored. */
   readonly getGroupName: (node: string) => string
   readonly replicas: number
   readonly numTokens: number
 }
 
 /**
- * New tokens for a node, or undefined when there are too few units or tokens for the method (then ranges are split
- * instead).
+ * Allocates tokens for a new node. Returns undefined if the ring has too few units or tokens for this algorithm, in
+ * which case the caller splits ranges instead.
  */
 export function allocateReplicationAwareTokens(
   ring: readonly { readonly token: bigint; readonly node: string }[],
@@ -146,8 +148,8 @@ function createCandidates(first: Vnode, unit: Unit, ownership: number, replicas:
 }
 
 /**
- * Where the span of a token starts: at the first token of the last of `replicas` groups met before it, or of its own
- * group.
+ * Sets the start and the threshold of a token's replicated range. Walking backward, the range starts at the first token
+ * of the `replicas`-th distinct group, or of the token's own group.
  */
 function populateRange(info: TokenInfo, previous: Vnode, newGroup: Group, replicas: number): void {
   const ownGroup = info.unit.group
@@ -180,7 +182,7 @@ function updateOwnership(vnode: Vnode, previous: Vnode, newGroup: Group, replica
   vnode.unit.ownership += ownership - oldOwnership
 }
 
-/** Puts a candidate into the ring and brings the spans behind it up to date. */
+/** Inserts a candidate into the ring and updates the replicated ranges of the tokens after it. */
 function confirmCandidate(chosen: Candidate, newUnit: Unit, replicas: number): void {
   const { split } = chosen
   const prev = split.prev
@@ -212,7 +214,7 @@ function confirmCandidate(chosen: Candidate, newUnit: Unit, replicas: number): v
 
 const square = (x: number) => x * x
 
-/** How much the variance of ownership, by token and by unit, falls when the candidate is taken. */
+/** Returns how much the variance of ownership, per token and per unit, decreases if the candidate is taken. */
 function evaluateImprovement(
   candidate: Candidate,
   optimal: number,
@@ -259,7 +261,10 @@ function evaluateImprovement(
   return -(tokenChange + unitChange)
 }
 
-/** Whichever of two tokens is further before the third; one that equals it is not. */
+/**
+ * Returns whichever of `a` and `b` is further before `target`. A token that equals `target` is never chosen over
+ * another.
+ */
 function pickFurthest(a: bigint, b: bigint, target: bigint): bigint {
   if (a === target) return b
   if (b === target) return a

@@ -1,7 +1,8 @@
 /**
- * The tokens that `allocate_tokens_for_local_replication_factor` gives to nodes that join one after another, and those
- * of the generatetokens tool: the same as 4.0, 4.1 and 5.0 give. Only the very first token of an empty allocation ring
- * is random in the server; here it is an argument.
+ * Reproduces the tokens that `allocate_tokens_for_local_replication_factor` assigns to nodes that join one after
+ * another, and those of the generatetokens tool. The results match Cassandra 4.0, 4.1 and 5.0.
+ *
+ * In Cassandra, only the very first token of an empty allocation ring is random. Here it is an argument.
  */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
@@ -21,27 +22,27 @@ export interface JoiningNode {
 
 export interface AllocationPlan {
   readonly nodes: readonly AllocatedNode[]
-  /** How many of the start tokens were used. */
+  /** The number of start tokens that were used. */
   readonly startsUsed: number
 }
 
 export type AllocatedNode = JoiningNode &
   (
     | { readonly kind: 'allocated'; readonly tokens: readonly bigint[] }
-    /** The server refuses to start the node, with this message. */
+    /** The node will not start. `reason` is Cassandra's error message. */
     | { readonly kind: 'refused'; readonly reason: string }
   )
 
 export interface AllocationOptions {
   readonly localReplicationFactor: number
   readonly numTokens: number
-  /** First tokens of empty allocation rings, in turn; the server draws them at random. */
+  /** The first token of each empty allocation ring, used in order. Cassandra picks these at random. */
   readonly starts: readonly bigint[]
-  /** Nodes that are in the ring already. */
+  /** Nodes that are already in the ring. */
   readonly existing?: readonly RingNode[]
   /**
-   * bootstrap: as nodes allocate when they join. generatetokens: as the tool does, which keeps for each rack the method
-   * it chose before that rack was in the ring, so that its racks have no effect.
+   * `bootstrap` allocates as joining nodes do. `generatetokens` allocates as the tool does. The tool keeps the strategy
+   * that it chose for each rack before that rack was in the ring, so its racks have no effect.
    */
   readonly mode: 'bootstrap' | 'generatetokens'
 }
@@ -124,8 +125,8 @@ function createGroupLookup(
 }
 
 /**
- * How the server allocates in this datacenter and rack, or the message with which it refuses. A rack that is not in the
- * ring counts as the only one.
+ * Returns the allocation strategy that Cassandra uses in this datacenter and rack, or its error message. A rack that is
+ * not in the ring yet counts as the only rack.
  */
 function chooseStrategy(
   ring: readonly OwnedToken[],
@@ -145,7 +146,7 @@ function chooseStrategy(
 const minSplitRatio = 1.0 - 1.0 / Math.sqrt(5.0)
 const maxSplitRatio = minSplitRatio + 0.075
 
-/** Splits the widest range again and again: what the first nodes of a ring get. */
+/** Repeatedly splits the widest range. The first nodes of a ring get their tokens this way. */
 function splitWidestRanges(ring: readonly OwnedToken[], numTokens: number, nextStart: () => bigint): readonly bigint[] {
   const random = createJavaRandom(ring.length)
   const allTokens = ring.map(entry => entry.token)
@@ -190,7 +191,10 @@ interface UnreplicatedVnode {
 const maxTakeoverRatio = 0.9
 const minTakeoverRatio = 1.0 - maxTakeoverRatio
 
-/** One replica in this ring: the new node takes a share of the widest ranges of the nodes that own most. */
+/**
+ * Allocates for a ring with one replica: the new node takes over part of the widest ranges of the nodes that own the
+ * most.
+ */
 function allocateUnreplicatedTokens(
   ring: readonly OwnedToken[],
   numTokens: number,
@@ -252,17 +256,17 @@ function allocateUnreplicatedTokens(
   return tokens
 }
 
-/** How even a ring is: each node's replicated share over the mean share of its datacenter, and the most of them. */
+/** The balance of a ring: each node's effective ownership, and the extremes relative to the mean of the datacenter. */
 export interface RingBalance {
   readonly shares: readonly { readonly name: string; readonly share: number }[]
-  /** Share of the busiest node / mean share. */
+  /** The largest share divided by the mean share. */
   readonly maxRatio: number
   readonly minRatio: number
 }
 
 /**
- * Replicated shares of a datacenter's nodes with NetworkTopologyStrategy {datacenter: factor}; nodes with tokens in the
- * order given.
+ * Measures the effective ownership of a datacenter's nodes under NetworkTopologyStrategy with the given RF there. Lists
+ * the nodes that have tokens, in the given order.
  */
 export function measureRingBalance(nodes: readonly RingNode[], datacenter: string, rf: number): RingBalance {
   const topology = createTopology(nodes)
@@ -281,7 +285,7 @@ export function measureRingBalance(nodes: readonly RingNode[], datacenter: strin
   }
 }
 
-/** The nodes of a plan that have tokens, as ring nodes. */
+/** Converts the nodes of a plan that received tokens to ring nodes. */
 export function listAllocatedNodes(plan: AllocationPlan): readonly RingNode[] {
   return plan.nodes.flatMap(node =>
     node.kind === 'allocated'

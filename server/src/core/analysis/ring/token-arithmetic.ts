@@ -1,14 +1,14 @@
 /**
- * Murmur3Partitioner's arithmetic on tokens, to the bit: the width of a range as a double, its midpoint, and a split at
- * a ratio in decimal.
+ * Bit-exact token arithmetic of Murmur3Partitioner: the width of a range as a double, its midpoint, and a split at a
+ * decimal ratio.
  */
 
 const minToken = -(1n << 63n)
 const maxToken = (1n << 63n) - 1n
 
 /**
- * Share of the ring of the range from one token to another, as the server computes it; a token to itself is the whole
- * ring.
+ * Returns the share of the ring between two tokens, as Cassandra computes it. The range from a token to itself is the
+ * whole ring.
  */
 export function computeRangeSize(from: bigint, to: bigint): number {
   const share = Number(BigInt.asIntN(64, to - from)) / 2 ** 64
@@ -22,8 +22,8 @@ export function computeMidpoint(left: bigint, right: bigint): bigint {
 }
 
 /**
- * The token at a ratio of the way from left to right. The ratio counts as its shortest decimal text, as
- * BigDecimal.valueOf(double) takes it.
+ * Returns the token at `ratio` of the distance from `left` to `right`. The ratio is read as its shortest decimal
+ * representation, like BigDecimal.valueOf(double).
  */
 export function splitRange(left: bigint, right: bigint, ratio: number): bigint {
   const { digits, scale } = toDecimal(ratio)
@@ -46,7 +46,7 @@ export function compareTokens(a: bigint, b: bigint): number {
   return a < b ? -1 : 1
 }
 
-/** The ranges of a ring are (previous, token]: tokens ascending. */
+/** Sorts tokens in place, in ascending order. The ranges of the ring are then (previous, token]. */
 export function sortTokens(tokens: bigint[]): bigint[] {
   return tokens.sort(compareTokens)
 }

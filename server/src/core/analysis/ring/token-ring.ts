@@ -1,6 +1,6 @@
 /**
- * A ring of tokens: who owns which position, and how wide each range is. Ranges are (previous token, token], the first
- * one wraps.
+ * The token ring: the owner of each position and the width of each range. Ranges are (previous token, token], and the
+ * first one wraps around.
  */
 import { type ClusterTopology, createTopology, type Partitioner, type RingNode } from './cluster-shape.ts'
 import { compareTokens } from './token-arithmetic.ts'
@@ -8,16 +8,18 @@ import { compareTokens } from './token-arithmetic.ts'
 export interface TokenRing {
   readonly topology: ClusterTopology
   readonly partitioner: Partitioner
-  /** Ascending, without duplicates. */
+  /** In ascending order, without duplicates. */
   readonly tokens: BigInt64Array | readonly bigint[]
-  /** The node index that owns each position. */
+  /** The index of the node that owns each position. */
   readonly owners: Int32Array
   /**
-   * Share of the ring, 0 to 1, of the range that ends at each position; undefined where the partitioner's width is not
-   * known.
+   * The share of the ring, 0 to 1, of the range that ends at each position. Undefined if the partitioner's width is
+   * unknown.
    */
   readonly shares: Float64Array | undefined
-  /** Tokens that more than one node claims: the first in node order keeps it here, the server refuses the second. */
+  /**
+   * Tokens that several nodes claim. Here the first node in index order keeps the token. Cassandra rejects the second.
+   */
   readonly collisions: readonly { readonly token: bigint; readonly nodes: readonly [number, number] }[]
 }
 
@@ -25,7 +27,7 @@ const isLittleEndian = new Uint8Array(new Uint32Array([1]).buffer)[0] === 1
 
 export const ringWidth = { murmur3: 1n << 64n, random: 1n << 127n } as const
 
-/** The ring, or the names of the token owners whose tokens are not known. */
+/** Returns the ring, or the names of the token owners whose tokens are unknown. */
 export function resolveTokenRing(
   nodes: readonly RingNode[] | ClusterTopology,
   partitioner: Partitioner = 'murmur3',
@@ -38,7 +40,7 @@ export function resolveTokenRing(
   return { kind: 'ring', ring: buildTokenRing(topology, partitioner) }
 }
 
-/** Tokens node by node, and who claims each. */
+/** All tokens, listed node by node (`claimed`), and the index of the node that claims each one (`claimants`). */
 export interface ClaimedTokens {
   readonly claimed: BigInt64Array | readonly bigint[]
   readonly claimants: Int32Array
@@ -60,7 +62,10 @@ function collectTokens({ nodes }: ClusterTopology, partitioner: Partitioner): Cl
   return { claimed, claimants }
 }
 
-/** As `tokenRing`, for nodes that are known to have tokens, or whose tokens are given: nodes without own nothing. */
+/**
+ * Builds the ring from the nodes' tokens, or from the given ones. Unlike in `resolveTokenRing`, a node without tokens
+ * owns nothing.
+ */
 export function buildTokenRing(
   topology: ClusterTopology,
   partitioner: Partitioner = 'murmur3',
@@ -97,10 +102,10 @@ export function buildTokenRing(
   }
 }
 
-/** Each number as two of 32 bits: to read it as a bigint makes an object of it. */
+/** A view of 64-bit integers as pairs of 32-bit words, because reading one as a bigint allocates an object. */
 export interface Int64Halves {
   readonly words: Uint32Array
-  /** Where the halves stand in a pair of words. */
+  /** The offsets of the low and the high half within a pair of words. */
   readonly low: number
   readonly high: number
 }
@@ -110,7 +115,7 @@ export function viewAsHalves(values: BigInt64Array): Int64Halves {
   return isLittleEndian ? { words, low: 0, high: 1 } : { words, low: 1, high: 0 }
 }
 
-/** Whether the tokens at two places are the same. */
+/** Returns a test for whether the tokens at two indexes are equal. */
 function createEqualityTest(tokens: ClaimedTokens['claimed']): (a: number, b: number) => boolean {
   if (!(tokens instanceof BigInt64Array)) return (a, b) => tokens[a] === tokens[b]
   const { words } = viewAsHalves(tokens)
@@ -129,8 +134,8 @@ function selectTokens(tokens: ClaimedTokens['claimed'], indexes: Uint32Array): T
 }
 
 /**
- * Indexes in ascending order of value, equal values by index: a radix sort, because comparing 256,000 bigints is what
- * would take longest.
+ * Returns the indexes in ascending order of value, with ties in index order. Uses an LSD radix sort, because comparing
+ * 256,000 bigints would be the slowest step.
  */
 function radixSortIndexes(values: BigInt64Array): Uint32Array {
   const size = values.length
@@ -163,8 +168,8 @@ function radixSortIndexes(values: BigInt64Array): Uint32Array {
 }
 
 /**
- * width / 2^64 (Murmur3) or / 2^127 (Random) of the range that ends at each token. A ring of one token is one range of
- * the whole width.
+ * Returns the width of the range that ends at each token, divided by 2^64 (Murmur3) or 2^127 (Random). A ring with one
+ * token has a single range of the full width.
  */
 function computeRangeShares(
   tokens: BigInt64Array | readonly bigint[],
@@ -193,8 +198,8 @@ function computeRangeShares(
 }
 
 /**
- * The position whose range holds the token: the first position at or after it, or the first of the ring. -1 for an
- * empty ring.
+ * Finds the position whose range contains the token, by binary search: the first at or after the token, wrapping around
+ * to 0. Returns -1 for an empty ring.
  */
 export function findTokenPosition(ring: TokenRing, token: bigint): number {
   const { tokens } = ring

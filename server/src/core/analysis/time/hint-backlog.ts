@@ -1,23 +1,26 @@
 /**
- * Hints of an outage: how many bytes coordinators store, when they stop, and how long it takes to deliver them. Bytes,
- * seconds and bytes a second throughout.
+ * Estimates the hints of an outage: how many bytes a coordinator stores, when it stops, and how long delivery takes.
+ * Units are bytes, seconds and bytes per second.
  */
 import { isSince } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { computeConvictionSeconds } from '../failure/failure-detection.ts'
 
-/** Around the mutation in a file of hints: size, two checksums, time of creation; gc_grace_seconds as a vint. */
+/** The bytes around a mutation in a hints file: size, two checksums and creation time. gc_grace_seconds adds a vint. */
 const hintOverheadBytes = 4 + 4 + 8 + 4
 
-/** A page of hints is sent, and all of its answers awaited, before the next one. Source: HintsReader.PAGE_SIZE. */
+/** Cassandra sends one page of hints and waits for all responses before the next. Source: HintsReader.PAGE_SIZE. */
 const pageBytes = 512 * 1024
 
-/** Source: Hint.Serializer, HintsBuffer.ENTRY_OVERHEAD_SIZE; measured: 1042 bytes of mutation, 1065 of hint. */
+/**
+ * Returns the size of one hint on disk. Source: Hint.Serializer, HintsBuffer.ENTRY_OVERHEAD_SIZE. Measured: a mutation
+ * of 1042 bytes gives a hint of 1065.
+ */
 export function computeHintBytes(mutationBytes: number, gcGraceSeconds: number): number {
   return mutationBytes + hintOverheadBytes + countVintBytes(gcGraceSeconds)
 }
 
-/** Seven bits in the first byte, seven more with each further one. Source: VIntCoding.computeUnsignedVIntSize. */
+/** Each byte of a vint holds seven bits. Source: VIntCoding.computeUnsignedVIntSize. */
 function countVintBytes(value: number): number {
   let bytes = 1
   for (let limit = 128; value >= limit && bytes < 9; limit *= 128) bytes++
@@ -25,74 +28,82 @@ function countVintBytes(value: number): number {
 }
 
 export interface HintSettings {
-  /** hinted_handoff_throttle, bytes a second; 0: no limit. */
+  /** hinted_handoff_throttle, in bytes per second. 0 means unlimited. */
   readonly throttle: number
   /** max_hints_delivery_threads. */
   readonly threads: number
-  /** max_hint_window, seconds. */
+  /** max_hint_window, in seconds. */
   readonly window: number
-  /** max_hints_size_per_host, bytes; 0: no cap. */
+  /** max_hints_size_per_host, in bytes. 0 means unlimited. */
   readonly sizePerHost: number
-  /** hint_window_persistent_enabled; false where the release has no such setting. */
+  /** hint_window_persistent_enabled. False for versions without this setting. */
   readonly windowIsPersistent: boolean
   readonly enabled: boolean
   readonly phiConvictThreshold: number
 }
 
-/** One coordinator, and what it cannot write to while the outage lasts. */
+/** An outage as seen by one coordinator, which cannot write to the failed nodes. */
 export interface HintedOutage {
   readonly version: VersionSeries
-  /** Bytes of hints that it stores in a second, for each lost node. */
+  /** The bytes of hints that the coordinator stores per second, for each failed node. */
   readonly targetRates: readonly number[]
-  /** All endpoints of the ring, dead ones included. */
+  /** The number of endpoints in the ring, including those that are down. */
   readonly endpoints: number
   readonly outageSeconds: number
-  /** Between it and what was lost. */
+  /** Between the coordinator and the failed nodes. */
   readonly roundTripMillis: number
   readonly settings: HintSettings
 }
 
-/** The throttle; or the round trip, for a page is sent and its answers awaited before the next one. */
+/**
+ * The bottleneck of hint delivery. The round trip matters because each page waits for the responses to the previous
+ * one.
+ */
 export type DeliveryLimit = 'throttle' | 'round trip' | 'nothing known'
 
-/** Seconds after the loss. `until` at the earliest: deliveries may take longer. */
+/**
+ * A period in which no new hints are stored, in seconds after the failure. `until` is a lower bound, because delivery
+ * may take longer.
+ */
 export interface HintBlackout {
   readonly from: number
   readonly until: number
 }
 
-/** What one coordinator has to deliver once the nodes are back. */
+/** The hints that one coordinator must deliver when the nodes are back. */
 export interface HintBacklog {
-  /** Seconds for which hints are stored, from the first timeout on. */
+  /** How long hints are stored, starting with the first timeout. */
   readonly hintedSeconds: number
-  /** Some write of the outage has no hint. */
+  /** Whether some write during the outage has no hint. */
   readonly needsRepair: boolean
-  /** For all lost nodes together. */
+  /** The total for all failed nodes. */
   readonly bytes: number
-  /** The most for one of them. */
+  /** The maximum for one failed node. */
   readonly bytesPerTarget: number
-  /** Seconds until the cap is reached; missing when it is not. */
+  /** The time until max_hints_size_per_host is reached. Missing if it is never reached. */
   readonly capReachedSeconds?: number
-  /** Bytes a second to one node; undefined: nothing known limits it. */
+  /** The delivery rate to one node, in bytes per second. Undefined if no limit is known. */
   readonly rate: number | undefined
   readonly limitedBy: DeliveryLimit
-  /** At least; from the first page on, which is sent up to 20 s after the node is seen again. */
+  /** A lower bound, counted from the first page, which is sent up to 20 s after the node is seen again. */
   readonly deliverySeconds: number
-  /** When after the loss a second one is not hinted; missing when it always is. */
+  /** The period in which a second outage would get no hints. Missing if there is no such period. */
   readonly blackout?: HintBlackout
 }
 
-/** Whether the release has a cap for each target. Source: max_hints_size_per_host, HintsStore.getTotalFileSize. */
+/**
+ * Returns whether the version limits hints per target. Source: max_hints_size_per_host, HintsStore.getTotalFileSize.
+ */
 const hasHintSizeLimit = (series: VersionSeries): boolean => isSince(series, '4.1')
 
 /**
- * What one outage leaves behind on a coordinator. Every lost replica has a hint of its own.
+ * Estimates the hints that one outage leaves on a coordinator. Each failed replica gets its own hint.
  *
  * Source: StorageProxy.shouldHint, HintsDispatchExecutor.DispatchHintsTask.
  */
 export function estimateHintBacklog(outage: HintedOutage): HintBacklog {
   const { version, outageSeconds, settings } = outage
-  // Hints begin with the first timeout, the window with the conviction.
+  // Hints start with the first timeout, but the hint window only starts when the node is marked down.
   const maxHintedSeconds = settings.window + computeConvictionSeconds(settings.phiConvictThreshold)
   const hintedSeconds = Math.min(outageSeconds, maxHintedSeconds)
   const cap = hasHintSizeLimit(version) && settings.sizePerHost > 0 ? settings.sizePerHost : Number.POSITIVE_INFINITY
@@ -118,7 +129,10 @@ export function estimateHintBacklog(outage: HintedOutage): HintBacklog {
   }
 }
 
-/** Bytes a second of one coordinator to one node. The throttle is divided by all other endpoints, dead ones too. */
+/**
+ * Returns the bytes per second from one coordinator to one node. The throttle is divided by the number of other
+ * endpoints, including those that are down.
+ */
 export function computeHintDeliveryRate({
   endpoints,
   roundTripMillis,
@@ -134,8 +148,10 @@ export function computeHintDeliveryRate({
 }
 
 /**
- * One thread serves one target until its end: of the first k × threads + 1 targets some thread has k + 1, each no
- * smaller than the last of them. `targets`: descending.
+ * Returns a lower bound on the bytes that the busiest thread delivers. `targets` must be in descending order.
+ *
+ * A thread delivers all hints of one target. By the pigeonhole principle, some thread gets k + 1 of the first k ×
+ * threads + 1 targets, and each of these is at least as large as the last one.
  */
 function boundBusiestThread(targets: readonly number[], threads: number): number {
   let maxBytes = 0
@@ -144,18 +160,20 @@ function boundBusiestThread(targets: readonly number[], threads: number): number
   return maxBytes
 }
 
-/** When the files that wait for delivery grow older than the window. */
+/** The durations that determine when undelivered hint files become older than the hint window. */
 interface DeliveryTimes {
   readonly hintedSeconds: number
   readonly deliverySeconds: number
-  /** Of the last node that is served. */
+  /** The delivery time of the node that is served last. */
   readonly lastNodeSeconds: number
 }
 
 /**
- * While a file of hints older than the window waits for a node, that node gets no new hints: a second loss is not
- * hinted at all. The oldest file waits until its node's turn; from then on files go in the order in which they were
- * written. Measured with 4.1.10: 0 hints of 3,000 writes.
+ * Finds the period in which a second outage gets no hints at all.
+ *
+ * A node gets no new hints while one of its hint files is older than the hint window. The oldest file waits until it is
+ * the node's turn, and files are then delivered in the order in which they were written. Measured with 4.1.10: 0 hints
+ * for 3,000 writes.
  *
  * Source: StorageProxy.shouldHint, HintsStore.findOldestHintTimestamp.
  */
@@ -167,7 +185,7 @@ function findHintBlackout(
   if (!windowIsPersistent || lastNodeSeconds === 0) return undefined
   const end = outageSeconds + deliverySeconds
   const lastNodeStart = end - lastNodeSeconds
-  // In a second of its delivery the oldest hint that is left gets younger by so much, and older by one.
+  // Each second of delivery reduces the age of the oldest remaining hint by this much, while the clock adds one second.
   const catchUp = hintedSeconds / lastNodeSeconds
   const startsExpired = lastNodeStart > window
   const crossing = catchUp === 1 ? end : (lastNodeStart * catchUp - window) / (catchUp - 1)
@@ -177,8 +195,8 @@ function findHintBlackout(
 }
 
 /**
- * Bytes a second with which a node replays logged batches whose coordinator was lost; undefined: no limit. More
- * endpoints than KiB divide to 0, which is none either.
+ * Returns the bytes per second at which a node replays logged batches whose coordinator failed, or undefined if there
+ * is no limit. With more endpoints than KiB, the integer division gives 0, which also means no limit.
  *
  * Source: BatchlogManager.setRate.
  */
@@ -187,10 +205,10 @@ export function computeBatchReplayRate(throttleKibibytes: number, endpoints: num
   return kibibytes > 0 ? kibibytes * 1024 : undefined
 }
 
-/** Seconds between two looks at the batchlog. Source: BatchlogManager.REPLAY_INTERVAL. */
+/** The time between two scans of the batchlog. Source: BatchlogManager.REPLAY_INTERVAL. */
 export const batchReplayIntervalSeconds = 10
 
-/** Seconds until a batch counts as left behind. Source: BatchlogManager.getBatchlogTimeout. */
+/** Returns the age in seconds at which a batch is replayed. Source: BatchlogManager.getBatchlogTimeout. */
 export function computeBatchReplayAge(writeTimeoutMillis: number): number {
   return (2 * writeTimeoutMillis) / 1000
 }

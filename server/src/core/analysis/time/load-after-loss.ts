@@ -1,6 +1,8 @@
 /**
- * How reads and data move to the nodes that are left. Lost nodes keep their ranges, so writes to the others do not
- * grow; reads do, and data only once the lost are removed. Shares are 0 to 1.
+ * Computes how reads and data shift to the remaining nodes during a failure. Shares are 0 to 1.
+ *
+ * Failed nodes keep their token ranges, so the other nodes get no additional writes. They get more reads, and they get
+ * more data only when the failed nodes are removed.
  */
 import { computeEffectiveOwnership, getPlacementParts, placeReplicas } from '../replicas/replica-placement.ts'
 import { type ConsistencyLevel, computeQuorum, getLevelClauses } from '../requests/consistency-level.ts'
@@ -8,15 +10,15 @@ import { createTopology, getDatacenterRf, getTotalRf, type RingReplication } fro
 import { buildTokenRing, type TokenRing } from '../ring/token-ring.ts'
 
 export interface ReadLoad {
-  /** Share of the ring that is served. */
+  /** The available share of the ring. */
   readonly availableShare: number
-  /** Of each node, by index: reads that it answers, as a share of all that the clients of one datacenter ask. */
+  /** The reads that each node serves, by node index, as a share of all reads from the clients of one datacenter. */
   readonly reads: Float64Array
 }
 
 /**
- * Reads of each node when those of a range are spread evenly over the live replicas that the level may use; undefined
- * where the ring's width is not known. A range without enough of them is not read.
+ * Computes each node's reads, assuming that the reads of a range are spread evenly over the live replicas that the
+ * level can use. A range with too few of them is not read. Returns undefined if the ring's width is unknown.
  */
 export function computeReadLoad(
   ring: TokenRing,
@@ -37,7 +39,7 @@ export function computeReadLoad(
       datacenter: datacenter === null ? undefined : topology.datacenters.indexOf(datacenter),
     }
   })
-  /** Live replicas of the range that ends at a position, of one datacenter or of all. */
+  /** Lists the live replicas of the range that ends at a position, in one datacenter or in all. */
   const listLiveReplicas = (position: number, datacenter: number | undefined): readonly number[] =>
     parts.flatMap(part => {
       const offset = part.indexOf[position]! * part.replicaCount
@@ -57,7 +59,7 @@ export function computeReadLoad(
   return { availableShare, reads }
 }
 
-/** Share of all keys that each node has a copy of, now and once the lost nodes are removed; by index. */
+/** Returns each node's effective ownership, by node index, before and after the failed nodes are removed. */
 export function computeOwnershipAfterRemoval(
   ring: TokenRing,
   replication: RingReplication,
@@ -66,7 +68,7 @@ export function computeOwnershipAfterRemoval(
   const { topology, partitioner } = ring
   const before = computeEffectiveOwnership(placeReplicas(ring, replication))
   if (!before) return undefined
-  // Nodes without tokens keep their indexes and own nothing.
+  // Clearing the tokens keeps the node indexes and leaves these nodes with no ranges.
   const nodes = topology.nodes.map((node, index) => (failedNodes.has(index) ? { ...node, tokens: [] } : node))
   const after = computeEffectiveOwnership(
     placeReplicas(buildTokenRing(createTopology(nodes), partitioner), replication),

@@ -1,6 +1,8 @@
 /**
- * Whether repairs come round before tombstones go: a deletion written just after its range was validated is carried by
- * the next repair of that range only. Bytes, seconds and bytes a second throughout.
+ * Checks whether a repair cycle finishes before tombstones can be purged.
+ *
+ * A deletion that is written just after its range was validated is only propagated by the next repair of that range.
+ * Units are bytes, seconds and bytes per second.
  */
 import { isBefore } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -9,14 +11,14 @@ export interface RepairCycle {
   readonly nodes: number
   readonly rf: number
   readonly bytesPerNode: number
-  /** Of one node, bytes a second; undefined: not known. */
+  /** The bytes per second that one node validates. Undefined if unknown. */
   readonly validationRate: number | undefined
   readonly isSequential: boolean
-  /** `nodetool repair -pr`: each range once, not once for each of its replicas. */
+  /** `nodetool repair -pr`, which repairs each range once instead of once per replica. */
   readonly primaryRange: boolean
 }
 
-/** At least, node after node; undefined when nobody says how fast a node validates. */
+/** Returns a lower bound for repairing one node after another, or undefined if the validation rate is unknown. */
 export function estimateRepairCycleSeconds(cycle: RepairCycle): number | undefined {
   const { nodes, rf, bytesPerNode, validationRate, isSequential, primaryRange } = cycle
   if (!validationRate) return undefined
@@ -25,10 +27,10 @@ export function estimateRepairCycleSeconds(cycle: RepairCycle): number | undefin
 }
 
 /**
- * The most that a node validates in a second: what is declared, in 3.11 also not above compaction_throughput (0: no
- * limit), which all compactions share.
+ * Returns the maximum bytes per second that a node validates. That is the configured rate, which in 3.11 is also
+ * limited by compaction_throughput (0 means unlimited), shared by all compactions.
  *
- * Source: 3.11 CompactionManager.doValidationCompaction; 4.0 CassandraValidationIterator has no limiter.
+ * Source: CompactionManager.doValidationCompaction in 3.11. CassandraValidationIterator in 4.0 has no limiter.
  */
 export function computeValidationRate(
   series: VersionSeries,
@@ -41,15 +43,17 @@ export function computeValidationRate(
 }
 
 export interface RepairMargin {
-  /** The longest that a deletion waits for its repair. */
+  /** The longest time that a deletion waits for its repair. */
   readonly maxWaitSeconds: number
-  /** What is left of gc_grace_seconds, or is missing. */
+  /** The remainder of gc_grace_seconds. Negative if the wait exceeds it. */
   readonly marginSeconds: number
-  /** `within margin`: the length of a cycle is not known; it holds if that is no longer than the margin. */
+  /**
+   * `within margin` means that the cycle's duration is unknown, and that the schedule is safe if it fits in the margin.
+   */
   readonly verdict: 'holds' | 'fails' | 'within margin'
 }
 
-/** Safe if the interval, start to start, and the duration of a cycle are together not above gc_grace_seconds. */
+/** A schedule is safe if the interval between starts plus the duration of a cycle is at most gc_grace_seconds. */
 export function computeRepairMargin(
   intervalSeconds: number,
   gcGraceSeconds: number,

@@ -1,7 +1,9 @@
 /**
- * How long a request takes at the very least: the round trips that it cannot do without, over the links between the
- * coordinator and the replicas that have to answer. A floor, which no machine can beat; never "the latency". All times
- * are milliseconds.
+ * The minimum latency of a request: its unavoidable round trips between the coordinator and the replicas that must
+ * respond.
+ *
+ * This is a lower bound that no hardware can beat, and must never be presented as the actual latency. All times are in
+ * milliseconds.
  */
 import {
   type ConsistencyLevel,
@@ -17,22 +19,25 @@ import { getDatacenterRf, getTotalRf, type RingReplication } from '../ring/clust
 export const timedOperations = ['read', 'write', 'batch', 'counter', 'lwt', 'lwtNotApplied', 'serialRead'] as const
 export type TimedOperation = (typeof timedOperations)[number]
 
-/** Where the replicas of a keyspace are, and how far apart. */
+/** The replicas of a keyspace and the round-trip times between them. */
 export interface LatencyModel {
   readonly replication: Extract<RingReplication, { kind: 'networkTopology' }>
-  /** Replicas that do not answer, by datacenter. */
+  /** The number of replicas that do not respond, by datacenter. */
   readonly failedReplicas: ReadonlyMap<string, number>
-  /** Inside a datacenter, ms; 0 when nobody says. */
+  /** The round-trip time within a datacenter. 0 if unknown. */
   readonly localMillis: number
-  /** Between two datacenters, ms; undefined: no way, so that replicas there do not answer. */
+  /**
+   * Returns the round-trip time between two datacenters. Undefined if there is no route, so replicas there do not
+   * respond.
+   */
   readonly getRoundTrip: (from: string, to: string) => number | undefined
-  /** The driver asks a replica where there is one in its datacenter. */
+  /** Whether the driver picks a replica as the coordinator, if its datacenter has one. */
   readonly tokenAware: boolean
 }
 
 export interface TimedRequest {
   readonly operation: TimedOperation
-  /** Of an LWT, the commit level; of a serial read, the serial one. */
+  /** For an LWT, the commit level. For a serial read, the serial level. */
   readonly level: ConsistencyLevel
   readonly serial: SerialLevel
   readonly paxos: 'v1' | 'v2'
@@ -42,17 +47,17 @@ export interface TimedRequest {
 export interface MinLatency {
   readonly minMillis: number
   /**
-   * Round trips one after another, those inside a datacenter included; 0 where the coordinator alone has the answer.
+   * The number of sequential round trips, including those within a datacenter. 0 if the coordinator can respond alone.
    */
   readonly roundTrips: number
-  /** Of an LWT, until it is decided: without the commit. */
+  /** For an LWT, the time until consensus, without the commit. */
   readonly consensusMillis?: number
-  /** Of a counter, when the least favourable of the replicas leads that may be drawn. */
+  /** For a counter write, the time with the least favorable leader that Cassandra may pick. */
   readonly worstLeaderMillis?: number
 }
 
 /**
- * The floor of a request; undefined when the replicas that are left cannot serve it.
+ * Computes the minimum latency of a request. Returns undefined if the remaining replicas cannot serve it.
  *
  * Source: ReplicaPlans.forWrite, contactForRead; StorageProxy.mutateAtomically, findSuitableReplica, doPaxos;
  * Paxos.cas.
@@ -75,7 +80,8 @@ export function computeMinLatency(model: LatencyModel, request: TimedRequest): M
 }
 
 /**
- * A read whose replicas disagree: digests, full data, repair writes; without read repair two trips, each time anew.
+ * Returns the latency of a read with a digest mismatch, which takes three round trips: digests, full data and repair
+ * writes. Without read repair it takes two, but on every read.
  *
  * Source: DigestResolver, BlockingReadRepair, ReadRepairStrategy.
  */
@@ -86,15 +92,15 @@ export function computeDigestMismatchMillis(readMillis: number, readRepair: 'blo
 const toSingleTripLatency = (millis: number | undefined): MinLatency | undefined =>
   millis === undefined ? undefined : { minMillis: millis, roundTrips: millis > 0 ? 1 : 0 }
 
-/** The batchlog is written in the coordinator's datacenter first; its cleanup is not waited for. */
+/** The batchlog is written in the coordinator's datacenter first. The request does not wait for its cleanup. */
 function computeBatchLatency(model: LatencyModel, { level, clientDatacenter }: TimedRequest): MinLatency | undefined {
   const wait = computeLevelWait(model, level, clientDatacenter)
   return wait === undefined ? undefined : { minMillis: model.localMillis + wait, roundTrips: 2 }
 }
 
 /**
- * A counter is led by a replica drawn among the live ones of the coordinator's datacenter, even if the coordinator is
- * one; where there is none by the nearest, which a local level does not allow.
+ * The leader of a counter write is a random live replica in the coordinator's datacenter, even if the coordinator is a
+ * replica itself. If there is none, the nearest replica leads, which a local consistency level does not allow.
  */
 function computeCounterLatency(model: LatencyModel, { level, clientDatacenter }: TimedRequest): MinLatency | undefined {
   const localReplicas = countLiveReplicas(model, clientDatacenter)
@@ -119,8 +125,8 @@ function computeCounterLatency(model: LatencyModel, { level, clientDatacenter }:
 }
 
 /**
- * Paxos v1: prepare, an ordinary read, propose (also of an empty proposal), commit. v2 reads while it prepares, and
- * needs no proposal where nothing is written.
+ * Paxos v1 has four phases: prepare, an ordinary read, propose (even an empty proposal) and commit. Paxos v2 reads
+ * during the prepare phase, and needs no proposal if nothing is written.
  */
 function computePaxosLatency(model: LatencyModel, request: TimedRequest): MinLatency | undefined {
   const { operation, serial, paxos, clientDatacenter } = request
@@ -138,8 +144,8 @@ function computePaxosLatency(model: LatencyModel, request: TimedRequest): MinLat
 }
 
 /**
- * v1 does not wait for a commit at ANY, v2 for one answer; and v2 counts the quorums of EACH_QUORUM together, whoever
- * answers.
+ * For a commit at ANY, Paxos v1 does not wait and v2 waits for one response. For EACH_QUORUM, v2 waits for the sum of
+ * the quorums, from any datacenters.
  *
  * Source: StorageProxy.commitPaxos, PaxosCommit, ConsistencyLevel.blockFor.
  */
@@ -150,9 +156,9 @@ function computeCommitWait(model: LatencyModel, { level, paxos, clientDatacenter
   return computeClauseWait(model, { datacenter: null, needed }, clientDatacenter)
 }
 
-/** Until the last answer that a level needs; undefined when too few can answer. */
+/** Returns the time until the last response that a level needs, or undefined if too few replicas can respond. */
 export function computeLevelWait(model: LatencyModel, level: ConsistencyLevel, from: string): number | undefined {
-  // The nearest replica answers; the coordinator's own hint counts only where none is left.
+  // The nearest replica responds. The coordinator's own hint only counts if no replica is left.
   if (level === 'ANY') return listResponses(model, from)[0]?.millis ?? 0
   let wait = 0
   for (const clause of getLevelClauses(level, model.replication, from)) {
@@ -182,7 +188,7 @@ interface ReplicaResponse {
   readonly millis: number
 }
 
-/** When each replica that is left can have answered a coordinator of a datacenter, the first ones first. */
+/** Lists the earliest time at which each live replica can respond to a coordinator in a datacenter, fastest first. */
 function listResponses(model: LatencyModel, from: string): readonly ReplicaResponse[] {
   const responses: ReplicaResponse[] = []
   for (const datacenter of model.replication.rfByDatacenter.keys()) {
@@ -200,8 +206,8 @@ function countLiveReplicas({ replication, failedReplicas }: LatencyModel, datace
 }
 
 /**
- * The part of a request that has to fit into one timeout, whose clock starts with the request: everything, but for a
- * v2 LWT, whose commit has a time of its own.
+ * Returns the part of a request that must fit in one timeout, counted from the start of the request. That is the whole
+ * request, except for a Paxos v2 LWT, whose commit has its own timeout.
  *
  * Source: AbstractPaxosCallback.await, Paxos.cas (proposeDeadline, commitDeadline).
  */
@@ -209,7 +215,7 @@ export function getMillisWithinTimeout(latency: MinLatency, { operation, paxos }
   return operation === 'lwt' && paxos === 'v2' ? latency.consensusMillis! : latency.minMillis
 }
 
-/** A packet that goes over several links, there and back. */
+/** Returns the round-trip time of a path over several links. */
 export function sumRoundTrips(legs: readonly number[]): number {
   return legs.reduce((sum, leg) => sum + leg, 0)
 }

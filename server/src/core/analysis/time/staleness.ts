@@ -1,8 +1,12 @@
-/** How old an answer may be: versions that a read may miss, and writes whose order the clocks of clients get wrong. */
+/**
+ * Estimates of stale data: the versions that a read may miss, and the writes that client clock skew puts in the wrong
+ * order.
+ */
 
 /**
- * The chance that a read of r replicas meets none of the w that took the latest write, where the others take it only
- * much later. Source: Bailis et al., Probabilistically Bounded Staleness, VLDB 2012, section 3.1.
+ * Returns the probability that a read of r replicas includes none of the w that accepted the latest write, assuming
+ * that the others receive it much later. Source: Bailis et al., Probabilistically Bounded Staleness, VLDB 2012, section
+ * 3.1.
  */
 export function computeQuorumMissProbability({ replicas, read, written }: PartialQuorum): number {
   let probability = 1
@@ -16,14 +20,15 @@ export interface PartialQuorum {
   readonly written: number
 }
 
-/** The chance that a read is at most so many versions behind. */
+/** Returns the probability that a read returns one of the last `versions` versions (k-staleness). */
 export function computeBoundedStalenessProbability(quorum: PartialQuorum, versions: number): number {
   return 1 - computeQuorumMissProbability(quorum) ** versions
 }
 
 /**
- * Writes a second that another write of the same cell is so near to that the clocks of two clients may order them
- * wrongly. The last timestamp wins, and drivers stamp on the client. Writers come by chance (Poisson).
+ * Returns the writes per second that are so close to another write of the same cell that two clients' clocks may order
+ * them incorrectly. The highest timestamp wins, and drivers set timestamps on the client. Writes are modeled as a
+ * Poisson process.
  */
 export function estimateMisorderedWrites(skewMillis: number, conflictingWritesPerSecond: number): number {
   return conflictingWritesPerSecond * -Math.expm1((-conflictingWritesPerSecond * skewMillis) / 1000)

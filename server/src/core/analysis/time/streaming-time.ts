@@ -1,11 +1,11 @@
 /**
- * How long it takes at least to stream data to a node that joins, is replaced, rebuilt, or leaves; who sends it, and
- * how much more the others hold afterwards. Bytes, seconds and bytes a second throughout.
+ * Streaming estimates for bootstrap, replace, rebuild and decommission: the minimum duration, the number of senders,
+ * and the data on the remaining nodes afterward. Units are bytes, seconds and bytes per second.
  */
 import { isSince } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 
-/** Bytes a second that one sending node may emit; 0: no limit. */
+/** The throttles of one sending node, in bytes per second. 0 means unlimited. */
 export interface StreamLimits {
   readonly outbound: number
   readonly betweenDatacenters: number
@@ -15,16 +15,16 @@ export interface StreamLimits {
 
 export interface StreamingJob {
   readonly version: VersionSeries
-  /** Of all receivers together, compressed, as on disk. */
+  /** The total for all receivers, compressed as on disk. */
   readonly bytes: number
   readonly senders: number
   readonly receivers: number
   readonly betweenDatacenters: boolean
-  /** The share that goes as whole sstables, 0 to 1; undefined: not known, and taken as it is quickest. */
+  /** The share that is streamed as entire SSTables, 0 to 1. If undefined, the fastest share is assumed. */
   readonly entireFraction: number | undefined
-  /** Bytes a second of payload; undefined: not known. */
+  /** The payload rate of the link, in bytes per second. Undefined if unknown. */
   readonly linkRate: number | undefined
-  /** Of one receiver. */
+  /** The rate of one receiver's network interface. */
   readonly interfaceRate: number | undefined
   readonly limits: StreamLimits
 }
@@ -34,7 +34,10 @@ export interface StreamingTime {
   readonly limitedBy: 'throttle' | 'link' | 'interface' | 'nothing known'
 }
 
-/** Source: StreamManager.StreamRateLimiter: one limiter a sending node, from 4.1 on another one for whole sstables. */
+/**
+ * Returns a lower bound on the duration, and the bottleneck. Each sending node has one rate limiter, and since 4.1 a
+ * second one for entire SSTables. Source: StreamManager.StreamRateLimiter.
+ */
 export function estimateStreamingTime(job: StreamingJob): StreamingTime {
   const { bytes, receivers, linkRate, interfaceRate } = job
   const bounds = [
@@ -64,16 +67,16 @@ function computeThrottledSeconds({
   const partialSeconds = computeSeconds(limits.outbound, limits.betweenDatacenters)
   if (!hasEntireSSTableThrottle(version)) return partialSeconds
   const entireSeconds = computeSeconds(limits.entireSSTable, limits.entireSSTableBetweenDatacenters)
-  // Both limiters work at once: quickest is the share with which they end together.
+  // Both limiters run in parallel, so the fastest share is the one with which both finish together.
   if (entireFraction === undefined)
     return entireSeconds === 0 ? 0 : (entireSeconds * partialSeconds) / (entireSeconds + partialSeconds)
   return Math.max((1 - entireFraction) * partialSeconds, entireFraction * entireSeconds)
 }
 
-/** Whether whole sstables have limits of their own. Source: StreamManager.getEntireSSTableRateLimiter. */
+/** Returns whether entire SSTables have their own throttles. Source: StreamManager.getEntireSSTableRateLimiter. */
 export const hasEntireSSTableThrottle = (series: VersionSeries): boolean => isSince(series, '4.1')
 
-/** The lower of two limits, of which 0 is none. */
+/** Returns the lower of two limits, where 0 means unlimited. */
 export function pickLowerLimit(a: number, b: number): number {
   return a === 0 || b === 0 ? Math.max(a, b) : Math.min(a, b)
 }
@@ -87,8 +90,9 @@ export interface DatacenterLayout {
 export type StreamingOperation = 'bootstrap' | 'replace' | 'rebuild' | 'decommission'
 
 /**
- * How many nodes send at the most. A joining node has each range from the one that gives it up: with as many racks as
- * copies a node of its own rack. `sourceNodes`: of the datacenter that a rebuild is fed from.
+ * Returns the maximum number of nodes that send data. A joining node gets each range from the node that gives it up,
+ * which is in its own rack if there are as many racks as replicas. `sourceNodes` is the size of a rebuild's source
+ * datacenter.
  *
  * Source: RangeStreamer, with strict consistency.
  */
@@ -114,8 +118,8 @@ export function countMaxSenders(
 }
 
 /**
- * Bytes on each node that takes over from `removed` nodes of one rack; undefined when nobody is left who could. With as
- * many racks as copies only the rack's other nodes take over.
+ * Returns the bytes on each node that takes over from `removed` nodes of one rack, or undefined if too few nodes
+ * remain. With as many racks as replicas, only the other nodes of that rack take over.
  */
 export function computeBytesAfterRemoval(
   { racks, nodesPerRack, rf }: DatacenterLayout,
@@ -127,13 +131,17 @@ export function computeBytesAfterRemoval(
   return sharing - removed < needed ? undefined : (bytesPerNode * sharing) / (sharing - removed)
 }
 
-/** Share of payload in the full segments of a tunnel: TCP with or without timestamps over IPv4, around it WireGuard. */
+/**
+ * Returns the share of payload in a tunnel's full segments: TCP over IPv4, with or without timestamps, inside
+ * WireGuard.
+ */
 export function computeTunnelEfficiency(mtu: number, overhead: number, timestamps = true): number {
   return (mtu - (timestamps ? 52 : 40)) / (mtu + overhead)
 }
 
 /**
- * Bytes a second that writes put on a link, at least: one copy goes to each other datacenter, whatever its factor.
+ * Returns the minimum bytes per second that writes put on a link. Each write is sent once to each remote datacenter,
+ * regardless of its RF.
  *
  * Source: StorageProxy.sendMessagesToNonlocalDC.
  */

@@ -1,4 +1,7 @@
-/** Ansible inventories with the templates that their hosts are given. Each inventory is a cluster of its own. */
+/**
+ * Reads Ansible inventories, and the templates that plays render for their hosts, as deployments. Each inventory is a
+ * separate cluster.
+ */
 
 import { isRendered } from '../../source/rendered-file.ts'
 import { dirName } from '../../source/source-file.ts'
@@ -32,13 +35,13 @@ export function readAnsibleDeployments(sources: DeploymentSources): readonly Dep
   })
 }
 
-/** What a play writes for its hosts. */
+/** A play and the file tasks that it runs on its hosts. */
 interface PlayTasks {
   readonly play: Play
   readonly tasks: readonly FileTask[]
 }
 
-/** What is written for a host, with the variables beside the playbook that does it. */
+/** File tasks with the hosts they run on. The playbook's folder supplies additional `group_vars` and `host_vars`. */
 interface PlayRun {
   readonly playbook: string
   readonly playbookFolder: string
@@ -88,7 +91,7 @@ function createDeployment(source: InventorySource, nodes: readonly DeployedNode[
   return { kind: 'ansible', scope: source.path, nodes, nonNodes: [], schemas: [], usedPaths }
 }
 
-/** The files that a node's own are filled in from. */
+/** Lists the templates that a node's files are rendered from. */
 function listTemplates({
   cassandraYaml,
   rackdc,
@@ -110,7 +113,7 @@ function scoreProximity(a: string, b: string): number {
   return a === b ? depth + 1 : depth
 }
 
-/** Only the playbooks nearest to the inventory are run on it. */
+/** Matches plays to the hosts of an inventory. Only the playbooks closest to the inventory are applied to it. */
 function listPlayRuns(source: InventorySource, inventory: Inventory, plays: readonly PlayTasks[]): readonly PlayRun[] {
   const runs = plays.flatMap(({ play, tasks }) => {
     const hosts = resolvePlayHosts(play, inventory)
@@ -121,7 +124,10 @@ function listPlayRuns(source: InventorySource, inventory: Inventory, plays: read
   return runs.filter(({ playbookFolder }) => scoreProximity(playbookFolder, source.folder) === maxProximity)
 }
 
-/** A pattern with variables is filled in with those of the play; what only a run tells may be any host. */
+/**
+ * Resolves the host pattern of a play. Variables in the pattern are rendered with the play's variables; a part that is
+ * only known at run time may match any host.
+ */
 function resolvePlayHosts(play: Play, inventory: Inventory): readonly InventoryHost[] {
   const pattern = renderValue(play.hosts, {
     budget: { steps: 1000, depth: 0 },

@@ -1,4 +1,7 @@
-/** Hosts of an inventory as nodes: the files that plays write for each, and how others reach it. */
+/**
+ * Builds a node from an inventory host: the files that plays write to the host, and the names and addresses that other
+ * nodes reach it by.
+ */
 import { parseIpAddress } from '../../ip/ip-network.ts'
 import { isSameRenderedFile, type RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -11,7 +14,10 @@ import { findCassandraVersion, type HostFile, renderTaskFiles } from './plays/ho
 import type { AnsibleRepository } from './plays/roles.ts'
 import type { FileTask } from './plays/written-files.ts'
 
-/** Steps for the templates of one host, which may speak of every other, and of all hosts of an inventory together. */
+/**
+ * Evaluation step budgets: for the templates of one host, which may refer to every other host, and for all hosts of an
+ * inventory together.
+ */
 const computeHostStepLimit = (hostCount: number) => 30_000 + 3000 * hostCount
 const maxInventorySteps = 12_000_000
 
@@ -30,8 +36,8 @@ export interface HostContext {
 }
 
 /**
- * The node that a host becomes, from what each playbook writes; undefined where nobody writes a cassandra.yaml for it.
- * Playbooks that do are alternatives: the last one counts.
+ * Builds the node for a host from the file tasks of each playbook. Returns undefined if no task writes a cassandra.yaml
+ * to the host. Playbooks that write a cassandra.yaml are alternatives, and the last one wins.
  */
 export function buildHostNode(
   context: HostContext,
@@ -60,7 +66,7 @@ export function buildHostNode(
 
 type TaskOutput = HostFile & { readonly task: FileTask }
 
-/** The last of each name. */
+/** Renders the files that one playbook writes to the host. Of several files with the same name, the last one wins. */
 function renderPlaybookFiles(
   context: HostContext,
   tasks: readonly FileTask[],
@@ -150,7 +156,9 @@ const isSameTask = (a: FileTask, b: FileTask): boolean =>
     a.when.every((condition, i) => condition === b.when[i]) &&
     a.folders.join() === b.folders.join())
 
-/** What came out the same stays the same object, so that nothing is parsed or judged again. */
+/**
+ * Reuses the previous object for each file that rendered identically, so that the file is not parsed or checked again.
+ */
 function reuseUnchangedFiles(current: readonly HostFile[], previous: readonly HostFile[] = []): readonly HostFile[] {
   return current.map((hostFile, i) => {
     const old = previous[i]

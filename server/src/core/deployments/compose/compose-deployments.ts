@@ -1,4 +1,4 @@
-/** Compose projects, and images that are built beside their configuration. */
+/** Reads Compose projects as deployments, along with images that are built next to their configuration files. */
 
 import { memoizeByKey } from '../../cache/memo.ts'
 import type { MappedText } from '../../source/placed-text.ts'
@@ -63,7 +63,7 @@ function listSeedWords(text: string): readonly string[] {
   return [...text.matchAll(/SEEDS?[=:]([^\n]*)/g)].flatMap(match => match[1]!.split(/[^\w-]/))
 }
 
-/** What is written once, and shared by an anchor or an extended service, is wrong once. */
+/** Removes duplicate faults, so that a mistake shared through an anchor or an extended service is reported once. */
 function deduplicateFaults(nodes: readonly DeployedNode[]): readonly DeployedNode[] {
   const seen = new Set<string>()
   const isNew = ({ kind, span }: DeploymentFault) => {

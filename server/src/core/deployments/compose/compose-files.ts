@@ -1,4 +1,4 @@
-/** Compose files with what they need to be read: the folder of their relative paths, and the variables around them. */
+/** Loads a Compose file with its context: the base folder for relative paths, and the variables for interpolation. */
 
 import { memoize } from '../../cache/memo.ts'
 import type { MappedText } from '../../source/placed-text.ts'
@@ -13,14 +13,14 @@ import { buildStableComposeTree } from './settled-tree.ts'
 export interface ComposeFile {
   readonly root: YamlMapping
   readonly file: SourceFile
-  /** Where relative paths in it begin. */
+  /** The folder that relative paths are resolved against. */
   readonly folder: string
   readonly environment: ComposeEnvironment
-  /** The same object as long as nothing changes beside the services. */
+  /** A token that stays the same object until something outside `services` changes. */
   readonly changeToken: object
 }
 
-/** More than any compose file has, and few enough to be harmless. */
+/** More YAML aliases than any real Compose file has, yet few enough to expand safely. */
 const maxAliases = 5000
 
 export const parseComposeRoot: (file: SourceFile) => YamlMapping | undefined = memoize(file => {
@@ -28,7 +28,7 @@ export const parseComposeRoot: (file: SourceFile) => YamlMapping | undefined = m
   return root?.kind === 'mapping' ? root : undefined
 })
 
-/** A compose file of the workspace, each service of which stays the same object while its text does. */
+/** Loads a Compose file of the workspace. Each service keeps its object identity while its text is unchanged. */
 export function loadComposeFile(
   { byPath, cache }: WorkspaceFiles,
   path: string,
@@ -50,7 +50,10 @@ export function getSequenceItems(node: YamlNode | undefined): readonly YamlNode[
   return node?.kind === 'sequence' ? node.items.flatMap(item => item ?? []) : []
 }
 
-/** Variables of a `.env` file; of a name alone the caller's value is not known. */
+/**
+ * Adds the variables of a `.env` file to an environment, which takes precedence. A name without a value is skipped,
+ * because its value in the caller's shell is unknown.
+ */
 export function loadDotEnv(file: SourceFile | undefined, outer: ComposeEnvironment): ComposeEnvironment {
   return file ? getDotEnvLoader(outer)(file) : outer
 }

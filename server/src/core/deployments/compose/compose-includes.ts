@@ -1,4 +1,7 @@
-/** `include`: projects of other folders that become part of this one, each with its own relative paths and `.env`. */
+/**
+ * Resolves Compose's `include`, which adds projects from other folders. Each included project has its own relative
+ * paths and `.env` file.
+ */
 
 import { dirName, joinPath } from '../../source/source-file.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
@@ -7,11 +10,11 @@ import { readComposeScalar } from './compose-value.ts'
 import type { WorkspaceFiles } from './files-around.ts'
 import type { ComposeEnvironment } from './interpolation.ts'
 
-/** The files and all that they include, which counts less. */
+/** Returns the given files, preceded by all files that they include, which have lower precedence. */
 export function resolveIncludes(sources: WorkspaceFiles, files: readonly ComposeFile[]): readonly ComposeFile[] {
   const seen = new Set(files.map(({ file }) => file.path))
   const queue = [...files]
-  // What is found is looked through in its turn.
+  // Breadth-first traversal: the loop also visits the files that it appends.
   for (const parent of queue)
     for (const item of getSequenceItems(findYamlEntry(parent.root, 'include')?.value))
       for (const file of loadIncludedFiles(sources, parent, item)) {
@@ -31,7 +34,7 @@ function loadIncludedFiles(sources: WorkspaceFiles, parent: ComposeFile, item: Y
   return paths.flatMap(path => loadComposeFile(sources, path, { folder, environment }) ?? [])
 }
 
-/** Paths in the workspace that an item of `include` names, in its short or its long form. */
+/** Returns the workspace paths that an `include` item names, in short or long syntax. */
 export function parseInclude(parent: Pick<ComposeFile, 'folder' | 'environment'>, item: YamlNode) {
   const longSyntax: YamlMapping | undefined = item.kind === 'mapping' ? item : undefined
   const resolvePaths = (node: YamlNode | undefined) =>

@@ -1,6 +1,6 @@
 /**
- * Which compose files make projects: those that Compose takes unasked, with their overrides, and files of other names
- * that nobody extends or includes and that hold whole services.
+ * Finds Compose projects. A project is either a file that Compose loads by default, with its override file, or a file
+ * with another name that defines complete services and that no other file extends or includes.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -22,7 +22,7 @@ import type { WorkspaceFiles } from './files-around.ts'
 
 export interface ComposeProject {
   readonly folder: string
-  /** The file that begins it. */
+  /** The project's base file. */
   readonly main: SourceFile
   readonly files: readonly SourceFile[]
 }
@@ -35,7 +35,10 @@ const overrideFileNames = [
   'docker-compose.override.yaml',
 ]
 
-/** By its name and its first key: hosts read every YAML file of a folder, and few are Compose's. */
+/**
+ * Recognizes a Compose file by its name and top-level keys, because hosts read every YAML file in a folder and few of
+ * them are Compose files.
+ */
 export const isComposeFile: (file: SourceFile) => boolean = memoize(({ path, text }) => {
   if (!/^(?:services|["']services["']):/m.test(text)) return false
   return (
@@ -71,7 +74,7 @@ export function findComposeProjects({ byPath }: DeploymentSources): readonly Com
   })
 }
 
-/** Paths of compose files that a file extends or includes. */
+/** Lists the paths of the Compose files that a file extends or includes. */
 const listReferencedPaths: (file: SourceFile) => readonly string[] = memoize(file => {
   const root = parseComposeRoot(file)
   const folder = dirName(file.path)
@@ -87,7 +90,7 @@ const listReferencedPaths: (file: SourceFile) => readonly string[] = memoize(fil
   )
 })
 
-/** Some service has neither an image nor anything to build or extend: the file lies over another one. */
+/** Checks whether a file is an override: one of its services has no `image`, `build` or `extends`. */
 const isPartial: (file: SourceFile) => boolean = memoize(file =>
   (findChildMapping(parseComposeRoot(file), 'services')?.entries ?? []).some(
     ({ value }) =>

@@ -1,6 +1,6 @@
 /**
- * One service of a project as layers: what it extends lies under its own lines, and files that are merged lie over
- * them. Each layer keeps its file, so that values keep their places, their variables and their relative paths.
+ * Models a Compose service as layers: the services that it extends, then its own definition, then override files. Each
+ * layer keeps its file, so that values keep their spans, interpolation variables and base folder.
  */
 
 import type { MappedText } from '../../source/placed-text.ts'
@@ -18,9 +18,9 @@ export interface ServiceLayer {
 
 export interface ComposeService {
   readonly name: string
-  /** Where it is declared first. */
+  /** The first declaration of the service. */
   readonly span: Span
-  /** The one that counts most comes last. */
+  /** From lowest to highest precedence. */
   readonly layers: readonly ServiceLayer[]
 }
 
@@ -29,7 +29,7 @@ export interface LayeredValue {
   readonly composeFile: ComposeFile
 }
 
-/** Services of all files of a project; files that count more come later. */
+/** Collects the services of a project. `files` is ordered from lowest to highest precedence. */
 export function collectComposeServices(
   sources: WorkspaceFiles,
   files: readonly ComposeFile[],
@@ -44,7 +44,7 @@ export function collectComposeServices(
   return [...services.values()]
 }
 
-/** No chain of `extends` that people write is longer. */
+/** No real `extends` chain is longer. */
 const maxLayers = 50
 
 function resolveLayers(
@@ -66,13 +66,16 @@ function resolveLayers(
   return baseFile && service !== undefined ? [...resolveLayers(sources, baseFile, service, seen), layer] : [layer]
 }
 
-/** Paths in an extended file begin at its own folder; variables are those of the project. */
+/** Loads an extended file. Its paths are relative to its own folder, but its variables are the project's. */
 function loadExtendedFile(sources: WorkspaceFiles, { folder, environment }: ComposeFile, path: string) {
   const resolvedPath = joinPath(folder, path)
   return loadComposeFile(sources, resolvedPath, { folder: dirName(resolvedPath), environment })
 }
 
-/** What the layers have for a key, the one that counts most last; `!reset` and `!override` take away what is below. */
+/**
+ * Returns each layer's value at a key path, from lowest to highest precedence. `!reset` and `!override` discard the
+ * values of earlier layers.
+ */
 export function getLayeredValues({ layers }: ComposeService, ...keys: readonly string[]): readonly LayeredValue[] {
   let values: LayeredValue[] = []
   for (const { mapping, composeFile } of layers) {
@@ -84,6 +87,7 @@ export function getLayeredValues({ layers }: ComposeService, ...keys: readonly s
   return values
 }
 
+/** Returns the interpolated scalar at a key path, from the layer with the highest precedence. */
 export function getServiceScalar(service: ComposeService, ...keys: readonly string[]): MappedText | undefined {
   const last = getLayeredValues(service, ...keys).at(-1)
   return last && readComposeScalar(last.node, last.composeFile.environment)

@@ -1,5 +1,6 @@
 /**
- * Scalars of compose files as text: Compose reads YAML 1.2's numbers and booleans, and writes them back its own way.
+ * Reads the scalars of a Compose file as text. Compose parses YAML 1.2 numbers and booleans, and converts them back to
+ * strings in its own format.
  */
 
 import { computedText, type MappedText } from '../../source/placed-text.ts'
@@ -7,7 +8,7 @@ import { toMappedScalar } from '../../syntax/yaml/placed-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { type ComposeEnvironment, interpolateCompose } from './interpolation.ts'
 
-/** Undefined where nothing is written, or no scalar. */
+/** Returns the interpolated text of a scalar. Returns undefined for a missing, null or non-scalar node. */
 export function readComposeScalar(node: YamlNode | undefined, environment: ComposeEnvironment): MappedText | undefined {
   if (node?.kind !== 'scalar') return undefined
   if (node.style !== 'plain' || node.tag === '!!str') return interpolateCompose(toMappedScalar(node), environment)

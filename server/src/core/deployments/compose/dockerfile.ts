@@ -1,16 +1,16 @@
-/** Instructions of a Dockerfile with their places, and the words of their two forms. */
+/** Parser for Dockerfile instructions and for their arguments in exec form and shell form. Spans are preserved. */
 import { concatMapped, type MappedText, sliceMapped, wholeFileText } from '../../source/placed-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { joinSegments, scanWord } from '../../syntax/shell/shell-words.ts'
 
 export interface DockerInstruction {
-  /** In upper case: `FROM`. */
+  /** The keyword in upper case, such as `FROM`. */
   readonly name: string
-  /** Behind the name; lines that go on are one. */
+  /** The text after the keyword, with continuation lines joined. */
   readonly args: MappedText
 }
 
-/** Dockerfiles are small; of anything bigger only the beginning is read. */
+/** Dockerfiles are small. Only this many characters of a larger file are read. */
 const maxDockerfileLength = 100_000
 
 export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] {
@@ -33,7 +33,7 @@ export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] 
   return instructions
 }
 
-/** `["a", "b"]`, or undefined for the other form. */
+/** Parses the exec form, `["a", "b"]`. Returns undefined for the shell form. */
 export function parseExecForm(args: MappedText): readonly MappedText[] | undefined {
   const list = /^\s*\[([\s\S]*)\]\s*$/.exec(args.text)
   if (!list) return undefined
@@ -43,7 +43,7 @@ export function parseExecForm(args: MappedText): readonly MappedText[] | undefin
   )
 }
 
-/** Words between blanks, without their quotes. */
+/** Splits the shell form into words at whitespace, and removes quotes. */
 export function splitShellForm(args: MappedText): readonly MappedText[] {
   const words: MappedText[] = []
   for (let offset = 0; offset < args.text.length; ) {

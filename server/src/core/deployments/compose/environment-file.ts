@@ -1,6 +1,6 @@
 /**
- * `.env` and `env_file`: variables by lines, with quotes, comments and earlier variables in them, as Compose reads
- * them.
+ * Parser for `.env` and `env_file` files as Compose reads them: one variable per line, with quotes, comments and
+ * interpolation of earlier variables.
  */
 import {
   computedText,
@@ -15,14 +15,14 @@ import { type ComposeEnvironment, interpolateCompose } from './interpolation.ts'
 
 export interface EnvFileEntry {
   readonly name: MappedText
-  /** Undefined for a name alone: the caller's value. */
+  /** Undefined for a name without a value, which takes its value from the caller's environment. */
   readonly value: MappedText | undefined
 }
 
 const entryPattern =
   /(?:^|(?<=\n))[ \t]*(?:export[ \t]+)?(?<name>[A-Za-z_][\w.-]*)[ \t]*(?:(?<sign>[=:])[ \t]*|(?=\r?\n|$))/g
 
-/** In their order; a later one of the same name counts. */
+/** Returns the variables in file order. The last definition of a name wins. */
 export function parseEnvFile(file: SourceFile, outer: ComposeEnvironment): readonly EnvFileEntry[] {
   const text = wholeFileText(file)
   const variables: EnvFileEntry[] = []

@@ -1,4 +1,7 @@
-/** The files that a project or an image is read from, and its answer for as long as none of them changes. */
+/**
+ * Caches the result of reading a project or image, and tracks the files that were read so that a change to any of them
+ * invalidates the result.
+ */
 import type { SourceFile } from '../../source/source-file.ts'
 import type { DeploymentSources } from '../deployment.ts'
 
@@ -16,7 +19,7 @@ interface Reads {
 
 export interface CacheKey {
   readonly key: string
-  /** What it is made from beside files. */
+  /** The dependencies other than files. */
   readonly inputs?: readonly unknown[]
 }
 

@@ -1,4 +1,4 @@
-/** An image as a Dockerfile builds it: whose it is made from, the files and variables in it, and what it starts. */
+/** Models the image that a Dockerfile builds: its base image, files, variables, entrypoint and command. */
 
 import { computedText, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
@@ -12,7 +12,7 @@ import { interpolateCompose } from './interpolation.ts'
 
 export interface BuildOptions {
   readonly dockerfile: SourceFile
-  /** Folder that COPY takes its files from. */
+  /** The build context, which COPY takes its files from. */
   readonly context: string
   readonly target?: string
   readonly buildArgs: ReadonlyMap<string, MappedText>
@@ -23,7 +23,7 @@ export type BuiltImage = Pick<
   'image' | 'variables' | 'entryPoint' | 'command' | 'mounts' | 'rewrittenSettings'
 >
 
-/** A stage while it is read. */
+/** The mutable state of a build stage. */
 interface Stage {
   readonly image: Located<string>
   readonly variables: Map<string, ContainerVariable>
@@ -68,7 +68,10 @@ function startStage(image: MappedText, stages: ReadonlyMap<string, Stage>): Stag
   return { image: located, variables: new Map(), mounts: [], rewrittenSettings: new Map(), workdir: '/' }
 }
 
-/** An image that is not made from one of Cassandra's, and holds its configuration, is one of Cassandra's own kind. */
+/**
+ * Returns the image name. An image that contains a cassandra.yaml but is not based on a Cassandra image is named as a
+ * custom Cassandra image.
+ */
 function resolveImageName({ image, mounts }: Stage, dockerfile: SourceFile): Located<string> {
   const hasCassandraYaml = mounts.some(({ target, content }) =>
     content instanceof Map ? content.has('cassandra.yaml') : baseName(target) === 'cassandra.yaml',
@@ -122,7 +125,7 @@ function applyInstruction(
   }
 }
 
-/** `NAME=value …`, and the old form `NAME value`. */
+/** Parses `NAME=value …` and the legacy form `NAME value`. */
 function parseEnvArgs(args: MappedText): readonly { readonly name: MappedText; readonly value: MappedText }[] {
   const legacy = /^([A-Za-z_]\w*)[ \t]+(?!=)/.exec(args.text)
   if (legacy) return [{ name: sliceMapped(args, 0, legacy[1]!.length), value: sliceMapped(args, legacy[0].length) }]

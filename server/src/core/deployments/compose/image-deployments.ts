@@ -1,6 +1,6 @@
 /**
- * Images that are built beside their configuration. Nobody here says how many nodes they make, or what the scripts put
- * into the files at their start: the files are an image's, and none of them is a node.
+ * Finds images that are built next to their configuration files. Nothing declares how many nodes run such an image, or
+ * what its scripts write into the files at startup, so the files belong to the image and do not count as a node.
  */
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
@@ -35,7 +35,10 @@ function readImage(sources: WorkspaceFiles, path: string): Deployment | undefine
     : { kind: 'image', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths }
 }
 
-/** Cassandra itself is started, and nothing writes into its files before: then they are a node's like any others. */
+/**
+ * Checks whether the image starts Cassandra directly, without modifying its files first. The files then count as an
+ * ordinary node.
+ */
 function startsUnmodified(built: BuiltImage, path: string): boolean {
   const { span: declaration } = built.image
   const container = { ...built, path, declaration, uniqueName: '', mayHaveMoreVariables: false }

@@ -1,6 +1,6 @@
 /**
- * Variables in compose files, as Compose fills them in: `$NAME`, `${NAME:-default}` and their kin. A name that
- * neither a `.env` file nor a default gives stays as `${NAME}`: the caller's environment may have it.
+ * Compose variable interpolation: `$NAME`, `${NAME:-default}` and related forms. A variable that has neither a `.env`
+ * value nor a default stays as the placeholder `${NAME}`, because the caller's environment may set it.
  */
 import {
   computedText,
@@ -13,7 +13,7 @@ import {
 } from '../../source/placed-text.ts'
 import type { Span } from '../../source/span.ts'
 
-/** Known variables by their names. */
+/** The known variables, by name. */
 export type ComposeEnvironment = ReadonlyMap<string, MappedText>
 
 const referencePattern = /\$(?:\$|(?<name>[A-Za-z_]\w*)|\{(?<braced>[A-Za-z_]\w*)(?<sign>:?[-?+])?)/g
@@ -37,7 +37,7 @@ function interpolate(text: MappedText, context: InterpolationContext, depth: num
     const { index, groups = {} } = match
     if (index < offset) continue
     const reference = parseReference(text, match[0], index, groups)
-    // A default that is never closed takes the rest of the text.
+    // An unclosed default extends to the end of the text.
     if (!reference && groups.sign) break
     if (!reference) continue
     parts.push(sliceMapped(text, offset, index), resolveReference(text, reference, context, depth))
@@ -50,7 +50,7 @@ interface VariableReference {
   /** Undefined for `$$`. */
   readonly name: string | undefined
   readonly operator: string
-  /** What stands behind the sign. */
+  /** The text after the operator. */
   readonly word: MappedText
   readonly start: number
   readonly end: number
@@ -104,7 +104,7 @@ function keepPlaceholder(name: string, source: MappedText, span: Span): MappedTe
   return source.text === placeholder ? source : computedText(placeholder, span)
 }
 
-/** A value that another place leads to. */
+/** Prepends a span to the origins of a value, to record the reference through which the value is used. */
 export function prependOrigin(value: MappedText, span: Span): MappedText {
   return {
     text: value.text,

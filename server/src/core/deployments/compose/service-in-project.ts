@@ -1,4 +1,4 @@
-/** A Compose service together with what the rest of its project says about it. */
+/** A Compose service together with the information about it in the rest of its project. */
 
 import type { ComposeFile } from './compose-files.ts'
 import type { ComposeService } from './compose-service.ts'
@@ -6,8 +6,8 @@ import type { ComposeService } from './compose-service.ts'
 export interface ServiceInProject {
   readonly service: ComposeService
   readonly files: readonly ComposeFile[]
-  /** Names by which `links` of other services call it. */
+  /** The aliases that the `links` of other services give this service. */
   readonly linkAliases: readonly string[]
-  /** A seed list in the project names it. */
+  /** A seed list in the project names this service. */
   readonly isSeed?: boolean
 }

@@ -1,4 +1,4 @@
-/** What Compose lays over the files of an image: `volumes`, `configs` and `secrets`, in their short and long forms. */
+/** Reads the mounts of a Compose service: `volumes`, `configs` and `secrets`, in short and long syntax. */
 
 import { findMappedSpan, toRenderedFile } from '../../source/placed-text.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -24,7 +24,7 @@ export function readServiceMounts(
       getSequenceItems(node).flatMap(item => readConfigOrSecret(sources, { kind, composeFile, files }, item) ?? []),
     ),
   )
-  // The last one for a target counts.
+  // The last mount for a target wins.
   const byTarget = new Map([...volumes, ...configsAndSecrets].map(mount => [mount.target, mount]))
   return [...byTarget.values()]
 }
@@ -34,7 +34,7 @@ const stripTrailingSlash = (path: string): string => trimEndChars(path, '/') || 
 function readVolume(sources: WorkspaceFiles, composeFile: ComposeFile, item: YamlNode): ContainerMount | undefined {
   if (item.kind === 'mapping') return readLongVolume(sources, composeFile, item)
   const text = readComposeScalar(item, composeFile.environment)
-  // A drive's letter is no source.
+  // A Windows drive letter is part of the source path, not a source of its own.
   const parts = text && /^((?:[A-Za-z]:[\\/])?[^:]*)(?::([^:]+))?(?::([^:]+))?$/.exec(text.text)
   if (!text || !parts) return undefined
   const [, source = '', target, options = ''] = parts
@@ -60,7 +60,10 @@ function readLongVolume(
 
 const getVolumeContent = (type: string): 'as-image' | 'unknown' => (type === 'volume' ? 'as-image' : 'unknown')
 
-/** A file or folder of the workspace; a name alone is a volume, which begins with what the image has there. */
+/**
+ * Resolves a mount source to a file or folder of the workspace. A bare name is a named volume, which starts with the
+ * image's content at the target.
+ */
 function resolveSource(
   { byPath, listPaths }: WorkspaceFiles,
   { folder }: ComposeFile,
@@ -83,7 +86,7 @@ interface ConfigContext {
   readonly files: readonly ComposeFile[]
 }
 
-/** A config or secret, which is declared beside the services with its file or its content. */
+/** Reads a config or secret mount. Its file or content is declared at the top level of a Compose file. */
 function readConfigOrSecret(
   sources: WorkspaceFiles,
   { kind, composeFile, files }: ConfigContext,

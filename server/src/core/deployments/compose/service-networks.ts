@@ -1,4 +1,4 @@
-/** Names and addresses that other containers reach a service by. */
+/** Reads the host names and addresses that other containers reach a Compose service by. */
 
 import type { MappedText } from '../../source/placed-text.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
@@ -9,10 +9,10 @@ import { readComposeScalar } from './compose-value.ts'
 import type { ServiceInProject } from './service-in-project.ts'
 
 export interface ServiceNetworks {
-  /** In lower case. */
+  /** Host names in lower case. */
   readonly names: readonly string[]
   readonly addresses: readonly string[]
-  /** Where it is in one network only, and has a fixed address there. */
+  /** Set if the service is in exactly one network and has a static address there. */
   readonly address?: MappedText
 }
 
@@ -41,7 +41,7 @@ export function readServiceNetworks({ service, linkAliases }: ServiceInProject):
     getServiceScalar(service, 'container_name')?.text,
     getServiceScalar(service, 'hostname')?.text,
   ]
-  // Docker Swarm answers `tasks.NAME` with the addresses of all replicas.
+  // Docker Swarm resolves `tasks.NAME` to the addresses of all replicas.
   const names = [service.name, `tasks.${service.name}`, ...containerNames, ...aliases, ...linkAliases].flatMap(
     name => name?.toLowerCase() ?? [],
   )
@@ -49,7 +49,7 @@ export function readServiceNetworks({ service, linkAliases }: ServiceInProject):
   return { names: [...new Set(names)], addresses: staticAddresses.map(({ text }) => text), ...primary }
 }
 
-/** `links: [db:cassandra]`: the service that is meant, and what it is called. */
+/** Reads `links: [db:cassandra]` as the linked service and its alias. */
 export function readServiceLinks(
   service: ComposeService,
 ): readonly { readonly service: string; readonly alias: string }[] {

@@ -1,4 +1,4 @@
-/** A service with its replicas as nodes, or why it is none. */
+/** Builds one node for each replica of a Compose service, or gives the reason why the service is not a node. */
 
 import { emptyMappedText, findMappedSpan, type MappedText } from '../../source/placed-text.ts'
 import { joinPath } from '../../source/source-file.ts'
@@ -22,12 +22,12 @@ import { parseVariableEntries, readServiceVariables } from './service-variables.
 export interface ServiceNodes {
   readonly nodes: readonly DeployedNode[]
   readonly nonNode?: NonNode
-  /** CQL that its commands run. */
+  /** The CQL that the service's commands run. */
   readonly cql: readonly MappedText[]
   readonly usedPaths: readonly string[]
 }
 
-/** More replicas than anybody declares by hand. */
+/** More replicas than any real Compose file declares. */
 const maxReplicas = 200
 
 export function buildServiceNodes(sources: WorkspaceFiles, projectService: ServiceInProject): ServiceNodes {
@@ -63,7 +63,7 @@ export function buildServiceNodes(sources: WorkspaceFiles, projectService: Servi
   return { nodes, cql, usedPaths }
 }
 
-/** Bitnami's image runs it once on the first node. */
+/** Returns the CQL that the Bitnami image runs once on the first node. */
 function getStartupCql({ variables }: Container): readonly MappedText[] {
   const value = variables.get('CASSANDRA_STARTUP_CQL')?.value ?? emptyMappedText
   return value.text === '' ? [] : [value]
@@ -96,7 +96,7 @@ function createContainer(
     ports: listContainerPorts(service),
     isSeed,
     ...omitUndefined({ entryPoint: entryPoint ?? built?.entryPoint }),
-    // An entry point of its own takes the image's command away.
+    // Overriding the entrypoint also clears the image's command.
     ...omitUndefined({ command: command ?? (entryPoint ? undefined : built?.command), address }),
     ...omitUndefined({ rewrittenSettings: built?.rewrittenSettings }),
     mounts: [...(built?.mounts ?? []), ...readServiceMounts(sources, service, files)],
@@ -107,7 +107,10 @@ function omitUndefined<T extends object>(fields: T): { [K in keyof T]?: Exclude<
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as never
 }
 
-/** A text is cut into words as a shell does it, and nothing in it is expanded; an empty value is none. */
+/**
+ * Reads `entrypoint` or `command`. A string is split into words as a shell would, without expansion. An empty value
+ * counts as not set.
+ */
 export function readServiceCommand(
   service: ComposeService,
   key: 'entrypoint' | 'command',
@@ -121,7 +124,7 @@ export function readServiceCommand(
   return text && splitComposeCommand(text)
 }
 
-/** As Compose cuts a command: it ends at the first sign that a shell would act on. */
+/** Splits a command as Compose does: the command ends at the first shell operator. */
 export function splitComposeCommand(text: MappedText): readonly MappedText[] {
   const words: MappedText[] = []
   const whitespacePattern = /\s+/y

@@ -1,4 +1,7 @@
-/** Where a service runs, and from where clients reach it: ports that are published, and what spreads it over hosts. */
+/**
+ * Determines whether a Compose service runs on a single machine, and whether its published ports let clients connect
+ * from the network.
+ */
 
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
@@ -24,7 +27,10 @@ export function getServiceExposure({
   }
 }
 
-/** A swarm may put its tasks on several hosts, whose containers share an overlay network. */
+/**
+ * Checks whether Docker Swarm may place the service's tasks on several hosts, whose containers share an overlay
+ * network.
+ */
 function mayRunOnSeveralHosts(service: ComposeService, files: readonly ComposeFile[]): boolean {
   if (getLayeredValues(service, 'deploy', 'placement').length > 0) return true
   if (getServiceScalar(service, 'deploy', 'mode')?.text === 'global') return true
@@ -37,7 +43,7 @@ function mayRunOnSeveralHosts(service: ComposeService, files: readonly ComposeFi
   )
 }
 
-/** Undefined where a port is filled in by somebody else. */
+/** Returns where clients can connect from, or undefined if a port depends on an unknown variable. */
 function getClientScope(service: ComposeService): DeployedNode['clientScope'] {
   const ports = getLayeredValues(service, 'ports').flatMap(({ node, composeFile }) =>
     getSequenceItems(node).map(item => classifyPublishedPort(item, composeFile.environment)),
@@ -46,7 +52,10 @@ function getClientScope(service: ComposeService): DeployedNode['clientScope'] {
   return ports.includes(undefined) ? undefined : 'machine'
 }
 
-/** `9042`, `9042:9042`, `127.0.0.1:9042:9042`, `[::1]:9042:9042/tcp`: the address, then the port in the container. */
+/**
+ * Matches `9042`, `9042:9042`, `127.0.0.1:9042:9042` and `[::1]:9042:9042/tcp`. Captures the host address and the
+ * container port.
+ */
 const shortPortPattern = /^(?:(?:(\[[^\]]*\]|[^:]*):)?[^:]*:)?([^:/]+)(?:\/\w+)?$/
 
 /** The container ports under `ports` and `expose`. A range counts as its first port. */
@@ -65,7 +74,7 @@ export function listContainerPorts(service: ComposeService): readonly number[] {
   )
 }
 
-/** `none`: another port. */
+/** Returns where one `ports` item publishes the client port, or `none` if the item is for another port. */
 function classifyPublishedPort(item: YamlNode, environment: ComposeEnvironment): DeployedNode['clientScope'] | 'none' {
   const longSyntax = item.kind === 'mapping' ? item : undefined
   const readField = (key: string) =>

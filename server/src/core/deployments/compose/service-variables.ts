@@ -1,4 +1,7 @@
-/** Variables of a service: `environment` in both of its forms over `env_file`, over those of its image. */
+/**
+ * Reads the environment variables of a Compose service. `environment`, as a mapping or a list, overrides `env_file`,
+ * which overrides the image's variables.
+ */
 
 import { computedText, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
 import { joinPath } from '../../source/source-file.ts'
@@ -14,7 +17,7 @@ import type { ComposeEnvironment } from './interpolation.ts'
 
 export interface ServiceVariables {
   readonly variables: ReadonlyMap<string, ContainerVariable>
-  /** A file of variables is not here. */
+  /** An `env_file` is missing from the workspace, so more variables may be set. */
   readonly hasMissingEnvFile: boolean
 }
 
@@ -35,7 +38,7 @@ export function readServiceVariables(
   for (const { path, environment } of getLayeredValues(service, 'env_file').flatMap(listEnvFiles)) {
     const file = byPath.get(path)
     hasMissingEnvFile ||= file === undefined
-    // Values in such a file may name variables of the service, but those of the project come first.
+    // Values in an env file may refer to the service's variables, but the project's variables take precedence.
     const scope = new Map([...resolved, ...environment])
     for (const { name, value } of file ? parseEnvFile(file, scope) : [])
       variables.set(name.text, createVariable(name, value, environment))
@@ -43,7 +46,7 @@ export function readServiceVariables(
   return { variables: new Map([...variables, ...inline]), hasMissingEnvFile }
 }
 
-/** The caller's value for a name alone. */
+/** Creates a container variable. A name without a value takes its value from the caller's environment. */
 function createVariable(
   name: MappedText,
   value: MappedText | undefined,
@@ -64,7 +67,7 @@ function listEnvFiles({ node, composeFile }: LayeredValue) {
   })
 }
 
-/** `NAME: value` and `- NAME=value`. */
+/** Parses both `NAME: value` and `- NAME=value`. */
 export function parseVariableEntries(node: YamlNode, environment: ComposeEnvironment) {
   if (node.kind === 'mapping')
     return node.entries.flatMap(({ key, value }) => {

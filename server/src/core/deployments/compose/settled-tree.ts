@@ -1,6 +1,7 @@
 /**
- * The tree of a compose file in which each service stays the same object while its text does, wherever an edit above
- * moves it: its places lie in excerpts. So a keystroke makes the nodes of one service anew, and not those of all.
+ * A syntax tree of a Compose file in which each service keeps its object identity while its text is unchanged, even if
+ * an edit above moves it. Its spans point into excerpts, so a keystroke rebuilds the nodes of one service instead of
+ * all.
  */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
@@ -11,11 +12,11 @@ import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../syntax/
 
 export interface StableComposeTree {
   readonly root: YamlMapping
-  /** The same object as long as nothing changes beside the services. */
+  /** A token that stays the same object until something outside `services` changes. */
   readonly changeToken: object
 }
 
-/** A service, or anything else at the top of the file. */
+/** A service, or any other top-level entry. */
 interface Part {
   readonly entry: YamlEntry
   readonly start: number
@@ -66,7 +67,7 @@ export function buildStableComposeTree(
 
 type SpanMapper = (span: Span) => Span
 
-/** A place in the part that holds it. */
+/** Creates a function that maps a span of the file into the excerpt that contains it, by binary search. */
 function createSpanMapper(parts: readonly Part[]): SpanMapper {
   return span => {
     let [low, high] = [0, parts.length - 1]

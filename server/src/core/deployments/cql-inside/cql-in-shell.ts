@@ -1,7 +1,7 @@
 /**
- * CQL that shell commands hand to cqlsh: behind `-e`, in here-documents, from `echo` and `cat`, and in commands
- * inside of commands. Every character keeps its place; what the shell expands stays as it is written, which is
- * unknown to readers.
+ * Extracts the CQL that shell commands pass to cqlsh: after `-e`, in here-documents, piped from `echo` or `cat`, and in
+ * nested commands. Every character keeps its origin. Shell expansions are left as written, which parsers treat as
+ * unknown.
  */
 
 import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
@@ -11,12 +11,12 @@ import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-
 
 const maxNestingDepth = 5
 
-/** Statements about keyspaces and tables only. */
+/** Finds the CQL in a script. Returns only texts with keyspace or table statements. */
 export function findCqlInShell(script: MappedText): readonly MappedText[] {
   return scanScript(script, 0).filter(({ text }) => looksLikeCql(text))
 }
 
-/** As `cqlInShell`, of one command whose words are known: `["cqlsh", "-e", "…"]`. */
+/** Like `findCqlInShell`, for one command that is already split into words: `["cqlsh", "-e", "…"]`. */
 export function findCqlInArgv(words: readonly MappedText[]): readonly MappedText[] {
   return scanCommand({ words }, new Map(), 0).filter(({ text }) => looksLikeCql(text))
 }
@@ -41,12 +41,12 @@ function scanCommand(command: ShellCommand, variables: Variables, depth: number)
   const cqlshIndex = words.findIndex(({ text }) => /^cqlsh(?:\.py|-[\w.]+)?$/.test(baseName(text)))
   if (cqlshIndex >= 0)
     return getCqlshInput(command, words.slice(cqlshIndex + 1)).map(text => substituteVariable(text, variables))
-  // `bash -c "…"`, `ssh host '…'`; what is only said is no command.
+  // Look into `bash -c "…"` and `ssh host '…'`, but not into text that is only printed or matched.
   if (/^(?:echo|printf|log\w*|info|die|grep|sed|cat)$/.test(words[0]?.text ?? '')) return []
   return words.filter(({ text }) => /cqlsh\s/.test(text)).flatMap(text => scanScript(text, depth + 1))
 }
 
-/** What cqlsh gets to read: its own words count before its input. */
+/** Returns the CQL that cqlsh receives. `--execute` takes precedence over standard input. */
 function getCqlshInput(command: ShellCommand, options: readonly MappedText[]): readonly MappedText[] {
   for (const [index, option] of options.entries()) {
     const prefixLength = /^--execute=/.exec(option.text)?.[0].length
@@ -70,7 +70,9 @@ function getCommandOutput(command: ShellCommand): readonly MappedText[] {
   return [expandEscapes(output)]
 }
 
-/** `\n` of `echo -e` and `printf`: between statements it is a break, and in none it is anything else. */
+/**
+ * Expands `\n` and `\t` as `echo -e` and `printf` do. `\n` separates statements, and has no other meaning inside one.
+ */
 function expandEscapes(text: MappedText): MappedText {
   const parts: MappedText[] = []
   let offset = 0
@@ -84,7 +86,7 @@ function expandEscapes(text: MappedText): MappedText {
   return concatMapped([...parts, sliceMapped(text, offset)])
 }
 
-/** A variable alone, which the script has set to a text. */
+/** Substitutes a text that consists of one variable, if the script has assigned that variable. */
 function substituteVariable(text: MappedText, variables: Variables): MappedText {
   const name = /^\$\{?([A-Za-z_]\w*)\}?\s*;?$/.exec(text.text.trim())?.[1]
   return (name === undefined ? undefined : variables.get(name)) ?? text

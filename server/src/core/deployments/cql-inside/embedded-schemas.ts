@@ -13,7 +13,10 @@ import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { findStatementsInNotes } from './cql-in-notes.ts'
 import { findStatementsInSource } from './cql-in-source.ts'
 
-/** The statements of a file, whether or not it is application code. Empty for a CQL script, which is parsed whole. */
+/**
+ * Extracts the statements of a file, whether or not it is application code. Returns none for a CQL script, which is
+ * parsed whole.
+ */
 export const extractStatements = memoize((file: SourceFile): readonly RenderedFile[] => {
   const { path } = file
   if (!isSchemaCandidate(path) || !mentionsKeyspaceStatement(file.text)) return []

@@ -1,6 +1,6 @@
 /**
- * Cuts one CREATE or ALTER KEYSPACE statement out of surrounding text. The statement ends with its last property, with
- * or without a semicolon, so that nothing that follows it is parsed or shown.
+ * Extracts one CREATE or ALTER KEYSPACE statement from surrounding text. The statement ends with its last property,
+ * with or without a semicolon, so that nothing that follows it is parsed or shown.
  */
 
 import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
@@ -36,7 +36,7 @@ export function extractKeyspaceStatement(source: MappedText, start: number): Map
   return hasReplication ? sliceMapped(text, 0, end) : undefined
 }
 
-/** The index of the last token of a property value, or undefined if the value is incomplete. */
+/** Returns the index of the last token of a property value, or undefined if the value is incomplete. */
 function findValueEnd(tokens: readonly CqlToken[], first: number, mustBeMap: boolean): number | undefined {
   const token = tokens[first]
   if (!token || token.kind === 'refused') return undefined

@@ -59,7 +59,7 @@ function unescapeBraces(match: MappedText): MappedText {
 const replaceCallPattern = /\breplace\w{0,9}\(\s{0,40}(?:[\w.]{1,60},\s{0,40})?["'/]([^"'/\n]{2,60})["'/]/gi
 const maxMarkers = 50
 
-/** The search strings of a file's `replace` calls, such as `DC_NAME` in `template.replace("DC_NAME", dc)`. */
+/** Finds the search strings of a file's `replace` calls, such as `DC_NAME` in `template.replace("DC_NAME", dc)`. */
 export function findReplacedMarkers(source: string): readonly string[] {
   const markers = new Set(Array.from(source.matchAll(replaceCallPattern), match => match[1]!))
   return [...markers].filter(marker => /[A-Za-z]{2}/.test(marker) && !/\s/.test(marker)).slice(0, maxMarkers)

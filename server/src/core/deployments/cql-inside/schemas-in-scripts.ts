@@ -1,4 +1,7 @@
-/** Shell scripts that make keyspaces: a text of CQL each, which belongs to the cluster that a .cql file there would. */
+/**
+ * Finds shell scripts that create keyspaces. Each CQL text in a script belongs to the same cluster as a .cql file in
+ * that location would.
+ */
 import { memoize } from '../../cache/memo.ts'
 import { findMappedSpan, type MappedText, toRenderedFile, wholeFileText } from '../../source/placed-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
@@ -6,7 +9,9 @@ import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { findCqlInShell } from './cql-in-shell.ts'
 
-/** Texts of CQL as files; `path` is the file that they stand in, and its declaration the text's own place. */
+/**
+ * Converts CQL texts to rendered files. `path` is the file that contains them. Each text's own span is its declaration.
+ */
 export function toSchemaFiles(texts: readonly MappedText[], path: string): readonly RenderedFile[] {
   return texts.flatMap((text, index) => {
     const span = findMappedSpan(text)

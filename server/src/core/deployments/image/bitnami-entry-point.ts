@@ -1,17 +1,17 @@
 /**
- * Bitnami's entry point: it has variables and defaults of its own, quotes what it writes, and leaves a cassandra.yaml
- * alone that is mounted where it looks for one.
+ * Simulates the entrypoint of the Bitnami image. It has its own variables and defaults, quotes the values that it
+ * writes, and does not modify a cassandra.yaml that is mounted in its configuration folder.
  */
 import { concatMapped, defaultText, type MappedText } from '../../source/placed-text.ts'
 import { type EditedFile, type LineSubstitution, substituteLines } from './changed-lines.ts'
 import type { Container } from './container.ts'
 import { findNonEmptyVariable, getContainerAddress, getSelfSeed } from './variables.ts'
 
-/** Settings that its cassandra.yaml has as comments, and that the entry point writes. */
+/** Settings that are commented out in the image's cassandra.yaml and that the entrypoint writes. */
 const commentedSettings = ['data_file_directories', 'commitlog_directory', 'hints_directory', 'cdc_raw_directory']
 const dataFolder = '/bitnami/cassandra/data'
 
-/** Its own cassandra.yaml, of which only the settings are known that are no comments. */
+/** Builds the Bitnami image's cassandra.yaml, of which only the uncommented settings are known. */
 export function buildBitnamiYaml(defaultYaml: MappedText, { image }: Container): MappedText {
   const lines = [...commentedSettings, 'saved_caches_directory'].map(name => `# ${name}:\n`)
   return concatMapped([defaultYaml, defaultText(lines.join(''), image.span)])
@@ -26,7 +26,7 @@ interface Setting {
 
 export function writeBitnamiYaml(container: Container, yaml: EditedFile): void {
   for (const setting of listSettings(container)) writeSetting(yaml, setting)
-  // Those of the user come last.
+  // User-defined settings are written last.
   for (const [variable, { value }] of container.variables) {
     const name = /^CASSANDRA_CFG_YAML_(\w+)$/.exec(variable)?.[1]
     if (name && value.text !== '') writeSetting(yaml, { name: name.toLowerCase(), value, variable })
@@ -85,7 +85,7 @@ function listSettings(container: Container): readonly Setting[] {
 }
 
 const settingLinePattern = /(?<![^\n])(?<mark>#?)(?<kept>[ \t]*(?:-[ \t]*)?(?<key>\w+):)[^\n]*/g
-/** The setting of a class may have it on a line of its own. */
+/** A setting that names a class may have `class_name` on a separate line. */
 const classLinePattern = /(?<![^\n])(?<kept>(?<key>auth\w+):)[^\n]*(?:\n[ \t]+class_name[ \t]*:[^\n]*)?/g
 const propertyLinePattern = /(?<![^\n])(?:#[ \t]*)?(?<kept>(?<key>\w+)=)[^\n]*/g
 const script: LineSubstitution['script'] = { isSlashDelimited: false, isQuoted: true }

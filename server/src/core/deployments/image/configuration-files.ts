@@ -1,5 +1,6 @@
 /**
- * Cassandra's configuration files in a container before its entry point runs: the image's, or what lies over them.
+ * Resolves Cassandra's configuration files in a container before its entrypoint runs: the image's own files, or the
+ * mounts that cover them.
  */
 
 import { parseVersion } from '../../catalog/release.ts'
@@ -18,14 +19,17 @@ import type { Span } from '../../source/span.ts'
 import type { Container, ContainerMount } from './container.ts'
 
 export interface ContainerFile {
-  /** Missing where only the machine has it. */
+  /** Undefined if the content only exists on the machine. */
   readonly file?: SourceFile
-  /** In the container. */
+  /** The path in the container. */
   readonly path: string
   readonly mount: ContainerMount
 }
 
-/** What lies over a file of the image; `image` where nothing does, undefined where a folder without it does. */
+/**
+ * Finds the mount that covers a file of the image. Returns `image` if none does, and undefined if a mounted folder
+ * hides the file.
+ */
 export function findContainerFile(
   { mounts }: Container,
   folders: readonly string[],
@@ -55,7 +59,7 @@ function findInMount(mount: ContainerMount, path: string): ContainerFile | undef
   return file && { file, path, mount }
 }
 
-/** The text of a configuration file before the entry point changes it. */
+/** Returns the text of a configuration file before the entrypoint edits it. */
 export function getInitialText(containerFile: ContainerFile | 'image' | undefined, imageText: MappedText): MappedText {
   if (containerFile === 'image') return imageText
   if (!containerFile) return emptyMappedText
@@ -64,14 +68,20 @@ export function getInitialText(containerFile: ContainerFile | 'image' | undefine
     : createUnknownFile(baseName(containerFile.path), containerFile.mount.span)
 }
 
-/** Each value that an entry point may write is unknown, and so is whatever else stands there. */
+/**
+ * Creates a stand-in for an unavailable file. Every value that an entrypoint may write is unknown, as is the rest of
+ * the file.
+ */
 export function createUnknownFile(name: string, span: Span): MappedText {
   return name.endsWith('.yaml')
     ? createUnknownYaml('a cassandra.yaml that is not here', span)
     : computedText('dc=${datacenter}\nrack=${rack}\n', span)
 }
 
-/** The cassandra.yaml of an image; where its release is not known, only what all releases have in common is. */
+/**
+ * Returns the cassandra.yaml of an image. If the version is unknown, only the settings common to all versions are
+ * known.
+ */
 export function getImageYaml({ image }: Container, version: string | undefined): MappedText {
   const series = version === undefined ? undefined : parseVersion(version)?.series
   if (series) return defaultText(getDefaultYamlFiles(series).usual, image.span)
@@ -85,7 +95,7 @@ export function getImageYaml({ image }: Container, version: string | undefined):
 const commonSettingPattern =
   /^(?:cluster_name|listen_address|rpc_address|endpoint_snitch|seed_provider|# broadcast\w*):/
 
-/** Settings that entry points write, and that every stable release ships alike. */
+/** Returns the settings that entrypoints write and that have the same default in every stable version. */
 function getCommonSettings(series: VersionSeries): string {
   return getDefaultYamlFiles(series)
     .usual.split(/^(?=\S)/m)
@@ -94,8 +104,8 @@ function getCommonSettings(series: VersionSeries): string {
 }
 
 /**
- * A file that is not here: each line that an entry point may write is there with an unknown value, and any other
- * setting may be.
+ * Creates a stand-in for an unavailable cassandra.yaml. It has each line that an entrypoint may write, with an unknown
+ * value, and it may contain any other setting.
  */
 function createUnknownYaml(description: string, span: Span, knownText = ''): MappedText {
   const writableSettings = ['cluster_name', 'num_tokens', 'listen_address', 'rpc_address', 'endpoint_snitch']

@@ -1,6 +1,6 @@
 /**
- * What a container is started with, whatever declares it: compose files and Kubernetes manifests are read into this,
- * and images' entry points answer with the files that Cassandra then starts with.
+ * The specification of a container, independent of where it is declared. Compose files and Kubernetes manifests are
+ * read into a `Container`, and the simulated entrypoint of its image produces the files that Cassandra starts with.
  */
 import type { MappedText } from '../../source/placed-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
@@ -9,62 +9,62 @@ import type { Located, Span } from '../../source/span.ts'
 import type { DeploymentFault, SettingsLocation } from '../deployment.ts'
 
 export interface ContainerVariable {
-  /** What is not known in it stands there as a placeholder: `${NAME}`. */
+  /** Unknown parts appear as placeholders: `${NAME}`. */
   readonly value: MappedText
-  /** Where the variable is named; findings about the variable itself belong there. */
+  /** The span of the variable's name. Findings about the variable itself are reported here. */
   readonly name: Span
 }
 
-/** Something that lies over the image's own files. */
+/** A mount or image layer that covers the base image's own files. */
 export interface ContainerMount {
-  /** Absolute path in the container, of a file or a folder, without a slash at its end. */
+  /** The absolute path of a file or folder in the container, without a trailing slash. */
   readonly target: string
   /**
-   * A file, or those of a folder by their paths below it. `unknown`: only the machine has it. `as-image`: a fresh
-   * volume, into which the image's own files are copied.
+   * A file, or the files of a folder by relative path. `unknown`: the content only exists on the machine. `as-image`: a
+   * new volume, which is populated with the image's own files.
    */
   readonly content: SourceFile | ReadonlyMap<string, SourceFile> | 'unknown' | 'as-image'
-  /** Copied into a layer of the image: what else lies in that folder stays. */
+  /** The content is copied into an image layer, so other files in the target folder remain. */
   readonly isLayer?: boolean
-  /** `always`: a ConfigMap or config, which nobody can mount otherwise. */
+  /** `always` means a ConfigMap or Compose config, which cannot be mounted as writable. */
   readonly isReadOnly: boolean | 'always'
   readonly span: Span
 }
 
 export interface Container {
-  /** Begins the paths of its rendered files: `<declaring file>/<node>`. */
+  /** The path prefix of the container's rendered files: `<declaring file>/<node>`. */
   readonly path: string
-  /** Where the node is declared. */
+  /** The declaration of the node. */
   readonly declaration: Span
   /**
-   * A name that means this container alone among the `hostNames` of its node: an entry point that makes a node its own
-   * seed writes it there.
+   * The one of the node's `hostNames` that identifies only this container. An entrypoint that makes a node its own seed
+   * writes this name.
    */
   readonly uniqueName: string
-  /** `cassandra:4.1`. */
+  /** The image reference, such as `cassandra:4.1`. */
   readonly image: Located<string>
   readonly variables: ReadonlyMap<string, ContainerVariable>
-  /** A variable that is not here may still be set: from a secret, the caller's environment, a file that is not here. */
+  /** Other variables may be set by a secret, the caller's environment or a file that is not in the workspace. */
   readonly mayHaveMoreVariables: boolean
-  /** Words; undefined: those of the image. */
+  /** The argv of the entrypoint. Undefined means the image's default. */
   readonly entryPoint?: readonly MappedText[]
   readonly command?: readonly MappedText[]
   readonly mounts: readonly ContainerMount[]
-  /** The container ports that its declaration opens. */
+  /** The container ports that the declaration opens. */
   readonly ports?: readonly number[]
-  /** Another container names it as a seed. */
+  /** Another container names this one as a seed. */
   readonly isSeed?: boolean
-  /** Settings that the building of the image writes in ways that cannot be followed. */
+  /** Settings that the image build modifies in ways that cannot be analyzed. */
   readonly rewrittenSettings?: ReadonlyMap<string, Span>
-  /** The address that it surely has as its first one. */
+  /** The container's first address, if it is known for certain. */
   readonly address?: MappedText
 }
 
-/** Files that Cassandra starts with in a container, ready for a `DeployedNode`. */
+/** The files that Cassandra starts with in a container, ready for a `DeployedNode`. */
 export interface CassandraContainer {
   readonly kind: 'node'
   readonly version?: Located<string>
-  /** What the image makes of its variables is not known: they are taken to mean what their names say. */
+  /** The image's handling of variables is unknown, so each variable is assumed to do what its name suggests. */
   readonly isAssumed: boolean
   readonly settingsLocation: SettingsLocation
   readonly cassandraYaml?: RenderedFile
@@ -73,15 +73,15 @@ export interface CassandraContainer {
   readonly jvmOptions: readonly SourceFile[]
   readonly environmentScript?: RenderedFile
   readonly faults: readonly DeploymentFault[]
-  /** Paths of files of the workspace that it is made from. */
+  /** The paths of the workspace files that the node is built from. */
   readonly usedPaths: readonly string[]
 }
 
 export interface NonNodeContainer {
   readonly kind: 'no-node'
-  /** In a few words: `runs only cqlsh`. */
+  /** A short phrase, such as `runs only cqlsh`. */
   readonly reason: string
 }
 
-/** Undefined for a container that has nothing to do with Cassandra. */
+/** Undefined for a container that is unrelated to Cassandra. */
 export type ContainerStartResult = CassandraContainer | NonNodeContainer | undefined

@@ -1,16 +1,16 @@
-/** Which images run Cassandra, with which entry point, and which release a tag promises. */
+/** Identifies Cassandra images by name: which entrypoint an image has, and which version its tag implies. */
 import { isVersionSeries, parseVersion } from '../../catalog/release.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { Located } from '../../source/span.ts'
 
 export interface CassandraImage {
-  /** `other`: speaks of Cassandra by its name alone; what its entry point does is unknown. */
+  /** `other` means that only the name suggests Cassandra, and the entrypoint's behavior is unknown. */
   readonly entryPoint: 'official' | 'bitnami' | 'google-samples' | 'other'
-  /** `4.1` or `4.1.8`; missing where the tag moves or says nothing. */
+  /** The version, such as `4.1` or `4.1.8`. Undefined for a moving tag or a tag without a version. */
   readonly version?: Located<string>
 }
 
-/** Undefined for an image that does not run Cassandra. */
+/** Identifies an image. Returns undefined for an image that does not run Cassandra. */
 export function identifyCassandraImage(image: Located<string>): CassandraImage | undefined {
   const name = stripTag(image.value)
   const entryPoint = classifyEntryPoint(name)
@@ -19,7 +19,7 @@ export function identifyCassandraImage(image: Located<string>): CassandraImage |
   return version === undefined ? { entryPoint } : { entryPoint, version: { value: version, span: image.span } }
 }
 
-/** `scylladb/scylla` and its like: a cluster of its own, whose nodes are none of Cassandra's. */
+/** Matches `scylladb/scylla` and similar images, which form their own cluster and are not Cassandra nodes. */
 export function isScyllaImage(image: string): boolean {
   return /(?:^|\/)scylla(?:db)?(?:[-\w]*)$/i.test(stripTag(image))
 }
@@ -33,7 +33,9 @@ export function listExtraWords(image: string): readonly string[] {
   return (lastPart.match(/[a-z]+/g) ?? []).filter(word => word !== 'cassandra')
 }
 
-/** Letters for variables, and for those whose default is another variable. */
+/**
+ * Replaces variables with filler letters of the same length, including a variable whose default is another variable.
+ */
 function maskVariables(image: string): string {
   const inner = image.replace(/\$\{[^${}]*\}/g, match => 'x'.repeat(match.length))
   return inner.replace(/\$\{[^${}]*\}/g, match => 'x'.repeat(match.length))
@@ -57,7 +59,7 @@ function classifyEntryPoint(name: string): CassandraImage['entryPoint'] | undefi
     if (parts.includes('bitnami') || parts.includes('bitnamilegacy') || parts.includes('bitnamisecure'))
       return 'bitnami'
     if (parts.includes('google-samples') || parts.includes('google_samples')) return 'google-samples'
-    // A registry that mirrors the official one: `registry.example.com/library/cassandra`.
+    // A mirror of the official image: `registry.example.com/library/cassandra`.
     if (parts.at(-2) === 'library') return 'official'
     return 'other'
   }
@@ -65,7 +67,7 @@ function classifyEntryPoint(name: string): CassandraImage['entryPoint'] | undefi
   return isNamedAsServer(lastPart) ? 'other' : undefined
 }
 
-/** Words beside `cassandra` that say that an image is something else: a client, an exporter, a tool. */
+/** Words that, next to `cassandra`, show that an image is a client, an exporter or a tool. */
 const toolNamePattern =
   /reaper|exporter|web|client|driver|migrat|medusa|stress|backup|proxy|operator|manager|init|setup|load|test|spark|janus|jaeger|schema|monitor|agent|metrics|admin|cqlsh|lucene-tool|sidecar|ui$/i
 
@@ -73,10 +75,13 @@ function isNamedAsServer(lastPart: string): boolean {
   return /(?:^|[-_.])cassandra(?:$|[-_.\d])/i.test(lastPart) && !toolNamePattern.test(lastPart)
 }
 
-/** Tags that the official image moves from one line to the next. */
+/** The version series for major-only tags, which the official image moves from one series to the next. */
 const seriesByMajor: { readonly [major: string]: string } = { 3: '3.11', 4: '4.1', 5: '5.0' }
 
-/** `:4.1.8-jammy` → `4.1.8`; `:3` → `3.11`. Undefined for `latest`, a digest alone, or a tag that is filled in. */
+/**
+ * Parses the version in a tag: `:4.1.8-jammy` → `4.1.8`, `:3` → `3.11`. Returns undefined for `latest`, a bare digest
+ * or a tag with a placeholder.
+ */
 function parseTagVersion(tag: string): string | undefined {
   const text = /^:([\w.${}:?+-]+)/.exec(tag)?.[1]
   if (text === undefined || containsPlaceholder(text)) return undefined

@@ -1,9 +1,12 @@
-/** Variables that images read, with the setting that each becomes: for people who write them. */
+/**
+ * The environment variables that Cassandra images read, with the setting that each one controls. Used to help users
+ * write them.
+ */
 import type { CassandraImage } from './image-name.ts'
 
 export interface ImageVariable {
   readonly name: string
-  /** A setting of cassandra.yaml, `dc` or `rack` of cassandra-rackdc.properties, or a variable of the start script. */
+  /** A cassandra.yaml setting, `dc` or `rack` in cassandra-rackdc.properties, or a variable of the start script. */
   readonly target: string
 }
 
@@ -38,7 +41,7 @@ const bitnamiVariables = {
   CASSANDRA_TRANSPORT_PORT_NUMBER: 'storage_port',
 }
 
-/** By name. Other images are taken to read those of the official one. */
+/** Lists the variables of an image, sorted by name. Other images are assumed to read those of the official image. */
 export function listImageVariables(entryPoint: CassandraImage['entryPoint']): readonly ImageVariable[] {
   return Object.entries(entryPoint === 'bitnami' ? bitnamiVariables : officialVariables)
     .map(([name, target]) => ({ name, target }))

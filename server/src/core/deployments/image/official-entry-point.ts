@@ -1,6 +1,6 @@
 /**
- * docker-entrypoint.sh of the official image: it writes variables into cassandra.yaml and cassandra-rackdc.properties
- * with sed, without quotes, wherever a line begins with the setting's name.
+ * Simulates docker-entrypoint.sh of the official image. It uses sed to write variables, unquoted, into cassandra.yaml
+ * and cassandra-rackdc.properties, on every line that starts with the setting's name.
  */
 import { defaultText, emptyMappedText, type MappedText } from '../../source/placed-text.ts'
 import { type EditedFile, type LineSubstitution, substituteLines } from './changed-lines.ts'
@@ -26,7 +26,7 @@ export function runOfficialEntryPoint(container: Container, yaml: EditedFile, ra
   writeValues(container, resolveVariables(container), yaml, rackdc)
 }
 
-/** Writes what is set, and none of the official defaults. */
+/** Writes only the variables that are set, without the official image's defaults. */
 export function writeExplicitVariables(container: Container, yaml: EditedFile, rackdc: EditedFile): void {
   const explicit = [...container.variables].map(
     ([name, { value }]) => [name, value.text === 'auto' ? emptyMappedText : value] as const,
@@ -55,7 +55,7 @@ function writeValues(
     quote: '"',
     format: 'yaml',
   })
-  // Those that come to nothing are written, too.
+  // Seeds are written even if the value is empty.
   substituteLines(yaml, values.has('CASSANDRA_SEEDS') ? { ...seeds, emptyValueSpan: container.declaration } : seeds)
   for (const key of writtenSettings)
     substituteLines(
@@ -81,7 +81,7 @@ function writeValues(
     )
 }
 
-/** Variables as the script has them after its defaults; an empty one is written nowhere. */
+/** Returns the variables after the script has applied its defaults. An empty variable is not written. */
 function resolveVariables(container: Container): ReadonlyMap<string, MappedText> {
   const read = (name: string) => findContainerVariable(container, name)
   const readNonEmpty = (name: string) => findNonEmptyVariable(container, name)

@@ -1,6 +1,6 @@
 /**
- * Images that take the official one's variables and make something else of them: told as the variables that the
- * official entry point would need for the same.
+ * Models images that accept the official image's variables but interpret them differently. Each is translated to the
+ * variables that the official entrypoint would need for the same result.
  */
 import {
   computedText,
@@ -17,7 +17,10 @@ type Variables = Map<string, ContainerVariable>
 
 const snitchVariable = 'CASSANDRA_ENDPOINT_SNITCH'
 
-/** Google's sample: addresses are the pod's, and datacenter and rack together bring their snitch with them. */
+/**
+ * Translates Google's sample image: it uses the pod's address, and setting both datacenter and rack also selects the
+ * snitch.
+ */
 export function translateGoogleSample(container: Container): Container {
   const variables: Variables = new Map(container.variables)
   for (const name of ['LISTEN_ADDRESS', 'BROADCAST_ADDRESS', 'BROADCAST_RPC_ADDRESS'])
@@ -26,7 +29,7 @@ export function translateGoogleSample(container: Container): Container {
   return { ...container, variables }
 }
 
-/** Where datacenter or rack are said, the image is taken to mean them. */
+/** Translates an unknown image. If a datacenter or rack is set, the image is assumed to apply it. */
 export function translateUnknownImage(container: Container): Container {
   const variables: Variables = new Map(container.variables)
   const datacenter = variables.get('CASSANDRA_DC') ?? variables.get('CASSANDRA_DATACENTER')
@@ -35,7 +38,10 @@ export function translateUnknownImage(container: Container): Container {
   return { ...container, variables }
 }
 
-/** Lines of a stock file, which every entry point has to change before nodes find each other. */
+/**
+ * Matches the loopback addresses in a default file, which every entrypoint must change before nodes can reach each
+ * other.
+ */
 const loopbackLinePattern =
   /(?<![^\n])(?<key>(?:listen|rpc)_address:|[ \t]*- seeds:)[ \t]*["']?(?:localhost|127\.[\d.]+)(?::\d+)?["']?[ \t]*(?=\r?\n|$)/g
 
@@ -58,7 +64,10 @@ function setGossipingSnitch({ image }: Container, variables: Variables): void {
   variables.set(snitchVariable, { value: defaultText('GossipingPropertyFileSnitch', image.span), name: image.span })
 }
 
-/** Variables that size the heap and add flags, as the start script finds them: before all of its own lines. */
+/**
+ * Returns assignments for the variables that size the heap and add JVM flags. The start script sees them before any of
+ * its own lines.
+ */
 export function renderJvmVariables({ variables }: Container): readonly MappedText[] {
   return ['MAX_HEAP_SIZE', 'HEAP_NEWSIZE', 'JVM_OPTS', 'JVM_EXTRA_OPTS', 'LOCAL_JMX'].flatMap(name => {
     const value = variables.get(name)?.value ?? emptyMappedText

@@ -1,18 +1,19 @@
-/**
- * Settings of a cassandra.yaml that scripts write in ways that cannot be followed: whatever stands there is unknown.
- */
+/** Marks cassandra.yaml settings as unknown when a script modifies them in a way that cannot be analyzed. */
 import { getLatestSettingName } from '../../catalog/settings-catalogue.ts'
 import { concatMapped, defaultText, type MappedText, sliceMapped } from '../../source/placed-text.ts'
 import type { Span } from '../../source/span.ts'
 
-/** Each setting, by its newest name, with an unknown value, whether the file has it or not. */
+/**
+ * Gives each named setting an unknown value, adding the setting if the file lacks it. `names` holds the newest name of
+ * each setting.
+ */
 export function markSettingsUnknown(yaml: MappedText, names: ReadonlySet<string>, span: Span): MappedText {
   if (names.size === 0) return yaml
   const createUnknownLine = (name: string) => defaultText(`${name}: \${${name} as a script writes it}\n`, span)
   const parts: MappedText[] = []
   const missing = new Set(names)
   let offset = 0
-  // A setting with all lines that are indented below it.
+  // Match a setting together with all lines indented below it.
   for (const { 0: match, 1: name, index } of yaml.text.matchAll(
     /(?<![^\n])([\w-]+):[^\n]*\n?(?:(?:[ \t#-][^\n]*)?\n)*/g,
   )) {

@@ -1,29 +1,31 @@
 /**
- * What GNU sed makes of a value that a script pastes between the slashes of `s/…/VALUE/`: `&` and `\1` stand for what
- * was matched, a slash ends the value too early.
+ * Simulates how GNU sed interprets a value that a script pastes into `s/…/VALUE/`. `&` and `\1` expand to the matched
+ * text, and a slash ends the value early.
  */
 import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
 
-/** `stops`: sed refuses the script. `unknown`: changes of case, and characters by number. */
+/**
+ * The expanded value. `stops` means that sed rejects the script; `unknown` covers case conversion and numeric escapes.
+ */
 export type SedReplacement = MappedText | 'stops' | 'unknown'
 
 export interface SedScript {
-  /** The script's parts are divided by slashes. */
+  /** The script uses slashes as delimiters. */
   readonly isSlashDelimited: boolean
-  /** It has a quote behind the value. */
+  /** The script has a quote after the value. */
   readonly isQuoted: boolean
 }
 
 const namedCharacters: Readonly<Record<string, string>> = { n: '\n', t: '\t', a: '\x07', f: '\f', v: '\v', r: '\r' }
 
-/** `groups`: what was matched as a whole, then its groups. */
+/** Expands a replacement. `groups` holds the whole match, followed by its capture groups. */
 export function expandSedReplacement(value: MappedText, groups: readonly string[], script: SedScript): SedReplacement {
   const { text } = value
   const parts: MappedText[] = []
   let offset = 0
   for (const { 0: token, index } of text.matchAll(/\\[\s\S]?|[&/\n]/g)) {
     if (token === '/' && !script.isSlashDelimited) continue
-    // What follows a slash are options of sed, which no value is; or a comment.
+    // After a slash, sed expects flags or a comment. No real value consists of flags.
     if (token === '/' && /^[gIi]*\s*#/.test(text.slice(index + 1)))
       return concatMapped([...parts, sliceMapped(value, offset, index)])
     const replacement = expandToken(token, groups, script.isQuoted)

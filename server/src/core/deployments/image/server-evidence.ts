@@ -1,6 +1,7 @@
 /**
  * Decides whether a container runs Cassandra when its image only has "cassandra" somewhere in its name. Custom server
- * images (`cassandra-custom`) and applications (`cassandra-api`) are named alike, so the declaration has to tell.
+ * images (`cassandra-custom`) and applications (`cassandra-api`) are named alike, so the rest of the declaration must
+ * decide.
  */
 import type { Container } from './container.ts'
 import { listExtraWords } from './image-name.ts'

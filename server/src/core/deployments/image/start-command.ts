@@ -1,6 +1,6 @@
 /**
- * What a container runs: the image's entry point, which writes the configuration; Cassandra past it, with the files as
- * they are; or something that is no server at all.
+ * Determines what a container runs: the image's entrypoint, which writes the configuration; Cassandra directly, with
+ * unmodified files; or a program that is not a server.
  */
 import { isSince, parseVersion } from '../../catalog/release.ts'
 import { findMappedSpan, type MappedText, wholeFileText } from '../../source/placed-text.ts'
@@ -11,7 +11,10 @@ import { findContainerFile } from './configuration-files.ts'
 import type { Container } from './container.ts'
 
 export type StartCommand =
-  /** `missing`: the path that it is called by is not there. `scripts`: what runs before it. */
+  /**
+   * `missingScript` is set if the entrypoint is called by a path that does not exist. `scripts` run before the
+   * entrypoint.
+   */
   | {
       readonly kind: 'entry-point'
       readonly missingScript?: { readonly path: string; readonly span: Span }
@@ -19,20 +22,20 @@ export type StartCommand =
     }
   | { readonly kind: 'bypassed'; readonly span: Span; readonly scripts: readonly SourceFile[] }
   | { readonly kind: 'helper'; readonly program: string }
-  /** A program that is not here. */
+  /** A program that is not in the workspace. */
   | { readonly kind: 'unknown'; readonly span: Span }
 
-/** Tools of the image, and what only waits or says something. */
+/** Tools in the image, and commands that only wait or print. */
 const helperPattern =
   /^(?:cqlsh|nodetool|sstable\w*|cassandra-stress|sleep|tail|echo|printf|true|cat|ls|curl|wget|nc|python3?|java)$/
-/** Programs that run the words behind them; those of `named` take a name first. */
+/** Programs that run their arguments as a command. Those in `wrapperWithOperandPattern` take a name first. */
 const wrapperPattern = /^(?:tini|dumb-init|catatonit|env|nohup|exec|sudo|numactl|time|nice|ionice)$/
 const wrapperWithOperandPattern = /^(?:gosu|su-exec|setpriv|chroot)$/
 const shellPattern = /^(?:ba|da|a|k|z)?sh$/
 
 interface CommandContext {
   readonly container: Container
-  /** Names of the entry point's script, without folder. */
+  /** Matches the file name of the entrypoint script. */
   readonly entryPointPattern: RegExp
   readonly version: string | undefined
   readonly scripts: SourceFile[]
@@ -46,13 +49,16 @@ export function analyzeStartCommand(
   const { entryPoint, command } = container
   const context: CommandContext = { container, entryPointPattern, version, scripts: [] }
   if (!entryPoint && !command) return { kind: 'entry-point', scripts: [] }
-  // Without an entry point of its own the words go to the image's.
+  // Without an entrypoint override, the command is passed to the image's entrypoint.
   if (!entryPoint) return analyzeEntryPointArgs(context, command!, {})
   const argv = [...entryPoint, ...(command ?? [])]
   return argv.length === 0 ? { kind: 'entry-point', scripts: [] } : analyzeArgv(context, argv, 0)
 }
 
-/** The entry point runs other programs than Cassandra as they are. */
+/**
+ * Analyzes the arguments of the entrypoint, which runs any program other than Cassandra without writing the
+ * configuration.
+ */
 function analyzeEntryPointArgs(
   context: CommandContext,
   argv: readonly MappedText[],
@@ -92,7 +98,7 @@ function unwrapCommand(program: string, argv: readonly MappedText[]): readonly M
   return first < 0 ? [] : argv.slice(wrapperWithOperandPattern.test(program) ? first + 1 : first)
 }
 
-/** `bash -c TEXT`, `bash SCRIPT`. */
+/** Analyzes `bash -c TEXT` and `bash SCRIPT`. */
 function analyzeShell(context: CommandContext, argv: readonly MappedText[], depth: number): StartCommand {
   const option = argv.findIndex(({ text }) => /^-\w*c$/.test(text))
   const text = option < 0 ? undefined : argv[option + 1]
@@ -110,7 +116,10 @@ function findScript(container: Container, path: string): SourceFile | undefined 
   return typeof containerFile === 'object' ? containerFile.file : undefined
 }
 
-/** What tells most of all commands of a script: the entry point, then the server, then anything unknown. */
+/**
+ * Analyzes the commands of a script and returns the most significant result: the entrypoint, then the server, then a
+ * helper, and otherwise unknown.
+ */
 function analyzeScript(
   context: CommandContext,
   text: MappedText,
@@ -126,14 +135,19 @@ function analyzeScript(
   return best ?? { kind: 'unknown', span: findMappedSpan(text) ?? context.container.declaration }
 }
 
-/** Without variables that are set for it, and with the container's command for `"$@"`. */
+/**
+ * Returns a command's argv without leading variable assignments, and with `"$@"` replaced by the container's command.
+ */
 function toArgv({ container }: CommandContext, { words }: ShellCommand): readonly MappedText[] {
   const first = words.findIndex(word => !/^\w+=/.test(word.text))
   const command = container.command ?? []
   return words.slice(Math.max(0, first)).flatMap(word => (word.text === '$@' ? command : [word]))
 }
 
-/** Images from 4.0 on have the entry point on the PATH only; those before had a link at the root as well. */
+/**
+ * Detects a call to `/docker-entrypoint.sh`. From 4.0, images only have the entrypoint on the PATH; older images also
+ * had a link in the root folder.
+ */
 function detectMissingScript({ version }: CommandContext, { text }: MappedText, span: Span) {
   const series = version === undefined ? undefined : parseVersion(version)?.series
   return text === '/docker-entrypoint.sh' && series && isSince(series, '4.0')

@@ -1,6 +1,6 @@
 /**
- * What Cassandra starts with in a container: the image's files, what lies over them, and what the entry point writes
- * into both.
+ * Simulates the start of a container to get the files that Cassandra starts with: the image's files, the mounts that
+ * cover them, and the entrypoint's edits to both.
  */
 import { defaultRackdcText } from '../../catalog/shipped-files.ts'
 import { concatMapped, defaultText, type MappedText, toRenderedFile, wholeFileText } from '../../source/placed-text.ts'
@@ -35,7 +35,7 @@ import { findIgnoredVariables } from './variables-without-effect.ts'
 
 type FileLookup = ContainerFile | 'image' | undefined
 
-/** A container on its way to the files that Cassandra starts with. */
+/** The inputs for rendering a container's configuration files. */
 interface Startup {
   readonly container: Container
   readonly image: CassandraImage
@@ -63,7 +63,7 @@ export function simulateContainerStart(container: Container): ContainerStartResu
   )
 }
 
-/** It has data or configuration of a server, or is told of its cluster. */
+/** Checks whether a container mounts a server's data or configuration, or sets cluster variables. */
 function looksLikeServer({ mounts, variables }: Container): boolean {
   const serverFolderPattern = /^\/(?:etc|var\/lib|opt|bitnami|opt\/bitnami)\/cassandra(?:\/|$)/
   return (
@@ -128,7 +128,7 @@ function getMountedFile(lookup: FileLookup): SourceFile | undefined {
   return typeof lookup === 'object' ? lookup.file : undefined
 }
 
-/** What scripts write that run before the entry point is unknown. */
+/** Returns cassandra.yaml as the entrypoint finds it. Settings written by scripts that run earlier are unknown. */
 function getInitialYaml(startup: Startup): MappedText {
   const { container, image, command, yaml } = startup
   const imageYaml = hasUnknownEntryPoint(startup)
@@ -154,7 +154,7 @@ function getInitialRackdc(startup: Startup): MappedText {
   )
 }
 
-/** An image of which only the name is known, or a start by a program that is not here. */
+/** Checks whether only the image's name is known, or the container starts a program that is not in the workspace. */
 const hasUnknownEntryPoint = ({ image, command }: Startup): boolean =>
   image.entryPoint === 'other' || command.kind === 'unknown'
 

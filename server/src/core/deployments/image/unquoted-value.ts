@@ -1,8 +1,8 @@
-/** Whether a value that is pasted into a file without quotes arrives as it was meant. */
+/** Checks whether a value that is pasted into a file without quotes is read back as intended. */
 import { parseProperties } from '../../syntax/properties/properties.ts'
 import { parseYamlDocument } from '../../syntax/yaml/yaml-document.ts'
 
-/** What Cassandra reads from `key: VALUE`; undefined when the file cannot be read with it. */
+/** Returns the value that Cassandra reads from `key: VALUE`, or undefined if the value makes the file invalid. */
 export function readBackFromYaml(value: string): string | undefined {
   if (/^[\w.-]*$/.test(value)) return value
   const { root, problems } = parseYamlDocument({ path: '', text: `key: ${value}\n` })
@@ -13,14 +13,17 @@ export function readBackFromYaml(value: string): string | undefined {
   return entry.value.kind === 'scalar' ? entry.value.text : undefined
 }
 
-/** What java.util.Properties reads from `key= VALUE`. */
+/** Returns the value that java.util.Properties reads from `key= VALUE`. */
 export function readBackFromProperties(value: string): string | undefined {
   if (/^[\w.-]*$/.test(value)) return value
   const { entries } = parseProperties({ path: '', text: `key= ${value}\n` }, 'rackdc')
   return entries.length === 1 ? entries[0]!.value.trim() : undefined
 }
 
-/** Blanks around a value never arrive, and quotes inside of it are meant for YAML. */
+/**
+ * Compares a value with what is read back. Surrounding whitespace is always lost, and enclosing quotes are taken as
+ * YAML syntax.
+ */
 export function isReadAsIntended(value: string, actual: string | undefined): boolean {
   if (actual === undefined) return false
   const intended = value.trim()

@@ -1,4 +1,7 @@
-/** Variables that people mean for an image that has another name for the same, or none. */
+/**
+ * Finds environment variables that an image ignores, because it uses another name for the same purpose or has no
+ * equivalent.
+ */
 import type { DeploymentFault } from '../deployment.ts'
 import type { Container } from './container.ts'
 import type { CassandraImage } from './image-name.ts'
@@ -33,7 +36,10 @@ const alternativesByImage: { readonly [image in 'official' | 'bitnami']: Alterna
   },
 }
 
-/** None where the right name is set as well, or a command of the container reads the variable by itself. */
+/**
+ * Reports each ignored variable, unless the correct variable is also set or the container's command reads the variable
+ * itself.
+ */
 export function findIgnoredVariables(
   container: Container,
   entryPoint: CassandraImage['entryPoint'],

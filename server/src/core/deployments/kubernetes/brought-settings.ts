@@ -1,6 +1,6 @@
 /**
- * Settings that nobody here wrote: an operator or an image brings them along. As blocks of YAML they are merged with
- * what is written, and still known apart by their file, which has no path.
+ * Settings that an operator or image supplies, as opposed to those in the workspace. They are merged with the user's
+ * settings as YAML mappings, and stay distinguishable because their file has an empty path.
  */
 
 import type { RenderedFileBuilder } from '../../source/rendered-file.ts'
@@ -16,7 +16,7 @@ export function parseImplicitSettings(text: string): YamlMapping {
     : { kind: 'mapping', entries: [], flow: false, span: createSpan(file, 0, text.length) }
 }
 
-/** A text that keeps apart what is brought along; `at` names who has it. */
+/** Wraps a text builder so that implicit settings are recorded as defaults. `span` identifies what supplies them. */
 export function trackImplicitSettings(builder: RenderedFileBuilder, span: Span): RenderedFileBuilder {
   return {
     ...builder,

@@ -1,4 +1,4 @@
-/** Datacenters that are declared to cass-operator itself, and what its webhook refuses. */
+/** Reads the CassandraDatacenter resources of cass-operator, and reproduces the validation of its webhook. */
 import { parseVersion } from '../../catalog/release.ts'
 import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { Located, Span } from '../../source/span.ts'
@@ -20,7 +20,7 @@ import { readJvmOptionLines } from './option-lines.ts'
 
 const newBuilderAnnotation = 'cassandra.datastax.com/use-new-config-builder'
 
-/** Undefined where the resource does not say how many nodes of which cluster it wants. */
+/** Reads a datacenter. Returns undefined if the resource does not specify its size and cluster name. */
 export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDatacenter | undefined {
   const { root, name, namespace, file } = object
   const spec = findMappingField(root, 'spec')
@@ -53,7 +53,10 @@ export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDa
   }
 }
 
-/** Words in a block of settings; the first one of a block is its value while it has no colon. */
+/**
+ * Finds half-typed keys in a settings block. Until it has a colon, the first key of a block parses as the block's
+ * value.
+ */
 export function findIncompleteSettings(
   { incompleteKeys, file }: KubernetesObject,
   value: YamlNode | undefined,
@@ -84,7 +87,7 @@ export function readRackNames(spec: YamlMapping | undefined): readonly Located<s
   return readListField(spec, 'racks').flatMap(rack => readStringField(rack, 'name') ?? [])
 }
 
-/** Ports of the machines beside the settings. Where both name one, the operator makes a list of them. */
+/** Adds the node ports to the settings. If both specify a port, the operator turns the two values into a list. */
 export function addNodePortSettings(settings: YamlMapping | undefined, spec: YamlMapping | undefined): YamlMapping {
   const ports = getPortSettings(spec)
   if (!settings) return ports
@@ -111,7 +114,10 @@ function getPortSettings(spec: YamlMapping | undefined): YamlMapping {
   return parseImplicitSettings(lines.join(''))
 }
 
-/** The oldest line alone has one file for every Java. */
+/**
+ * Yields the sections that are invalid for a version. Only the oldest series has a single options file for all Java
+ * versions.
+ */
 function* listInvalidSections(version: string): Generator<{ readonly section: string; readonly alternative?: string }> {
   const isOldest = parseVersion(version)?.series === allVersionSeries[0]
   yield isOldest
@@ -135,7 +141,7 @@ function removeRejected(
   return config && { ...config, entries: config.entries.filter(({ key }) => !spans.has(key.span)) }
 }
 
-/** Fewer nodes than racks: the operator stops before it makes any. */
+/** Reports a datacenter with fewer nodes than racks. The operator then stops without creating any node. */
 export function findSizeFaults({ size, racks }: OperatorDatacenter): readonly DeploymentFault[] {
   return size.value < racks.length
     ? [{ kind: 'fewer-nodes-than-racks', span: size.span, nodes: size.value, racks: racks.length }]

@@ -1,6 +1,6 @@
 /**
- * Clusters of casskop: each rack has its own number of nodes, and the first ones are seeds by their names. Several
- * Kubernetes clusters may share one, each with a part of its own.
+ * Reads CassKop clusters. Each rack has its own node count, and its first pods are seeds, listed by name. A cluster may
+ * span several Kubernetes clusters, each with its own override.
  */
 
 import { createRenderedFileBuilder, type RenderedFile } from '../../source/rendered-file.ts'
@@ -21,13 +21,13 @@ interface Rack {
   readonly datacenter: Located<string>
   readonly rack: Located<string>
   readonly nodeCount: number
-  /** How many racks its datacenter has. */
+  /** The number of racks in the rack's datacenter. */
   readonly rackCount: number
   readonly config: YamlMapping | undefined
 }
 
 interface Cluster {
-  /** Of the declaring file. */
+  /** The path of the declaring file. */
   readonly path: string
   readonly name: Located<string>
   readonly namespace: string | undefined
@@ -62,7 +62,7 @@ export function readCasskopDeployment(object: KubernetesObject): Deployment | un
   }
 }
 
-/** What each Kubernetes cluster is told: its own part over the common one. */
+/** Reads the specification for each Kubernetes cluster: its override merged over the base. */
 function readMultiCluster(object: KubernetesObject): readonly Cluster[] {
   const base = findMappingField(object.root, 'spec', 'base')
   const contexts = findMappingField(object.root, 'spec', 'override')?.entries ?? []
@@ -114,13 +114,15 @@ function overlay(base: YamlMapping | undefined, override: YamlMapping | undefine
 const getPodName = ({ name }: Cluster, { datacenter, rack }: Rack, ordinal: number): string =>
   `${name.value}-${datacenter.value}-${rack.value}-${ordinal}`
 
-/** Names of the namespace's service: complete where the resource says which namespace that is. */
+/** Returns a pod's DNS name in the cluster's service. The name includes the namespace if the resource specifies one. */
 function getHostName(cluster: Cluster, rack: Rack, ordinal: number): string {
   const { name, namespace } = cluster
   return `${getPodName(cluster, rack, ordinal)}.${name.value}${namespace === undefined ? '' : `.${namespace}`}`
 }
 
-/** At most three of a datacenter: the first pod of each rack, with few racks more of each. */
+/**
+ * Lists at most three seeds per datacenter: the first pod of each rack, or more pods per rack if there are few racks.
+ */
 function listSeeds(cluster: Cluster): readonly string[] {
   const byDatacenter = new Map<string, number>()
   return cluster.racks.flatMap(rack => {
@@ -158,7 +160,7 @@ function buildRackNodes(cluster: Cluster, rack: Rack, seeds: readonly string[]):
   })
 }
 
-/** The operator finds datacenter and rack again by the hyphen between them. */
+/** Rejects names with a hyphen, which the operator uses to separate the datacenter from the rack. */
 function findRejectedNames({ datacenter, rack }: Rack): readonly DeploymentFault[] {
   return [datacenter, rack]
     .filter(({ value }) => value.includes('-'))
@@ -171,11 +173,11 @@ function parseTagVersion(image: Located<string> | undefined): Located<string> | 
   return tag === undefined ? undefined : { value: tag, span: image!.span }
 }
 
-/** Where the resource says nothing. */
+/** Defaults for timeouts that the resource does not set. */
 const defaultTimeouts =
   'read_request_timeout_in_ms: 5000\nwrite_request_timeout_in_ms: 5000\ncounter_write_request_timeout_in_ms: 5000\n'
 
-/** What the config builder and scripts of a ConfigMap set beside is not known here. */
+/** Renders cassandra.yaml. Any further settings from the config builder or from scripts in a ConfigMap are unknown. */
 function renderCassandraYaml({ name, spec }: Cluster, { config }: Rack, seeds: readonly string[]): RenderedFile {
   const builder = createRenderedFileBuilder()
   const span = findField(spec, 'cassandraImage')?.span ?? name.span

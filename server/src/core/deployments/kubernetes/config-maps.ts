@@ -1,4 +1,4 @@
-/** ConfigMaps by their names: what pods take variables and files from. */
+/** Resolves the ConfigMaps that pods take variables and files from. */
 
 import { memoize } from '../../cache/memo.ts'
 import { type MappedText, toRenderedFile } from '../../source/placed-text.ts'
@@ -14,16 +14,16 @@ export interface ConfigMapEntry {
   readonly value: MappedText
 }
 
-/** References stand no deeper in any manifest. */
+/** No real manifest nests references more deeply. */
 const maxDepth = 12
 
-/** What a ConfigMap holds, by its keys. */
+/** The data of a ConfigMap, by key. */
 export type ConfigMap = ReadonlyMap<string, ConfigMapEntry>
 
-/** The ConfigMaps that a manifest may speak of, by their names. */
+/** The ConfigMaps that a manifest can refer to, by name. */
 export type ConfigMaps = ReadonlyMap<string, KubernetesObject>
 
-/** Those that somebody names. Only documents that hold such a name are read. */
+/** Finds the ConfigMaps that an object refers to. Only documents that contain a referenced name are parsed. */
 export function resolveConfigMaps(
   referrer: KubernetesObject,
   manifests: readonly Manifest[],
@@ -59,7 +59,9 @@ function isVisible({ namespace }: KubernetesObject, referrer: KubernetesObject):
   return namespace === undefined || referrer.namespace === undefined || namespace === referrer.namespace
 }
 
-/** Environments have ConfigMaps of the same name: the one counts that shares most folders. */
+/**
+ * Chooses the object that shares the most folders with a path, because environments have ConfigMaps with the same name.
+ */
 function findClosest(path: string, objects: readonly KubernetesObject[]): KubernetesObject | undefined {
   const score = (object: KubernetesObject) => countSharedParts(object.file.path, path)
   const [first, second] = objects.toSorted((a, b) => score(b) - score(a))
@@ -72,7 +74,7 @@ function countSharedParts(a: string, b: string): number {
   return firstDifference < 0 ? partsA.length : firstDifference
 }
 
-/** What an object holds. */
+/** Returns the `data` entries of a ConfigMap. */
 export const getConfigMapData = memoize((object: KubernetesObject): ConfigMap => {
   const entries = findMappingField(object.root, 'data')?.entries ?? []
   return new Map(entries.flatMap(entry => (entry.value?.kind === 'scalar' ? [[entry.key.text, toEntry(entry)]] : [])))
@@ -85,7 +87,7 @@ function toEntry({ key, value }: YamlEntry): ConfigMapEntry {
   }
 }
 
-/** An entry as the file that a volume makes of it. */
+/** Converts an entry to the file that a volume mounts. */
 export function toConfigMapFile({ key, value }: ConfigMapEntry, name: string): SourceFile {
   return toRenderedFile(value, `${key.file.path}/${key.start}/${name}`, key)
 }

@@ -1,6 +1,6 @@
 /**
- * The files that pods of cass-operator start with: its config builder lays the resource's settings over those of the
- * image, and sets by itself what only it can know.
+ * Renders the files that cass-operator pods start with. The operator's config builder merges the resource's settings
+ * over the image's, and sets the values that only it can know.
  */
 import { isSince, parseVersion } from '../../catalog/release.ts'
 import { latestStableSeries } from '../../catalog/releases/release-lines.ts'
@@ -14,7 +14,7 @@ import { getSeedServices, type OperatorDatacenter } from './datacenter.ts'
 import { isGoZeroValue, mergeMappings } from './merged-yaml.ts'
 import { printYamlEntries } from './printed-yaml.ts'
 
-/** Set by the builder, whatever the resource says. */
+/** Settings that the builder sets, whatever the resource specifies. */
 const overwrittenSettings = new Set([
   'cluster_name',
   'seed_provider',
@@ -24,25 +24,28 @@ const overwrittenSettings = new Set([
 ])
 const seedProvider = 'org.apache.cassandra.locator.K8SeedProvider'
 
-/** The entries of a resource's settings that the builder replaces by its own. */
+/** Checks whether the builder replaces a setting of the resource with its own value. */
 export function isOverwrittenByBuilder(name: string, settings: YamlMapping): boolean {
   return overwrittenSettings.has(name) || (name === 'endpoint_snitch' && !findYamlEntry(settings, 'node_proximity'))
 }
 
-/** The builder of 4.1 and later begins with the image's files; what an older one begins with is not known here. */
+/**
+ * Checks whether the builder starts from the image's files, as it does from 4.1. The base files of the older builder
+ * are unknown.
+ */
 export function startsFromImageConfig({ serverVersion, hasNewBuilder }: OperatorDatacenter): boolean {
   const version = serverVersion && parseVersion(serverVersion.value)
   return hasNewBuilder || (version !== undefined && isSince(version.series, '4.1'))
 }
 
-/** cassandra.yaml as every pod of the datacenter gets it, but for its path. */
+/** Renders the cassandra.yaml for a datacenter. It is the same for every pod, except for its path. */
 export function renderDatacenterYaml(datacenter: OperatorDatacenter): RenderedFile {
   const { objectName, serverVersion, clusterName } = datacenter
   const builder = createRenderedFileBuilder()
   const origin = serverVersion?.span ?? objectName.span
   const output = trackImplicitSettings(builder, origin)
   const settings = mergeWithDefaults(datacenter)
-  // The older builder leaves a snitch that is written.
+  // The older builder keeps an explicitly set snitch.
   const isReplaced = (name: string) =>
     isOverwrittenByBuilder(name, settings) && (name !== 'endpoint_snitch' || startsFromImageConfig(datacenter))
   if (!startsFromImageConfig(datacenter) || !datacenter.settings)
@@ -71,7 +74,7 @@ export function renderDatacenterYaml(datacenter: OperatorDatacenter): RenderedFi
   return builder.build('cassandra.yaml', objectName.span)
 }
 
-/** Ports stand in every builder's defaults. */
+/** The defaults of every builder include the ports. */
 const oldBuilderPorts = 'storage_port: 7000\nnative_transport_port: 9042\n'
 
 function mergeWithDefaults(datacenter: OperatorDatacenter): YamlMapping {
@@ -86,7 +89,10 @@ function mergeWithDefaults(datacenter: OperatorDatacenter): YamlMapping {
   return mergeMappings(base, settings, overridesDefault)
 }
 
-/** Values arrive as JSON, numbers as texts; only at the top `false` and null stand over what the image says. */
+/**
+ * Checks whether a value overrides the image's. Values reach the builder as JSON, with numbers as strings. `false` and
+ * null only override at the top level.
+ */
 function overridesDefault(value: YamlNode | undefined, depth: number): boolean {
   if (depth === 0 || value?.kind !== 'scalar') return !isEmptyString(value)
   const type = value.style === 'plain' ? resolveImplicitType(value.text, 'snake-2') : 'str'
@@ -97,7 +103,7 @@ function isEmptyString(value: YamlNode | undefined): boolean {
   return value?.kind === 'scalar' && value.style !== 'plain' && value.text === ''
 }
 
-/** The resource's own address stays, unless it is that of the machine itself. */
+/** Prints `rpc_address`. The resource's value is kept unless it is `localhost`. */
 function printRpcAddress(output: RenderedFileBuilder, settings: YamlMapping): void {
   const entry = findYamlEntry(settings, 'rpc_address')
   const value = entry?.value?.kind === 'scalar' ? entry.value : undefined
@@ -106,7 +112,7 @@ function printRpcAddress(output: RenderedFileBuilder, settings: YamlMapping): vo
   else output.appendComputed('rpc_address: 0.0.0.0\n', entry?.span ?? settings.span)
 }
 
-/** As it is written, quotes included. */
+/** Prints a value as written, including its quotes. */
 function printVerbatim(builder: RenderedFileBuilder, { value, span }: Located<string>): void {
   if (getSpanText(span).includes('\n')) builder.appendComputed(JSON.stringify(value), span)
   else builder.appendVerbatim(span)

@@ -1,4 +1,4 @@
-/** The pods of a datacenter of cass-operator as nodes, with all that they start with. */
+/** Builds a node, with its rendered files, for each pod of a cass-operator datacenter. */
 import { parseVersion } from '../../catalog/release.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
@@ -14,7 +14,10 @@ import {
 import { isOverwrittenByBuilder, renderDatacenterYaml, startsFromImageConfig } from './datacenter-files.ts'
 import { renderJvmOptionFiles, renderRackdcFile } from './option-files.ts'
 
-/** `seedNames`: every name by which nodes of the cluster ask for its seeds. */
+/**
+ * Builds the nodes of a datacenter. `listSeedHostNames` lists every host name that nodes of the cluster use to look up
+ * seeds.
+ */
 export function buildDatacenterNodes(
   datacenter: OperatorDatacenter,
   seedNames: readonly string[],
@@ -49,7 +52,9 @@ export function buildDatacenterNodes(
   })
 }
 
-/** Names of the cluster's own namespace; those of pods are complete by the service that has them. */
+/**
+ * Lists a pod's host names within the cluster's namespace. A pod's name is qualified by the service that publishes it.
+ */
 function listHostNames(
   datacenter: OperatorDatacenter,
   { name, isSeed }: OperatorPod,
@@ -59,7 +64,10 @@ function listHostNames(
   return isSeed ? [...podNames, ...seedNames] : podNames
 }
 
-/** All names that lead to seeds of these datacenters; one that is also told of others leads further than is known. */
+/**
+ * Lists the service names that resolve to the seeds of these datacenters. A service that also lists external seeds is
+ * omitted, because its targets are not all known.
+ */
 export function listSeedServiceNames(datacenters: readonly OperatorDatacenter[]): readonly string[] {
   const names = datacenters.flatMap(datacenter => {
     const [clusterService, additional] = getSeedServices(datacenter)
@@ -75,13 +83,13 @@ function addComputedTokens(yaml: RenderedFile): RenderedFile {
   return { ...yaml, text: text + yaml.text, segments: [first, ...segments] }
 }
 
-/** Written as the operator sets it anyway. */
+/** Checks whether a value equals the one that the operator sets anyway. */
 function matchesOperatorValue(name: string, value: string, { clusterName }: OperatorDatacenter): boolean {
   if (name === 'cluster_name') return value === clusterName.value
   return name === 'endpoint_snitch' && value.endsWith('GossipingPropertyFileSnitch')
 }
 
-/** Only the newer builder is known to set them in every case. */
+/** Reports settings that the operator overwrites. Only the newer builder is known to overwrite them in every case. */
 function findOverwrittenSettings(datacenter: OperatorDatacenter): readonly DeploymentFault[] {
   const { settings } = datacenter
   if (!settings || !startsFromImageConfig(datacenter)) return []

@@ -1,6 +1,6 @@
 /**
- * A datacenter as cass-operator is told of it, by a resource of its own or by k8ssandra-operator: how many pods, in
- * which racks, by which names, and which of them are seeds.
+ * A datacenter as cass-operator receives it, from its own resource or from k8ssandra-operator: the number of pods,
+ * their racks and names, and which of them are seeds.
  */
 
 import type { SourceFile } from '../../source/source-file.ts'
@@ -12,31 +12,33 @@ import type { JvmOptionLine } from './option-lines.ts'
 
 export interface OperatorDatacenter {
   readonly file: SourceFile
-  /** `metadata.name`, which names the objects of Kubernetes. */
+  /** `metadata.name`, from which the names of Kubernetes objects are derived. */
   readonly objectName: Located<string>
   readonly namespace: string | undefined
   readonly clusterName: Located<string>
-  /** As Cassandra knows it. */
+  /** The name of the datacenter in Cassandra. */
   readonly datacenterName: Located<string>
   readonly size: Located<number>
-  /** Empty for the one that the operator names itself. */
+  /** Empty if the operator uses its single default rack. */
   readonly racks: readonly Located<string>[]
   readonly serverVersion: Located<string> | undefined
-  /** An annotation asks for the builder of newer releases. */
+  /** An annotation selects the config builder for newer versions. */
   readonly hasNewBuilder: boolean
   readonly isStopped: boolean
-  /** Keys of cassandra.yaml, with what another operator adds; undefined where a secret holds them. */
+  /**
+   * The cassandra.yaml settings, including those that another operator adds. Undefined if they are stored in a secret.
+   */
   readonly settings: YamlMapping | undefined
-  /** The field that holds them. */
+  /** The path of the resource field that holds the settings. */
   readonly settingsField: string
-  /** Keys of cassandra.yaml that somebody is typing. */
+  /** Half-typed cassandra.yaml keys, which have no colon yet. */
   readonly incompleteKeys: readonly Span[]
   readonly options: readonly JvmOptionLine[]
-  /** Addresses of others are given: seeds are not only those that are declared here. */
+  /** Additional seed addresses are configured, so not all seeds are declared here. */
   readonly hasAdditionalSeeds: boolean
-  /** Clients reach the pods through the machines that they run on, not only from the network of pods. */
+  /** Clients can reach the pods through their host machines, and not only from the pod network. */
   readonly isExposed: boolean
-  /** How many pods get tokens that the operator works out, the racks in turn. */
+  /** The number of pods whose tokens the operator computes. They are assigned to racks round-robin. */
   readonly computedTokenPods: number
   readonly faults: readonly DeploymentFault[]
 }
@@ -48,17 +50,19 @@ export interface OperatorPod {
   readonly hasComputedTokens: boolean
 }
 
-/** The operator's own, where a resource names none. */
+/** The operator's rack name for a resource without racks. */
 const defaultRackName = 'default'
 const targetSeedCount = 3
-/** No datacenter is larger; a slip of the finger must not make a million nodes. */
+/** No real datacenter is larger, and a typo must not create a million nodes. */
 const maxPods = 2000
 
 export function listOperatorRacks({ racks, objectName }: OperatorDatacenter): readonly Located<string>[] {
   return racks.length > 0 ? racks : [{ value: defaultRackName, span: objectName.span }]
 }
 
-/** Racks get equally many, the first ones one more; seeds are spread the same way. */
+/**
+ * Lists the pods. They are spread evenly over the racks, with the remainder in the first racks, and so are the seeds.
+ */
 export function listOperatorPods(datacenter: OperatorDatacenter): readonly OperatorPod[] {
   const racks = listOperatorRacks(datacenter)
   const size = Math.min(datacenter.size.value, maxPods)
@@ -83,13 +87,16 @@ export function getClusterLabel({ clusterName }: OperatorDatacenter): string {
   return toDnsLabel(clusterName.value)
 }
 
-/** What nodes ask for seeds: those of the cluster's own namespace, and those that this datacenter is told of. */
+/**
+ * Returns the services that nodes look up seeds in: one for the cluster's namespace, and one for this datacenter's
+ * additional seeds.
+ */
 export function getSeedServices(datacenter: OperatorDatacenter): readonly [string, string] {
   const cluster = getClusterLabel(datacenter)
   return [`${cluster}-seed-service`, `${cluster}-${toDnsLabel(datacenter.objectName.value)}-additional-seed-service`]
 }
 
-/** The service whose names lead to single pods. */
+/** Returns the service that gives each pod its own DNS name. */
 export function getAllPodsService(datacenter: OperatorDatacenter): string {
   return `${getClusterLabel(datacenter)}-${toDnsLabel(datacenter.objectName.value)}-all-pods-service`
 }

@@ -1,16 +1,19 @@
 /**
- * Copies of one object in several folders are environments, `staging` beside `production`: what stands in one never
- * meets what stands in the other.
+ * Detects environments such as `staging` and `production` from copies of one object in several folders. Objects in
+ * different environments never interact.
  */
 import { addToGroup } from '../../collections/groups.ts'
 
 export interface ObjectLocation {
-  /** Kind, namespace and name: what Kubernetes has only once. */
+  /** Kind, namespace and name, which are unique in a Kubernetes cluster. */
   readonly identity: string
   readonly path: string
 }
 
-/** From a path to the folder of its environment; the empty one where nothing is declared twice. */
+/**
+ * Returns a function that maps a path to the folder of its environment, or to the empty string if nothing there is
+ * declared twice.
+ */
 export function detectEnvironments(objects: readonly ObjectLocation[]): (path: string) => string {
   const pathsByIdentity = new Map<string, string[]>()
   for (const { identity, path } of objects) addToGroup(pathsByIdentity, identity, path)
@@ -25,7 +28,7 @@ export function detectEnvironments(objects: readonly ObjectLocation[]): (path: s
   return path => listPrefixes(path).findLast(prefix => folders.has(prefix)) ?? ''
 }
 
-/** The outermost folders, or files, in which two paths differ. */
+/** Returns the outermost folders, or files, in which two paths differ. */
 function findDivergingFolders(a: string, b: string): readonly string[] {
   const [partsA, partsB] = [a.split('/'), b.split('/')]
   const firstDifference = partsA.findIndex((part, index) => part !== partsB[index])

@@ -1,10 +1,10 @@
-/** Fields of resources: values by their path, with the places that they stand at. */
+/** Reads the fields of Kubernetes resources by key path, together with their spans. */
 
 import type { Located } from '../../source/span.ts'
 import { parseYamlBoolean, resolveImplicitType } from '../../syntax/yaml/snake-yaml.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 
-/** What stands below a path of keys; undefined where a key is missing or has no value. */
+/** Finds the node at a key path. Returns undefined if a key is missing or has no value. */
 export function findField(node: YamlNode | undefined, ...path: readonly string[]): YamlNode | undefined {
   let value = node
   for (const key of path) value = value?.kind === 'mapping' ? findYamlEntry(value, key)?.value : undefined
@@ -21,13 +21,13 @@ export function readListField(node: YamlNode | undefined, ...path: readonly stri
   return value?.kind === 'sequence' ? value.items.filter(item => item !== undefined) : []
 }
 
-/** A text, number or boolean as it is written, without quotes; the empty text counts as missing. */
+/** Reads a string, number or boolean as written, without quotes. An empty string counts as missing. */
 export function readStringField(node: YamlNode | undefined, ...path: readonly string[]): Located<string> | undefined {
   const value = findField(node, ...path)
   return value?.kind === 'scalar' && value.text !== '' ? { value: value.text, span: value.span } : undefined
 }
 
-/** A whole number that is not negative; `unknown` where a placeholder or something else stands. */
+/** Reads a non-negative integer. Returns `unknown` for a placeholder or any other value. */
 export function readCountField(
   node: YamlNode | undefined,
   ...path: readonly string[]
@@ -38,7 +38,7 @@ export function readCountField(
   return { value: Number(value.text), span: value.span }
 }
 
-/** `true` or `false`; undefined where nothing says it for certain. */
+/** Reads a boolean. Returns undefined unless the value is certainly `true` or `false`. */
 export function readBooleanField(node: YamlNode | undefined, ...path: readonly string[]): boolean | undefined {
   const value = findField(node, ...path)
   const isPlain = value?.kind === 'scalar' && value.style === 'plain'

@@ -68,7 +68,7 @@ function buildNode(object: KubernetesObject, location: NodeLocation, ordinal: nu
   }
 }
 
-/** The operator's part; the image and the user's ConfigMap have others. */
+/** Renders the operator's part of cassandra.yaml. The image and the user's ConfigMap supply other parts. */
 function renderCassandraYaml(
   { name }: KubernetesObject,
   cluster: Located<string>,

@@ -1,6 +1,6 @@
 /**
- * Clusters of k8ssandra-operator: what is said for all datacenters and for each is merged, the operator adds what it
- * wants to be set, and cass-operator gets the result.
+ * Reads k8ssandra-operator clusters. The operator merges the cluster-wide and per-datacenter specifications, adds its
+ * own defaults, and passes the result to cass-operator.
  */
 import { parseVersion } from '../../catalog/release.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -24,7 +24,7 @@ import { isGoZeroValue, mergeMappings } from './merged-yaml.ts'
 import { isDnsLabel } from './object-names.ts'
 import type { KubernetesObject } from './objects.ts'
 
-/** Datacenters in their order; those whose size or name is not known are left out. */
+/** Reads the datacenters in order, omitting those whose size or name is unknown. */
 export function readK8ssandraDatacenters(object: KubernetesObject): readonly OperatorDatacenter[] {
   const cluster = findMappingField(object.root, 'spec', 'cassandra')
   const datacenters = readListField(cluster, 'datacenters').flatMap(item => readDatacenter(object, item) ?? [])
@@ -74,12 +74,12 @@ function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatac
   }
 }
 
-/** The name of another object, which the resource only states. */
+/** Reports an invalid name for another object, which the resource only specifies. */
 function createRejectedName({ value, span }: Located<string>): DeploymentFault {
   return { kind: 'name-refused', span, name: value, allowed: 'label' }
 }
 
-/** `false`, 0 and the empty text leave a value of the whole cluster as it is. */
+/** Finds overrides that have no effect: `false`, 0 and the empty string leave the cluster-wide value unchanged. */
 function findIgnoredOverrides(
   clusterSettings: YamlMapping | undefined,
   overrides: YamlMapping | undefined,
@@ -98,7 +98,7 @@ function findIgnoredOverrides(
 
 const maxDepth = 10
 
-/** Merged by their names: those of the cluster stay in front. */
+/** Merges racks by name. The cluster-wide racks stay first. */
 function mergeRacks(
   clusterRacks: readonly Located<string>[],
   datacenterRacks: readonly Located<string>[],
@@ -108,7 +108,7 @@ function mergeRacks(
   return [...kept, ...datacenterRacks.filter(({ value }) => !names.has(value))]
 }
 
-/** Only set where the resource says nothing. */
+/** Adds the operator's defaults for the settings that the resource does not set. */
 function addOperatorDefaults(
   settings: YamlMapping | undefined,
   series: VersionSeries | undefined,
@@ -128,11 +128,11 @@ function addOperatorDefaults(
   return settings ? mergeMappings(defaults, settings, () => true) : defaults
 }
 
-/** From this number of tokens on, nodes choose them by themselves. */
+/** With at least this many tokens, nodes choose their own tokens. */
 const minSelfAllocatedTokens = 16
 const defaultReplicationFactor = 3
 
-/** With few tokens for each node everywhere, the operator gives the first nodes theirs. */
+/** If every datacenter has few tokens per node, the operator computes the tokens of the first nodes. */
 function assignComputedTokens(
   datacenters: readonly OperatorDatacenter[],
   items: readonly YamlNode[],

@@ -1,6 +1,6 @@
 /**
- * Options of Java under k8ssandra-operator's names: it translates them into the sections that cass-operator knows, of
- * which there are others for the oldest release.
+ * Translates k8ssandra-operator's JVM options to cass-operator's configuration sections, as the operator does. The
+ * oldest version series uses different sections.
  */
 import { allVersionSeries, type VersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
@@ -9,9 +9,9 @@ import { type JvmOptionLine, translateNamedOption, translateRawOption } from './
 import { parseKubernetesQuantity } from './quantities.ts'
 
 interface OptionMapping {
-  /** cass-operator's. */
+  /** The name of the option in cass-operator. */
   readonly name: string
-  /** Stands with the options of one Java from 4.0 on. */
+  /** From 4.0, the option goes in the options file for Java 11. */
   readonly isJava11Option?: boolean
   readonly isQuantity?: boolean
 }
@@ -33,7 +33,7 @@ const optionMappings: { readonly [name: string]: OptionMapping } = {
   gc_g1_conc_threads: { name: 'conc_gc_threads', isJava11Option: true },
 }
 
-/** Lists of whole options, and their files. */
+/** Fields that list complete options, with the file that each is written to. */
 const filesByListField: { readonly [name: string]: string } = {
   additionalOptions: 'cassandra-env.sh',
   additionalJvmServerOptions: 'jvm-server.options',
@@ -59,12 +59,12 @@ export function readK8ssandraJvmOptions(
   return lines
 }
 
-/** One size for both ends of the heap, where they have none of their own. */
+/** Returns `heapSize`, which sets both the initial and the maximum heap size unless they are set individually. */
 function findLegacyValue(options: YamlMapping | undefined, name: string): YamlNode | undefined {
   return name.startsWith('heap_') ? findField(options, 'heapSize') : undefined
 }
 
-/** Amounts reach Java as numbers of bytes. */
+/** Converts a quantity to a number of bytes, which is how it reaches the JVM. */
 function toByteCount({ isQuantity }: OptionMapping, value: YamlNode | undefined): string | undefined {
   if (!isQuantity || value?.kind !== 'scalar') return undefined
   return parseKubernetesQuantity(value.text)?.toString()

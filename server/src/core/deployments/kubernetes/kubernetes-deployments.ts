@@ -1,4 +1,7 @@
-/** Kubernetes manifests and operators' resources. Of a large tree only files that speak of Cassandra are read. */
+/**
+ * Reads Kubernetes manifests and operator resources as deployments. In a large tree, only files that mention Cassandra
+ * are parsed.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
@@ -27,7 +30,7 @@ interface ManifestScan {
   readonly schemas: readonly RenderedFile[]
 }
 
-/** Asked once of each file: most of them are other programs'. */
+/** Scans a file for Cassandra manifests and CQL. Each file is scanned once, and most belong to other applications. */
 export const scanManifestFile = memoize((file: SourceFile): ManifestScan | undefined => {
   if (!/cassandra|cqlsh|\.cql\b/i.test(file.text)) return undefined
   const documents = listManifests(file)
@@ -54,7 +57,7 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
   ]
 }
 
-/** CQL without nodes of its own: it belongs to whatever cluster stands nearest, like a file of CQL. */
+/** Creates a deployment for CQL without nodes. Like a CQL file, it belongs to the closest cluster. */
 function createSchemaDeployment(schemas: readonly RenderedFile[]): Deployment {
   const scope = `schemas:${schemas[0]?.declaration.file.path}`
   return { kind: 'kubernetes', scope, nodes: [], nonNodes: [], schemas, usedPaths: new Set() }

@@ -1,4 +1,7 @@
-/** Clusters of plain manifests: all pods of an environment that run Cassandra, and the CQL that stands beside them. */
+/**
+ * Reads clusters from plain manifests. A cluster consists of all pods in an environment that run Cassandra, with the
+ * CQL next to them.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -17,12 +20,15 @@ import { readWorkloadPods, type WorkloadNode, type WorkloadPods, workloadKinds }
 
 const serviceKinds: ReadonlySet<string> = new Set(['Service'])
 
-/** Documents beside those of pods: objects that pods are made with or reached by, whatever they speak of. */
+/**
+ * Lists the supporting documents of a file: objects that configure or expose pods, whether or not they mention
+ * Cassandra.
+ */
 const listSupportingManifests = memoize((file: SourceFile): readonly Manifest[] =>
   listManifests(file).filter(({ kind }) => kind === 'ConfigMap' || kind === 'Service' || isListKind(kind)),
 )
 
-/** The same list as long as none of its files is edited. */
+/** Lists the supporting documents of all files. The list keeps its identity until one of its files is edited. */
 function collectSupportingManifests({ byPath, cache }: DeploymentSources): readonly Manifest[] {
   const lists: (readonly Manifest[])[] = []
   for (const file of byPath.values()) {
@@ -32,7 +38,7 @@ function collectSupportingManifests({ byPath, cache }: DeploymentSources): reado
   return cache.getOrCompute('manifests beside pods', lists, () => lists.flat())
 }
 
-/** `ofCassandra`: documents that speak of it. */
+/** Builds the deployments. `cassandraManifests` are the documents that mention Cassandra. */
 export function readManifestDeployments(
   cassandraManifests: readonly Manifest[],
   sources: DeploymentSources,
@@ -90,7 +96,10 @@ function addExposure({ node, object }: WorkloadNode, exposure: Exposure, { cache
   }))
 }
 
-/** A service finds pods by their labels; one without a word of them is not read. */
+/**
+ * Finds the services that may select the pods. A service selects by label, so one that contains no label value is not
+ * parsed.
+ */
 function findCandidateServices(
   nodes: readonly WorkloadNode[],
   manifests: readonly Manifest[],

@@ -1,4 +1,4 @@
-/** CQL inside of manifests: texts of ConfigMaps, scripts, and commands of containers that hand it to cqlsh. */
+/** Extracts CQL from manifests: ConfigMap values, scripts, and container commands that pass it to cqlsh. */
 
 import { findMappedSpan, type MappedText, toRenderedFile } from '../../source/placed-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
@@ -15,7 +15,10 @@ import { findPodTemplate, workloadKinds } from './workloads.ts'
 const kindsWithSchemas: ReadonlySet<string> = new Set(['ConfigMap', ...workloadKinds])
 const statementPattern = /\b(?:create|alter|drop)\s+(?:keyspace|table|columnfamily|type|materialized|index|role)\b/i
 
-/** Documents without a statement are not read. Paths lie below the declaring file: what stands nearest has the CQL. */
+/**
+ * Skips documents without a CQL statement. The rendered paths are under the declaring file, so the CQL belongs to the
+ * closest cluster.
+ */
 export function extractManifestSchemas(manifests: readonly Manifest[]): readonly RenderedFile[] {
   const candidates = manifests.filter(({ file, part }) => statementPattern.test(file.text.slice(part.start, part.end)))
   return findObjectsByKind(candidates, kindsWithSchemas).flatMap(object => {
@@ -28,7 +31,9 @@ export function extractManifestSchemas(manifests: readonly Manifest[]): readonly
   })
 }
 
-/** By their names or by what calls them: any other text that looks like CQL may be another program's. */
+/**
+ * Finds CQL by its key's file name or by a call to cqlsh. Other text that looks like CQL may belong to another program.
+ */
 function findCqlInData(object: KubernetesObject): readonly MappedText[] {
   return [...getConfigMapData(object)].flatMap(([name, { value }]) => {
     const isScript = /\.cql$/i.test(name) || (isSqlOrText(name) && isCqlScript(value.text))

@@ -1,6 +1,6 @@
 /**
- * Blocks of settings laid over one another, as operators merge what is said for a cluster, a datacenter and a rack.
- * Every entry keeps the place that it comes from.
+ * Merges YAML mappings as operators merge the settings of a cluster, a datacenter and a rack. Every entry keeps its
+ * original span.
  */
 import {
   parseYamlBoolean,
@@ -10,10 +10,10 @@ import {
 } from '../../syntax/yaml/snake-yaml.ts'
 import { findYamlEntry, type YamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 
-/** Whether a value stands over the one below it, or leaves that as it is; `depth` is 0 for the outermost keys. */
+/** Decides whether a value overrides the base value. `depth` is 0 for top-level keys. */
 export type OverridePredicate = (value: YamlNode | undefined, depth: number) => boolean
 
-/** Blocks are merged key by key, all else is replaced. */
+/** Merges mappings key by key. Any other value is replaced. */
 export function mergeMappings(
   base: YamlMapping,
   overlay: YamlMapping,
@@ -36,7 +36,7 @@ export function mergeMappings(
   return { ...overlay, flow: false, entries: [...entries, ...added] }
 }
 
-/** What Go takes for nothing said: `false`, 0, the empty text, null. */
+/** Checks for a Go zero value, which counts as unset: `false`, 0, the empty string or null. */
 export function isGoZeroValue(value: YamlNode | undefined): boolean {
   if (!value) return true
   if (value.kind !== 'scalar') return false

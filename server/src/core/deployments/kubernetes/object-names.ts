@@ -1,6 +1,6 @@
 /**
- * Names of Kubernetes objects that cass-operator makes of the names of clusters, datacenters and racks: whatever is not
- * allowed there is dropped, so that different names may come to one.
+ * Derives Kubernetes object names from cluster, datacenter and rack names, as cass-operator does. Invalid characters
+ * are dropped, so different names may collide.
  */
 
 const maxLabelLength = 63
@@ -10,12 +10,12 @@ export function isDnsLabel(name: string): boolean {
   return name.length <= maxLabelLength && /^[a-z](?:-*[a-z0-9])*$/.test(name)
 }
 
-/** For clusters and datacenters: a label that begins with a letter. */
+/** Converts a cluster or datacenter name to a label that starts with a letter. */
 export function toDnsLabel(name: string): string {
   return isDnsLabel(name) ? name : sanitize(name, /[a-z](?:-*[a-z0-9])*/g)
 }
 
-/** For racks: labels between dots. */
+/** Converts a rack name to dot-separated labels. */
 export function toDnsSubdomain(name: string): string {
   const isSubdomain =
     name.length <= maxSubdomainLength && /^[a-z0-9](?:-*[a-z0-9])*(?:\.[a-z0-9](?:-*[a-z0-9])*)*$/.test(name)

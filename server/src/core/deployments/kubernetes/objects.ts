@@ -1,6 +1,6 @@
 /**
- * Objects of Kubernetes in the files of a workspace. Trees of manifests are large, and most of them are nobody's
- * cluster: a look at the text decides which documents are read at all.
+ * Finds Kubernetes objects in the files of a workspace. Manifest trees are large and mostly unrelated to Cassandra, so
+ * a text scan decides which documents are parsed.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -13,28 +13,28 @@ import { readListField, readStringField } from './fields.ts'
 
 export interface KubernetesObject {
   readonly kind: string
-  /** `apps`, `k8ssandra.io`; empty for the core's own. */
+  /** The API group, such as `apps` or `k8ssandra.io`. Empty for the core group. */
   readonly group: string
   readonly name: Located<string>
   readonly namespace: string | undefined
   readonly root: YamlMapping
   readonly file: SourceFile
-  /** Words that somebody is typing: keys without their colon, which the rest is read without. */
+  /** Half-typed keys that have no colon yet. The rest of the document is parsed without them. */
   readonly incompleteKeys: readonly Span[]
 }
 
-/** One document of a file, not read yet. */
+/** One document of a file, not yet parsed. */
 export interface Manifest {
   readonly file: SourceFile
   readonly part: YamlDocumentRange
-  /** As written at its beginning. */
+  /** The kind as written at the start of the document. */
   readonly kind: string
 }
 
 const rootKindPattern = /^kind[ \t]*:[ \t]*["']?(\w+)/m
 const anyKindPattern = /["']?\bkind["']?[ \t]*:[ \t]*["']?(\w+)/
 
-/** The documents of a file that are objects of some kind. */
+/** Lists the documents of a file that declare a kind. */
 export const listManifests = memoize((file: SourceFile): readonly Manifest[] => {
   const { text } = file
   if (!/\.(?:ya?ml|json)$/i.test(file.path) || !text.includes('apiVersion')) return []
@@ -45,7 +45,7 @@ export const listManifests = memoize((file: SourceFile): readonly Manifest[] => 
   })
 })
 
-/** The object of a document, or those of its list. None where a template makes them. */
+/** Parses the object in a document, or the items of a list. Returns none for a template. */
 export const parseManifest = memoize((manifest: Manifest): readonly KubernetesObject[] => {
   const { file, part } = manifest
   const document = file.text.slice(part.start, part.end)
@@ -66,10 +66,13 @@ function readObject(root: YamlNode, file: SourceFile, incompleteKeys: readonly S
   ]
 }
 
-/** Nobody types at more places at once. */
+/** More keys than a user would leave half-typed at once. */
 const maxIncompleteKeys = 3
 
-/** A key without its colon would take the rest of the document with it. */
+/**
+ * Parses a document with half-typed keys blanked out, because a key without a colon would break the rest of the
+ * document.
+ */
 function parseWithRecovery({ file, part: range }: Manifest): {
   root: YamlNode | undefined
   incompleteKeys: readonly Span[]
@@ -85,7 +88,10 @@ function parseWithRecovery({ file, part: range }: Manifest): {
   }
 }
 
-/** The line of the problem, or the one above, of which the next key seems to be a part. */
+/**
+ * Finds a key without a colon. It is on the problem's line, or on the line above if the parser joined it with the next
+ * key.
+ */
 function findKeyWithoutColon({ kind, span }: YamlProblem, text: string): Span | undefined {
   if (kind !== 'key-without-colon' && kind !== 'second-colon') return undefined
   const lineStart = text.lastIndexOf('\n', span.start - 1) + 1
@@ -97,7 +103,7 @@ function findKeyWithoutColon({ kind, span }: YamlProblem, text: string): Span | 
     : createSpan(span.file, start + indent!.length, start + indent!.length + key.length)
 }
 
-/** Helm and its like: expressions stand outside of texts that are data themselves. */
+/** Detects templates such as Helm's, which have expressions outside block scalars. Block scalars are data. */
 function isTemplate(root: YamlNode, { file, part }: Manifest): boolean {
   const blockScalars = listBlockScalars(root)
   const expression = /\{[{%]/g
@@ -115,7 +121,7 @@ function isInComment(text: string, offset: number): boolean {
   return /^\s*#/.test(text.slice(text.lastIndexOf('\n', offset) + 1, offset))
 }
 
-/** Block scalars, in the order of the text. */
+/** Lists the block scalars in document order. */
 function listBlockScalars(root: YamlNode): readonly YamlNode[] {
   const scalars: YamlNode[] = []
   const seen = new Set<YamlNode>()
@@ -130,7 +136,7 @@ function listBlockScalars(root: YamlNode): readonly YamlNode[] {
   return scalars.sort((a, b) => a.span.start - b.span.start)
 }
 
-/** Objects of some kinds, alone or in a list; no other document is read. */
+/** Parses the objects of the given kinds, standalone or in a list. No other document is parsed. */
 export function findObjectsByKind(
   manifests: readonly Manifest[],
   kinds: ReadonlySet<string>,

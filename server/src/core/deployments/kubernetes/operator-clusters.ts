@@ -1,4 +1,4 @@
-/** Clusters that operators of Kubernetes make: datacenters that share their seeds are one. */
+/** Reads the clusters that Kubernetes operators create. Datacenters that share their seeds form one cluster. */
 
 import type { SourceFile } from '../../source/source-file.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources, NonNode } from '../deployment.ts'
@@ -14,10 +14,10 @@ import { renderSystemKeyspaces } from './system-keyspaces.ts'
 
 interface OperatorCluster {
   readonly kind: 'k8ssandra' | 'cass-operator'
-  /** What may be one with it: an environment, a namespace, a name of objects. */
+  /** The environment, namespace and object name. Only datacenters with the same scope can form one cluster. */
   readonly scope: string
   readonly datacenters: readonly OperatorDatacenter[]
-  /** Datacenters that the resource only names. */
+  /** Datacenters that the resource names but does not declare. */
   readonly otherDatacenters: readonly string[]
   readonly object: KubernetesObject
 }
@@ -84,7 +84,7 @@ function groupIntoClusters(
   return [...clusters, ...byName.values()]
 }
 
-/** By scope, the first cluster there: one with another name collides with it. */
+/** Returns the first cluster name in each scope. A cluster with a different name in that scope collides with it. */
 function findFirstNames(clusters: readonly OperatorCluster[]): ReadonlyMap<string, OperatorDatacenter['clusterName']> {
   const names = new Map<string, OperatorDatacenter['clusterName']>()
   for (const { scope, datacenters } of clusters) if (!names.has(scope)) names.set(scope, datacenters[0]!.clusterName)
@@ -132,7 +132,7 @@ function addFaults(nodes: readonly DeployedNode[], faults: readonly DeploymentFa
   return first && faults.length > 0 ? [{ ...first, faults: [...(first.faults ?? []), ...faults] }, ...rest] : nodes
 }
 
-/** DataStax's servers have other settings, and are not judged. */
+/** Returns the server type unless it is Cassandra. DataStax servers have different settings and are not checked. */
 function findOtherServerType({ root }: KubernetesObject): string | undefined {
   const server =
     readStringField(findMappingField(root, 'spec'), 'serverType') ??

@@ -1,4 +1,7 @@
-/** Files beside cassandra.yaml that operators write for their pods: location and options of Java. */
+/**
+ * Renders the files other than cassandra.yaml that operators write for their pods: cassandra-rackdc.properties and JVM
+ * options.
+ */
 import { createRenderedFileBuilder, type RenderedFile, type RenderedFileBuilder } from '../../source/rendered-file.ts'
 import { getSpanText, type Located, type Span } from '../../source/span.ts'
 import type { JvmOptionLine } from './option-lines.ts'
@@ -18,7 +21,9 @@ function printUnquoted(builder: RenderedFileBuilder, { value, span }: Located<st
   else builder.appendComputed(value, span)
 }
 
-/** Option files with the resource's own lines first; the image's others are not known here. */
+/**
+ * Renders the option files, with the resource's lines first. The remaining lines come from the image and are unknown.
+ */
 export function renderJvmOptionFiles(options: readonly JvmOptionLine[], declaration: Span): readonly RenderedFile[] {
   const names = [...new Set(options.map(({ file }) => file))]
   return names.map(name => {

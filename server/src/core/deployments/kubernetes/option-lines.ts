@@ -1,6 +1,6 @@
 /**
- * Options of Java as cass-operator's config builder writes them: sections of a resource become files, names become
- * flags. Switches without a value are not in the table: the builder leaves them out, whatever they say.
+ * Translates JVM options as cass-operator's config builder does: resource sections become files, and option names
+ * become flags. Switches without a value are not in the table, because the builder omits them however they are set.
  */
 
 import type { Span } from '../../source/span.ts'
@@ -8,16 +8,16 @@ import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { findField, readListField } from './fields.ts'
 
 export interface JvmOptionLine {
-  /** `jvm-server.options`, `cassandra-env.sh`. */
+  /** The target file, such as `jvm-server.options` or `cassandra-env.sh`. */
   readonly file: string
-  /** What stands before the value. */
+  /** The text before the value. */
   readonly flag: string
-  /** Undefined where the value stands at its place as it is. */
+  /** Undefined if the value appears verbatim at `span`. */
   readonly computedValue: string | undefined
   readonly span: Span
 }
 
-/** Sections of a resource's `config`, and the files that they become. */
+/** The file for each section of a resource's `config`. */
 export const optionFilesBySection: { readonly [section: string]: string } = {
   'jvm-options': 'jvm.options',
   'jvm-server-options': 'jvm-server.options',
@@ -49,10 +49,10 @@ const flagsByName: { readonly [name: string]: string } = {
   conc_gc_threads: '-XX:ConcGCThreads=',
 }
 
-/** Whole options, each as it is written. */
+/** The field that lists complete options, which are copied as written. */
 const additionalOptionsField = 'additional-jvm-opts'
 
-/** The lines that the sections of a `config` come to. */
+/** Translates the sections of a `config` to option lines. */
 export function readJvmOptionLines(config: YamlMapping | undefined): readonly JvmOptionLine[] {
   return Object.entries(optionFilesBySection).flatMap(([section, file]) => {
     const options = findField(config, section)
@@ -62,7 +62,7 @@ export function readJvmOptionLines(config: YamlMapping | undefined): readonly Jv
   })
 }
 
-/** An option by the name that a section gives it. */
+/** Translates an option by its name in a section. */
 export function translateNamedOption(
   file: string,
   name: string,

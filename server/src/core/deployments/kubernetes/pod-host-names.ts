@@ -1,6 +1,6 @@
 /**
- * Names by which pods are reached inside of a Kubernetes cluster. A namespace that no manifest states is whatever
- * somebody names who asks for the pod.
+ * Resolves the DNS names of pods inside a Kubernetes cluster. If no manifest specifies a pod's namespace, any namespace
+ * used to refer to the pod is accepted.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -10,7 +10,10 @@ import { findField, findMappingField, readBooleanField, readListField, readStrin
 import type { KubernetesObject } from './objects.ts'
 import type { WorkloadNode } from './workloads.ts'
 
-/** Answers all names of a pod that any of the pods asks for, and those that are always there. */
+/**
+ * Returns a function that lists a pod's host names: those that always exist, and the qualified forms that any pod uses
+ * as a seed.
+ */
 export function createPodNameResolver(
   nodes: readonly WorkloadNode[],
   services: readonly KubernetesObject[],
@@ -32,7 +35,7 @@ export function createPodNameResolver(
   }
 }
 
-/** Whether only other pods reach a pod: it has no port of its machine, and no service that leads in from outside. */
+/** Checks whether only other pods can reach a pod: it has no host port, and no service exposes it externally. */
 export function isInternalPod({ object, template }: WorkloadNode, services: readonly KubernetesObject[]): boolean {
   const ports = readListField(template, 'spec', 'containers').flatMap(container => readListField(container, 'ports'))
   const hasHostPort =
@@ -45,7 +48,7 @@ export function isInternalPod({ object, template }: WorkloadNode, services: read
   return !hasHostPort && !published.some(exposesPod)
 }
 
-/** Seeds of a node, in lower case and without ports. */
+/** Lists the seeds of a node, in lower case and without ports. */
 export function listSeedHostNames({ cassandraYaml }: DeployedNode): readonly string[] {
   const line = cassandraYaml && /- seeds:([^\n]*)/.exec(cassandraYaml.text)?.[1]
   const names = line?.split(/[\s"',]+/).map(name => name.replace(/:\d+$/, '').toLowerCase())
@@ -68,7 +71,10 @@ function selects(service: KubernetesObject, template: YamlNode): boolean {
   )
 }
 
-/** `db-0.db` is also `db-0.db.NAMESPACE`, `….svc` and `….svc.DOMAIN`. */
+/**
+ * Checks whether a name is a qualified form of a short name. `db-0.db` is also `db-0.db.NAMESPACE`, `….svc` and
+ * `….svc.DOMAIN`.
+ */
 function isQualifiedForm(shortName: string, seed: string, namespace: string | undefined): boolean {
   const name = seed.replace(/\.$/, '')
   if (!name.startsWith(`${shortName.toLowerCase()}.`)) return false

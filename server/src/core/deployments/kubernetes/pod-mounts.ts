@@ -1,4 +1,7 @@
-/** What volumes put into a container: files of ConfigMaps are known, all else only the machine has. */
+/**
+ * Reads the volume mounts of a container. The files of a ConfigMap are known; any other content only exists on the
+ * machine.
+ */
 
 import type { SourceFile } from '../../source/source-file.ts'
 import { trimEndChars } from '../../strings/text-ends.ts'
@@ -24,7 +27,7 @@ export function readPodMounts(container: YamlNode, spec: YamlNode, configMaps: C
   })
 }
 
-/** By their paths in the volume: all entries, or those that are listed. */
+/** Returns the files of a ConfigMap volume by path: all entries, or only those listed in `items`. */
 function readVolumeFiles(source: YamlNode, configMaps: ConfigMaps): ReadonlyMap<string, SourceFile> | undefined {
   const object = configMaps.get(readStringField(source, 'name')?.value ?? '')
   if (!object) return undefined

@@ -1,4 +1,7 @@
-/** Variables of a container as Kubernetes sets them: from ConfigMaps, from the pod itself, and from one another. */
+/**
+ * Resolves the environment variables of a container as Kubernetes does: from ConfigMaps, from the pod's own fields, and
+ * from other variables.
+ */
 
 import {
   computedText,
@@ -19,7 +22,7 @@ import type { KubernetesObject } from './objects.ts'
 export interface PodInstance {
   readonly name: string
   readonly object: KubernetesObject
-  /** `template`, or the object itself for a pod alone. */
+  /** The pod template, or the object itself for a standalone pod. */
   readonly template: YamlNode
 }
 
@@ -50,7 +53,7 @@ interface VariableSources {
   readonly variables: ReadonlyMap<string, ContainerVariable>
 }
 
-/** Undefined where the variable is not set at all. */
+/** Resolves an `env` item. Returns undefined if the variable is not set. */
 function resolveVariable(
   item: YamlNode,
   pod: PodInstance,
@@ -74,7 +77,7 @@ function findConfigMap(reference: YamlNode | undefined, configMaps: ConfigMaps):
   return object && getConfigMapData(object)
 }
 
-/** What the manifest says of the pod; undefined for what only the machine knows. */
+/** Resolves a `fieldRef` from the manifest. Returns undefined for a value that is only known at run time. */
 function resolveFieldRef(path: string, span: Span, { name, object, template }: PodInstance): MappedText | undefined {
   if (path === 'metadata.name') return computedText(name, span)
   if (path === 'metadata.namespace')
@@ -84,7 +87,10 @@ function resolveFieldRef(path: string, span: Span, { name, object, template }: P
   return value?.kind === 'scalar' ? toMappedScalar(value) : undefined
 }
 
-/** `$(NAME)` stands for a variable that is known by then, `$$` for a dollar; any other reference stays as it is. */
+/**
+ * Expands `$(NAME)` to a variable that is already defined, and `$$` to a dollar sign. Any other reference is left
+ * unchanged.
+ */
 function expandReferences(value: MappedText, variables: ReadonlyMap<string, ContainerVariable>): MappedText {
   if (!value.text.includes('$')) return value
   const parts: MappedText[] = []

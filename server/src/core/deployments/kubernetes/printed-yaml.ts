@@ -1,6 +1,6 @@
 /**
- * Settings out of a resource as the text of a file of their own. What stands there in one piece is copied line by line,
- * so that findings and fixes reach into it; only what is merged or named by an alias is put together.
+ * Prints the settings of a resource as a standalone YAML file. Contiguous text is copied line by line, so that findings
+ * and fixes map back to it. Only merged or aliased values are reassembled.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -8,7 +8,7 @@ import type { RenderedFileBuilder } from '../../source/rendered-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { YamlEntry, YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 
-/** Aliases of aliases grow without a bound; no configuration comes near. */
+/** Nested aliases can expand without bound. No real configuration comes close to this limit. */
 const maxEntries = 2000
 
 interface Printer {
@@ -16,7 +16,7 @@ interface Printer {
   entryCount: number
 }
 
-/** The entries of a block, each beginning at the first column. */
+/** Prints the entries of a mapping, each starting in the first column. */
 export function printYamlEntries(output: RenderedFileBuilder, { entries }: YamlMapping): void {
   const printer: Printer = { output, entryCount: 0 }
   for (const entry of entries) printEntry(printer, entry, 0)
@@ -54,7 +54,7 @@ function printValue(printer: Printer, value: YamlNode, indent: number): void {
   }
 }
 
-/** A value that needs no lines of its own. */
+/** Prints a value that needs no lines of its own. */
 function printInline(output: RenderedFileBuilder, value: YamlNode): void {
   const isBlock = value.kind === 'scalar' && (value.style === 'literal' || value.style === 'folded')
   if (isBlock || (value.kind === 'scalar' && getSpanText(value.span).includes('\n')))
@@ -62,7 +62,7 @@ function printInline(output: RenderedFileBuilder, value: YamlNode): void {
   else output.appendVerbatim(value.span)
 }
 
-/** The first line begins at the span, the others lose the columns that it stands at. */
+/** Copies a span line by line. Lines after the first lose the indentation of the span's start column. */
 function copyLines(output: RenderedFileBuilder, { file, start, end: blockEnd }: Span, indent: number): void {
   const end = start + file.text.slice(start, blockEnd).trimEnd().length
   const column = start - (file.text.lastIndexOf('\n', start - 1) + 1)
@@ -79,7 +79,7 @@ function copyLines(output: RenderedFileBuilder, { file, start, end: blockEnd }: 
   }
 }
 
-/** It stands in a block as it is: nothing in it is merged from elsewhere or named by an alias. */
+/** Checks whether an entry can be copied verbatim, with nothing merged from elsewhere or referenced by an alias. */
 function isContiguous({ key, value, span }: YamlEntry): boolean {
   const { file } = span
   if (!value) return file.text[span.end - 1] === ':'
@@ -87,7 +87,7 @@ function isContiguous({ key, value, span }: YamlEntry): boolean {
   return /^:\s/.test(between) && value.span.file === file && value.span.end <= span.end && isSelfContained(value)
 }
 
-/** All that it holds stands inside of it, one behind the other. */
+/** Checks whether all children of a node lie inside its span, in order. */
 const isSelfContained = memoize((node: YamlNode): boolean => {
   if (node.kind === 'scalar') return node.style !== 'plain' || !getSpanText(node.span).includes('\n')
   const children =

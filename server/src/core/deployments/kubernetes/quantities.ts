@@ -1,4 +1,4 @@
-/** Amounts as Kubernetes writes them: `8Gi`, `2000M`, `1.5Gi`. */
+/** Parser for Kubernetes quantities, such as `8Gi`, `2000M` and `1.5Gi`. */
 
 const multipliers: { readonly [suffix: string]: number } = {
   '': 1,
@@ -14,7 +14,7 @@ const multipliers: { readonly [suffix: string]: number } = {
   Pi: 2 ** 50,
 }
 
-/** The whole number that an amount comes to; undefined where it is none. */
+/** Parses a quantity. Returns undefined unless its value is an integer. */
 export function parseKubernetesQuantity(text: string): number | undefined {
   const [, digits, suffix] = /^\+?(\d{1,15}(?:\.\d{0,9})?|\.\d{1,9})([kMGTP]i?|Ki)?$/.exec(text) ?? []
   const multiplier = multipliers[suffix ?? '']

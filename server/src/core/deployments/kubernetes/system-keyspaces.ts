@@ -1,6 +1,6 @@
 /**
- * k8ssandra-operator gives Cassandra's own replicated keyspaces copies in every datacenter, those included that it is
- * only told of.
+ * Renders the CQL with which k8ssandra-operator gives Cassandra's replicated system keyspaces replicas in every
+ * datacenter, including external ones.
  */
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { createRenderedFileBuilder, type RenderedFile } from '../../source/rendered-file.ts'

@@ -1,8 +1,11 @@
-/** Environments of which one asks for the other's pods are no environments, but datacenters of one cluster. */
+/**
+ * Merges environments that are linked by seeds. If one uses the pods of another as seeds, they are datacenters of one
+ * cluster and not separate environments.
+ */
 import type { Deployment } from '../deployment.ts'
 import { listSeedHostNames } from './pod-host-names.ts'
 
-/** The deployments, of which those that are tied have one scope. */
+/** Returns the deployments, with a shared scope for those that are linked by seeds. */
 export function mergeScopesBySeeds(deployments: readonly Deployment[]): readonly Deployment[] {
   if (deployments.length < 2) return deployments
   const scopesByHostName = indexHostNames(deployments)
@@ -15,7 +18,7 @@ export function mergeScopesBySeeds(deployments: readonly Deployment[]): readonly
   return deployments.map(deployment => ({ ...deployment, scope: scopes.get(deployment.scope)! }))
 }
 
-/** By name, the only environment that has it; undefined where several do. */
+/** Maps each host name to the only environment that has it, or to undefined if several do. */
 function indexHostNames(deployments: readonly Deployment[]): ReadonlyMap<string, string | undefined> {
   const index = new Map<string, string | undefined>()
   for (const { scope, nodes } of deployments)

@@ -1,6 +1,6 @@
 /**
- * Pods of plain manifests whose containers run Cassandra: each starts as its image's entry point leaves it, and is
- * known by the names that its service gives it.
+ * Builds nodes from the pods of plain manifests whose containers run Cassandra. Each node starts with the files that
+ * its image's entrypoint writes, and has the host names that its service provides.
  */
 
 import { listOriginFiles } from '../../source/rendered-file.ts'
@@ -22,22 +22,22 @@ export interface WorkloadPods {
   readonly nodes: readonly WorkloadNode[]
   readonly nonNodes: readonly NonNode[]
   readonly usedPaths: readonly string[]
-  /** How many pods there are is not said here. */
+  /** The manifest does not determine the number of pods. */
   readonly mayHaveMorePods: boolean
 }
 
 export interface WorkloadNode {
   readonly node: DeployedNode
   readonly object: KubernetesObject
-  /** The service that gives each pod a name of its own. */
+  /** The service that gives each pod its own DNS name. */
   readonly service: string | undefined
   readonly template: YamlNode
 }
 
-/** No set is larger; a slip of the finger must not make a million nodes. */
+/** No real workload is larger, and a typo must not create a million nodes. */
 const maxPods = 1000
 
-/** Where each kind keeps what its pods are made from. */
+/** The path of the pod template in each kind. */
 const podTemplatePaths: { readonly [kind: string]: readonly string[] } = {
   Pod: [],
   StatefulSet: ['spec', 'template'],
@@ -50,7 +50,7 @@ const podTemplatePaths: { readonly [kind: string]: readonly string[] } = {
 }
 export const workloadKinds: ReadonlySet<string> = new Set(Object.keys(podTemplatePaths))
 
-/** What the pods of an object are made from. */
+/** Returns the pod template of an object. */
 export function findPodTemplate({ root, kind }: KubernetesObject): YamlNode | undefined {
   return findField(root, ...(podTemplatePaths[kind] ?? []))
 }
@@ -104,7 +104,7 @@ function startPods(
   return { nodes, nonNodes: [], usedPaths, mayHaveMorePods: !isCertain }
 }
 
-/** Files of the workspace that came by a ConfigMap: they are no nodes by themselves. */
+/** Lists the workspace files that are mounted through a ConfigMap. They do not count as nodes by themselves. */
 function listMountedPaths({
   cassandraYaml,
   rackdc,
@@ -117,7 +117,7 @@ function isJob({ kind }: KubernetesObject): boolean {
   return kind === 'Job' || kind === 'CronJob'
 }
 
-/** Pods of a set are numbered; those of others get names by chance, for which numbers stand here. */
+/** Lists the pod names. StatefulSet pods are numbered; other pods get random names, which numbers stand in for here. */
 function listPodNames({ kind, root, name }: KubernetesObject): { names: readonly string[]; isCertain: boolean } {
   if (kind === 'Pod' || isJob({ kind } as KubernetesObject)) return { names: [name.value], isCertain: true }
   const replicas = readCountField(root, 'spec', 'replicas')

@@ -1,6 +1,6 @@
 /**
- * What may be written at the cursor of a cassandra.yaml: keys of the release and of its nested options, words, units,
- * names of the workspace, blocks.
+ * Completion for cassandra.yaml: the settings and nested options of the file's Cassandra version, keyword values,
+ * units, names from the workspace and block snippets.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -29,15 +29,15 @@ import { getSettingSnippet } from './snippets.ts'
 import { completeSettingValue, suggestSeedList } from './values.ts'
 import { describeSettingDefault, describeSettingType, isSecretSetting } from './words.ts'
 
-/** What the keys of a block are offered by. */
+/** The context in which the keys of a block are suggested. */
 interface KeyCompletionContext {
   readonly cursor: SettingCompletionContext
   readonly version: CassandraVersion
-  /** Addresses with commas, for snippets that hold seeds. */
+  /** Comma-separated addresses, for snippets that contain a seed list. */
   readonly seeds: string
 }
 
-/** Total: where nothing fits, nothing is offered. */
+/** Returns the completion items at an offset of a cassandra.yaml. Returns an empty list when nothing applies. */
 export function getCassandraYamlCompletions(
   snapshot: Snapshot,
   yaml: ParsedCassandraYaml,
@@ -66,7 +66,7 @@ function completeBlockKeys(block: BlockSchema, context: KeyCompletionContext): r
     })
 }
 
-/** Usual names in a block whose keys no class fixes. */
+/** Returns the common key names for a block whose keys are not defined by a class. */
 function freeNames(
   block: Exclude<BlockSchema, { readonly kind: 'class' }>,
   keys: readonly KeyPathSegment[],
@@ -95,18 +95,21 @@ function completeClassKeys(className: string, context: KeyCompletionContext): re
   return items
 }
 
-/** At the top a setting is taken under each of its names, and by its dotted options. */
+/**
+ * Returns the keys that are already set. At the top level, a setting counts as set under any of its names, or when one
+ * of its dotted options is set.
+ */
 function listUsedKeys(siblingKeys: ReadonlySet<string>, isTopLevel: boolean): ReadonlySet<string> {
   if (!isTopLevel) return siblingKeys
   return new Set([...siblingKeys].flatMap(key => listSettingAliases(key.split('.')[0]!)))
 }
 
-/** Of the hundreds at the top, those that somebody explained come first. */
+/** Ranks a key that is not deprecated. Of the hundreds of top-level settings, those with a description come first. */
 function rankCurrentKey(name: string, isTopLevel: boolean): number {
   return !isTopLevel || findSettingDoc(getLatestSettingName(name)) !== undefined ? 1 : 2
 }
 
-/** `block.option: value`, which stands at the top. */
+/** Completes a top-level key of the form `block.option: value`. */
 function completeDottedKeys(
   parentKey: string,
   cursor: SettingCompletionContext,
@@ -122,7 +125,9 @@ function completeDottedKeys(
   })
 }
 
-/** The written-out block; for other blocks the key with an indented line below. */
+/**
+ * Returns the full snippet of a block if there is one. For other blocks, returns the key followed by an indented line.
+ */
 function buildBlockSnippet(
   name: string,
   isTopLevel: boolean,
@@ -166,7 +171,10 @@ function createKeyItem(
   }
 }
 
-/** Pages of the keys at the top: every list shows them all, and the release line alone decides them. */
+/**
+ * Cache for the documentation of top-level keys. Every completion list includes all of them, and the text depends only
+ * on the version series.
+ */
 const getTopLevelDocsCache = memoize((_: SettingsCatalog) => new Map<string, string | undefined>())
 
 function getKeyDocumentation(
@@ -181,7 +189,7 @@ function getKeyDocumentation(
   return cache.get(key)
 }
 
-/** `duration (ms, s, m, h, d) · 3h`. */
+/** Formats the type and default of a setting, such as `duration (ms, s, m, h, d) · 3h`. */
 function formatKeyDetail(keys: readonly KeyPathSegment[], series: VersionSeries): string | undefined {
   const resolved = resolveKeyPath(series, keys)
   const definition = resolved?.definition

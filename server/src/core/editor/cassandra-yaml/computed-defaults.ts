@@ -1,12 +1,12 @@
 /**
- * Settings that the start works out from the machine when the file leaves them out: how, in words, and the number where
- * the facts are known.
+ * Defaults that Cassandra computes from the machine at startup when cassandra.yaml omits a setting. Each has a
+ * description of the formula, and a value if the machine facts are known.
  */
 import { formatBytes } from '../../format/words.ts'
 
 interface ComputedDefault {
   readonly description: string
-  /** From the heap in bytes, or the number of data folders and cores. */
+  /** Computes the value from the heap size in bytes, or from the number of data directories and cores. */
   readonly compute?: (facts: MachineFacts) => string | undefined
 }
 
@@ -14,7 +14,7 @@ export interface MachineFacts {
   readonly heapBytes?: number
   readonly dataDirectories?: number
   readonly cores?: number
-  /** Of one commit log segment. */
+  /** The size of one commit log segment. */
   readonly segmentBytes?: number
 }
 
@@ -92,7 +92,10 @@ export function describeComputedDefault(settingName: string): string | undefined
   return Object.hasOwn(computedDefaults, settingName) ? computedDefaults[settingName]!.description : undefined
 }
 
-/** The value that the start will work out; undefined when it is not computed or the facts are missing. */
+/**
+ * Returns the value that Cassandra will compute at startup, or undefined if the setting has no computed default or the
+ * facts are missing.
+ */
 export function evaluateComputedDefault(settingName: string, facts: MachineFacts): string | undefined {
   return Object.hasOwn(computedDefaults, settingName) ? computedDefaults[settingName]!.compute?.(facts) : undefined
 }

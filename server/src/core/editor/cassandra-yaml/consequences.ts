@@ -1,6 +1,6 @@
 /**
- * What the number of a setting means on this node and in this cluster: seconds until a node counts as down, neighbours
- * of a node, shares of a throttle.
+ * Hover text that explains the effect of a numeric setting on a node and its cluster, such as the seconds until a node
+ * is marked down, the number of a node's neighbors, or each node's share of a throttle.
  */
 
 import { computeConvictionSeconds, computeStartupConvictionSeconds } from '../../analysis/failure/failure-detection.ts'
@@ -40,7 +40,7 @@ function findSlowestLink(node: Node, cluster: Cluster | undefined) {
   return links.sort((a, b) => b.millis - a.millis)[0]
 }
 
-/** Which of the two timeouts a conditional update runs into hangs on the variant of Paxos. */
+/** Describes a timeout of conditional updates. The Paxos variant decides which of the two timeouts applies. */
 const createPaxosTimeoutDescriber =
   (name: 'write_request_timeout' | 'cas_contention_timeout'): EffectDescriber =>
   (value, node, cluster) => {
@@ -58,7 +58,9 @@ const createPaxosTimeoutDescriber =
       : ['With paxos v1 a conditional update has to fit into write_request_timeout; this is for trying again.']
   }
 
-/** Of one node, and what it takes to send it on; nothing where no load is declared. */
+/**
+ * Describes the load of one node and the time needed to stream it. Returns nothing if the project config gives no load.
+ */
 const describeStreamLimit: EffectDescriber = (_value, node, cluster) => {
   const datacenter = cluster?.datacenters.find(({ name }) => name === knownValue(node.location.datacenter))
   const time = cluster && datacenter && forecastReplacement(cluster, datacenter)
@@ -148,7 +150,7 @@ const effectDescribers: { readonly [newestName: string]: EffectDescriber } = {
   },
 }
 
-/** Sentences that follow from a setting's value; none where the value or the facts are missing. */
+/** Returns sentences about the effects of a setting's value, or none if the value or the facts are missing. */
 export function describeSettingEffects(
   settingName: string,
   node: Node,
@@ -166,7 +168,7 @@ function formatSeconds(value: number): string {
   return `${value.toFixed(1)} s`
 }
 
-/** Failures of a node in a century by which outages are counted: one in two years. */
+/** The failure rate assumed when counting outages: one failure per node every two years. */
 const failuresPerCentury = 50
 
 function describeTokenCount(value: number, node: Node, cluster: Cluster | undefined): readonly string[] {
@@ -195,7 +197,7 @@ function describeTokenCount(value: number, node: Node, cluster: Cluster | undefi
   ]
 }
 
-/** The most copies that a keyspace keeps in a datacenter. */
+/** Finds the highest replication factor of any non-system keyspace in a datacenter. */
 function findMaxReplicationFactor(cluster: Cluster, datacenter: Datacenter): number | undefined {
   const factors = cluster.keyspaces
     .filter(keyspace => !keyspace.isSystem)

@@ -1,7 +1,9 @@
 /**
- * What is being written at the cursor of a cassandra.yaml. The line itself is read by its characters, for it is mostly
- * half-written; the block that it stands in is read off the tree. Where the tree does not hold the line, a whole entry
- * is put in its place and the block is parsed again: so it also answers in half-typed and broken files.
+ * Determines the completion context in a cassandra.yaml: the key or value that is being typed, and its enclosing block.
+ *
+ * The current line is usually incomplete, so it is scanned as text. The enclosing block comes from the syntax tree. If
+ * the tree does not contain the line, a complete entry is substituted for the line and the block is parsed again, so
+ * completion also works in incomplete and invalid files.
  */
 
 import { offsetToPosition } from '../../source/line-index.ts'
@@ -15,41 +17,44 @@ import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { findSettingAtOffset, type KeyPathSegment } from './place.ts'
 
 export interface SettingCompletionContext {
-  /** A key is being written; or the value of `keys`' last; or an item of its list. */
+  /** The part being typed: a key, the value of the last of `keys`, or an item of that key's list. */
   readonly target: 'key' | 'value' | 'item'
-  /** Keys above, and for a value or item the key that it belongs to. */
+  /** The parent keys. For a value or an item, also the key that it belongs to. */
   readonly keys: readonly KeyPathSegment[]
-  /** Of keys, those that stand in the same block already, without the one at the cursor. */
+  /** When a key is being typed, the other keys that are already in the same block. */
   readonly siblingKeys: ReadonlySet<string>
-  /** Begun text before the cursor; of a value in quotes or in a list the last part. */
+  /** The text typed before the cursor. For a quoted value or a list, only the last part. */
   readonly prefix: string
-  /** What a whole key, or the begun part of a value, would replace. */
+  /** The span that a completion replaces: the whole key, or the typed part of a value. */
   readonly replace: Span
-  /** A colon follows already. */
+  /** Whether a colon already follows the key. */
   readonly hasColon: boolean
-  /** A dash stands before the key on its line. */
+  /** Whether a list dash precedes the key on its line. */
   readonly inListItem: boolean
 }
 
-/** The line with the cursor, cut at its first word and at the cursor. */
+/** The line that contains the cursor, split at its first word and at the cursor. */
 interface CursorLine {
   readonly file: SourceFile
   readonly offset: number
   readonly start: number
-  /** Where the first word begins or would begin, behind indentation and dashes. */
+  /** The offset where the first word starts or would start, after indentation and dashes. */
   readonly wordStart: number
-  /** A dash stands before the first word. */
+  /** Whether a list dash precedes the first word. */
   readonly inListItem: boolean
-  /** From the first word to the cursor. */
+  /** The text from the first word to the cursor. */
   readonly beforeCursor: string
-  /** From the cursor to the end of the line. */
+  /** The text from the cursor to the end of the line. */
   readonly afterCursor: string
 }
 
-/** A longer line was written by no person; each line costs its length. */
+/** Longer lines are assumed to be generated. They are skipped because the work grows with the line length. */
 const maxLineLength = 2000
 
-/** Undefined in comments, directly behind a colon, and where the lines above make no sense. */
+/**
+ * Finds the completion context at an offset. Returns undefined in comments, directly after a colon, and where the
+ * preceding lines cannot be parsed.
+ */
 export function findSettingCompletionContext(
   yaml: ParsedCassandraYaml,
   offset: number,
@@ -63,7 +68,7 @@ export function findSettingCompletionContext(
   return line.inListItem ? findItemContext(yaml, line) : undefined
 }
 
-/** Undefined in comments and in lines that are too long. */
+/** Splits the line at an offset. Returns undefined in comments and in lines that are too long. */
 function splitCursorLine(file: SourceFile, offset: number): CursorLine | undefined {
   const { text } = file
   const start = offset - offsetToPosition(file, offset).column
@@ -82,7 +87,7 @@ function splitCursorLine(file: SourceFile, offset: number): CursorLine | undefin
   }
 }
 
-/** `key: value`, as far as it is begun. Without a blank behind the colon there is no value yet. */
+/** Parses a possibly incomplete `key: value`. There is no value until a space follows the colon. */
 function parsePartialEntry(text: string): { readonly key: string; readonly value: string | undefined } | undefined {
   const head = /^["']?([^\s"':#]+)["']?[ \t]*:/.exec(text)
   if (!head) return undefined
@@ -101,7 +106,10 @@ function findValueContext(
   return keys && { target: 'value', keys, ...extractValuePrefix(line, value) }
 }
 
-/** The innermost key of the line whose value the tree holds at the cursor: in `{a: b}` it is not the first one. */
+/**
+ * Finds the path of the innermost key on the line whose parsed value contains the cursor. In `{a: b}` that is not the
+ * line's first key.
+ */
 function findParsedValueKeys(
   yaml: ParsedCassandraYaml,
   { start, offset }: CursorLine,
@@ -124,7 +132,7 @@ function findItemContext(yaml: ParsedCassandraYaml, line: CursorLine): SettingCo
   return block && { target: 'item', keys: block.parentKeys, ...extractValuePrefix(line, line.beforeCursor) }
 }
 
-/** What follows the last comma, bracket, quote or blank before the cursor. */
+/** Returns the context fields for the text between the last comma, bracket, quote or space and the cursor. */
 function extractValuePrefix({ file, offset, inListItem }: CursorLine, text: string) {
   const prefix = takeSuffixWhile(text, char => !/[,[\]{}"'\s]/.test(char))
   const replace = createSpan(file, offset - prefix.length, offset)
@@ -149,10 +157,10 @@ function findKeyContext(yaml: ParsedCassandraYaml, line: CursorLine): SettingCom
   }
 }
 
-/** The block in which a line writes an entry. */
+/** The block that contains the entry on a line. */
 interface EnclosingBlock {
   readonly parentKeys: readonly KeyPathSegment[]
-  /** Keys of the other entries. */
+  /** The keys of the block's other entries. */
   readonly siblingKeys: readonly string[]
   readonly className: string | undefined
 }
@@ -163,17 +171,17 @@ function findEnclosingBlock(yaml: ParsedCassandraYaml, line: CursorLine): Enclos
   const { file, excerptStart } = buildRepairedExcerpt(yaml, line)
   const block = findBlockAtKey(parseCassandraYaml(file), line.wordStart - excerptStart)
   if (line.wordStart > line.start) return block
-  // The cut holds a few of the keys at the top only; behind an open quote the tree has none at all.
+  // The excerpt contains only a few top-level keys, and after an unclosed quote the tree contains none.
   const topLevelKeys = yaml.root?.entries.filter(isUserEntry).map(({ key }) => key.text) ?? []
   return { parentKeys: [], siblingKeys: [...topLevelKeys, ...(block?.siblingKeys ?? [])], className: undefined }
 }
 
-/** What an image ships beside it may still be written. */
+/** Checks whether the user wrote an entry. Keys that come from an image's default file can still be suggested. */
 function isUserEntry({ key }: YamlEntry): boolean {
   return !isDeploymentDefault(key.span)
 }
 
-/** The block of the entry whose key begins at an offset. */
+/** Finds the block of the entry whose key starts at an offset. */
 function findBlockAtKey(yaml: ParsedCassandraYaml, offset: number): EnclosingBlock | undefined {
   const match = findSettingAtOffset(yaml, offset)
   if (match?.part !== 'key' || match.span.start !== offset) return undefined
@@ -187,8 +195,9 @@ function findBlockAtKey(yaml: ParsedCassandraYaml, offset: number): EnclosingBlo
 }
 
 /**
- * The text from the key at the top that stands above a line to the next key at the top, with a whole entry in the
- * line's place. The tree knows the keys at the top in broken files, too: after an error it goes on with the next one.
+ * Returns the text from the top-level key above a line to the next top-level key, with a complete entry in place of the
+ * line. The tree has the top-level keys even in an invalid file, because the parser resumes at the next one after an
+ * error.
  */
 function buildRepairedExcerpt(
   { file, root }: ParsedCassandraYaml,

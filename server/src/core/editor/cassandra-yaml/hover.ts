@@ -1,6 +1,6 @@
 /**
- * What a setting is, over its key or value: meaning, type and unit, default, bounds, releases, other names; and what
- * the nodes have. No secret's value.
+ * Hover for the key or value of a cassandra.yaml setting. Shows the description, type and unit, default, valid range,
+ * versions and other names, and the values on the cluster's nodes. Never shows the value of a secret.
  */
 
 import {
@@ -36,7 +36,7 @@ import {
 import { resolveYamlVersion } from './release-of-file.ts'
 import { describeSettingDefault, describeSettingType, isSecretSetting } from './words.ts'
 
-/** Undefined off any key and value, and on keys that no release has. */
+/** Returns the hover at an offset, or undefined outside keys and values and for keys that no Cassandra version has. */
 export function getCassandraYamlHover(
   snapshot: Snapshot,
   yaml: ParsedCassandraYaml,
@@ -45,7 +45,7 @@ export function getCassandraYamlHover(
   const match = findSettingAtOffset(yaml, offset)
   if (!match || match.entry.key.placeholder) return undefined
   const version = resolveYamlVersion(snapshot, yaml)
-  // Another product's file has keys of its own: what Cassandra refuses is nothing to it.
+  // Other products have keys of their own, so do not tell their users that Cassandra rejects a key.
   const docs = buildSettingDocs(match.keys, version, version.stated || detectOtherProduct(yaml) === undefined)
   if (docs === undefined) return undefined
   const nodeValues = describeSettingOnNodes(snapshot, yaml, match.keys)
@@ -55,13 +55,16 @@ export function getCassandraYamlHover(
   }
 }
 
-/** The page of one setting as the release has it, without anything about nodes: for lists of what may be written. */
+/** Renders the documentation of a setting in a version, without the values on nodes. Used for completion items. */
 export function renderSettingDocs(keys: readonly KeyPathSegment[], version: CassandraVersion): string | undefined {
   const docs = buildSettingDocs(keys, version)
   return docs && [...docs.description, ...docs.facts, ...docs.source].join('\n\n')
 }
 
-/** Whether a default only means that the start works the value out, for settings that it does work out. */
+/**
+ * Checks whether a default is a sentinel that makes Cassandra compute the value at startup. Applies only to settings
+ * with a computed default.
+ */
 function isComputedSentinel(value: unknown): boolean {
   return value === 0 || value === -1
 }
@@ -73,16 +76,16 @@ interface SettingDocs {
   readonly source: readonly string[]
 }
 
-/** A setting in the release line that its page is about. */
+/** A setting, resolved in the version series that its documentation describes. */
 interface DocumentedSetting {
   readonly keys: readonly KeyPathSegment[]
   readonly key: string
   readonly series: VersionSeries
-  /** Every line that has it. */
+  /** Every version series that has the setting. */
   readonly supportedSeries: readonly VersionSeries[]
-  /** The release that the file is judged as has it. */
+  /** Whether the version that the file is checked against has the setting. */
   readonly isSupported: boolean
-  /** It is a setting at the top under its own name, without dots. */
+  /** Whether this is a top-level setting under its own name, without dots. */
   readonly isTopLevel: boolean
   readonly resolved: ResolvedKey
 }
@@ -117,7 +120,7 @@ function buildSettingDocs(
   }
 }
 
-/** Default, bound, releases, other names, removal: in the order of the page. */
+/** Lists the default, valid range, versions, other names and deprecation, in display order. */
 function listSettingFacts(setting: DocumentedSetting, found: ResolvedProperty): string[] {
   const { key, series, supportedSeries, isSupported } = setting
   const defaultText = describeDefault(setting, found)
@@ -134,7 +137,7 @@ function listSettingFacts(setting: DocumentedSetting, found: ResolvedProperty): 
   return facts
 }
 
-/** Where 0 or −1 stands for "work it out", what comes out is the default. */
+/** Describes the default. Where 0 or −1 means "compute at startup", describes the computed default instead. */
 function describeDefault(
   { key, isTopLevel, resolved }: DocumentedSetting,
   found: ResolvedProperty,
@@ -146,7 +149,7 @@ function describeDefault(
   return staticDefault ?? (resolved.block ? undefined : 'none')
 }
 
-/** What the start demands of a number; that it fits into 32 bits is no news. */
+/** Describes the range that Cassandra enforces at startup. Omits the 32-bit integer limit, which is not informative. */
 function describeValidRange({ series, resolved }: DocumentedSetting): string | undefined {
   const path = toNewestPath(resolved.names)
   const range = settingRanges.find(candidate => candidate.setting === path && candidate.series.includes(series))
@@ -206,7 +209,7 @@ function toNewestPath(names: readonly string[]): string {
   return [getLatestSettingName(first), ...rest].join('.')
 }
 
-/** `4.1 and later`, `3.11 and 4.0`, `every release from 3.11`. */
+/** Formats a range of versions, such as `4.1 and later`, `3.11 and 4.0` or `every release from 3.11`. */
 function formatSeriesRange(seriesList: readonly VersionSeries[]): string {
   if (seriesList.length === allVersionSeries.length) return 'every release from 3.11'
   const last = seriesList.at(-1)!
@@ -225,7 +228,7 @@ function describeUnsupportedKey(
   return `**Cassandra ${series} refuses this key**${instead}. It is of ${formatSeriesRange(supportedSeries)}`
 }
 
-/** The first release that knows the last key of a path by its new name. */
+/** Finds the first version series that has the last key of a path under its new name. */
 function findFirstSeriesWithName(keys: readonly KeyPathSegment[], name: string): VersionSeries {
   const renamed = [...keys.slice(0, -1), { key: name, siblingClassName: undefined }]
   return allVersionSeries.find(
@@ -235,7 +238,7 @@ function findFirstSeriesWithName(keys: readonly KeyPathSegment[], name: string):
   )!
 }
 
-/** Which release calls it how, for a setting that had several names. */
+/** Describes which versions use each other name of a renamed setting. */
 function describeOtherNames(key: string): readonly string[] {
   const otherNames = listSettingAliases(key).filter(name => name !== key)
   return otherNames.flatMap(name => {

@@ -1,5 +1,6 @@
 /**
- * Beside settings: what the start works out where the file leaves it out, and large numbers in units that people read.
+ * Inlay hints for cassandra.yaml: the defaults that Cassandra computes at startup for unset settings, and large numbers
+ * in readable units.
  */
 
 import { computeConvictionSeconds } from '../../analysis/failure/failure-detection.ts'
@@ -43,12 +44,12 @@ export function getCassandraYamlInlayHints(snapshot: Snapshot, yaml: ParsedCassa
     if (hint) hints.push(hint)
   }
   if (yaml.keysMayBeElsewhere || yaml.problems.length > 0) return hints
-  // The shipped files show settings that are left out as comments.
+  // The default cassandra.yaml lists unset settings as comments.
   const { file } = yaml
   for (const match of file.text.matchAll(/^#[ \t]?([a-z][a-z0-9_]{2,60}):[^\n\r]{0,200}/gm)) {
     const settingName = getLatestSettingName(match[1]!)
     const value = evaluateComputedDefault(settingName, facts)
-    // What is the same on every machine is no news.
+    // Skip a default that is the same on every machine.
     if (
       seenSettings.has(settingName) ||
       !findConfigProperty(series, rootConfigClass, match[1]!) ||
@@ -69,7 +70,7 @@ export function getCassandraYamlInlayHints(snapshot: Snapshot, yaml: ParsedCassa
   return hints
 }
 
-/** What holds for every node of the file. */
+/** Returns the machine facts that are equal on all nodes that use the file. */
 function getSharedMachineFacts(snapshot: Snapshot, yaml: ParsedCassandraYaml): MachineFacts {
   const nodeFacts = (findFileOwners(snapshot, yaml.file.path)?.nodes ?? []).map(getMachineFacts)
   const pickIfShared = (fact: keyof MachineFacts) =>
@@ -106,7 +107,7 @@ function createReadableValueHint(
   return text === undefined ? undefined : { span: createHintSpan(value.span), side: 'after', text }
 }
 
-/** Below this a number is read as easily as its translation. */
+/** A smaller number is as easy to read as its converted form. */
 const minConvertedNumber = 1000
 
 function formatReadableValue(text: string, definition: ResolvedProperty, settingName: string): string | undefined {
@@ -117,7 +118,7 @@ function formatReadableValue(text: string, definition: ResolvedProperty, setting
   const quantity = findQuantityType(definition.type)
   const amount = quantity ? parseAmount(text, quantity) : parseUnitlessAmount(text, digits, definition)
   if (!amount) return undefined
-  // A number of Mbit/s, said in bytes.
+  // Convert a number of Mbit/s to bytes.
   if (kind === 'rate')
     return quantity || amount % 1048576 === 0 ? undefined : `= ${formatAmount(amount, kind).replace(/ \(.*/, '')}`
   return Number(digits) >= minConvertedNumber && (kind === 'storage' || amount >= 60_000)
@@ -125,7 +126,10 @@ function formatReadableValue(text: string, definition: ResolvedProperty, setting
     : undefined
 }
 
-/** What a threshold of suspicion comes to; undefined outside of what Cassandra takes. */
+/**
+ * Describes the failure detection time for a phi_convict_threshold, or returns undefined outside the range that
+ * Cassandra accepts.
+ */
 function describeConvictionTime(phi: number): string | undefined {
   return phi >= 5 && phi <= 16
     ? `${computeConvictionSeconds(phi).toFixed(1)} s until a silent node counts as down`
@@ -137,12 +141,12 @@ function parseAmount(text: string, quantity: QuantityType): number | undefined {
   return parsed.ok ? parsed.value.amount : undefined
 }
 
-/** Of a number without a unit, as settings had it before they had quantities. */
+/** Parses a number without a unit, the format that settings used before they had quantities. */
 function parseUnitlessAmount(text: string, digits: string, definition: ResolvedProperty): number | undefined {
   return text === digits ? convertLegacyNumber(definition, Number(digits)) : undefined
 }
 
-/** Behind the value, before a comment. */
+/** Returns an empty span after a value, or after a key and its colon, so that the hint precedes any comment. */
 function createHintSpan({ file, end }: Span): Span {
   const colon = /^[ \t]*:/.exec(file.text.slice(end, end + 20))
   const offset = end + (colon?.[0].length ?? 0)

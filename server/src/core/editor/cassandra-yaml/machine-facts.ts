@@ -1,5 +1,5 @@
 /**
- * What is known of the machine of a node: the heap that its files or its memory give it, its cores, its data folders.
+ * Known facts about a node's machine: heap size (configured, or derived from its memory), cores and data directories.
  */
 import { computeDefaultHeap } from '../../analysis/failure/heap-sizing.ts'
 import { memoize } from '../../cache/memo.ts'
@@ -25,7 +25,10 @@ export const getMachineFacts: (node: Node) => MachineFacts = memoize(node => {
   }
 })
 
-/** As its files state it, else as cassandra-env.sh works it out from the declared memory and cores. */
+/**
+ * Returns the heap size that the node's files set, or else the size that cassandra-env.sh computes from the memory and
+ * cores in the project config.
+ */
 function getHeapBytes(node: Node): number | undefined {
   const configured = getJvmFacts(node).maxHeapBytes
   if (configured.kind !== 'absent') return knownValue(configured)
@@ -34,7 +37,7 @@ function getHeapBytes(node: Node): number | undefined {
   return computeDefaultHeap(Math.floor(memoryBytes / MiB), cores).heap * MiB
 }
 
-/** How many folders data is spread over: without the setting it is one. */
+/** Counts the data directories. Without `data_file_directories` there is one. */
 function countDataDirectories({ yaml }: Node): number | undefined {
   if (!yaml?.root || yaml.keysMayBeElsewhere) return undefined
   const directories = findYamlEntry(yaml.root, 'data_file_directories')?.value

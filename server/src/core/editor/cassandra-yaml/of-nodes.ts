@@ -1,6 +1,6 @@
 /**
- * What a setting is now: on the nodes of a file, on the others of their cluster, and what follows from it there. No
- * secret's value.
+ * Hover text for the current value of a setting: on the nodes that use the file, on the other nodes of their cluster,
+ * and the effects of that value. Never shows the value of a secret.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -28,7 +28,7 @@ import { formatSettingValue, getQuantityKind, isSecretSetting } from './words.ts
 
 export interface FileOwners {
   readonly cluster: Cluster | undefined
-  /** Nodes or templates that read the file. */
+  /** The nodes or templates that read the file. */
   readonly nodes: readonly Node[]
 }
 
@@ -47,28 +47,30 @@ const indexOwnersByPath = memoize((snapshot: Snapshot): ReadonlyMap<string, File
   return ownersByPath
 })
 
-/** The nodes that a cassandra.yaml is of, and their cluster. */
+/** Finds the nodes that use a cassandra.yaml, and their cluster. */
 export function findFileOwners(snapshot: Snapshot, path: string): FileOwners | undefined {
   return indexOwnersByPath(snapshot).get(path)
 }
 
-/** Different on every node by nature. */
+/** Matches the settings that are expected to differ on every node. */
 const perNodeSettingPattern = /^(?:listen_|broadcast_|rpc_address|rpc_interface|initial_token$)/
 
-/** A setting that a file writes or leaves out, as its node's release knows it. */
+/** A setting that a file sets or omits, resolved in the Cassandra version of the file's node. */
 interface SettingQuery {
   readonly yaml: ParsedCassandraYaml
   readonly series: VersionSeries
-  /** Its newest name; of a nested option the whole path with dots. */
+  /** The newest name of the setting. For a nested option, the whole dotted path. */
   readonly name: string
-  /** The newest name of the setting at the top. */
+  /** The newest name of the top-level setting. */
   readonly topLevelName: string
-  /** It is the setting at the top itself. */
+  /** Whether this is the top-level setting itself, not a nested option. */
   readonly isTopLevel: boolean
   readonly format: (value: SettingValue) => string | undefined
 }
 
-/** Lines of Markdown; none where nothing is known. */
+/**
+ * Describes the value of a setting on the cluster's nodes, as lines of Markdown. Returns no lines if nothing is known.
+ */
 export function describeSettingOnNodes(
   snapshot: Snapshot,
   yaml: ParsedCassandraYaml,
@@ -114,7 +116,7 @@ function createSettingQuery(
   }
 }
 
-/** What the file gives its nodes. */
+/** Describes the value on the nodes that use the file. */
 function describeLocalValue(
   { yaml, series, name, topLevelName, isTopLevel, format }: SettingQuery,
   node: Node,
@@ -128,13 +130,16 @@ function describeLocalValue(
     : undefined
 }
 
-/** Whether the start works a value out: nothing is written, and the default is none or stands for that. */
+/**
+ * Checks whether Cassandra computes the value at startup: the setting is unset, and its default is absent or a
+ * sentinel.
+ */
 function isComputedAtStartup(fact: Fact<SettingValue>): boolean {
   if (fact.kind === 'absent') return true
   return fact.kind === 'known' && !fact.span && (fact.value === 0 || fact.value === -1)
 }
 
-/** What the nodes with other files have, in one sentence. */
+/** Describes, in one sentence, the values on the nodes that use other files. */
 function describeOtherNodeValues(query: SettingQuery, cluster: Cluster): string | undefined {
   const otherNodes = cluster.nodes.filter(node => node.yaml && node.yaml !== query.yaml)
   if (otherNodes.length === 0 || perNodeSettingPattern.test(query.topLevelName)) return undefined
@@ -159,7 +164,7 @@ function describeOtherNodeValues(query: SettingQuery, cluster: Cluster): string 
   return `The ${subject} ${otherNodes.length === 1 ? 'has' : 'have'} **${escapeMarkdownText(text)}**.`
 }
 
-/** What a node has; undefined where it is not known or not shown. */
+/** Formats the value on a node, or returns undefined if the value is unknown or must not be shown. */
 function formatValueOnNode(node: Node, { name, format }: SettingQuery): string | undefined {
   const fact = getSetting(node, name)
   if (fact.kind === 'absent') return 'not set'

@@ -1,6 +1,6 @@
 /**
- * Which setting a place of a cassandra.yaml is about: its path of keys, what holds the last of them, and what may stand
- * below it in a release.
+ * Key paths in cassandra.yaml. Finds the path of the setting at an offset, and resolves a path in a version series to
+ * the block that owns its last key and the block that can be nested under that key.
  */
 import { findQuantityType } from '../../catalog/quantity.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -21,7 +21,10 @@ export interface ClassBlockSchema {
   readonly className: string
 }
 
-/** What keys belong to: a class of options; a map of free keys; the parameters that a named class reads itself. */
+/**
+ * The schema of a YAML mapping: a class of options, a map with free-form keys, or the parameters that a named class
+ * reads itself.
+ */
 export type BlockSchema =
   | ClassBlockSchema
   | { readonly kind: 'map'; readonly valueType: string | undefined }
@@ -29,24 +32,27 @@ export type BlockSchema =
 
 export interface KeyPathSegment {
   readonly key: string
-  /** `class_name` beside the key, when one is written. */
+  /** The value of the sibling `class_name` key, if there is one. */
   readonly siblingClassName: string | undefined
 }
 
 export interface ResolvedKey {
-  /** Names that the release keeps them under, dotted parts apart. */
+  /** The names that the version uses for the keys, with dotted keys split into their parts. */
   readonly names: readonly string[]
   readonly owner: BlockSchema
-  /** Missing for free keys and parameters. */
+  /** Undefined for free-form keys and parameters. */
   readonly definition: ResolvedProperty | undefined
-  /** What stands below the key, when that is a block or a list of blocks. */
+  /** The schema under the key, if its value is a block or a list of blocks. */
   readonly block: BlockSchema | undefined
 }
 
 const topLevelBlock: BlockSchema = { kind: 'class', className: rootConfigClass }
 const classesWithParameters = new Set(['ParameterizedClass', 'InheritingClass'])
 
-/** A path of keys in a line, from the top; undefined when the line refuses one of them. Lists are passed through. */
+/**
+ * Resolves a key path from the top level, passing through lists. Returns undefined if the version series rejects one of
+ * the keys.
+ */
 export function resolveKeyPath(series: VersionSeries, keys: readonly KeyPathSegment[]): ResolvedKey | undefined {
   let resolved: ResolvedKey | undefined
   for (const [depth, key] of keys.entries()) {
@@ -56,7 +62,7 @@ export function resolveKeyPath(series: VersionSeries, keys: readonly KeyPathSegm
   return resolved
 }
 
-/** A key at the top, which may hold the names of nested options with dots. */
+/** Resolves a top-level key, which may name a nested option with dots. */
 function resolveTopLevelKey(series: VersionSeries, { key, siblingClassName }: KeyPathSegment): ResolvedKey | undefined {
   const steps = findPropertyPath(series, key)
   const definition = steps?.at(-1)
@@ -104,7 +110,7 @@ function findPropertyBlock(
   }
 }
 
-/** What keys may stand below a path; the top for the empty path. */
+/** Finds the schema of the block under a key path. The empty path gives the top level. */
 export function findBlockSchema(series: VersionSeries, keys: readonly KeyPathSegment[]): BlockSchema | undefined {
   return keys.length === 0 ? topLevelBlock : resolveKeyPath(series, keys)?.block
 }
@@ -121,7 +127,7 @@ function findTypeBlock(
   return shape && Object.keys(shape.properties).length > 0 ? { kind: 'class', className } : undefined
 }
 
-/** Of a list; undefined for other types, and where the items are not known. */
+/** Returns the item type of a list, or undefined for other types and for an unknown item type. */
 function getItemType(type: string, typeArguments: readonly (string | null)[] | undefined): string | undefined {
   if (type.endsWith('[]')) return type.slice(0, -2)
   return type === 'List' || type === 'Set' ? (typeArguments?.[0] ?? undefined) : undefined
@@ -133,15 +139,15 @@ export function getSimpleClassName(className: string): string {
 
 export interface SettingMatch {
   readonly keys: readonly KeyPathSegment[]
-  /** The block that the entry stands in. */
+  /** The mapping that contains the entry. */
   readonly mapping: YamlMapping
   readonly entry: YamlEntry
-  /** The cursor is on the key, or on its value. */
+  /** Whether the offset is on the key or on its value. */
   readonly part: 'key' | 'value'
   readonly span: Span
 }
 
-/** The innermost entry whose key or scalar value holds the offset; also in lists. */
+/** Finds the innermost entry whose key or scalar value contains the offset, including entries in lists. */
 export function findSettingAtOffset(yaml: ParsedCassandraYaml, offset: number): SettingMatch | undefined {
   return yaml.root ? findInMapping(yaml.root, offset, []) : undefined
 }
@@ -181,13 +187,16 @@ function findInNode(
   return undefined
 }
 
-/** `class_name` of a block, when it is written out. */
+/** Returns the `class_name` of a mapping, if it is a literal value. */
 function findClassName(mapping: YamlMapping): string | undefined {
   const value = findYamlEntry(mapping, 'class_name')?.value
   return value?.kind === 'scalar' && !value.placeholder ? value.text : undefined
 }
 
-/** The path by which a line knows what the file calls by another line's names, when only the first name differs. */
+/**
+ * Translates a key path that uses another version's names to the names of a version series. Only the first key may
+ * differ.
+ */
 export function translateKeyPath(
   series: VersionSeries,
   keys: readonly KeyPathSegment[],

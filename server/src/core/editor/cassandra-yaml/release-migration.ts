@@ -1,6 +1,6 @@
 /**
- * One step to another release: every safe fix that this release asks for, in all files at once, and what is left for a
- * person.
+ * Migration to another Cassandra version in one step: applies every safe fix that the target version needs, in all
+ * files at once, and lists the findings that must be fixed manually.
  */
 import type { CassandraVersion } from '../../catalog/release.ts'
 import { addToGroup } from '../../collections/groups.ts'
@@ -17,26 +17,27 @@ import { collectSafeFixEdits } from '../quick-fix.ts'
 
 export interface VersionMigration {
   readonly version: CassandraVersion
-  /** What the release finds about settings before anything is changed. */
+  /** The number of findings about settings under the target version, before any edit. */
   readonly findingCount: number
-  /** Of the files of the snapshot; they do not overlap. */
+  /** Non-overlapping edits to the files of the snapshot. */
   readonly edits: readonly TextEdit[]
-  /** How many findings the edits settle, and in how many files they are. */
+  /** The number of findings that the edits fix. `files` is the number of files that they change. */
   readonly fixedCount: number
   readonly files: number
-  /** Findings after the edits, gravest first; places are in the changed texts. */
+  /** The findings that remain after the edits, most severe first. Their spans refer to the edited texts. */
   readonly remaining: readonly Finding[]
-  /** Files that state another release themselves: they go on being judged as it by the command line. */
+  /** Files that specify a different version. The command line will keep checking them against that version. */
   readonly filesWithOtherVersion: readonly string[]
 }
 
-/** A fix may uncover another finding; a fix that undoes another must not go on for ever. */
+/** One fix can uncover another finding, so fixes run in rounds. The limit stops fixes that undo each other. */
 const maxFixRounds = 8
 
 const severityOrder = { error: 0, warning: 1, info: 2, hint: 3 } as const
 
 /**
- * `today`: as the workspace was given it, for suppressions. Changes nothing; the snapshot's own files stay as they are.
+ * Computes the migration to a version without changing the snapshot or its files. `today` is the date that the
+ * workspace was given, for suppressions.
  */
 export function computeMigration(
   snapshot: Snapshot,
@@ -47,7 +48,7 @@ export function computeMigration(
   const original = new Map([...snapshot.parsed.values()].map(({ file }) => [file.path, file] as const))
   workspace.apply({ set: [...original.values()] })
   const existingKeys = new Set(snapshot.findings.map(getFindingKey))
-  /** Of settings and migration, and what this release makes an error of. */
+  /** Selects findings of the settings and migration rules, and errors that are new in the target version. */
   const isMigrationFinding = (finding: Finding) =>
     /^(?:settings|migration)\/|^repair\/removed-table-option$/.test(finding.rule) ||
     (finding.severity === 'error' && !existingKeys.has(getFindingKey(finding)))
@@ -93,7 +94,7 @@ function getFindingKey({ rule, span, message }: Finding): string {
   return `${rule} ${span.file.path} ${message}`
 }
 
-/** One edit of everything between the first and the last change. */
+/** Creates a single edit that replaces everything from the first to the last difference. */
 function createSpanningEdit(file: SourceFile, text: string): TextEdit {
   const minLength = Math.min(file.text.length, text.length)
   let start = 0
@@ -122,7 +123,7 @@ function listFilesWithOtherVersion(snapshot: Snapshot, { series }: CassandraVers
   return [...configPaths, ...commentedFiles.map(({ file }) => file.path)]
 }
 
-/** What was or would be changed, and what is left, as a page. */
+/** Renders a Markdown report of what was or would be changed, and of the remaining findings. */
 export function renderMigrationReport(migration: VersionMigration): string {
   const { version, remaining, filesWithOtherVersion } = migration
   const lines = [`# Migrate to Cassandra ${version.series}`, '']
@@ -151,5 +152,5 @@ function describeChanges({ fixedCount, files, remaining }: VersionMigration): st
 
 const maxListedFindings = 30
 
-/** Names out of files are no Markdown. */
+/** Escapes text that comes from the user's files, so that it is not interpreted as Markdown. */
 const escapeMarkdown = (text: string) => text.replace(/\s+/g, ' ').replace(/[\\`*_[\]<>|]/g, '\\$&')

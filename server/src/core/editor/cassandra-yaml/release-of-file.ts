@@ -1,4 +1,6 @@
-/** The release that a cassandra.yaml is judged as: its node's, else the workspace's. */
+/**
+ * The Cassandra version that a cassandra.yaml is checked against: the version of its node, or else of the workspace.
+ */
 import type { CassandraVersion } from '../../catalog/release.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'

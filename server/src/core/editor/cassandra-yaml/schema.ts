@@ -1,6 +1,6 @@
 /**
- * The JSON Schema of a release's cassandra.yaml, from the catalogue: for editors that know schemas, and for `foretell
- * schema`.
+ * JSON Schema for the cassandra.yaml of a version, generated from the settings catalog. Used by editors that support
+ * schemas and by `foretell schema`.
  */
 import { findQuantityType, listAcceptedUnits } from '../../catalog/quantity.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -22,7 +22,10 @@ const integerTypes = new Set(['int', 'Integer', 'long', 'Long', 'short', 'Short'
 const floatTypes = new Set(['double', 'Double', 'float', 'Float'])
 const listTypes = new Set(['List', 'Set', 'String[]', 'LinkedHashSet'])
 
-/** Draft 2020-12. Old names are there, deprecated; an unknown key is refused, an empty value is not. */
+/**
+ * Builds a draft 2020-12 schema. Old names are included as deprecated. Unknown keys are rejected, and empty values are
+ * allowed.
+ */
 export function buildSettingsSchema(series: VersionSeries): JsonSchema {
   const { classes, version } = getSettingsCatalog(series)
   const definitions: Record<string, JsonSchema> = {}
@@ -54,7 +57,8 @@ function buildClassSchema(series: VersionSeries, name: string, shape: ClassSchem
   if (name === rootConfigClass) return { type: 'object', properties, additionalProperties: false }
   const hasConstructor = (parameter: RegExp) =>
     shape.constructors.some(parameters => parameters.length === 1 && parameter.test(parameters[0]!))
-  // A class that is made from a map reads its parameters as a map or as a list with one in it, and so is it itself.
+  // A class with a map constructor accepts either a map or a list that contains a map, both for its parameters and for
+  // itself.
   const hasMapConstructor = hasConstructor(/Map$/)
   if (hasMapConstructor && properties.parameters) properties.parameters = { type: ['object', 'array', 'null'] }
   const object: JsonSchema = {
@@ -77,7 +81,7 @@ function buildPropertySchema(series: VersionSeries, property: PropertySchema): J
   }
 }
 
-/** A key with nothing after it is taken. */
+/** Also allows null, because Cassandra accepts a key without a value. */
 function allowNull(schema: JsonSchema): JsonSchema {
   return typeof schema.type === 'string' && schema.enum === undefined
     ? { ...schema, type: [schema.type, 'null'] }

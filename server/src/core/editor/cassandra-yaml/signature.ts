@@ -1,4 +1,4 @@
-/** While a block of options is written: which options it has, and what the one at the cursor is for. */
+/** Signature help for a block of options in cassandra.yaml: lists the options and describes the one at the cursor. */
 import {
   findOptionDescription,
   findParameterDescription,
@@ -14,10 +14,10 @@ import { type BlockSchema, findBlockSchema, resolveKeyPath } from './place.ts'
 import { resolveYamlVersion } from './release-of-file.ts'
 import { describeSettingType } from './words.ts'
 
-/** A longer list is no help. */
+/** A longer list would not be useful. */
 const maxOptions = 30
 
-/** Undefined at the top of the file and in blocks of free keys. */
+/** Returns the signature help at an offset, or undefined at the top level and in blocks with free-form keys. */
 export function getCassandraYamlSignatureHelp(
   snapshot: Snapshot,
   yaml: ParsedCassandraYaml,
@@ -49,7 +49,7 @@ export function getCassandraYamlSignatureHelp(
 
 type OptionsBlock = Exclude<BlockSchema, { readonly kind: 'map' }>
 
-/** Options that may still be written: of a class without those that are for reading or on their way out. */
+/** Lists the options of a block. For a class, omits read-only and deprecated options. */
 function listOptions(block: OptionsBlock, series: VersionSeries): readonly string[] {
   if (block.kind === 'parameters') return block.ownerClass === undefined ? [] : listClassParameters(block.ownerClass)
   const properties = findClassSchema(series, block.className)?.properties ?? {}
@@ -58,7 +58,7 @@ function listOptions(block: OptionsBlock, series: VersionSeries): readonly strin
   )
 }
 
-/** The option whose value is written, or whose name is begun. */
+/** Finds the option whose value is being typed, or whose name starts with the typed prefix. */
 function findActiveOption(
   { target, keys, prefix }: SettingCompletionContext,
   names: readonly string[],

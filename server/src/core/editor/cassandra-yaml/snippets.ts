@@ -1,6 +1,5 @@
 /**
- * Whole blocks of cassandra.yaml as snippets, for the settings that are blocks. `$1`, `${2:word}` and `${3|a,b|}` are
- * tab stops.
+ * Snippets for the cassandra.yaml settings whose values are blocks. `$1`, `${2:word}` and `${3|a,b|}` are tab stops.
  */
 import { isBefore } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -108,14 +107,14 @@ const snippets: { readonly [key: string]: Snippet } = {
   ],
   read_consistency_levels_disallowed: ['read_consistency_levels_disallowed:', '  - ${1|QUORUM,EACH_QUORUM,ALL,ANY|}'],
   write_consistency_levels_disallowed: ['write_consistency_levels_disallowed:', '  - ${1|ANY,QUORUM,EACH_QUORUM,ALL|}'],
-  /** Inside of classes with parameters. */
+  /** For use inside a class with parameters. */
   parameters: ['parameters:', '  - ${1:name}: ${2:value}'],
   seeds: (_series, seeds) => [`seeds: "\${1:${seeds}}"`],
 }
 
 /**
- * A block under its key, with the cursor left behind it; undefined for settings that are no blocks. `seeds` is a list
- * with commas.
+ * Returns the snippet for a key and its block, with the final tab stop after the block. Returns undefined for settings
+ * that are not blocks. `seeds` is a comma-separated list.
  */
 export function getSettingSnippet(key: string, series: VersionSeries, seeds: string): string | undefined {
   const snippet = Object.hasOwn(snippets, key) ? snippets[key]! : undefined
@@ -124,7 +123,7 @@ export function getSettingSnippet(key: string, series: VersionSeries, seeds: str
   return `${lines.join('\n')}$0`
 }
 
-/** Settings that have a snippet at the top of the file. */
+/** The top-level settings that have a snippet. */
 export const settingsWithSnippet: readonly string[] = Object.keys(snippets).filter(
   key => key !== 'parameters' && key !== 'seeds',
 )

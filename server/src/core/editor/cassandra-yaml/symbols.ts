@@ -1,4 +1,6 @@
-/** The outline of a cassandra.yaml: its settings, with nested options below. Values of secrets are left out. */
+/**
+ * Document symbols for cassandra.yaml: the settings, with nested options as children. Values of secrets are omitted.
+ */
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { YamlEntry, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DocumentSymbol } from '../editor-types.ts'

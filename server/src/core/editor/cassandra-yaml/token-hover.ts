@@ -1,4 +1,7 @@
-/** A token over its number: the range that it ends, its share of the ring, and whose tokens stand around it. */
+/**
+ * Hover for a token in `initial_token`: the range that it ends, its share of the ring, and the adjacent tokens with
+ * their nodes.
+ */
 import { computeRangeSize } from '../../analysis/ring/token-arithmetic.ts'
 import { memoize } from '../../cache/memo.ts'
 import { formatBold } from '../../format/names-as-data.ts'
@@ -17,14 +20,17 @@ interface OwnedToken {
   readonly node: Node
 }
 
-/** Every known token of a cluster in the order of the ring. */
+/** Returns every known token of a cluster, in ring order. */
 const getSortedTokens = memoize(({ nodes }: Cluster): readonly OwnedToken[] =>
   nodes
     .flatMap(node => (knownValue(node.tokens) ?? []).map(token => ({ token, node })))
     .sort((a, b) => (a.token < b.token ? -1 : 1)),
 )
 
-/** Undefined off the numbers of initial_token, and for other partitioners than Murmur3Partitioner. */
+/**
+ * Returns the hover at an offset, or undefined outside the numbers of `initial_token` and for partitioners other than
+ * Murmur3Partitioner.
+ */
 export function getTokenHover(snapshot: Snapshot, yaml: ParsedCassandraYaml, offset: number): Hover | undefined {
   const value = findYamlEntry(yaml.root, 'initial_token')?.value
   if (!value || offset < value.span.start || offset > value.span.end) return undefined

@@ -1,5 +1,5 @@
 /**
- * What may stand behind a key of a cassandra.yaml: words of enums, units behind a number, classes, datacenters and
+ * Completion for values in cassandra.yaml: enum constants, units after a number, class names, and the datacenters and
  * addresses of the workspace.
  */
 import { listSuggestedClasses } from '../../catalog/bundled-classes.ts'
@@ -25,7 +25,7 @@ import { describeSettingDefault, isSecretSetting } from './words.ts'
 
 type Suggestion = Omit<CompletionItem, 'replace'>
 
-/** Values of the last key of `cursor`, or items of its list. */
+/** Completes the value of the last key of `cursor`, or an item of that key's list. */
 export function completeSettingValue(
   snapshot: Snapshot,
   path: string,
@@ -53,20 +53,20 @@ function suggest(label: string, kind: CompletionKind, rank: number, detail?: str
   return { label, kind, insertText: label, rank, ...(detail === undefined ? {} : { detail }) }
 }
 
-/** Words of a fixed choice; the one that the release has by itself is marked. */
+/** Suggests a fixed set of keywords and marks the version's default. */
 function suggestKeywords(keywords: readonly string[], defaultValue: unknown): readonly Suggestion[] {
   return keywords.map((keyword, rank) =>
     suggest(keyword, 'value', rank, keyword === String(defaultValue) ? 'default' : undefined),
   )
 }
 
-/** What is being written: the value of a key, or an item of its list. */
+/** The value that is being completed: the value of a key, or an item of its list. */
 interface ValueContext {
   readonly series: VersionSeries
-  /** Keys from the top of the file; the last is `key`. */
+  /** The keys from the top level of the file. The last one is `key`. */
   readonly path: readonly string[]
   readonly key: string
-  /** Missing for free keys and parameters. */
+  /** Undefined for free-form keys and parameters. */
   readonly definition: ResolvedProperty | undefined
   readonly prefix: string
   readonly isItem: boolean
@@ -91,21 +91,21 @@ function suggestValues(context: ValueContext): readonly Suggestion[] {
   return isList ? [] : suggestScalars(context, definition)
 }
 
-/** Classes that the key names, or that the block names whose `class_name` is being written. */
+/** Lists the classes that are valid for the key, or for the enclosing block if the key is `class_name`. */
 function listValidClasses({ series, path, key }: ValueContext): readonly string[] {
   if (key !== 'class_name') return listClassesForKey(series, key)
   const parentKey = path.includes('configurations') ? 'configurations' : path.at(-2)
   return parentKey === undefined ? [] : listClassesForKey(series, parentKey)
 }
 
-/** Whether the name of a class may stand behind the key itself, not only behind `class_name` in a block. */
+/** Checks whether the key accepts a class name directly, instead of only as `class_name` in a block. */
 function acceptsClassName({ series, key, definition }: ValueContext): boolean {
   if (key === 'class_name' || definition?.type === 'String') return true
   const constructors = findClassSchema(series, definition?.type ?? '')?.constructors ?? []
   return constructors.some(parameters => parameters.length === 1 && parameters[0] === 'String')
 }
 
-/** Units behind a number that is begun; without one the default. */
+/** Suggests units after the typed number, or the default if no number has been typed. */
 function suggestQuantities(quantity: QuantityType, defaultValue: unknown, prefix: string): readonly Suggestion[] {
   const digits = /^\d+/.exec(prefix)?.[0]
   if (digits === undefined)
@@ -116,7 +116,7 @@ function suggestQuantities(quantity: QuantityType, defaultValue: unknown, prefix
   }))
 }
 
-/** Texts and numbers: the few words that Cassandra takes of some, the default of the others. */
+/** Suggests values for strings and numbers: the keywords of settings that accept only a few, or else the default. */
 function suggestScalars({ key, prefix }: ValueContext, definition: ResolvedProperty): readonly Suggestion[] {
   const defaultValue = definition.property.default
   if (key === 'selected_format') return suggestKeywords(['big', 'bti'], defaultValue)
@@ -145,7 +145,7 @@ function listClassesForKey(series: VersionSeries, key: string): readonly string[
   return listSuggestedClasses(series, key)
 }
 
-/** Names of the workspace, for the keys that take such; undefined for others. */
+/** Suggests names from the workspace. Returns undefined for keys that do not take such names. */
 function suggestWorkspaceNames(snapshot: Snapshot, path: string, key: string): readonly Suggestion[] | undefined {
   const owners = findFileOwners(snapshot, path)
   switch (key) {
@@ -186,7 +186,10 @@ function suggestWorkspaceNames(snapshot: Snapshot, path: string, key: string): r
   }
 }
 
-/** Its own cluster; of a node that stands alone, as before it has seeds, all that bear its cluster's name, else all. */
+/**
+ * Returns the file's own cluster. For a node that is alone in its cluster, for example before it has seeds, returns the
+ * clusters with the same cluster name, or else all clusters.
+ */
 function findCandidateClusters(snapshot: Snapshot, path: string): readonly Cluster[] {
   const owners = findFileOwners(snapshot, path)
   const ownCluster = owners?.cluster
@@ -203,8 +206,8 @@ function findNodeAddress(node: Node): string | undefined {
 }
 
 /**
- * Two nodes of each datacenter, in different racks where there are several; with commas. Examples where nothing is
- * known.
+ * Returns a comma-separated seed list with two nodes from each datacenter, in different racks if there are several.
+ * Returns example addresses if none are known.
  */
 export function suggestSeedList(snapshot: Snapshot, path: string): string {
   const [cluster] = [...findCandidateClusters(snapshot, path)].sort((a, b) => b.nodes.length - a.nodes.length)

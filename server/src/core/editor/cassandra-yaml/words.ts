@@ -1,4 +1,4 @@
-/** How the editor says types, defaults and values of settings: with units, and without secrets. */
+/** Display text for the types, defaults and values of settings in the editor, with units and without secrets. */
 
 import { findQuantityType, listAcceptedUnits, type QuantityKind } from '../../catalog/quantity.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -15,10 +15,13 @@ import type { SettingValue } from '../../validation/cassandra-yaml/setting/as-st
 
 const unitNames: { readonly [unit: string]: string } = { ms: 'milliseconds', s: 'seconds', m: 'minutes', B: 'bytes' }
 
-/** `duration (ms, s, m, h, d)`, `one of all, dc, none`, `whole number, in milliseconds`. */
+/**
+ * Describes the type of a setting, such as `duration (ms, s, m, h, d)`, `one of all, dc, none` or `whole number, in
+ * milliseconds`.
+ */
 export function describeSettingType(series: VersionSeries, definition: ResolvedProperty): string {
   const { of } = definition
-  // The old form of a value under the same name: a number still counts.
+  // The setting kept its name when its format changed, so a plain number is still accepted.
   const newQuantity =
     definition.renamed?.by === definition.name && definition.type === 'String'
       ? findQuantityType(definition.property.type)
@@ -61,7 +64,7 @@ export function describeSettingType(series: VersionSeries, definition: ResolvedP
   return 'block of options'
 }
 
-/** The unit that a plain number under an old name has. */
+/** Returns the unit of a plain number under an old setting name. */
 function oldUnit(definition: ResolvedProperty): ImpliedUnit | undefined {
   return definition.renamed ? findConverterUnit(definition) : findLegacyUnit(definition.name)
 }
@@ -71,18 +74,21 @@ function formatUnitSuffix(definition: ResolvedProperty): string {
   return unit === undefined ? '' : `, in ${unitNames[unit] ?? unit}`
 }
 
-/** What a number of a setting counts, when it is no plain number. */
+/** Returns the kind of quantity that a setting measures, or undefined for a plain number. */
 export function getQuantityKind(definition: ResolvedProperty): QuantityKind | undefined {
   return findQuantityType(definition.type)?.kind ?? oldUnit(definition)?.kind
 }
 
-/** Milliseconds, bytes or bytes a second of a number under an old name: `10800000` of `max_hint_window_in_ms`. */
+/**
+ * Converts a number under an old setting name, such as `10800000` for `max_hint_window_in_ms`, to milliseconds, bytes
+ * or bytes per second.
+ */
 export function convertLegacyNumber(definition: ResolvedProperty, number: number): number | undefined {
   const unit = oldUnit(definition)
   return unit && number * unit.amount
 }
 
-/** Milliseconds, bytes or bytes a second, for people: `3 h`, `8 GiB`, `25 MB/s (200 Mbit/s)`. */
+/** Formats milliseconds, bytes or bytes per second, such as `3 h`, `8 GiB` or `25 MB/s (200 Mbit/s)`. */
 export function formatAmount(amount: number, kind: QuantityKind): string {
   if (amount === 0) return '0'
   if (kind === 'duration') return formatDuration(amount)
@@ -96,14 +102,16 @@ export function formatAmount(amount: number, kind: QuantityKind): string {
 const secretKeyPattern =
   /p{1,4}a{0,4}s{1,6}w|pwd|pass?phrase|secret|priv\w{0,20}key(?!_alias)|credentials?$|(?:api|access|auth)_?key/i
 
-/** Whether the value of a key must not be shown; errs on the side of hiding. */
+/** Checks whether the value of a key must not be shown. Errs on the side of redacting. */
 export function isSecretSetting(key: string): boolean {
   return secretKeyPattern.test(key) && !/_(?:file|validity|interval|entries|enabled|size)$/.test(key)
 }
 
 const maxValueLength = 60
 
-/** A value as a hover shows it; undefined for blocks, long texts and secrets. */
+/**
+ * Formats a value for a hover and truncates long text. Returns undefined for secrets and for blocks that name no class.
+ */
 export function formatSettingValue(
   value: SettingValue,
   key: string,
@@ -117,7 +125,10 @@ export function formatSettingValue(
   return redacted === '' ? 'empty' : truncate(redacted)
 }
 
-/** Of a list its items, of a block the class that it names; undefined for other blocks, and for lists of blocks. */
+/**
+ * Converts a value to text: a list to its items, and a block to its class name. Returns undefined for other blocks and
+ * for lists of blocks.
+ */
 function stringifyValue(value: SettingValue): string | undefined {
   if (typeof value !== 'object') return String(value)
   if (Array.isArray(value))
@@ -126,7 +137,7 @@ function stringifyValue(value: SettingValue): string | undefined {
   return typeof className === 'string' ? className : undefined
 }
 
-/** The release's own default: code, or words. Undefined when it has none. */
+/** Describes the version's default as a code span or in words. Returns undefined if there is no default. */
 export function describeSettingDefault(definition: ResolvedProperty, key: string): string | undefined {
   const value = definition.property.default as CatalogValue | undefined
   if (value === undefined || value === null) return undefined

@@ -1,6 +1,6 @@
 /**
- * Completion inside CQL: statements, properties, strategies, options and their values, datacenters and keyspaces of the
- * workspace.
+ * Completion for CQL: statements, properties, strategies, options and their values, and the datacenters and keyspaces
+ * of the workspace.
  */
 
 import { listKeyspaceProperties, usableStrategies } from '../../catalog/cql-replication.ts'
@@ -29,7 +29,7 @@ import {
   type StatementPrefix,
 } from './places.ts'
 
-/** Levels of cqlsh's CONSISTENCY, most useful first. */
+/** The consistency levels of cqlsh's CONSISTENCY command, most useful first. */
 const consistencyLevels = [
   'LOCAL_QUORUM',
   'QUORUM',
@@ -44,11 +44,11 @@ const consistencyLevels = [
   'LOCAL_SERIAL',
 ] as const
 
-/** Where CQL is being written. */
+/** The context of a completion request in a CQL file. */
 interface CqlCompletionContext {
   readonly snapshot: Snapshot
   readonly path: string
-  /** The release that the statement is read as. */
+  /** The version series that the statement is parsed for. */
   readonly series: VersionSeries
   readonly prefix: StatementPrefix
 }
@@ -105,7 +105,7 @@ function createItems(
   })
 }
 
-/** A snippet's text: `$`, `}` and `\` stand for themselves. */
+/** Escapes `$`, `}` and `\` for use in a snippet. */
 function escapeSnippet(text: string): string {
   return text.replace(/[\\$}]/g, '\\$&')
 }
@@ -115,7 +115,7 @@ function buildFactorsSnippet(datacenters: readonly string[]): string {
   return names.map((name, i) => `'${escapeSnippet(name.replaceAll("'", "''"))}': \${${i + 2}:3}`).join(', ')
 }
 
-/** A replication map of every datacenter, to be put into a snippet. */
+/** Builds the snippet text for a replication map that lists every datacenter. */
 function buildReplicationSnippet(snapshot: Snapshot, path: string): string {
   return `{'class': 'NetworkTopologyStrategy', ${buildFactorsSnippet(listCandidateDatacenters(snapshot, path))}\\}`
 }
@@ -233,13 +233,13 @@ function completeInMap(context: CqlCompletionContext, mapContext: MapLiteralCont
   return createStringItems(context, unusedNames, 'key')
 }
 
-/** Words that an option takes, where it takes no others. */
+/** Lists the keywords of an option that accepts only a fixed set. */
 function listKeywords(valueType: MapOptionType | undefined): readonly string[] {
   if (valueType?.kind === 'boolean') return ['true', 'false']
   return valueType && 'words' in valueType ? (valueType.words ?? []) : []
 }
 
-/** Texts of a map, in quotes where none is open. */
+/** Creates items for the strings of a map, and adds quotes unless a string is already open. */
 function createStringItems(
   { prefix: { word, inString } }: CqlCompletionContext,
   labels: readonly string[],
@@ -273,7 +273,7 @@ function completeReplicationKeys(
   return createStringItems(context, missing, 'name', 'datacenter')
 }
 
-/** Copies in a datacenter: not more than it has nodes. */
+/** Suggests replication factors for a datacenter, up to its number of nodes. */
 function completeReplicationFactors(
   { snapshot, prefix }: CqlCompletionContext,
   name: string | undefined,

@@ -1,6 +1,6 @@
 /**
- * Formats keyspace statements: one blank between words, upper-case keywords, single spaces in maps. What cannot be
- * read, and comments, stay as they are.
+ * Formatter for CQL keyspace statements: one space between words, uppercase keywords and single spaces in maps.
+ * Comments and statements that cannot be parsed are left unchanged.
  */
 
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -21,7 +21,7 @@ const keywords: ReadonlySet<string> = new Set([
   'and',
 ])
 
-/** Edits of the statements that the release takes and that hold no comment. */
+/** Returns the edits for the statements that are valid in the version series and contain no comment. */
 export function formatKeyspaceStatements(parsed: ParsedCql, series: VersionSeries): readonly TextEdit[] {
   return parsed.statements.flatMap(statement => {
     if (statement.kind !== 'create-keyspace' && statement.kind !== 'alter-keyspace') return []
@@ -31,7 +31,7 @@ export function formatKeyspaceStatements(parsed: ParsedCql, series: VersionSerie
   })
 }
 
-/** The longest line before each property gets one of its own. */
+/** If a statement is longer than this, each property goes on its own line. */
 const maxLineWidth = 120
 
 function formatStatement({ span, properties, name, tree }: CqlKeyspaceStatement): string | undefined {

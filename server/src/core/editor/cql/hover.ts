@@ -1,4 +1,4 @@
-/** Hovers of CQL that no name has: a consistency level, a replication factor. */
+/** Hovers for CQL other than keyspace and datacenter names, such as consistency levels and replication factors. */
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { computeQuorum, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatBold } from '../../format/names-as-data.ts'
@@ -10,7 +10,7 @@ import type { Hover } from '../editor-types.ts'
 import { findKeyspaceAtOffset, findStatementAtOffset } from './places.ts'
 import { getCqlPropertyHover, getTableHover } from './word-hover.ts'
 
-/** After org.apache.cassandra.db.ConsistencyLevel. */
+/** Based on org.apache.cassandra.db.ConsistencyLevel. */
 const levelDescriptions: { readonly [L in ConsistencyLevel]: string } = {
   ANY: 'A write is taken when any node has it, be it only as a hint. No read has this level.',
   ONE: 'One replica, wherever it is.',
@@ -26,7 +26,7 @@ const levelDescriptions: { readonly [L in ConsistencyLevel]: string } = {
   LOCAL_ONE: 'One replica in the datacenter of the coordinator.',
 }
 
-/** Keyspaces that a level is explained with. */
+/** The maximum number of keyspaces that the hover of a consistency level lists. */
 const maxListedKeyspaces = 6
 
 export function renderConsistencyLevelHover({ keyspaces }: Snapshot, level: ConsistencyLevel): string {

@@ -1,4 +1,7 @@
-/** After a replication map: its sum and the quorum, `RF 6 = 3 + 3, quorum 4`. */
+/**
+ * Inlay hints for CQL: the total replication factor and the quorum after a replication map, such as `RF 6 = 3 + 3,
+ * quorum 4`.
+ */
 
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/factors.ts'
@@ -8,7 +11,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { InlayHint } from '../editor-types.ts'
 import { findCqlFile } from './places.ts'
 
-/** Hints for the final replication of each keyspace that the file makes. */
+/** Returns a hint for the final replication of each keyspace that the file defines. */
 export function getCqlInlayHints(snapshot: Snapshot, path: string): readonly InlayHint[] {
   if (!findCqlFile(snapshot, path)) return []
   const hints: InlayHint[] = []
@@ -30,7 +33,7 @@ export function getCqlInlayHints(snapshot: Snapshot, path: string): readonly Inl
   return hints
 }
 
-/** `RF 6 = 3 + 3, quorum 4`; undefined where a factor is unknown. */
+/** Formats a summary such as `RF 6 = 3 + 3, quorum 4`. Returns undefined if a replication factor is unknown. */
 export function formatReplicationSummary(keyspace: Keyspace): string | undefined {
   const { replication } = keyspace
   const factors =

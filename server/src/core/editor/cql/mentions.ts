@@ -1,6 +1,6 @@
 /**
- * Every place of a CQL file that names a keyspace or a datacenter, without quotes around the name: for definition,
- * references and rename.
+ * Occurrences of keyspace and datacenter names in a CQL file, for go to definition, find references and rename. The
+ * spans exclude quotes.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -11,13 +11,13 @@ import { getUnquotedSpan } from './places.ts'
 export interface CqlOccurrence {
   readonly kind: 'keyspace' | 'datacenter'
   readonly name: string
-  /** The name alone. */
+  /** The span of the name, without quotes. */
   readonly span: Span
-  /** CREATE KEYSPACE; a datacenter is defined elsewhere. */
+  /** True for CREATE KEYSPACE. Datacenters are defined in other files. */
   readonly isDefinition: boolean
 }
 
-/** In the order of the file. */
+/** Returns the occurrences in source order. */
 export const getCqlOccurrences = memoize((parsed: ParsedCql): readonly CqlOccurrence[] => {
   const occurrences: CqlOccurrence[] = []
   for (const statement of parsed.statements) collectOccurrences(statement, occurrences)
@@ -29,7 +29,7 @@ function collectOccurrences(statement: CqlStatement, occurrences: CqlOccurrence[
     case 'create-keyspace':
     case 'alter-keyspace':
       addKeyspace(statement.name, statement.kind === 'create-keyspace', occurrences)
-      // One by one: a hostile map has more datacenters than a call takes arguments.
+      // Push one at a time: a malicious map can have more datacenters than a call accepts as arguments.
       for (const map of listReplicationMaps(statement.properties))
         for (const occurrence of listDatacenterOccurrences(map)) occurrences.push(occurrence)
       break

@@ -1,4 +1,7 @@
-/** Words that a statement may go on with: what is created or dropped, tables of the workspace, types of columns. */
+/**
+ * Completion for the next word of a CQL statement: the kind of object to create, alter or drop, the tables of the
+ * workspace, and column types.
+ */
 import { formatCqlIdentifier, getCqlKeywords } from '../../catalog/cql-words.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { CqlToken } from '../../syntax/cql/lexer.ts'
@@ -18,11 +21,11 @@ const objectTypes = [
   'AGGREGATE',
   'TRIGGER',
 ]
-/** ALTER changes the others not at all. */
+/** ALTER does not apply to the other object types. */
 const alterableTypes = new Set(['KEYSPACE', 'TABLE', 'TYPE', 'MATERIALIZED VIEW', 'ROLE'])
 const collectionTypes = ['list', 'set', 'map', 'tuple', 'frozen']
 
-/** `tokens`: the statement before the word at the cursor. */
+/** Suggests the next word of a statement. `tokens` is the statement up to the word at the cursor. */
 export function suggestNextCqlWords(
   snapshot: Snapshot,
   series: VersionSeries,
@@ -53,7 +56,7 @@ function expectsTableName(tokens: readonly CqlToken[]): boolean {
   return last.kind === 'word' && /^(?:from|into)$/.test(last.text) && /^(?:select|delete|insert)$/.test(tokens[0]!.text)
 }
 
-/** Of one keyspace, or of all with its name before them. */
+/** Suggests the tables of one keyspace, or the qualified names of all tables if no keyspace is given. */
 function suggestTables({ keyspaces }: Snapshot, keyspace: string | undefined): readonly Suggestion[] {
   const names = keyspaces
     .filter(({ name }) => keyspace === undefined || name === keyspace)
@@ -66,7 +69,7 @@ function suggestTables({ keyspaces }: Snapshot, keyspace: string | undefined): r
   return [...new Set(names)].map(label => ({ label, kind: 'name', detail: 'table', insertText: label }))
 }
 
-/** Behind the name of a column, or inside of a collection. */
+/** Checks whether a type comes next: after a column name, or inside a collection type. */
 function expectsType(tokens: readonly CqlToken[]): boolean {
   const countSymbol = (text: string) => tokens.filter(token => token.kind === 'symbol' && token.text === text).length
   if (countSymbol('(') !== countSymbol(')') + 1) return false

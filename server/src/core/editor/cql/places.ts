@@ -1,4 +1,4 @@
-/** What stands at an offset of a CQL file: its statement, its keyspace, and the words before the cursor. */
+/** Lookups by offset in a CQL file: the enclosing statement, its keyspace, and the tokens before the cursor. */
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import {
@@ -13,7 +13,7 @@ import { parseCql } from '../../syntax/cql/parser.ts'
 import { detectFileKindByName } from '../../syntax/file-kind.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-/** The parsed file at a path, when it is CQL. */
+/** Returns the parsed file at a path, if it is CQL. */
 export function findCqlFile(snapshot: Snapshot, path: string): ParsedCql | undefined {
   const parsed = snapshot.findFile(path)
   if (
@@ -25,7 +25,10 @@ export function findCqlFile(snapshot: Snapshot, path: string): ParsedCql | undef
   return parsed?.kind === 'cql' ? parsed : undefined
 }
 
-/** The first statement of a new file, while nothing tells yet that it is of Cassandra. */
+/**
+ * Checks whether the text looks like the first statement of a new file, which cannot be recognized as Cassandra CQL
+ * yet.
+ */
 function isPartialFirstStatement(text: string): boolean {
   const first = /^\s*([a-z]*)(?=\s|$)/i.exec(text.slice(0, 200))?.[1]?.toLowerCase()
   return first !== undefined && text.length < 1000 && statementKeywords.some(word => word.startsWith(first))
@@ -44,14 +47,14 @@ const statementKeywords = [
   'truncate',
 ]
 
-/** The statement in which an offset lies; behind the `;` it lies in none. */
+/** Finds the statement that contains an offset. An offset after the `;` is outside the statement. */
 export function findStatementAtOffset(parsed: ParsedCql, offset: number): CqlStatement | undefined {
   return parsed.statements.find(
     ({ span, closed }) => span.start <= offset && (closed ? offset < span.end : offset <= span.end),
   )
 }
 
-/** A name's place without its quotes. */
+/** Returns the span of a name without its quotes. */
 export function getUnquotedSpan(name: CqlName | CqlConstant): Span {
   const { file, start, end } = name.span
   const quote = file.text[start]
@@ -59,7 +62,10 @@ export function getUnquotedSpan(name: CqlName | CqlConstant): Span {
   return quoted ? createSpan(file, start + 1, end - 1) : name.span
 }
 
-/** The keyspace that a statement is about: its own, or its table's, or the one in use before it. */
+/**
+ * Returns the name of the keyspace that a statement applies to: the keyspace that it names, the qualifier of its table,
+ * or the keyspace of the last preceding USE.
+ */
 export function resolveKeyspaceName(parsed: ParsedCql, statement: CqlStatement): string | undefined {
   switch (statement.kind) {
     case 'create-keyspace':
@@ -78,7 +84,9 @@ export function resolveKeyspaceName(parsed: ParsedCql, statement: CqlStatement):
   }
 }
 
-/** The keyspace of the model that the statement at an offset is about; of several clusters', the first. */
+/**
+ * Finds the model's keyspace for the statement at an offset. If several clusters have that keyspace, returns the first.
+ */
 export function findKeyspaceAtOffset(snapshot: Snapshot, path: string, offset: number): Keyspace | undefined {
   const parsed = findCqlFile(snapshot, path)
   const statement = parsed && findStatementAtOffset(parsed, offset)
@@ -91,7 +99,10 @@ export function findKeyspaceAtOffset(snapshot: Snapshot, path: string, offset: n
   )
 }
 
-/** Names of the datacenters that a file's keyspaces can be placed in: of their clusters, else of all clusters. */
+/**
+ * Lists the datacenters that a file's keyspaces can replicate to: those of their clusters, or else those of all
+ * clusters.
+ */
 export function listCandidateDatacenters(snapshot: Snapshot, path: string): readonly string[] {
   const ownClusters = new Set(
     snapshot.keyspaces
@@ -102,15 +113,15 @@ export function listCandidateDatacenters(snapshot: Snapshot, path: string): read
   return [...new Set(clusters.flatMap(cluster => cluster.datacenters.map(({ name }) => name as string)))]
 }
 
-/** Tokens of the statement before the cursor, and the word that the cursor is in or behind. */
+/** The tokens of a statement before the cursor, and the word that contains or ends at the cursor. */
 export interface StatementPrefix {
   readonly tokens: readonly CqlToken[]
-  /** The unfinished word or text at the cursor; an empty place when there is none. */
+  /** The incomplete word or string at the cursor, or an empty span if there is none. */
   readonly word: Span
   readonly inString: boolean
 }
 
-/** Cuts the text from the statement's beginning to the cursor. */
+/** Tokenizes the text from the start of the statement to the cursor. */
 export function getStatementPrefix(parsed: ParsedCql, offset: number): StatementPrefix {
   const { file } = parsed
   const statement = findStatementAtOffset(parsed, offset)
@@ -133,18 +144,18 @@ export function getStatementPrefix(parsed: ParsedCql, offset: number): Statement
   return { tokens, word: createSpan(file, offset, offset), inString: false }
 }
 
-/** Where in a map a cursor stands. */
+/** The position of the cursor within a map literal. */
 export interface MapLiteralContext {
-  /** The property whose map it is: `replication`, `compaction` … */
+  /** The property whose value is the map, such as `replication` or `compaction`. */
   readonly property: string
   readonly side: 'key' | 'value'
-  /** The key before the colon, on the value's side. */
+  /** The key before the colon, when the cursor is in a value. */
   readonly key: string | undefined
-  /** Complete keys before the cursor, with their values. */
+  /** The complete entries before the cursor. */
   readonly entries: ReadonlyMap<string, string>
 }
 
-/** The map around the cursor, when it stands in one. */
+/** Finds the map literal that contains the cursor, if any. */
 export function findMapLiteralContext(tokens: readonly CqlToken[]): MapLiteralContext | undefined {
   const braceIndex = tokens.findLastIndex(
     token => token.kind === 'symbol' && (token.text === '{' || token.text === '}'),

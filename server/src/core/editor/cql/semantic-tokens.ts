@@ -1,5 +1,5 @@
 /**
- * What the words of keyspace, table and role statements are: keywords, keyspaces, tables, properties, datacenters,
+ * Semantic tokens for CQL keyspace, table and role statements: keywords, keyspaces, tables, properties, datacenters and
  * numbers.
  */
 import { classifyCqlWord } from '../../catalog/cql-words.ts'
@@ -10,7 +10,7 @@ import { tokenizeCql } from '../../syntax/cql/lexer.ts'
 import type { SemanticToken, SemanticTokenKind } from '../editor-types.ts'
 import { getCqlOccurrences } from './mentions.ts'
 
-/** In the order of the file; data statements are left to the grammar of the editor. */
+/** Returns the tokens in source order. Data statements are left to the editor's grammar. */
 export function getCqlSemanticTokens(parsed: ParsedCql, series: VersionSeries): readonly SemanticToken[] {
   const nameKinds = classifyNames(parsed)
   const tokens: SemanticToken[] = []
@@ -20,7 +20,9 @@ export function getCqlSemanticTokens(parsed: ParsedCql, series: VersionSeries): 
   return tokens
 }
 
-/** What the names of a file are, by the offset at which each begins, without its quotes or with them. */
+/**
+ * Maps the start offset of each name in a file to its token kind. The offset may be before or after an opening quote.
+ */
 function classifyNames(parsed: ParsedCql): ReadonlyMap<number, SemanticTokenKind> {
   const kinds = new Map<number, SemanticTokenKind>()
   for (const { kind, span } of getCqlOccurrences(parsed))

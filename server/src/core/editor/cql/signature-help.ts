@@ -1,4 +1,4 @@
-/** While a replication map is written: what comes next, and what each part means. */
+/** Signature help for a CQL replication map: shows the next entry and explains each entry. */
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SignatureHelp } from '../editor-types.ts'
@@ -10,7 +10,7 @@ import {
   listCandidateDatacenters,
 } from './places.ts'
 
-/** Undefined outside a replication map. */
+/** Returns the signature help at an offset, or undefined outside a replication map. */
 export function getCqlSignatureHelp(snapshot: Snapshot, path: string, offset: number): SignatureHelp | undefined {
   const parsed = findCqlFile(snapshot, path)
   const mapContext = parsed && findMapLiteralContext(getStatementPrefix(parsed, offset).tokens)

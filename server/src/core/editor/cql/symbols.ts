@@ -1,4 +1,4 @@
-/** The outline of a CQL file, keyspaces with their tables, and what can be folded. */
+/** Document symbols (keyspaces and tables) and folding ranges for CQL files. */
 
 import { createSpan, type Span } from '../../source/span.ts'
 import type { CqlName, CqlStatement, ParsedCql } from '../../syntax/cql/file.ts'
@@ -6,8 +6,7 @@ import type { DocumentSymbol, FoldingRange } from '../editor-types.ts'
 import { resolveKeyspaceName } from './places.ts'
 
 /**
- * Keyspaces in the order of their first statement; tables and views under theirs, when the keyspace is made in this
- * file and lies around them.
+ * Returns a symbol for each statement that creates or alters a keyspace, or creates a table or view, in source order.
  */
 export function getCqlSymbols(parsed: ParsedCql): readonly DocumentSymbol[] {
   return parsed.statements.flatMap(statement => {
@@ -41,7 +40,7 @@ function createTableSymbol(parsed: ParsedCql, statement: CqlStatement, name: Cql
   }
 }
 
-/** Statements and block comments that go over several lines. */
+/** Returns the folding ranges of multiline statements and block comments. */
 export function getCqlFoldingRanges(parsed: ParsedCql): readonly FoldingRange[] {
   const { file, statements } = parsed
   const ranges: FoldingRange[] = []

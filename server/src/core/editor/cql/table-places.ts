@@ -1,4 +1,4 @@
-/** Where a table or a view is named: in the statements of all schemas that create, change or drop it. */
+/** Occurrences of table and view names in the statements that create, alter or drop them, across all schemas. */
 
 import { memoize } from '../../cache/memo.ts'
 import type { Span } from '../../source/span.ts'
@@ -7,7 +7,10 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { getUnquotedSpan, resolveKeyspaceName } from './places.ts'
 
 interface TableOccurrence {
-  /** Keyspace and name; of a keyspace that no statement names, the file's own. */
+  /**
+   * A key made of the keyspace and the table name. If no statement names the keyspace, the file's path stands in for
+   * it.
+   */
   readonly tableKey: string
   readonly span: Span
   readonly isDefinition: boolean
@@ -25,7 +28,10 @@ function findOccurrenceInStatement(parsed: ParsedCql, statement: CqlStatement): 
   return { tableKey: `${keyspace}\n${name.text}`, span: getUnquotedSpan(name), isDefinition: kind.startsWith('create') }
 }
 
-/** The place under an offset and all of the same table; undefined where no table is named. */
+/**
+ * Finds the occurrence at an offset and all occurrences of the same table. Returns undefined if no table is named at
+ * the offset.
+ */
 export function findTableOccurrences(
   { parsed }: Snapshot,
   path: string,

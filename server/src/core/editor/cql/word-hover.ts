@@ -1,4 +1,7 @@
-/** Hovers of words in CQL that have one meaning everywhere, and of tables. */
+/**
+ * Hovers for tables, and for the CQL properties and replication strategies whose description does not depend on
+ * context.
+ */
 import { findCqlOptionDescription } from '../../catalog/cql-options-prose.ts'
 import { getSimpleStrategyName } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
@@ -14,7 +17,7 @@ import { findTableOccurrences } from './table-places.ts'
 
 const touchesOffset = ({ start, end }: Span, offset: number) => start <= offset && offset <= end
 
-/** Names of properties, and the class of a replication. */
+/** Returns the hover for a property name or for the class of a replication map. */
 export function getCqlPropertyHover(statement: CqlStatement, offset: number): Hover | undefined {
   if (!('properties' in statement)) return undefined
   for (const { name, value } of statement.properties) {

@@ -1,4 +1,7 @@
-/** Places that declare nodes: a service, a resource, a line of an inventory, a group of hosts. */
+/**
+ * Declarations of nodes in a deployment, such as a service, a resource, an inventory line or a group of hosts, and
+ * their hover.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import { addToGroup } from '../../collections/groups.ts'
@@ -15,12 +18,12 @@ import { renderDatacenterHover } from '../names/mention-hover.ts'
 export interface NodeDeclaration {
   readonly span: Span
   readonly nodes: readonly [Node, ...Node[]]
-  /** Whose nodes they all are, and nobody else's. */
+  /** The datacenter that consists of exactly these nodes, if any. */
   readonly datacenter: Datacenter | undefined
   readonly isGroup: boolean
 }
 
-/** Each place once. */
+/** Lists the declarations of a cluster's nodes, each span once. */
 export const listNodeDeclarations = memoize((cluster: Cluster): readonly NodeDeclaration[] => {
   const declarations = new Map<
     string,
@@ -47,7 +50,10 @@ export const listNodeDeclarations = memoize((cluster: Cluster): readonly NodeDec
   })
 })
 
-/** Where one place makes several nodes; the page of a single one is that of its name. */
+/**
+ * Returns the hover for a declaration of several nodes. A declaration of a single node gets the hover of the node's
+ * name instead.
+ */
 export function getNodeDeclarationHover({ clusters }: Snapshot, path: string, offset: number): Hover | undefined {
   for (const cluster of clusters) {
     const declaration = listNodeDeclarations(cluster).find(

@@ -1,6 +1,6 @@
 /**
- * Variables of a container that runs Cassandra, and names of datacenters and racks as their values. Half a line is no
- * YAML yet, so the lines around are read as text.
+ * Completion for the environment variables of a Cassandra container, and for datacenter and rack names as their values.
+ * An incomplete line is not valid YAML, so the surrounding lines are scanned as text.
  */
 import { identifyCassandraImage } from '../../deployments/image/image-name.ts'
 import { listImageVariables } from '../../deployments/image/image-variables.ts'
@@ -39,23 +39,29 @@ export function getVariableCompletions(
     }))
 }
 
-/** In a list, beside a name of its own, or in a block. */
+/**
+ * Returns the separator to insert after a variable name: nothing after `name:`, `=` in a list, and a colon in a
+ * mapping.
+ */
 function getSeparator(before: string): string {
   if (before.includes('name:')) return ''
   return before.includes('-') ? '=' : ': '
 }
 
 interface VariableBlock {
-  /** Of the line that begins it. */
+  /** The line that starts the block. */
   readonly line: number
   readonly column: number
   readonly text: string
 }
 
-/** Where the first word of a line stands, after the sign of a list. */
+/** Returns the column of the first word of a line, after any list dash. */
 const getIndent = (text: string): number => /^[\s-]*/.exec(text)![0].length
 
-/** The block of variables that a line is in: by its key, or because others of Cassandra are there. */
+/**
+ * Finds the block of variables that contains a line. The block is recognized by its key, or by the other Cassandra
+ * variables in it.
+ */
 function findVariableBlock(file: SourceFile, line: number): VariableBlock | undefined {
   const indent = getIndent(getLineText(file, line))
   let begin = line - 1
@@ -70,7 +76,10 @@ function findVariableBlock(file: SourceFile, line: number): VariableBlock | unde
   return hasVariables ? { line: begin, column: getIndent(key), text } : undefined
 }
 
-/** That of the same service or container; for variables that several share, the first one of Cassandra. */
+/**
+ * Finds the image of the same service or container. For variables that several services share, returns the first
+ * Cassandra image in the file.
+ */
 function findImage(file: SourceFile, { line, column }: VariableBlock): string {
   const imagePattern = /^[\s-]*image:\s*["']?([^\s"'#]+)/
   const lineCount = getLineStarts(file).length

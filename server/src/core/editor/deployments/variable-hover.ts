@@ -1,4 +1,7 @@
-/** What a variable of a container, a resource or an inventory comes to in the files that nodes start with. */
+/**
+ * Hover for a variable of a container, resource or inventory: shows the lines that it produces in the rendered files of
+ * the nodes.
+ */
 
 import { addToGroup } from '../../collections/groups.ts'
 import { escapeMarkdownText, formatCodeSpan } from '../../format/names-as-data.ts'
@@ -15,7 +18,9 @@ import { findVariableAssignment } from './written-value.ts'
 
 const maxListedLines = 8
 
-/** Each line that it comes to stand in, with the nodes that have it. */
+/**
+ * Returns a hover that lists each rendered line that contains the variable's value, with the nodes that have that line.
+ */
 export function getVariableHover(snapshot: Snapshot, file: SourceFile, offset: number): Hover | undefined {
   const nodes = snapshot.nodes.filter(({ deployed }) => deployed)
   if (nodes.length === 0) return undefined

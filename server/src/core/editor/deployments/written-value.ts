@@ -1,6 +1,5 @@
 /**
- * The value that a name at the cursor is given, in files that declare nodes: a variable of a container or of Ansible,
- * in YAML, in an inventory or among variables of an environment.
+ * Finds the assignment of a container or Ansible variable at the cursor, in YAML, an inventory or an environment file.
  */
 
 import type { SourceFile } from '../../source/source-file.ts'
@@ -10,7 +9,7 @@ import { findYamlEntry, type YamlMapping, type YamlNode, type YamlScalar } from 
 
 export interface VariableAssignment {
   readonly name: string
-  /** Of name and value: what the cursor is in. */
+  /** The span of the name and value, which contains the cursor. */
   readonly whole: Span
   readonly value: Span
 }
@@ -18,7 +17,7 @@ export interface VariableAssignment {
 export function findVariableAssignment(file: SourceFile, offset: number): VariableAssignment | undefined {
   const range = splitYamlDocuments(file.text).find(({ end }) => offset <= end)
   const { root } = range ? parseYamlDocument(file, { range }) : { root: undefined }
-  // An inventory's `[group]` is a list of YAML, too.
+  // An inventory's `[group]` header also parses as a YAML list.
   return (root && findInNode(root, offset)) ?? findInLine(file, offset)
 }
 
@@ -38,7 +37,7 @@ function findInMapping(mapping: YamlMapping, offset: number): VariableAssignment
   const entry = mapping.entries.find(({ span }) => touchesOffset(span, offset))
   if (!entry?.value) return undefined
   const { key, value, span } = entry
-  // `- name: CASSANDRA_SEEDS` with its value beside it.
+  // `- name: CASSANDRA_SEEDS` with a sibling `value` key.
   const [nameNode, valueNode] = [findYamlEntry(mapping, 'name')?.value, findYamlEntry(mapping, 'value')?.value]
   if (nameNode?.kind === 'scalar' && valueNode && (value === nameNode || value === valueNode))
     return { name: nameNode.text, whole: nameNode.span, value: valueNode.span }
@@ -47,12 +46,12 @@ function findInMapping(mapping: YamlMapping, offset: number): VariableAssignment
   return findInNode(value, offset)
 }
 
-/** `- CASSANDRA_SEEDS=db1` */
+/** Parses a list item such as `- CASSANDRA_SEEDS=db1`. */
 function parseListItem({ span }: YamlScalar): VariableAssignment | undefined {
   return findInLine(span.file, span.start + 1, span)
 }
 
-/** `rack=r1` among the words of a line, or `seeds = a, b` alone on one. */
+/** Finds an assignment such as `rack=r1` among the words of a line, or `seeds = a, b` on a line of its own. */
 function findInLine(file: SourceFile, offset: number, bounds?: Span): VariableAssignment | undefined {
   const { text } = file
   const start = bounds?.start ?? text.lastIndexOf('\n', offset - 1) + 1

@@ -1,4 +1,4 @@
-/** What may be written at the cursor of a foretell.yaml: keys by their place, and for each what it takes. */
+/** Completion for foretell.yaml: the keys that are valid at the cursor, and the values of each key. */
 import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { allRules } from '../../rules/all-rules.ts'
@@ -15,7 +15,7 @@ import { getConfigKeySnippet } from './snippets.ts'
 
 type Suggestion = Omit<CompletionItem, 'replace'>
 
-/** Total: where nothing fits, nothing is offered. */
+/** Returns the completion items at an offset of foretell.yaml. Returns an empty list when nothing applies. */
 export function getProjectConfigCompletions(
   snapshot: Snapshot,
   { file }: ParsedForetellYaml,
@@ -38,12 +38,15 @@ export function getProjectConfigCompletions(
     const before = cursor.prefix.slice(0, cursor.prefix.length - currentWord.length)
     return suggestAssertionWords(clusters, before).map(suggestion => ({ ...suggestion, replace }))
   }
-  // A word that is written already stands between, except in lists.
+  // A complete word already precedes the cursor. In a list, the prefix covers only the current item.
   if (/\s/.test(cursor.prefix.trim())) return []
   return suggestValues(clusters, cursor, schema).map(suggestion => ({ ...suggestion, replace: cursor.word }))
 }
 
-/** Keys that are not there yet; of blocks that are named, names of the workspace. */
+/**
+ * Suggests the keys that the block does not have yet. In a block that is keyed by name, suggests names from the
+ * workspace.
+ */
 function suggestKeys(
   clusters: readonly Cluster[],
   cursor: ConfigCompletionContext,

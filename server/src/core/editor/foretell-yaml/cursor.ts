@@ -1,6 +1,6 @@
 /**
- * What is being written at the cursor of a foretell.yaml. Read by lines and their indentation, for while somebody
- * writes, the file is no YAML most of the time.
+ * Determines the completion context in foretell.yaml: the key or value that is being typed. Works from lines and their
+ * indentation, because the file is usually not valid YAML while it is being edited.
  */
 import { getLineStarts, getLineText, offsetToPosition } from '../../source/line-index.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -9,32 +9,32 @@ import { takeSuffixWhile } from '../../strings/text-ends.ts'
 
 export interface ConfigCompletionContext {
   readonly target: 'key' | 'value'
-  /** Keys from the top, lists passed through; of a value its own is the last. */
+  /** The keys from the top level, passing through lists. For a value, the last one is the value's own key. */
   readonly keys: readonly string[]
-  /** Other keys of the block. */
+  /** The other keys of the block. */
   readonly siblingKeys: ReadonlySet<string>
-  /** What stands before the cursor of the key or the value, without an opening quote. */
+  /** The part of the key or value before the cursor, without an opening quote. */
   readonly prefix: string
-  /** The word at the cursor, without quotes: what a key or a name replaces. */
+  /** The word at the cursor, without quotes. A completed key or name replaces it. */
   readonly word: Span
   readonly isQuoted: boolean
-  /** A colon follows, or the value stands in braces or brackets. */
+  /** Whether a colon follows. `inFlow` says whether the cursor is inside braces or brackets. */
   readonly hasColon: boolean
   readonly inFlow: boolean
 }
 
-/** A line, as far as blocks go. */
+/** The block structure of a line. */
 interface BlockLine {
-  /** Column of a dash; undefined without one. */
+  /** The column of the list dash, or undefined if there is none. */
   readonly dash: number | undefined
   readonly column: number
   readonly key: string | undefined
 }
 
-/** A longer line was written by no person. */
+/** Longer lines are assumed to be generated. */
 const maxLineLength = 2000
 
-/** Undefined in comments. */
+/** Finds the completion context at an offset. Returns undefined in comments. */
 export function findConfigCompletionContext(file: SourceFile, offset: number): ConfigCompletionContext | undefined {
   const { line, column } = offsetToPosition(file, offset)
   const text = getLineText(file, line)
@@ -75,14 +75,14 @@ function readBlockLine(file: SourceFile, line: number): BlockLine | undefined {
   return /^[ \t]*(?:#|$)/.test(text) ? undefined : parseBlockLine(text.slice(0, maxLineLength))
 }
 
-/** Keys of the blocks around a line, from the top. */
+/** Lists the keys of the blocks that enclose a line, outermost first. */
 function listParentKeys(file: SourceFile, line: number, current: BlockLine): readonly string[] {
   const keys: string[] = []
   let { dash, column } = current
   for (let above = line - 1; above >= 0 && (column > 0 || dash !== undefined); above--) {
     const candidate = readBlockLine(file, above)
     if (!candidate?.key) continue
-    // A list may stand as deep as the key that it belongs to.
+    // A list may have the same indentation as its key.
     const isParent = dash === undefined ? candidate.column < column : candidate.column <= dash
     if (isParent) {
       keys.unshift(candidate.key)
@@ -92,7 +92,7 @@ function listParentKeys(file: SourceFile, line: number, current: BlockLine): rea
   return keys
 }
 
-/** Keys of the same block, before and behind the line. */
+/** Lists the keys of the same block, before and after the line. */
 function listSiblingKeys(file: SourceFile, line: number, { dash, column }: BlockLine): readonly string[] {
   const keys: string[] = []
   for (let above = line - 1; above >= 0 && dash === undefined; above--) {
@@ -109,7 +109,7 @@ function listSiblingKeys(file: SourceFile, line: number, { dash, column }: Block
   return keys
 }
 
-/** What is written on the line itself, in braces and brackets or not. */
+/** The context that the current line contributes, inside or outside flow collections (braces and brackets). */
 interface InlineContext {
   readonly target: 'key' | 'value'
   readonly keys: readonly string[]
@@ -124,7 +124,7 @@ interface OpenBlock {
   readonly siblingKeys: string[]
 }
 
-/** From the first word of the line to the cursor. */
+/** Scans the text from the first word of the line to the cursor. */
 function scanInlineContext(text: string): InlineContext {
   const open: OpenBlock[] = [{ isMapping: true, key: undefined, siblingKeys: [] }]
   let wordStart = 0
@@ -150,7 +150,10 @@ function scanInlineContext(text: string): InlineContext {
   }
 }
 
-/** Whether a key or a value ends at a sign; then the blocks are those behind it. */
+/**
+ * Checks whether the character at an index ends a key or a value. If so, updates `open` to the state after that
+ * character.
+ */
 function consumeDelimiter(open: OpenBlock[], text: string, wordStart: number, index: number): boolean {
   const innermost = open.at(-1)!
   const char = text[index]!

@@ -1,6 +1,6 @@
 /**
- * What stands at a place of foretell.yaml: what a key means and takes, a rule in a few words, and of a promise whether
- * it is kept now, by the same computation as in a check.
+ * Hovers for foretell.yaml: the description and type of a key, the summary of a rule, and the current result of an
+ * assertion, evaluated in the same way as in a check.
  */
 
 import { evaluateAssertion } from '../../assertions/promise-kept.ts'
@@ -21,7 +21,10 @@ import { describeKeyType, findKeySchema } from './keys.ts'
 import { getConfigNames } from './mentions.ts'
 import type { ConfigName } from './names-by-place.ts'
 
-/** `thing`: what is known of the name at the place, in every format alike. */
+/**
+ * Returns the hover at an offset. `entityHover` is the hover of the name at that offset, which is the same in every
+ * file format.
+ */
 export function getProjectConfigHover(
   snapshot: Snapshot,
   parsed: ParsedForetellYaml,
@@ -39,7 +42,7 @@ export function getProjectConfigHover(
   return linkText ? { ...hover, markdown: `${hover.markdown}\n\n${linkText}` } : hover
 }
 
-/** Which declared requests wait for the link at the place. */
+/** Describes the configured requests that wait for the link at an offset. */
 function describeLinkRequests(clusters: readonly Cluster[], offset: number): string | undefined {
   const lines = clusters.flatMap(cluster => {
     const link = cluster.config.links.find(({ span }) => span.start <= offset && offset <= span.end)
@@ -70,7 +73,9 @@ function getKeyHover({ file }: ParsedForetellYaml, offset: number): Hover | unde
   return { span: cursor.word, markdown }
 }
 
-/** Undefined for what is no promise, and where no cluster is. */
+/**
+ * Describes the result of an assertion. Returns undefined if the text is not a valid assertion or there is no cluster.
+ */
 function describeAssertion({ text, span }: ConfigName, clusters: readonly Cluster[]): string | undefined {
   const assertion = parseAssertion(located(text, span))
   if (assertion.kind === 'unreadable') return undefined
@@ -98,10 +103,10 @@ function describeClusterResult(cluster: Cluster, assertion: ValidAssertion): str
   }
 }
 
-/** In larger clusters nobody waits for what is only good to know. */
+/** In larger clusters, this optional information is not worth the time it takes to compute. */
 const maxNodesForMargin = 100
 
-/** The smallest loss beyond the promise, one thing more of its kind, where it is about one kind. */
+/** For an assertion about one failure unit, describes the result with one more failure of that unit. */
 function describeMargin(cluster: Cluster, assertion: ValidAssertion): string {
   const { any, named } = assertion.failure
   const [first] = any

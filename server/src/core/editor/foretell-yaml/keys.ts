@@ -1,11 +1,11 @@
-/** Keys of foretell.yaml with what they mean and take: read off its own schema, by which files are accepted. */
+/** Descriptions and types of the keys of foretell.yaml, read from the same schema that validates the file. */
 
 import { lazy } from '../../cache/memo.ts'
 import { createForetellJsonSchema } from '../../model/project-config/foretell-yaml-schema.ts'
 import { durationPattern, ratePattern, sizePattern } from '../../model/project-config/foretell-yaml-values.ts'
 import { toKeyPattern } from './names-by-place.ts'
 
-/** The part of JSON Schema that ours is made of. */
+/** The subset of JSON Schema that the foretell.yaml schema uses. */
 export interface KeySchema {
   readonly description?: string
   readonly type?: string | readonly string[]
@@ -19,7 +19,7 @@ export interface KeySchema {
 
 const getRootSchema = lazy(() => createForetellJsonSchema() as KeySchema)
 
-/** What stands behind these keys; lists are passed through. Undefined for a key that there is not. */
+/** Finds the schema of the value at a key path, passing through lists. Returns undefined for an unknown key. */
 export function findKeySchema(keys: readonly string[]): KeySchema | undefined {
   let schema: KeySchema | undefined = getRootSchema()
   for (const key of keys) {
@@ -33,7 +33,7 @@ function findChildSchema({ properties, additionalProperties }: KeySchema, key: s
   return additionalProperties || undefined
 }
 
-/** An item of a list; anything else itself. */
+/** Returns the item schema of a list, or the schema itself for any other type. */
 export function getItemSchema(schema: KeySchema): KeySchema {
   return schema.items ?? schema.prefixItems?.[0] ?? schema
 }
@@ -48,12 +48,12 @@ const quantities: readonly { readonly pattern: string; readonly name: string; re
   { pattern: ratePattern.source, name: 'rate', units: ['Mbit/s', 'Gbit/s', 'MB/s', 'GB/s'] },
 ]
 
-/** Units of what a key takes; none for what has none. */
+/** Lists the units that a value accepts, if any. */
 export function listSchemaUnits(schema: KeySchema): readonly string[] {
   return quantities.find(({ pattern }) => pattern === schema.pattern)?.units ?? []
 }
 
-/** What a key takes, in few words: `duration (ms, s, m, h, d, w)`. */
+/** Briefly describes the type of a key, such as `duration (ms, s, m, h, d, w)`. */
 export function describeKeyType(keys: readonly string[], schema: KeySchema): string {
   const item = getItemSchema(schema)
   const quantity = quantities.find(({ pattern }) => pattern === item.pattern)

@@ -1,4 +1,7 @@
-/** What the names in a foretell.yaml mean in a cluster: also the words of promises, and the things of suppressions. */
+/**
+ * Resolves the names in foretell.yaml to the entities of a cluster, including the names in assertions and in the
+ * entities of suppressions.
+ */
 
 import { type AssertedEntity, listAssertedEntities } from '../../assertions/things-of-a-promise.ts'
 import { memoize } from '../../cache/memo.ts'
@@ -20,7 +23,10 @@ interface ResolvedName {
   readonly span: Span
 }
 
-/** Names in the foretell.yaml that speaks of a cluster. Of a name that nothing has, what it would be. */
+/**
+ * Resolves the names in a cluster's foretell.yaml. A name that matches nothing resolves to a missing entity of the
+ * expected kind.
+ */
 export function resolveConfigNames(cluster: Cluster, names: readonly ConfigName[]): readonly ResolvedName[] {
   return names.flatMap(({ kind, text, span, nodeName }): readonly ResolvedName[] => {
     const name = located(text, span)
@@ -44,12 +50,15 @@ export function resolveConfigNames(cluster: Cluster, names: readonly ConfigName[
   })
 }
 
-/** With its folder where two clusters have one name, and as its nodes have it. */
+/**
+ * Checks a name against the cluster's name, which includes its folder if two clusters share a name, and against the
+ * `cluster_name` of its nodes.
+ */
 function isClusterName({ name, nodes }: Cluster, text: string): boolean {
   return name === text || nodes.some(({ clusterName }) => knownValue(clusterName) === text)
 }
 
-/** Remembered: every question about names asks for them. */
+/** Returns the names in a foretell.yaml. Memoized, because every query about names needs them. */
 export const getConfigNames = memoize(({ root }: ParsedForetellYaml) => collectConfigNames(root))
 
 function resolveName(
@@ -108,7 +117,7 @@ function resolveAssertionName(cluster: Cluster, { unit, name, span }: AssertedEn
   }
 }
 
-/** A host without Cassandra is no thing that has a name elsewhere. */
+/** Resolves a node name. A host that does not run Cassandra is not an entity with occurrences elsewhere. */
 function resolveNodeName(cluster: Cluster, name: Located<string>): readonly ResolvedName[] {
   return cluster.nodes.some(node => node.name === name.value) ? [resolveName(cluster, 'node', name)] : []
 }
@@ -126,7 +135,7 @@ function resolveRackNames(
   return resolved
 }
 
-/** What the parts of `kind:cluster/…` name, the cluster first. */
+/** The kinds of the parts that follow the cluster name in `kind:cluster/…`. */
 const entityIdParts: Readonly<Record<string, readonly EntityKind[]>> = {
   cluster: [],
   datacenter: ['datacenter'],
@@ -162,14 +171,14 @@ function resolveEntityId(cluster: Cluster, id: Located<string>): readonly Resolv
     : [...resolved, resolveName(cluster, expected, first)]
 }
 
-/** The last part of a name, where only one thing has it. */
+/** Resolves the last part of an entity id on its own, if exactly one entity has that name. */
 function resolveBareName(cluster: Cluster, name: Located<string>): readonly ResolvedName[] {
   const kinds = ['keyspace', 'datacenter', 'node'] as const
   const resolved = kinds.map(kind => resolveName(cluster, kind, name)).filter(({ entity }) => entity.kind !== 'missing')
   return resolved.length === 1 ? resolved : []
 }
 
-/** Parts with their places; none where the text stands otherwise in the file. */
+/** Splits a value into parts with their spans. Returns no parts if the source text differs from the value. */
 function splitLocated({ value, span }: Located<string>, separator: string): readonly Located<string>[] {
   if (getSpanText(span) !== value) return []
   let start = span.start

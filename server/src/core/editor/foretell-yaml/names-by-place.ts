@@ -1,6 +1,6 @@
 /**
- * Which kind of name stands where in foretell.yaml: one table, by which names are found, completed, explained and
- * renamed.
+ * The kind of name that each key path of foretell.yaml holds. Lookup, completion, hover and rename all use this one
+ * table.
  */
 
 import { createSpan, type Span } from '../../source/span.ts'
@@ -13,12 +13,12 @@ export type ConfigNameKind =
   | 'node'
   | 'keyspace'
   | 'rule'
-  /** A promise, which names things with its words. */
+  /** An assertion, whose words can be names of entities. */
   | 'promise'
-  /** `kind:path` of the thing that a suppression is limited to, or its last part. */
+  /** The `kind:path` id of the entity that a suppression is limited to, or the last part of that id. */
   | 'entity'
 
-/** By keys from the top; a star is any key. Of keys with a star at the end the key itself is the name. */
+/** Name kinds by key path, where `*` matches any key. If a pattern ends in `*`, the key itself is the name. */
 const nameKindsByPattern: Readonly<Record<string, ConfigNameKind>> = {
   'clusters.*': 'cluster',
   'datacenters.*': 'datacenter',
@@ -40,14 +40,14 @@ const blocksKeyedByName = new Set(
   Object.keys(nameKindsByPattern).flatMap(pattern => (pattern.endsWith('.*') ? [pattern.slice(0, -2)] : [])),
 )
 
-/** Keys from the top, lists passed through, with a star where any key may stand. */
+/** Converts a key path from the top level (passing through lists) to a pattern, with `*` where any key is allowed. */
 export function toKeyPattern(keys: readonly string[]): string {
   let pattern = ''
   for (const key of keys) pattern = pattern === '' ? key : `${pattern}.${blocksKeyedByName.has(pattern) ? '*' : key}`
   return pattern
 }
 
-/** What is named at a place: by a key, or by the value behind it. */
+/** Finds the kind of name at a key pattern. The name is either the key or its value. */
 export function findNameKind(pattern: string): ConfigNameKind | undefined {
   return Object.hasOwn(nameKindsByPattern, pattern) ? nameKindsByPattern[pattern] : undefined
 }
@@ -55,13 +55,13 @@ export function findNameKind(pattern: string): ConfigNameKind | undefined {
 export interface ConfigName {
   readonly kind: ConfigNameKind
   readonly text: string
-  /** Without quotes. */
+  /** The span without quotes. */
   readonly span: Span
-  /** The node whose settings it stands in, when there is one. */
+  /** The node whose settings contain the name, if any. */
   readonly nodeName: string | undefined
 }
 
-/** Every name in a foretell.yaml, in order. */
+/** Collects every name in a foretell.yaml, in source order. */
 export function collectConfigNames(root: YamlMapping | undefined): readonly ConfigName[] {
   const names: ConfigName[] = []
   if (root) visitMapping(root, [], names)

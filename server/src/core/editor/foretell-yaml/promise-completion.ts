@@ -1,4 +1,7 @@
-/** The next word of a promise, off the grammar by which promises are read: only what may follow is offered. */
+/**
+ * Completion for the next word of an assertion. Uses the grammar that parses assertions, so only valid continuations
+ * are suggested.
+ */
 
 import { listAssertableNames } from '../../assertions/things-of-a-promise.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -9,7 +12,7 @@ import type { CompletionItem } from '../editor-types.ts'
 
 type Suggestion = Pick<CompletionItem, 'label' | 'kind' | 'detail' | 'insertText' | 'rank'>
 
-/** `before`: the words in front of the one at the cursor. */
+/** Suggests the next word of an assertion. `before` is the text before the word at the cursor. */
 export function suggestAssertionWords(clusters: readonly Cluster[], before: string): readonly Suggestion[] {
   const parses = parsePartialAssertion(before).filter(partial => isPlausible(clusters, partial))
   const suggestions = new Map<string, Suggestion>()
@@ -20,7 +23,10 @@ export function suggestAssertionWords(clusters: readonly Cluster[], before: stri
   return [...suggestions.values()]
 }
 
-/** A name that only the other kind of promise begins with: `shop` is no datacenter that reaches another. */
+/**
+ * Rules out a parse whose first name only fits the other kind of assertion. For example, keyspace `shop` cannot be a
+ * datacenter that reaches another.
+ */
 function isPlausible(clusters: readonly Cluster[], { draft, state }: PartialAssertion): boolean {
   const isKnown = (unit: 'keyspace' | 'datacenter or node', name: string) =>
     clusters.some(cluster => listAssertableNames(cluster, unit).includes(name))
@@ -50,7 +56,7 @@ function suggestForStep(
   return [...keywords, ...suggestOperands(clusters, partial, step)]
 }
 
-/** `any 2 racks` */
+/** Pluralizes a failure unit, as in `any 2 racks`. */
 function inflectUnit(word: string, { draft, state }: PartialAssertion): string {
   return state === 'unit' && draft.count > 1 ? `${word}s` : word
 }

@@ -1,7 +1,7 @@
-/** Whole blocks of foretell.yaml, with names of the workspace in them. */
+/** Snippets for the blocks of foretell.yaml, filled in with names from the workspace. */
 import type { Cluster } from '../../model/cluster/cluster.ts'
 
-/** What a key is written with; `$1` and `${2:word}` are tab stops. Undefined where the key alone is enough. */
+/** Returns the snippet for a key, or undefined if the key alone is enough. `$1` and `${2:word}` are tab stops. */
 export function getConfigKeySnippet(keys: readonly string[], clusters: readonly Cluster[]): string | undefined {
   const datacenters = clusters.flatMap(cluster => cluster.datacenters.map(({ name }) => name as string))
   const keyspace = clusters.flatMap(cluster => cluster.keyspaces).find(({ isSystem }) => !isSystem)?.name ?? 'shop'

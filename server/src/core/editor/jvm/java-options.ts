@@ -1,4 +1,7 @@
-/** Options of Java and variables of cassandra-env.sh: what they are, and which this node's Java takes. */
+/**
+ * Hover and completion for JVM options and cassandra-env.sh variables: what they do, and which options the node's Java
+ * version accepts.
+ */
 import {
   getJavaFlagStatus,
   type JavaFlag,
@@ -42,7 +45,7 @@ function renderOptionDocs(word: string, javaVersions: readonly number[]): string
   return name === undefined ? undefined : renderFlagDocs(name, javaVersions)
 }
 
-/** Undefined for a flag that no Java has that was asked. */
+/** Renders the documentation of a flag. Returns undefined for a flag that none of the cataloged Java versions has. */
 function renderFlagDocs(name: string, javaVersions: readonly number[]): string | undefined {
   const versionsByText = new Map<string, number[]>()
   for (const java of javaVersions) {
@@ -76,7 +79,10 @@ function describeFlag({ type, min, max, lock }: JavaFlag): string {
   return `${typeDescriptions[type]}${from}${to}${lock ? `, only behind ${getUnlockFlag(lock)}` : ''}`
 }
 
-/** Those that were asked and that may read the file: of its node, else of the release that the file is judged as. */
+/**
+ * Lists the cataloged Java versions that may read the file: those of its node, or else those of the Cassandra version
+ * that the file is checked against.
+ */
 function listJavaVersions(snapshot: Snapshot, parsed: JavaFile): readonly number[] {
   const java = parsed.kind === 'jvm-options' ? parsed.java : undefined
   const node = snapshot.nodes.find(({ files }) => files.includes(parsed.file))
@@ -124,7 +130,10 @@ const sizeSuggestions = Object.entries(javaSizeDescriptions).map(
   }),
 )
 
-/** Flags that all of these Javas take; those that somebody explained come first, those behind a lock last. */
+/**
+ * Suggests the flags that all the given Java versions accept. Flags with a description come first, and flags that must
+ * be unlocked come last.
+ */
 function suggestFlags(javaVersions: readonly number[]): readonly Suggestion[] {
   return listJavaFlagNames().flatMap((name): readonly Suggestion[] => {
     const flags = javaVersions.map(java => getJavaFlagStatus(java, name))

@@ -1,4 +1,4 @@
-/** Nodes that others reach by the name of their service or host, and every place that spells it. */
+/** Nodes that are reached by their Compose service name or Ansible host name, and the occurrences of those names. */
 
 import { memoizeByKey } from '../../cache/memo.ts'
 import { listDeploymentPaths } from '../../deployments/paths-behind.ts'
@@ -8,12 +8,15 @@ import type { Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { findHostNameOccurrences, type HostNameOccurrence } from './host-words.ts'
 
-/** Whether a node has its name from a line of a file that other lines go by. */
+/** Checks whether a node is declared under a name that other lines use to refer to it. */
 export function isNamedHost({ deployed, deployment }: Node): boolean {
   return deployed !== undefined && (deployment?.kind === 'compose' || deployment?.kind === 'ansible')
 }
 
-/** What is started together with a node, and what its host is made from. */
+/**
+ * Lists the files that can refer to a node by name: those that are started together with it, and those that its host is
+ * built from.
+ */
 export function listDeploymentFiles({ parsed }: Snapshot, { deployment, span }: Node): readonly SourceFile[] {
   const paths = new Set(deployment ? listDeploymentPaths(deployment) : [])
   const folder = dirName(span.file.path)
@@ -23,14 +26,17 @@ export function listDeploymentFiles({ parsed }: Snapshot, { deployment, span }: 
   )
 }
 
-/** Places of a word that is or may be the name of a host, in the files that reach a node. */
+/** Finds the certain and possible occurrences of a host name in the files that can refer to a node. */
 export function findHostNameInDeployment(snapshot: Snapshot, node: Node, name: string): readonly HostNameOccurrence[] {
   return isNamedHost(node)
     ? listDeploymentFiles(snapshot, node).flatMap(file => findHostNameOccurrences(file, name))
     : []
 }
 
-/** The declared node whose name stands at a place, where no setting says so: `depends_on`, `cqlsh db1`. */
+/**
+ * Finds the declared node whose name is at an offset outside any Cassandra setting, such as in `depends_on` or `cqlsh
+ * db1`.
+ */
 export function findHostAtOffset(
   snapshot: Snapshot,
   path: string,

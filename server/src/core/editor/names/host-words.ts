@@ -1,6 +1,7 @@
 /**
- * A host by its name in the files that declare it: services of Compose, hosts of Ansible. What starts with these files
- * reaches it by that name, in lists, addresses and commands. Many words are also names of other things.
+ * Finds the occurrences of a host name (a Compose service or an Ansible host) in deployment files. Programs that these
+ * files start use the name in lists, addresses and commands. The same word often names something else too, so each
+ * occurrence is classified.
  */
 
 import { isOnCommentLine } from '../../source/comment-lines.ts'
@@ -12,11 +13,11 @@ import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 
 export interface HostNameOccurrence {
   readonly span: Span
-  /** `unclear`: the name of this host, or the same word for something else. */
+  /** `unclear` means that the word may name either this host or something else. */
   readonly meaning: 'host' | 'unclear'
 }
 
-/** Places of a word that names a host or may do so; comments and names of other things are left out. */
+/** Finds the occurrences of a word that name a host or may do so. Skips comments and names of other things. */
 export function findHostNameOccurrences(file: SourceFile, name: string): readonly HostNameOccurrence[] {
   const spans = findWordOffsets(file.text, name).map(start => createSpan(file, start, start + name.length))
   if (spans.length === 0) return []
@@ -39,7 +40,10 @@ function findWordOffsets(text: string, name: string): readonly number[] {
 
 type Meaning = HostNameOccurrence['meaning'] | 'other'
 
-/** For each place in YAML the keys that lead there; a key itself is the last one of its own. */
+/**
+ * Maps each span in a YAML file to the key path that leads to it. If the span is in a key, the path ends with an empty
+ * string.
+ */
 function findKeyPaths(file: SourceFile, spans: readonly Span[]): ReadonlyMap<Span, readonly string[]> {
   const keyPaths = new Map<Span, readonly string[]>()
   const walk = (node: YamlNode | undefined, keys: readonly string[]): void => {
@@ -58,10 +62,10 @@ function findKeyPaths(file: SourceFile, spans: readonly Span[]): ReadonlyMap<Spa
   return keyPaths
 }
 
-/** Keys of Compose and of inventories below which hosts are listed, as keys or as values. */
+/** The Compose and inventory keys under which hosts are listed, as keys or as values. */
 const hostListKeys = new Set(['services', 'hosts', 'depends_on', 'links', 'volumes_from', 'extends'])
 const sharedNamespaceKeys = new Set(['network_mode', 'pid', 'ipc'])
-/** Keys of a service whose values are read by what runs in it, or by a shell. */
+/** The keys of a service whose values are read by the program in the container, or by a shell. */
 const freeTextKeys = new Set(['environment', 'command', 'entrypoint', 'healthcheck', 'args', 'post_start', 'pre_stop'])
 
 function classifyByKeys(keys: readonly string[] | undefined): Meaning | undefined {
@@ -74,13 +78,13 @@ function classifyByKeys(keys: readonly string[] | undefined): Meaning | undefine
   return isComposeKey && !keys.some(key => freeTextKeys.has(key)) ? 'other' : undefined
 }
 
-/** Behind these words stands another thing. */
+/** A name that follows one of these words is not a host. */
 const nonHostPrefixes = new Set(
   'user username pass password login keyspace cluster cluster_name dc datacenter rack role exists use image -u -p -k'.split(
     ' ',
   ),
 )
-/** Parts of keys and variables that hold addresses: `CONTACT_POINTS`, `cassandra.host`. */
+/** Matches parts of keys and variables that hold addresses, such as `CONTACT_POINTS` and `cassandra.host`. */
 const hostKeyPattern = /host|seed|contact|address|url|uri|endpoint|node|server|peer/
 
 function classifyByText({ file, start, end }: Span, name: string): Meaning {
@@ -91,7 +95,7 @@ function classifyByText({ file, start, end }: Span, name: string): Meaning {
   const last = words.at(-1) ?? ''
   if (nonHostPrefixes.has(last) || /_(?:user|username|password|keyspace|dc|rack)$/.test(last)) return 'other'
   if (startsCommand(line, last)) return 'other'
-  // `db1` is a host wherever it stands; `cassandra` is also a program, a user and a folder.
+  // `db1` is a host wherever it appears, but `cassandra` is also a program, a user and a folder.
   const isAddress = /^:\d/.test(after) || /(?:@|\/\/)$/.test(line) || last === '-h' || last === '--host'
   if (/\d/.test(name) || isAddress) return 'host'
   const command = words.findLast(word => !word.startsWith('-'))
@@ -100,12 +104,12 @@ function classifyByText({ file, start, end }: Span, name: string): Meaning {
 
 const splitWords = (text: string): readonly string[] => text.toLowerCase().match(/[\w.-]+/g) ?? []
 
-/** `seeds` of `SEEDS=db1,` and of `- seeds: db1,` */
+/** Returns the last key on a line, such as `seeds` for both `SEEDS=db1,` and `- seeds: db1,`. */
 function getLastKey(line: string): string {
   return splitWords(line.slice(0, Math.max(line.lastIndexOf('='), line.lastIndexOf(':'), 0))).at(-1) ?? ''
 }
 
-/** What stands there is a program. */
+/** Checks whether the next word starts a command, and so names a program. */
 function startsCommand(line: string, last: string): boolean {
   const before = trimEndChars(line, ' \t"\'[>-')
   return last === 'exec' || /(?:&&|[|;]|\b(?:command|entrypoint)["']?:)$/.test(before)

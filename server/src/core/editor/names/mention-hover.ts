@@ -1,4 +1,7 @@
-/** What stands behind a name: the nodes of a datacenter or rack, the node that an address belongs to. */
+/**
+ * Hover text for the entity that a name refers to, such as the nodes of a datacenter or rack, or the node that has an
+ * address.
+ */
 
 import { escapeMarkdownText, formatBold } from '../../format/names-as-data.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
@@ -9,7 +12,7 @@ import { describeNodeLocation, formatCount } from '../../reports/losable-things.
 import { knownValue } from '../../source/fact.ts'
 import type { Occurrence } from './mentions.ts'
 
-/** Markdown; undefined when there is nothing to add. */
+/** Renders the Markdown for an occurrence, or returns undefined if there is nothing to add. */
 export function renderEntityHover({ entity }: Occurrence): string | undefined {
   switch (entity.kind) {
     case 'address':
@@ -36,7 +39,7 @@ function renderAddressHover({ cluster, text }: AddressEntity): string | undefine
     : undefined
 }
 
-/** A node that is declared, with what its declaration comes to. */
+/** Renders a declared node with the settings that result from its declaration. */
 function renderNodeHover(node: Node): string {
   const { version, clusterName, tokenCount, snitch } = node
   const facts = [

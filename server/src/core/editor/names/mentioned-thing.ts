@@ -4,5 +4,5 @@ import type { Cluster, Datacenter, Keyspace, Rack } from '../../model/cluster/cl
 import type { Node } from '../../model/node/node.ts'
 import type { AddressEntity, MissingEntity } from '../../model/thing.ts'
 
-/** The same object for the same thing; `missing` is a name that nothing has. */
+/** The same entity is always the same object. The kind `missing` represents a name that matches no entity. */
 export type NamedEntity = Cluster | Datacenter | Rack | Keyspace | AddressEntity | Node | MissingEntity

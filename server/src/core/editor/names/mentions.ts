@@ -1,6 +1,6 @@
 /**
- * Every place where a datacenter, a rack, a keyspace or a node's address is named, over all formats: what definition,
- * references and rename go by. Made once for each snapshot.
+ * Index of every occurrence of a datacenter, rack, keyspace or node address, across all file formats. Go to definition,
+ * find references and rename use it. It is built once per snapshot.
  */
 
 import { memoize, memoizeByKey } from '../../cache/memo.ts'
@@ -27,11 +27,11 @@ export interface Occurrence {
   readonly entity: NamedEntity
   readonly name: string
   readonly span: Span
-  /** Here the thing is said to be; elsewhere it is only spoken of. */
+  /** Whether this occurrence defines the entity, instead of only referring to it. */
   readonly isDefinition: boolean
 }
 
-/** All mentions, without repeats, in no order. */
+/** Returns all occurrences, without duplicates and in no particular order. */
 export const getOccurrences = memoize((snapshot: Snapshot): readonly Occurrence[] => {
   const occurrences: Occurrence[] = []
   const seen = new Map<string, NamedEntity[]>()
@@ -40,7 +40,7 @@ export const getOccurrences = memoize((snapshot: Snapshot): readonly Occurrence[
     if (!span || span.end <= span.start) return
     const key = `${span.start} ${span.end} ${span.file.path}`
     const entities = seen.get(key) ?? []
-    // One place may name things of several clusters; what none has is only said where no cluster has it.
+    // One span can name entities of several clusters. A missing entity is recorded only if no cluster has the name.
     if (entities.includes(entity) || (entity.kind === 'missing' && entities.length > 0)) return
     seen.set(key, [...entities, entity])
     occurrences.push({ entity, name, span, isDefinition })
@@ -63,8 +63,8 @@ export const getOccurrences = memoize((snapshot: Snapshot): readonly Occurrence[
 })
 
 /**
- * What names in a schema file mean: things of the cluster whose keyspaces it makes, or of the only cluster; else of
- * none.
+ * Creates a resolver for the names in a schema file. Names resolve in the cluster whose keyspaces the file defines, or
+ * else in the only cluster, or else in no cluster.
  */
 export function createSchemaNameResolver(
   snapshot: Snapshot,
@@ -93,7 +93,7 @@ const getMissingDatacenter = createMissingFactory('datacenter')
 
 type AddOccurrence = (entity: NamedEntity, name: string, span: Span | undefined, isDefinition: boolean) => void
 
-/** Declared nodes by the names of their services, pods and hosts. */
+/** Adds the occurrences of declared nodes under the names of their services, pods and hosts. */
 function addDeployedNodeOccurrences(cluster: Cluster, add: AddOccurrence): void {
   const byHostName = createHostNameResolver(cluster.nodes)
   for (const node of cluster.nodes) {
@@ -105,7 +105,7 @@ function addDeployedNodeOccurrences(cluster: Cluster, add: AddOccurrence): void 
   }
 }
 
-/** Names of the foretell.yaml that speaks of a cluster. */
+/** Lists the occurrences in a cluster's foretell.yaml. */
 function listConfigOccurrences(snapshot: Snapshot, cluster: Cluster): readonly Occurrence[] {
   const { file } = cluster.config
   const parsed = file && snapshot.parsed.get(file.path)
@@ -116,7 +116,7 @@ function listConfigOccurrences(snapshot: Snapshot, cluster: Cluster): readonly O
   })
 }
 
-/** A node whose files foretell.yaml names has its name from there. */
+/** Checks whether foretell.yaml defines a node's name, which it does if it lists the node's files. */
 function isDefinedInConfig({ config }: Node, file: SourceFile): boolean {
   return config.files !== undefined && config.span?.file === file
 }
@@ -142,7 +142,7 @@ function addClusterOccurrences(cluster: Cluster, add: AddOccurrence): void {
   }
 }
 
-/** Seeds, and whose places a topology file tells. */
+/** Lists the addresses in a node's seed list and in its topology file. */
 function listPeerAddresses({ seeds, topology }: Node) {
   return [
     ...(knownValue(seeds) ?? []).map(({ value, span }) => ({ address: value.address, span })),
@@ -162,7 +162,10 @@ function addLocationOccurrences(cluster: Cluster, { location }: Node, add: AddOc
   if (rackEntity) add(rackEntity, rack.value, findSpan(rack), true)
 }
 
-/** Files of places name what they name, also where another snitch counts; a topology file names every node's place. */
+/**
+ * Adds the names in rackdc and topology files, even if the node's snitch does not read them. A topology file names the
+ * datacenter and rack of every node.
+ */
 function addSnitchFileOccurrences(cluster: Cluster, { rackdc, topology }: Node, add: AddOccurrence): void {
   const addLocation = (
     datacenter: string,
@@ -186,8 +189,8 @@ function addSnitchFileOccurrences(cluster: Cluster, { rackdc, topology }: Node, 
 }
 
 /**
- * The name alone, where a place really holds it: one may also follow from an address, or from a default, and of
- * `dc1:rack1` each is a part.
+ * Narrows a span to a name, or returns undefined if the span does not contain the name. A name can also be derived from
+ * an address or from a default, and in `dc1:rack1` each name is only a part of the value.
  */
 function findNameSpan(name: string, span: Span | undefined, fromEnd = false): Span | undefined {
   if (!span) return undefined
@@ -196,7 +199,7 @@ function findNameSpan(name: string, span: Span | undefined, fromEnd = false): Sp
   return index < 0 ? undefined : createSpan(span.file, span.start + index, span.start + index + name.length)
 }
 
-/** The mention under an offset; the end of a word counts as the word. */
+/** Finds the occurrence at an offset. The offset just after a name counts as part of the name. */
 export function findOccurrenceAtOffset(snapshot: Snapshot, path: string, offset: number): Occurrence | undefined {
   const occurrence = getOccurrences(snapshot).find(
     ({ span }) => span.file.path === path && span.start <= offset && offset <= span.end,

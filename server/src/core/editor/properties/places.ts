@@ -1,4 +1,7 @@
-/** Completion and hovers of the files that say where nodes are: cassandra-rackdc and cassandra-topology.properties. */
+/**
+ * Completion and hover for the snitch's configuration files, cassandra-rackdc.properties and
+ * cassandra-topology.properties.
+ */
 import { rackdcKeys } from '../../catalog/rackdc-keys-prose.ts'
 import { pluralize } from '../../format/words.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -8,7 +11,7 @@ import { findPropertyEntry, type ParsedProperties } from '../../syntax/propertie
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem, Hover } from '../editor-types.ts'
 
-/** Of a key; names of datacenters and racks have their own page. */
+/** Returns the hover for a key. Datacenter and rack names have their own hover. */
 export function getSnitchPropertyHover(parsed: ParsedProperties, offset: number): Hover | undefined {
   const entry = parsed.entries.find(({ span }) => span.start <= offset && offset <= span.end)
   if (!entry) return undefined
@@ -75,7 +78,7 @@ function suggestValues(key: string, { clusters }: Snapshot, parsed: ParsedProper
 
 const suggestName = (label: string, detail: string): Suggestion => ({ label, kind: 'name', detail, insertText: label })
 
-/** `dc1:r1` of every rack. */
+/** Suggests a value such as `dc1:r1` for every rack. */
 function suggestLocations({ clusters }: Snapshot): readonly Suggestion[] {
   const racks = clusters.flatMap(cluster => cluster.datacenters.flatMap(datacenter => datacenter.racks))
   return dedupeByLabel(
@@ -85,7 +88,9 @@ function suggestLocations({ clusters }: Snapshot): readonly Suggestion[] {
   )
 }
 
-/** Nodes without a line; a colon in an address is escaped, as Java reads it as the separator. */
+/**
+ * Suggests the addresses of nodes that have no entry. Colons are escaped, because Java reads a colon as the separator.
+ */
 function suggestUnlistedAddresses({ clusters }: Snapshot, parsed: ParsedProperties): readonly Suggestion[] {
   const listed = new Set(parsed.entries.map(({ key }) => key))
   const nodes = clusters.flatMap(cluster => cluster.nodes)

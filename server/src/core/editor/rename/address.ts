@@ -1,6 +1,6 @@
 /**
- * Another address for a node or for the machine that carries it: in settings, tunnels, seeds, hooks and comments alike.
- * Networks are not renamed, so the new address has to lie in the same ones.
+ * Rename for the IP address of a node or of its host, in settings, tunnels, seed lists, hooks and comments. Networks
+ * are not renamed, so the new address must be in the same networks as the old one.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -22,7 +22,7 @@ import { listFilesInSameClusters } from './files-of-clusters.ts'
 import { type AddressLiteral, findAddressLiterals, getLiteralNetwork } from './literal-addresses.ts'
 import { formatFileAndLine, type RenameTarget } from './renaming.ts'
 
-/** Undefined where no address of a node or a tunnel stands. */
+/** Prepares the rename of the address at an offset. Returns undefined if there is no address of a node or a tunnel. */
 export function prepareAddressRename(
   snapshot: Snapshot,
   path: string,
@@ -101,7 +101,10 @@ function renameAddress(
   )
 }
 
-/** Comments speak of what was or may be. */
+/**
+ * Rejects a new address that is already in use or is in different networks. Ignores comments, which may describe past
+ * or possible states.
+ */
 function findAddressConflict(
   literals: readonly AddressLiteral[],
   { before, after, address }: { readonly before: IpAddress; readonly after: IpAddress; readonly address: string },

@@ -1,4 +1,4 @@
-/** Which files speak of a cluster: there a name, an address or a key means the same thing. */
+/** The files that belong to a cluster. Within these files, a name, address or key always refers to the same entity. */
 
 import { memoize } from '../../cache/memo.ts'
 import { listDeploymentPaths } from '../../deployments/paths-behind.ts'
@@ -8,7 +8,10 @@ import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-/** Files of the clusters that a file speaks of; of a workspace with one cluster, and around other files, all. */
+/**
+ * Lists the files of the clusters that a file belongs to. Returns all files if the workspace has at most one cluster,
+ * or if the file belongs to none.
+ */
 export function listFilesInSameClusters(snapshot: Snapshot, path: string): readonly ParsedFile[] {
   const allFiles = [...snapshot.parsed.values()]
   const owners = snapshot.clusters.filter(cluster => getClusterPaths(cluster).has(path))

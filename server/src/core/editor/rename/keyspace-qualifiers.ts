@@ -1,6 +1,7 @@
 /**
- * A keyspace's name where statements carry it along, in data and grants too: `INSERT INTO shop.orders`, `ON KEYSPACE
- * shop`. Read only when somebody renames or looks for one: a dump holds tens of thousands of them.
+ * Finds a keyspace name wherever CQL statements use it, including data statements and grants: `INSERT INTO
+ * shop.orders`, `ON KEYSPACE shop`. Computed only for a rename or a search, because a dump contains tens of thousands
+ * of them.
  */
 
 import { memoizeByKey } from '../../cache/memo.ts'
@@ -8,11 +9,14 @@ import { createSpan, type Span } from '../../source/span.ts'
 import type { ParsedCql } from '../../syntax/cql/file.ts'
 import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
 
-/** Words of data statements behind which a table stands; elsewhere in them `a.b` is a field of a column. */
+/**
+ * The keywords that precede a table name in data statements. Elsewhere in those statements, `a.b` is a field of a
+ * column.
+ */
 const tableKeywords = new Set(['into', 'from', 'update', 'table', 'truncate'])
 const keyspaceKeywords = new Set(['keyspace', 'use', 'describe', 'desc', 'exists'])
 
-/** Each name without its quotes. */
+/** Returns the span of each use of a keyspace name, without quotes. */
 export const findKeyspaceQualifiers = memoizeByKey(
   ({ file, dataExtents }: ParsedCql, name: string): readonly Span[] => {
     if (!file.text.toLowerCase().includes(name.toLowerCase())) return []
@@ -34,7 +38,7 @@ function isKeyspaceName(tokens: readonly CqlToken[], index: number, isInData: bo
   return !isInData || tableKeywords.has(previous) || tokens[index + 3]?.text === '('
 }
 
-/** Whether an offset lies in one of the extents, asked in rising order. */
+/** Creates a test for whether an offset is inside one of the extents. Offsets must be tested in ascending order. */
 function createExtentTest(extents: readonly number[]): (offset: number) => boolean {
   let index = 0
   return offset => {

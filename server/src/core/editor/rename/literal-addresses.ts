@@ -1,6 +1,6 @@
 /**
- * Literal addresses in the text of files, whatever the format: `10.20.1.11`, `[fd00::1]:7000`, `10.20.1.11/32`. An
- * address means the same in a hook, a comment and a setting, so a rename goes by the text.
+ * Finds IP address literals in the text of any file: `10.20.1.11`, `[fd00::1]:7000`, `10.20.1.11/32`. An address means
+ * the same in a hook, a comment and a setting, so rename works on the text.
  */
 
 import { normalizeIpAddress, parseIpAddress, parseIpPrefix } from '../../ip/ip-network.ts'
@@ -9,16 +9,16 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { ParsedProperties } from '../../syntax/properties/properties.ts'
 
 export interface AddressLiteral {
-  /** In its one spelling. */
+  /** The normalized address. */
   readonly address: string
   readonly span: Span
-  /** The network that is written with it: `/24`. */
+  /** The prefix length that follows the address, as in `/24`. */
   readonly prefixLength: number | undefined
-  /** In a `.properties` key, where colons are escaped. */
+  /** Whether the address is a `.properties` key, in which colons are escaped. */
   readonly isKey: boolean
 }
 
-/** All of one family in a file, in order. */
+/** Finds all literals of one address family in a file, in source order. */
 export function findAddressLiterals(parsed: ParsedFile, family: 4 | 6): readonly AddressLiteral[] {
   const { file } = parsed
   const literals: AddressLiteral[] = []
@@ -38,10 +38,10 @@ export function findAddressLiterals(parsed: ParsedFile, family: 4 | 6): readonly
 }
 
 const ipv4Pattern = /(?:\d{1,3}\.){3}\d{1,3}/g
-/** With what may follow it: a colon. */
+/** May also match a colon that follows the address. */
 const ipv6Pattern = /(?:[0-9A-Fa-f]{0,4}:){2,7}[0-9A-Fa-f]{0,4}/g
 
-/** `fd00\:\:1=DC1:RAC1` */
+/** Finds IPv6 addresses in keys with escaped colons, such as `fd00\:\:1=DC1:RAC1`. */
 function findEscapedKeys({ entries }: ParsedProperties): readonly AddressLiteral[] {
   return entries.flatMap(({ key, keySpan }): readonly AddressLiteral[] => {
     const address = key.includes(':') ? normalizeIpAddress(key) : undefined
@@ -59,7 +59,7 @@ function readPrefixLength(text: string, end: number, family: 4 | 6): number | un
   return length === undefined || Number(length) > maxLength ? undefined : Number(length)
 }
 
-/** The network that stands there, when it is more than one address. */
+/** Returns the network that a literal denotes, if it contains more than one address. */
 export function getLiteralNetwork({ address, prefixLength }: AddressLiteral) {
   const network = prefixLength === undefined ? undefined : parseIpPrefix(`${address}/${prefixLength}`)
   return network && network.length < (network.family === 4 ? 32 : 128) ? network : undefined

@@ -1,6 +1,6 @@
 /**
- * What foretell.yaml needs when files or folders move: a node has its name from its folder, and keeps all that is said
- * of it under the new one; paths that are named lead to where the files went.
+ * Updates foretell.yaml when files or folders move. A node is named after its folder, so its entries are renamed to
+ * keep applying to it, and paths are changed to the files' new locations.
  */
 import type { Node } from '../../model/node/node.ts'
 import { dirName, isInFolder } from '../../source/source-file.ts'
@@ -11,13 +11,13 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { getUnquotedScalarSpan, toKeyPattern } from '../foretell-yaml/names-by-place.ts'
 import { getOccurrences } from '../names/mentions.ts'
 
-/** A file or a folder, before and after. */
+/** The old and new path of a file or folder. */
 export interface FileMove {
   readonly from: string
   readonly to: string
 }
 
-/** Edits of files as they are before the move; none where nothing of the workspace moves. */
+/** Returns edits to the files as they are before the move, or none if no file of the workspace moves. */
 export function getFileMoveEdits(snapshot: Snapshot, moves: readonly FileMove[]): readonly TextEdit[] {
   const toNewPath = (path: string): string => {
     const move = moves.find(({ from }) => isInFolder(path, from))
@@ -41,7 +41,10 @@ function updateNodeNames(before: Snapshot, after: Snapshot, toNewPath: (path: st
   })
 }
 
-/** A node by its files, without those that only foretell.yaml gives it under its name: of tokens. */
+/**
+ * Identifies a node by its files. Omits token files, which only foretell.yaml assigns to the node, under the node's
+ * name.
+ */
 function getNodeFilesKey({ parsed }: Snapshot, { files }: Node, toNewPath: (path: string) => string): string {
   const recognized = files.filter(({ path }) => parsed.get(path)?.kind !== 'unrecognised')
   return recognized
@@ -50,7 +53,7 @@ function getNodeFilesKey({ parsed }: Snapshot, { files }: Node, toNewPath: (path
     .join('\n')
 }
 
-/** Keys whose values are paths or patterns of paths, relative to foretell.yaml. */
+/** The keys whose values are paths or glob patterns, relative to foretell.yaml. */
 const pathKeys = new Set(['baseline', 'exclude', 'layout', 'nodes.*.files', 'nodes.*.tokens'])
 
 function updatePaths({ file, root }: ParsedForetellYaml, toNewPath: (path: string) => string): readonly TextEdit[] {
@@ -59,7 +62,7 @@ function updatePaths({ file, root }: ParsedForetellYaml, toNewPath: (path: strin
   const toWorkspacePath = (path: string) => (folder === '' ? path : `${folder}/${path}`)
   return [...walkScalars(root, [])].flatMap(({ scalar, keys }): readonly TextEdit[] => {
     if (!pathKeys.has(toKeyPattern(keys))) return []
-    // What stands before the first sign of a pattern is a path.
+    // The segments before the first glob character form a path.
     const parts = scalar.text.split('/')
     const globIndex = parts.findIndex(part => /[*?{}]/.test(part))
     const path = parts.slice(0, globIndex < 0 ? undefined : globIndex).join('/')

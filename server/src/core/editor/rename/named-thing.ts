@@ -1,6 +1,6 @@
 /**
- * Another name for a cluster, a datacenter, a rack, a keyspace or a node, wherever it is written. Names that follow
- * from something else are refused with what they follow from.
+ * Rename for a cluster, datacenter, rack, keyspace or node, in every file that names it. The rename of a derived name
+ * is rejected with a message that says what the name is derived from.
  */
 
 import { findSystemKeyspace, maxKeyspaceNameLength } from '../../catalog/cql-replication.ts'
@@ -19,7 +19,7 @@ import { createSchemaNameResolver, findOccurrenceAtOffset, getOccurrences, type 
 import { findKeyspaceQualifiers } from './keyspace-qualifiers.ts'
 import { formatFileAndLine, type RenameTarget } from './renaming.ts'
 
-/** Undefined where no such name stands. */
+/** Prepares the rename of the entity at an offset. Returns undefined if there is no such name. */
 export function prepareEntityRename(
   snapshot: Snapshot,
   path: string,
@@ -63,7 +63,7 @@ function listNodes(entity: NamedEntity): readonly Node[] {
 
 const kubernetesOperators = new Set<string>(['k8ssandra', 'cass-operator', 'casskop', 'instaclustr'])
 
-/** Names that no edit of these files changes. */
+/** Explains why no edit to these files can change a name. Returns undefined if the name can be changed. */
 function explainFixedName(entity: NamedEntity, name: string): string | undefined {
   if (getEntityKind(entity) === 'keyspace' && findSystemKeyspace(name, latestSeries))
     return `${name} is Cassandra's own keyspace and keeps its name.`
@@ -82,7 +82,10 @@ function explainFixedName(entity: NamedEntity, name: string): string | undefined
   return `${name} has its name from the path ${files[0]?.path ?? ''}: rename the folder, and foretell.yaml follows.`
 }
 
-/** One line may make many hosts, and files may belong to a host by their own names. */
+/**
+ * Explains why a host cannot be renamed: one line can generate many hosts, and files can belong to a host through their
+ * file names.
+ */
 function explainFixedHostName(node: Node): string | undefined {
   const span = resolveOrigin(node.span)
   if (getSpanText(span) !== node.name)
@@ -126,7 +129,9 @@ function renameEntity(snapshot: Snapshot, { entity, name }: Occurrence, newName:
   return ok(edits)
 }
 
-/** A host has its name where others call it, too, and a word may mean something else there. */
+/**
+ * Checks for conflicts where other programs refer to a host by name, and where the same word may mean something else.
+ */
 function checkHostNameConflicts(snapshot: Snapshot, node: Node, newName: string): string | undefined {
   const conflict = findHostNameInDeployment(snapshot, node, newName).find(({ meaning }) => meaning === 'host')
   if (conflict && newName !== node.name) return `${newName} is taken: it stands in ${formatFileAndLine(conflict.span)}.`
@@ -137,14 +142,14 @@ function checkHostNameConflicts(snapshot: Snapshot, node: Node, newName: string)
   return ambiguous && `${node.name} may mean something else in ${formatFileAndLine(ambiguous.span)}: rename it by hand.`
 }
 
-/** Every place that names a thing. */
+/** Finds the span of every reference to an entity. */
 export function findEntityReferences(snapshot: Snapshot, entity: NamedEntity, name: string): readonly Span[] {
   const spans = getOccurrences(snapshot).flatMap(occurrence => (occurrence.entity === entity ? occurrence.span : []))
   if (entity.kind === 'node' && isNamedHost(entity)) {
     const hostSpans = findHostNameInDeployment(snapshot, entity, name).flatMap(({ meaning, span }) =>
       meaning === 'host' ? span : [],
     )
-    // Seeds may call it by another name, which it keeps.
+    // A seed list may use another name for the node, and that name does not change.
     return dedupeSpans([...spans.filter(span => getSpanText(span) === name), ...hostSpans])
   }
   if (getEntityKind(entity) !== 'keyspace') return spans
@@ -185,7 +190,7 @@ function validateNewName(entity: NamedEntity, name: string): string | undefined 
   }
 }
 
-/** A name that nothing has may become one that something has: so typing errors are mended. */
+/** Checks that the new name is not in use. A missing entity may take an existing name, which is how a typo is fixed. */
 function checkNameConflict({ clusters }: Snapshot, entity: NamedEntity, name: string): string | undefined {
   const checkUnused = (siblings: readonly { readonly name: string }[], kind: string) =>
     siblings.some(sibling => sibling.name === name)
@@ -212,7 +217,7 @@ function checkNameConflict({ clusters }: Snapshot, entity: NamedEntity, name: st
   }
 }
 
-/** The name as its place needs it. */
+/** Creates the edit for one occurrence, with the quoting that its context needs. */
 function createRenameEdit(span: Span, entity: NamedEntity, name: string): TextEdit {
   const { file, start, end } = span
   const [before, after] = [file.text.charAt(start - 1), file.text.charAt(end)]
@@ -222,7 +227,7 @@ function createRenameEdit(span: Span, entity: NamedEntity, name: string): TextEd
     if (isQuoted) return { span: createSpan(file, start - 1, end + 1), newText: formatCqlIdentifier(name) }
     return { span, newText: formatCqlIdentifier(name) }
   }
-  // YAML takes these words for numbers, truths and nothing.
+  // YAML would read these words as numbers, booleans or null.
   const needsQuotes = isYaml && !isQuoted && /^(?:[-+.\d].*|true|false|null|yes|no|on|off|[yn])$/i.test(name)
   const isWholeWord = !/[\w./|:-]/.test(before) && !/[\w./|-]/.test(after)
   return { span, newText: needsQuotes && isWholeWord ? `"${name}"` : name }

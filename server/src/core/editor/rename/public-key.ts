@@ -1,4 +1,7 @@
-/** Another public key for a peer, in every block that is for it: after its host got a new private key. */
+/**
+ * Rename for the public key of a WireGuard peer, in every [Peer] section that has it. Used after the peer's host gets a
+ * new private key.
+ */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -9,7 +12,7 @@ import { getInterfacesByPath } from '../wireguard/place.ts'
 import { listFilesInSameClusters } from './files-of-clusters.ts'
 import type { RenameTarget } from './renaming.ts'
 
-/** Undefined where no public key of a peer stands. */
+/** Prepares the rename of the key at an offset. Returns undefined if there is no public key of a peer. */
 export function preparePublicKeyRename(
   snapshot: Snapshot,
   path: string,
@@ -43,7 +46,7 @@ export function preparePublicKeyRename(
   return ok({ span, name, kind: 'key', scope: undefined, rename })
 }
 
-/** Signs of base64 on both sides of an offset. */
+/** Returns the run of base64 characters around an offset. */
 function getBase64Span(file: SourceFile, offset: number): Span {
   const isBase64Char = (index: number) => /[A-Za-z0-9+/=]/.test(file.text.charAt(index))
   let [start, end] = [offset, offset]

@@ -1,6 +1,6 @@
 /**
- * Rename, complete or not at all: the edits are tried on a copy of the workspace first. Where a node would go astray,
- * or a fault would come that is not there now, the answer is the reason.
+ * Rename entry point. A rename is all or nothing: the edits are first applied to a copy of the workspace. If they would
+ * change a node in any other way or introduce a new problem, the rename is rejected with the reason.
  */
 
 import type { Task } from '../../control-flow/in-slices.ts'
@@ -16,13 +16,16 @@ import { findUnexpectedChange } from './shape.ts'
 
 export interface RenameResult {
   readonly edits: readonly TextEdit[]
-  /** `datacenter dc1 → ams` */
+  /** A label such as `datacenter dc1 → ams`. */
   readonly title: string
-  /** What Cassandra makes of another name on nodes that run already. */
+  /** The effect of the new name on nodes that are already running. */
   readonly warning: string | undefined
 }
 
-/** What can be renamed at a place; why not, where something has a name that stays; undefined where nothing has one. */
+/**
+ * Finds the rename target at an offset. Returns a rejection if the name cannot be changed, and undefined if there is no
+ * name.
+ */
 export function prepareRename(snapshot: Snapshot, path: string, offset: number): Result<RenameTarget> | undefined {
   return (
     preparePublicKeyRename(snapshot, path, offset) ??
@@ -31,7 +34,7 @@ export function prepareRename(snapshot: Snapshot, path: string, offset: number):
   )
 }
 
-/** Every edit that the new name needs, or why it cannot be had. */
+/** Computes every edit that the new name needs, or the reason why the rename is rejected. */
 export function* computeRename(
   snapshot: Snapshot,
   path: string,
@@ -64,7 +67,7 @@ const warningsByKind: { readonly [K in RenameTarget['kind']]?: string } = {
   keyspace: 'A running cluster keeps the old keyspace with its data: Cassandra renames none.',
 }
 
-/** The first finding of a rule that has more to say than before. */
+/** Finds the first error or warning of a rule that reports more problems than before. */
 function findNewProblem(before: readonly Finding[], after: readonly Finding[]): Finding | undefined {
   const remainingByRule = new Map<string, number>()
   const isProblem = ({ severity }: Finding) => severity === 'error' || severity === 'warning'

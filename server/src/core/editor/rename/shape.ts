@@ -1,6 +1,6 @@
 /**
- * What names and addresses make of a workspace: who belongs where. After a rename it must be the same, but for the
- * name: a place that was missed shows as a node that went elsewhere.
+ * Consistency check for a rename. Compares the structure that names and addresses give the workspace before and after
+ * the edits. It must be the same except for the new name, so a missed occurrence shows up as a node that moved.
  */
 
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
@@ -10,16 +10,18 @@ import { type Fact, knownValue } from '../../source/fact.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { RenameTarget } from './renaming.ts'
 
-/** One name as it will be; every other one as it is. */
+/** Maps the renamed name to its new name, and every other name to itself. */
 type NameMapper = (kind: RenameTarget['kind'], name: string, scope: object | undefined) => string
 
 interface EntityFingerprint {
-  /** In words, for whom it went wrong. */
+  /** A description of the entity, for the rejection message. */
   readonly label: string
   readonly fingerprint: string
 }
 
-/** Whose facts are others than a rename alone makes them; undefined when all are as they should be. */
+/**
+ * Describes the first entity that changed in more than the new name. Returns undefined if all entities are as expected.
+ */
 export function findUnexpectedChange(before: Snapshot, after: Snapshot, target: RenameTarget, newName: string) {
   const oldName = target.kind === 'address' ? normalizeIpAddress(target.name) : target.name
   const mapName: NameMapper = (kind, name, scope) =>
@@ -36,7 +38,7 @@ function fingerprintWorkspace({ clusters, keyspaces }: Snapshot, mapName: NameMa
     cluster.nodes.map(node => fingerprintNode(cluster, node, mapName)),
   )
   const keyspaceFingerprints = keyspaces.map(({ name, cluster, replication }): EntityFingerprint => {
-    // Of a schema that is for no known cluster nobody knows whose datacenters it names.
+    // If a schema belongs to no known cluster, its datacenter names cannot be resolved.
     const factors =
       replication.kind === 'network-topology' && cluster
         ? replication.factors.map(({ datacenter, rf }) => [

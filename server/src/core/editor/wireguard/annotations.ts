@@ -1,6 +1,4 @@
-/**
- * What an editor draws into a WireGuard file: names behind blocks, lenses above them, the outline, and what words are.
- */
+/** Inlay hints, code lenses, document symbols and semantic tokens for WireGuard files. */
 
 import { formatHostPair, formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
@@ -12,7 +10,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CodeLens, DocumentSymbol, InlayHint, SemanticToken } from '../editor-types.ts'
 import { getInterfacesByPath } from './place.ts'
 
-/** Behind `[Peer]`: which host it is; nothing where a comment on the line says it. */
+/** Returns a hint with the host name after each `[Peer]`, unless a comment on that line already gives the name. */
 export function getWireGuardInlayHints(snapshot: Snapshot, path: string): readonly InlayHint[] {
   const entry = getInterfacesByPath(snapshot).get(path)
   if (!entry) return []
@@ -34,8 +32,8 @@ export function getWireGuardInlayHints(snapshot: Snapshot, path: string): readon
 }
 
 /**
- * *Simulate outage of this tunnel…* on blocks for another Cassandra node, *this gateway…* on files of hosts without
- * one.
+ * Returns *Simulate outage of this tunnel…* on [Peer] sections that form a tunnel to another host, and a lens for the
+ * outage of the file's node, or of its gateway if the host does not run Cassandra.
  */
 export function getWireGuardCodeLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
   const entry = getInterfacesByPath(snapshot).get(path)
@@ -124,7 +122,7 @@ function formatPeerName(peer: WireGuardPeer, index: number): string {
   return peer.name ?? (key === undefined ? `Peer ${index + 1}` : formatPublicKey(key))
 }
 
-/** In the order of the file. */
+/** Returns the semantic tokens in source order. */
 export function getWireGuardSemanticTokens(parsed: ParsedWireGuard): readonly SemanticToken[] {
   const tokens: SemanticToken[] = parsed.headers.map(({ span }) => ({ span, kind: 'namespace' }))
   const add = (span: Span, kind: SemanticToken['kind']) => {
@@ -146,7 +144,7 @@ export function getWireGuardSemanticTokens(parsed: ParsedWireGuard): readonly Se
   return tokens.sort((a, b) => a.span.start - b.span.start)
 }
 
-/** Addresses have places of their own; of other values nothing is known. */
+/** Classifies the value of a setting. Addresses get their own tokens, and other values are not classified. */
 function classifyValue({ key, value, empty, placeholder }: WireGuardSetting): SemanticToken['kind'] | undefined {
   if (empty || placeholder) return undefined
   switch (key) {

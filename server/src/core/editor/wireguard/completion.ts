@@ -1,6 +1,6 @@
 /**
- * Completion in WireGuard files: keys of the section, values, and a whole [Peer] block for every host of the workspace
- * that is not listed yet.
+ * Completion for WireGuard files: the keys of the current section, values, and a complete [Peer] section for every host
+ * of the workspace that is not listed yet.
  */
 
 import { wireguardKeyDocs } from '../../catalog/wireguard-keys-prose.ts'
@@ -20,7 +20,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
 import { findWireGuardContext, type WireGuardContext } from './place.ts'
 
-/** Enough for a list that a person reads. */
+/** More hosts would make the list too long to read. */
 const maxSuggestedHosts = 500
 
 export function getWireGuardCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
@@ -47,16 +47,19 @@ export function getWireGuardCompletions(snapshot: Snapshot, path: string, offset
   return suggestions.map(item => ({ ...item, replace }))
 }
 
-/** The block that a line without a value goes on with: the line itself is no part of it yet. */
+/**
+ * Finds the [Peer] section that a line without a value continues. The parser does not count such a line as part of the
+ * section yet.
+ */
 function findPrecedingPeer({ parsed: { file }, iface }: WireGuardContext, offset: number): MeshPeer | undefined {
   const last = iface?.peers.findLast(({ section }) => section.block.end <= offset)
   return last && file.text.slice(last.section.block.end, offset).includes('[') ? undefined : last
 }
 
-/** An item without the place that it replaces. */
+/** A completion item without the span that it replaces. */
 type Suggestion = Omit<CompletionItem, 'replace'>
 
-/** Keys of the section that are not there yet, or may stand there several times. */
+/** Suggests the keys of the section that are not set yet or may be repeated. */
 function suggestKeys({ parsed, peer }: WireGuardContext, offset: number): readonly Suggestion[] {
   const header = parsed.headers.findLast(({ span }) => span.end <= offset)
   if (header?.section !== 'interface' && header?.section !== 'peer') return []
@@ -82,7 +85,7 @@ function suggestHeaders({ parsed }: WireGuardContext): readonly Suggestion[] {
   return labels.map(label => ({ label, kind: 'keyword', insertText: `${label}\n`, rank: 2 }))
 }
 
-/** A whole block for each host that is not listed yet. */
+/** Suggests a complete [Peer] section for each host that is not listed yet. */
 function suggestPeerSections(snapshot: Snapshot, { iface }: WireGuardContext): readonly Suggestion[] {
   return listUnlistedInterfaces(snapshot, iface).flatMap(({ mesh, iface: other }): readonly Suggestion[] => {
     const block = suggestPeerSection(mesh, other)
@@ -107,7 +110,7 @@ interface InterfaceInMesh {
   readonly iface: MeshInterface
 }
 
-/** Hosts of this mesh first, then those of others; without those that this file lists. */
+/** Lists the interfaces of other hosts, in all meshes, that this file does not list as peers. */
 function listUnlistedInterfaces(snapshot: Snapshot, iface: MeshInterface | undefined): readonly InterfaceInMesh[] {
   const listed = new Set(iface?.peers.flatMap(({ remote }) => remote ?? []))
   return snapshot.meshes
@@ -149,7 +152,10 @@ function suggestValues(key: string, snapshot: Snapshot, context: WireGuardContex
   }
 }
 
-/** The host that a block is for; of one that has only its key yet, the host that others know by that key. */
+/**
+ * Finds the interface that a [Peer] section refers to. If the section has only a key so far, finds the interface that
+ * other files list under that key.
+ */
 function findPeerInterface(snapshot: Snapshot, { mesh, iface, peer }: WireGuardContext): InterfaceInMesh | undefined {
   if (mesh && peer?.remote) return { mesh, iface: peer.remote }
   const key = peer && knownValue(peer.section.publicKey)
@@ -165,7 +171,7 @@ function suggestPublicKey({ mesh, iface }: InterfaceInMesh): readonly Suggestion
     : [{ label: formatInterfaceName(iface), kind: 'name', detail: formatPublicKey(key), insertText: key }]
 }
 
-/** The addresses of hosts in the tunnel, as prefixes of one address each. */
+/** Suggests the tunnel addresses of the interfaces, each as a single-address prefix. */
 function suggestTunnelAddresses(interfaces: readonly MeshInterface[]): readonly Suggestion[] {
   return interfaces.flatMap(iface =>
     iface.addresses

@@ -1,5 +1,6 @@
 /**
- * From a block to the file that it is for, from an address to the interface that carries it, and back to every block.
+ * Go to definition and find references for WireGuard files: from a [Peer] section to the peer's file, from an address
+ * to the interface that has it, and back to every [Peer] section.
  */
 
 import { type parseIpAddress, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
@@ -13,7 +14,7 @@ import { findWireGuardContext, getInterfacesByPath } from './place.ts'
 interface InterfaceReference {
   readonly originSpan: Span
   readonly iface: MeshInterface
-  /** Only this address of the end. */
+  /** If set, the reference is only to this address of the interface. */
   readonly address: ReturnType<typeof parseIpAddress>
 }
 
@@ -25,7 +26,7 @@ export function findWireGuardDefinition(snapshot: Snapshot, path: string, offset
   return { originSpan: reference.originSpan, targets: [declaration?.span ?? reference.iface.span] }
 }
 
-/** The end itself and every block for it. */
+/** Finds the interface at the cursor and every [Peer] section that refers to it. */
 export function findWireGuardReferences(snapshot: Snapshot, path: string, offset: number): readonly Span[] {
   const reference = findReferenceAtOffset(snapshot, path, offset)
   if (!reference) return []

@@ -1,6 +1,6 @@
 /**
- * Hovers of WireGuard files: what a key is for; which node a peer is, where, over which MTU, and whether the tunnel
- * comes up. Never a secret.
+ * Hovers for WireGuard files: the purpose of a key, and for a peer its node, location, MTU and whether the tunnel comes
+ * up. Never shows a secret.
  */
 
 import { getTunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
@@ -49,7 +49,7 @@ export function getWireGuardHover(snapshot: Snapshot, path: string, offset: numb
   }
 }
 
-/** What a key of [Interface] comes to on this host, for those of which that is known. */
+/** Describes the effective value of an [Interface] key on this host, for the keys where it is known. */
 function describeEffectiveValue(key: string, mesh: Mesh, iface: MeshInterface): string | undefined {
   if (key === 'MTU') return describeMtu(mesh, iface)
   return key === 'PrivateKey' ? describePublicKey(mesh, iface) : undefined
@@ -79,7 +79,7 @@ function renderPeerHover(mesh: Mesh, peer: MeshPeer): string {
   return lines.join('  \n')
 }
 
-/** What both ends have, and what the network below leaves. */
+/** Describes the MTU of both interfaces, and the MTU that the underlay allows. */
 function describeTunnelMtu(mesh: Mesh, peer: MeshPeer, remote: MeshInterface): string {
   const overhead = getTunnelOverhead(getOuterFamily(peer))
   const configured = findConfiguredUnderlayMtu(mesh.config, peer)

@@ -1,4 +1,6 @@
-/** What stands at a place of a WireGuard file: its end in a mesh, the block, the setting. */
+/**
+ * The context at an offset of a WireGuard file: the file's interface in its mesh, the [Peer] section and the setting.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
@@ -14,7 +16,7 @@ export interface WireGuardContext {
   readonly setting: WireGuardSetting | undefined
 }
 
-/** Ends by the path of their file. */
+/** Maps the path of each WireGuard file to its interface and mesh. */
 export const getInterfacesByPath = memoize(
   (snapshot: Snapshot): ReadonlyMap<string, { readonly mesh: Mesh; readonly iface: MeshInterface }> =>
     new Map(

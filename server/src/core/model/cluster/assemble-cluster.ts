@@ -1,4 +1,7 @@
-/** A cluster from its nodes: name, datacenters, racks, keyspaces, and whether it may have nodes elsewhere. */
+/**
+ * Assembles a cluster from its nodes: its name, datacenters, racks and keyspaces, and whether it may have nodes outside
+ * the workspace.
+ */
 
 import { addToGroup } from '../../collections/groups.ts'
 import { getAddressWidth, type IpPrefix, isLoopback, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
@@ -60,7 +63,10 @@ export function assembleCluster({
   return cluster
 }
 
-/** The one mesh whose gateways carry the nodes' addresses, where no node has an end of its own. */
+/**
+ * Finds the only mesh whose gateways route the nodes' addresses. Used when no node has a WireGuard interface of its
+ * own.
+ */
 function findGatewayMesh(meshes: readonly Mesh[], nodes: readonly Node[]): Mesh | undefined {
   const addresses = nodes.flatMap(
     ({ addresses }) => parseIpAddress(knownValue(addresses.effectiveBroadcast) ?? '') ?? [],
@@ -78,7 +84,10 @@ function findGatewayMesh(meshes: readonly Mesh[], nodes: readonly Node[]): Mesh 
   return routingMeshes.length === 1 ? routingMeshes[0] : undefined
 }
 
-/** The first node's cluster_name. Duplicates get their folder, or the name of their first node, in parentheses. */
+/**
+ * Names each cluster after the `cluster_name` of its first node, unless foretell.yaml names it. Duplicates get their
+ * folder, or the name of their first node, in parentheses.
+ */
 export function nameClusters(groups: readonly (readonly Node[])[]): readonly string[] {
   const plainNames = groups
     .map(
@@ -102,7 +111,10 @@ function replaceDuplicates(names: readonly string[], rename: (index: number) => 
   return names.map((name, i) => (counts.get(name) === 1 ? name : rename(i)))
 }
 
-/** The index of the cluster that shares the most leading folders with the file. Empty if several do. */
+/**
+ * Returns the index of the cluster that shares the most leading folders with the file. The result is empty if several
+ * clusters tie.
+ */
 export function findNearestClusterIndexes(
   file: ParsedFile | undefined,
   groups: readonly (readonly Node[])[],
@@ -153,15 +165,18 @@ function buildRacks(datacenter: Datacenter): Rack[] {
   return [...racks].map(([name, members]) => ({ kind: 'rack', datacenter, name, nodes: members }))
 }
 
-/** Such as 127.0.0.2, where a second node of this machine listens; 127.0.0.1 is in every shipped file. */
+/**
+ * Checks whether a loopback address, such as 127.0.0.2, suggests another node on the same machine. 127.0.0.1 does not,
+ * because it is in every default file.
+ */
 function isOtherLocalNode(address: string, nodes: readonly Node[]): boolean {
   if (address === '127.0.0.1' || address === '::1') return false
   return !nodes.some(node => knownValue(node.addresses.effectiveBroadcast) === address)
 }
 
 /**
- * Some seed belongs to no node of the cluster. Lists that a container's entry point writes say nothing when the cluster
- * has several nodes.
+ * Checks whether some seed is not a node of the cluster. Seed lists that a container's entry point writes are no
+ * evidence when the cluster has several nodes.
  */
 export function mayHaveExternalNodes(nodes: readonly Node[]): boolean {
   const byAddress = indexNodesByAddress(nodes)

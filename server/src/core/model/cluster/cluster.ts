@@ -13,21 +13,21 @@ import type { DatacenterConfig, ProjectConfig } from '../project-config/declared
 
 export interface Cluster {
   readonly kind: 'cluster'
-  /** cluster_name, with its folder where that repeats. */
+  /** The `cluster_name`, followed by the cluster's folder if several clusters have that name. */
   readonly name: string
-  /** Counted nodes, in path order. */
+  /** The counted nodes, in path order. */
   readonly nodes: readonly Node[]
   readonly datacenters: readonly Datacenter[]
-  /** Counted nodes whose datacenter is unknown. */
+  /** The counted nodes whose datacenter is unknown. */
   readonly nodesWithoutDatacenter: readonly Node[]
-  /** Templates and shared files in its folder: nodes of unknown number. */
+  /** Templates and shared files in the cluster's folder. Each represents an unknown number of nodes. */
   readonly templates: readonly Node[]
   /**
-   * Some seed, peer or topology entry belongs to no node here: the cluster may have nodes elsewhere, so "nobody has X"
-   * is unknown.
+   * Some seed, peer or topology entry matches no node in the workspace. The cluster may have more nodes, so a claim
+   * such as "no node has X" cannot be proven.
    */
   readonly mayHaveExternalNodes: boolean
-  /** No other cluster is in the workspace: what foretell.yaml names is meant to be here. */
+  /** The workspace has no other cluster, so every name in foretell.yaml is expected to be in this one. */
   readonly isOnlyCluster: boolean
   readonly keyspaces: readonly Keyspace[]
   readonly mesh: Mesh | undefined
@@ -35,7 +35,7 @@ export interface Cluster {
   readonly config: ProjectConfig
 }
 
-/** No node of the cluster is left out: counts of nodes and racks are what they seem. */
+/** Checks whether every node of the cluster is known, so that node and rack counts are exact. */
 export function isClusterComplete(cluster: Cluster): boolean {
   return !cluster.mayHaveExternalNodes && cluster.templates.length === 0 && cluster.nodesWithoutDatacenter.length === 0
 }

@@ -1,4 +1,4 @@
-/** One seed list for a whole cluster, made of what its lists already say. */
+/** Proposes one seed list for a whole cluster, based on the nodes' existing seed lists. */
 
 import { memoize } from '../../cache/memo.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -6,7 +6,7 @@ import type { Node } from '../node/node.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
 import { formatSeedAddress, getSeedMap, getSeedNodes, listSeedCandidates } from './seed-map.ts'
 
-/** How many lists name a node. */
+/** Counts the seed lists that name each node. */
 const countSeedVotes: (cluster: Cluster) => ReadonlyMap<Node, number> = memoize(cluster => {
   const votes = new Map<Node, number>()
   for (const seedList of getSeedMap(cluster).editableLists.values())
@@ -14,7 +14,7 @@ const countSeedVotes: (cluster: Cluster) => ReadonlyMap<Node, number> = memoize(
   return votes
 })
 
-/** The node stands in its own list by the address that it announces, and in nobody else's. */
+/** Checks whether a node lists its own broadcast address as a seed while no other node lists it. */
 export function isSeedForItselfOnly(cluster: Cluster, node: Node): boolean {
   const seedList = getSeedMap(cluster).editableLists.get(node)
   if (!seedList || countSeedVotes(cluster).get(node) !== 1 || getSeedNodes(seedList).size < 2) return false
@@ -23,8 +23,11 @@ export function isSeedForItselfOnly(cluster: Cluster, node: Node): boolean {
 }
 
 /**
- * Two seeds of each datacenter, in different racks where it has several: those that most lists name, then others. Fewer
- * where all nodes of a datacenter would be seeds. Empty when some node's datacenter is not known.
+ * Chooses two seeds for each datacenter, in different racks if it has several. Prefers the nodes that the most lists
+ * already name.
+ *
+ * Chooses fewer if all nodes of a datacenter would be seeds. Returns an empty list if the datacenter of some node is
+ * unknown.
  */
 export function chooseCommonSeeds(cluster: Cluster): readonly string[] {
   if (cluster.nodesWithoutDatacenter.length > 0) return []

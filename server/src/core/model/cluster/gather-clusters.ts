@@ -40,7 +40,7 @@ function mergeByKey({ nodes, groups }: Grouping, getKey: (node: Node) => unknown
 }
 
 /**
- * Nodes of one deployment with the same cluster name, or with a name that is unknown for all of them. Plain manifests
+ * Merges the nodes of one deployment that have the same cluster name, or whose names are all unknown. Plain manifests
  * have no project file, so workloads in different folders that resolve all of their own seeds stay separate.
  */
 function mergeByDeployment(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
@@ -56,7 +56,7 @@ function mergeByDeployment(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node
   })
 }
 
-/** A node whose cassandra.yaml is encrypted joins the nearest readable nodes, if those are one cluster. */
+/** Adds each node whose cassandra.yaml is encrypted to the nearest readable nodes, if those form one cluster. */
 function mergeEncrypted({ nodes, groups }: Grouping): void {
   const encrypted = nodes.filter(({ yaml }) => yaml?.encryption)
   if (encrypted.length === 0) return

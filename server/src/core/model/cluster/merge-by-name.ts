@@ -1,6 +1,6 @@
 /**
- * Merges nodes that have one cluster name although no seed list connects them. Such a cluster is broken or only partly
- * in the workspace. Showing it as several healthy clusters would hide that.
+ * Merges nodes that have the same cluster name although no seed list connects them. Such a cluster is broken or only
+ * partly in the workspace. Showing it as several healthy clusters would hide that.
  */
 
 import { addToGroup } from '../../collections/groups.ts'
@@ -20,7 +20,7 @@ export function mergeByName(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Nod
   mergeDatacenters(grouping)
 }
 
-/** Buckets of nodes that have the same cluster name, the same variant and one of the given keys in common. */
+/** Groups nodes that have the same cluster name, the same variant and one of the given keys in common. */
 function bucketNodes({ nodes, positions }: Grouping, getKeys: (node: Node) => readonly string[]): Iterable<Node[]> {
   const buckets = new Map<string, Node[]>()
   for (const node of nodes) {
@@ -32,14 +32,17 @@ function bucketNodes({ nodes, positions }: Grouping, getKeys: (node: Node) => re
   return buckets.values()
 }
 
-/** Tries each node with its predecessor in path order, then with the first node. All pairs would be quadratic. */
+/**
+ * Tries to merge each node with its predecessor in path order, then with the first node. Trying all pairs would be
+ * quadratic.
+ */
 function mergeBuckets({ groups }: Grouping, buckets: Iterable<readonly Node[]>, exclusive: readonly Claim[]): void {
   for (const bucket of buckets)
     for (let i = 1; i < bucket.length; i++)
       if (!groups.merge(bucket[i - 1]!, bucket[i]!, exclusive)) groups.merge(bucket[0]!, bucket[i]!, exclusive)
 }
 
-/** Nodes that list the same seed outside the workspace, or that all kept the default seed. */
+/** Merges nodes that list the same seed outside the workspace, or that all kept the default seed. */
 function mergeBySharedSeed(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
   const buckets = bucketNodes(grouping, node => {
     const seeds = (unresolvedSeeds.get(node) ?? []).filter(seed => isSharedSeed(node, seed))
@@ -51,7 +54,7 @@ function mergeBySharedSeed(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node
   mergeBuckets(grouping, buckets, ['endpoints', 'services'])
 }
 
-/** Whether a seed means the same thing to nodes in other files. */
+/** Checks whether a seed refers to the same host for nodes in other files. */
 function isSharedSeed(node: Node, seed: string): boolean {
   const form = node.deployment?.kind
   // Inventories share role defaults, and Kubernetes names exist once in each Kubernetes cluster.
@@ -61,7 +64,7 @@ function isSharedSeed(node: Node, seed: string): boolean {
   return !form || normalizeIpAddress(seed) !== undefined || (seed.includes('.') && !seed.startsWith('tasks.'))
 }
 
-/** Files side by side that have one custom cluster name. */
+/** Merges the nodes of sibling files that have the same custom cluster name. */
 function mergeSiblings(grouping: Grouping): void {
   const buckets = bucketNodes(grouping, node => {
     if (node.deployed || findCustomClusterName(node) === undefined) return []
@@ -74,7 +77,10 @@ function mergeSiblings(grouping: Grouping): void {
   mergeBuckets(grouping, buckets, ['endpoints'])
 }
 
-/** The default cluster name proves little, but a node on the network with the default seed cannot run alone. */
+/**
+ * Merges nodes that kept the default seed with a configured sibling. The default cluster name proves little, but a node
+ * on the network with the default seed cannot run alone.
+ */
 function mergeDefaultSeedSiblings(grouping: Grouping): void {
   const buckets = bucketNodes(grouping, node => {
     const isCandidate =
@@ -88,7 +94,7 @@ function mergeDefaultSeedSiblings(grouping: Grouping): void {
   }
 }
 
-/** Groups with one custom cluster name that each hold different datacenters. */
+/** Merges groups that have the same custom cluster name and different datacenters. */
 function mergeDatacenters(grouping: Grouping): void {
   const { nodes, groups, positions } = grouping
   // An operator's resources list all datacenters of their cluster, unless one of them has additional seeds.

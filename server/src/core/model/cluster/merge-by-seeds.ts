@@ -19,9 +19,9 @@ export interface Grouping {
 
 interface SeedIndex {
   readonly positions: Grouping['positions']
-  /** By deployment scope and address or host name. */
+  /** Nodes by deployment scope and address or host name. */
   readonly inScope: ReadonlyMap<string, readonly Node[]>
-  /** By each ancestor folder and address or host name. */
+  /** Nodes by each of their ancestor folders and address or host name. */
   readonly belowFolder: ReadonlyMap<string, readonly Node[]>
   readonly servicesByScope: ReadonlyMap<string, ReadonlySet<string>>
 }
@@ -29,7 +29,7 @@ interface SeedIndex {
 /** Bounds the work per seed when many copies of a cluster reuse the same addresses. */
 const maxCandidates = 32
 
-/** Returns, for each node, the seeds that name no node in the workspace. */
+/** Merges each node with its seeds. Returns, for each node, the seeds that name no node in the workspace. */
 export function mergeBySeeds(grouping: Grouping): ReadonlyMap<Node, readonly string[]> {
   const { nodes, groups } = grouping
   const index = buildSeedIndex(grouping)
@@ -68,13 +68,16 @@ function buildSeedIndex({ nodes, positions }: Grouping): SeedIndex {
   return { positions, inScope, belowFolder, servicesByScope }
 }
 
-/** Innermost first. */
+/** Yields the folders that contain the node, innermost first. */
 function* iterateAncestorFolders(node: Node): Generator<string> {
   for (let folder = dirName(getDeclaringPath(node)); folder !== ''; folder = dirName(folder)) yield folder
   yield ''
 }
 
-/** A node of the same deployment if there is one, else the node itself, else the nearest nodes that fit. */
+/**
+ * Finds the nodes that a seed refers to: a node of the same deployment if there is one, else the node itself, else the
+ * nearest matching nodes.
+ */
 function findTargets(node: Node, host: string, isAddress: boolean, index: SeedIndex): readonly Node[] {
   const inDeployment = node.deployment && index.inScope.get(`${node.deployment.scope}\n${host}`)
   if (inDeployment) return inDeployment
@@ -89,8 +92,9 @@ function findTargets(node: Node, host: string, isAddress: boolean, index: SeedIn
 }
 
 /**
- * Private addresses and service names repeat across projects. Between nodes with different cluster names, a seed
- * counts only if the layout or an identical seed list suggests that one of the names is a mistake.
+ * Checks whether two nodes belong to unrelated projects, across which private addresses and service names repeat.
+ * Between nodes with different cluster names, a seed counts only if the layout or an identical seed list suggests that
+ * one of the names is a mistake.
  */
 function areUnrelated(a: Node, b: Node, { positions }: SeedIndex): boolean {
   const [nameA, nameB] = [knownValue(a.clusterName), knownValue(b.clusterName)]
@@ -102,7 +106,7 @@ function areUnrelated(a: Node, b: Node, { positions }: SeedIndex): boolean {
   return !shareKey(first.cousinKeys, second.cousinKeys) || formatSeeds(a) !== formatSeeds(b)
 }
 
-/** Whether a host name in a node's seed list can mean a node outside of its own deployment. */
+/** Checks whether a host name in a node's seed list can refer to a node outside its own deployment. */
 function canResolve(node: Node, host: string, other: Node, { positions, servicesByScope }: SeedIndex): boolean {
   const [deployment, otherDeployment] = [node.deployment, other.deployment]
   if (

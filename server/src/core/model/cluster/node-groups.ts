@@ -1,4 +1,4 @@
-/** A union-find structure over nodes that knows what would make two groups contradict each other. */
+/** A union-find structure over nodes that does not merge groups with conflicting claims. */
 
 import { addToGroup } from '../../collections/groups.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
@@ -6,7 +6,7 @@ import { knownValue } from '../../source/fact.ts'
 import { isLocalOnly } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
 
-/** What only one node or group of a cluster can have. */
+/** A kind of value that only one node or group of a cluster can have. */
 export type Claim = 'endpoints' | 'services' | 'datacenters'
 
 export interface NodeGroup extends Record<Claim, Set<string>> {
@@ -21,7 +21,7 @@ export interface NodeGroups {
    * different clusters. Returns whether the nodes are in one group afterward.
    */
   merge(a: Node, b: Node, exclusive?: readonly Claim[]): boolean
-  /** The groups and their nodes, both in the original order. */
+  /** Returns the groups and their nodes, both in the original order. */
   list(): Node[][]
 }
 
@@ -58,7 +58,7 @@ const claims: readonly Claim[] = ['endpoints', 'services', 'datacenters']
 
 function createGroup(node: Node): NodeGroup {
   const address = knownValue(node.addresses.effectiveBroadcast)
-  // Nodes of a real cluster may all announce localhost by mistake. Only development nodes compete for it.
+  // Nodes of a real cluster may all broadcast localhost by mistake. Only development nodes conflict over that address.
   const endpoint = address !== undefined && isLoopback(address) && !isLocalOnly(node) ? undefined : address
   // With one compose file per host, the only service usually has the same name everywhere.
   const service = (node.deployment?.nodes.length ?? 0) > 1 ? findServiceIdentity(node) : undefined
@@ -72,7 +72,10 @@ function createGroup(node: Node): NodeGroup {
   }
 }
 
-/** Equal for the same service or pod in two alternative stacks. Undefined for a node that has its own files. */
+/**
+ * Returns a key that is equal for the same service or pod in two alternative stacks, or undefined for a node that has
+ * its own files.
+ */
 export function findServiceIdentity({ deployed, broadcastHostName, addresses }: Node): string | undefined {
   if (!deployed) return undefined
   const endpoint = broadcastHostName ?? knownValue(addresses.effectiveBroadcast)

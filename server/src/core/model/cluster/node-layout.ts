@@ -1,8 +1,8 @@
 /**
- * What the folder layout says about which nodes belong together.
+ * Derives evidence about which nodes belong together from the folder layout.
  *
- * Every answer compares paths with each other and never with the workspace root, so moving a workspace into a
- * subfolder changes none of them.
+ * Paths are compared with each other and never with the workspace root, so moving a workspace into a subfolder changes
+ * no result.
  */
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -10,19 +10,19 @@ import { baseName, dirName } from '../../source/source-file.ts'
 import type { Node } from '../node/node.ts'
 import { findHostInFileName, isGenericFolder } from '../node/node-draft.ts'
 
-/** The path that stands for a node: its own cassandra.yaml, which may be a rendered one. */
+/** Returns the path that represents a node: its own cassandra.yaml, which may be a rendered file. */
 export function getNodePath(node: Node): string {
   return (
     (node.yamlIsShared ? node.rackdc?.file.path : undefined) ?? node.yaml?.file.path ?? node.files[0]?.path ?? node.name
   )
 }
 
-/** The workspace file that declares a node. */
+/** Returns the path of the workspace file that declares a node. */
 export function getDeclaringPath(node: Node): string {
   return node.deployed ? resolveOrigin(node.deployed.span).file.path : getNodePath(node)
 }
 
-/** Number of leading folders that two paths share. */
+/** Counts the leading folders that two paths share. */
 export function countCommonFolders(a: string, b: string): number {
   const foldersA = dirName(a).split('/')
   const foldersB = dirName(b).split('/')
@@ -37,7 +37,7 @@ export function countCommonFolders(a: string, b: string): number {
   return depth
 }
 
-/** The lowercase words of a path or a name. */
+/** Splits a path or a name into lowercase words. */
 export function splitWords(text: string): readonly string[] {
   return text.toLowerCase().match(/[a-z]+/g) ?? []
 }
@@ -64,7 +64,10 @@ export interface NodePosition {
   readonly project: string
 }
 
-/** Positions of nodes. Folders named after any datacenter or rack of these nodes do not separate them. */
+/**
+ * Computes the position of each node in the folder layout. Folders named after a datacenter or rack of these nodes do
+ * not separate them.
+ */
 export function computeNodePositions(nodes: readonly Node[]): ReadonlyMap<Node, NodePosition> {
   const locations = new Set<string | undefined>()
   for (const { location } of nodes)
@@ -96,7 +99,10 @@ function findVariants(segment: string): readonly string[] {
   return [...splitWords(segment).filter(word => variantWords.has(word)), ...(version === undefined ? [] : [version])]
 }
 
-/** Whether a folder or the file is named after the node's datacenter: `east/` or `compose.east.yml` for `us-east`. */
+/**
+ * Checks whether a folder or the file is named after the node's datacenter, such as `east/` or `compose.east.yml` for
+ * `us-east`.
+ */
 export function isNamedAfterDatacenter(node: Node): boolean {
   const datacenter = knownValue(node.location.datacenter)
   if (datacenter === undefined) return false

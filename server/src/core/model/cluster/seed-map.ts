@@ -1,4 +1,7 @@
-/** Seed lists of a cluster, resolved: which node each entry names, and which entries nobody here carries. */
+/**
+ * Resolves the seed lists of a cluster: the node that each entry refers to, and the entries that match no node in the
+ * workspace.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import { addToGroup } from '../../collections/groups.ts'
@@ -13,16 +16,18 @@ import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
 export interface ResolvedSeed {
   readonly entry: Located<SeedEntry>
-  /** `stranger`: a literal address that no node here carries. `name`: a host name, whose address is unknown. */
+  /**
+   * `stranger` is a literal address that no node in the workspace has. `name` is a host name whose address is unknown.
+   */
   readonly target: Node | 'stranger' | 'name' | 'empty'
 }
 
 export interface SeedMap {
-  /** Of the nodes whose list is known, and somebody writes. */
+  /** The known seed lists that the user maintains, by node. */
   readonly editableLists: ReadonlyMap<Node, readonly ResolvedSeed[]>
-  /** Those as well that a program keeps up to date by itself, which nobody can write otherwise. */
+  /** All known seed lists, including those that a program maintains automatically and the user cannot edit. */
   readonly allLists: ReadonlyMap<Node, readonly ResolvedSeed[]>
-  /** Every node's list is known and every entry names a node here. */
+  /** Every node's seed list is known, and every entry refers to a node in the workspace. */
   readonly isComplete: boolean
 }
 
@@ -75,12 +80,15 @@ export const getSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster => {
   return { editableLists, allLists, isComplete }
 })
 
-/** The nodes that a list names, without repeats. */
+/** Returns the distinct nodes that a seed list refers to. */
 export function getSeedNodes(seedList: readonly ResolvedSeed[]): ReadonlySet<Node> {
   return new Set(seedList.map(({ target }) => target).filter(target => typeof target !== 'string'))
 }
 
-/** The nodes that the lists of some nodes name; undefined when a list is unknown or names somebody who is not here. */
+/**
+ * Collects the seeds of the given nodes. Returns undefined if a list is unknown or refers to a host outside the
+ * workspace.
+ */
 export function collectSeedNodes(cluster: Cluster, nodes: readonly Node[]): ReadonlySet<Node> | undefined {
   const seedMap = getSeedMap(cluster)
   const seeds = new Set<Node>()
@@ -96,8 +104,8 @@ export function collectSeedNodes(cluster: Cluster, nodes: readonly Node[]): Read
 }
 
 /**
- * Spelled the same way whatever order, blanks, case or default port: address or host name, with the port unless it is
- * the usual one.
+ * Formats a seed so that it can be compared regardless of list order, spaces, case or an explicit default port: the
+ * address or host name, with the port unless it is the default.
  */
 export function normalizeSeed({ value }: Located<SeedEntry>): string {
   const host = value.address ?? value.host.toLowerCase()
@@ -105,7 +113,8 @@ export function normalizeSeed({ value }: Located<SeedEntry>): string {
 }
 
 /**
- * Writes lists anew, each file once: `change` gets the addresses of a list in order and answers those it should have.
+ * Creates edits that rewrite the nodes' seed lists, one for each file. `change` receives the addresses of a list in
+ * order and returns the new addresses.
  */
 export function rewriteSeedLists(
   nodes: readonly Node[],
@@ -122,7 +131,7 @@ export function rewriteSeedLists(
   return [...edits.values()]
 }
 
-/** What a list would name a node by: its broadcast address, with the port where that is not the usual one. */
+/** Formats a node as a seed list entry: its broadcast address, with the port unless it is the default. */
 export function formatSeedAddress(node: Node): string | undefined {
   const address = knownValue(node.addresses.effectiveBroadcast)
   const port = knownValue(node.storagePort)
@@ -131,7 +140,10 @@ export function formatSeedAddress(node: Node): string | undefined {
   return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
 }
 
-/** Nodes that would do as seeds of a datacenter: the first of each rack, in path order, those of `taken` racks last. */
+/**
+ * Lists the nodes that could become seeds of a datacenter, best first: the first node of each rack, in path order, with
+ * racks that already have a seed last. The remaining nodes follow.
+ */
 export function listSeedCandidates(datacenter: Datacenter, seeds: ReadonlySet<Node>): readonly Node[] {
   const racksWithSeed = new Set(
     [...seeds].filter(seed => datacenter.nodes.includes(seed)).map(seed => knownValue(seed.location.rack)),

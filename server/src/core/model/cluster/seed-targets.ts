@@ -1,23 +1,23 @@
-/** Indexes from the entries of a seed list to the nodes that they name. */
+/** Indexes that map the entries of a seed list to the nodes that they refer to. */
 import { addToGroup } from '../../collections/groups.ts'
 import type { Node } from '../node/node.ts'
 
-/** The nodes that have each address. Loopback addresses are not indexed. */
+/** Indexes nodes by their addresses. Loopback addresses are not indexed. */
 export function indexNodesByAddress(nodes: readonly Node[]): ReadonlyMap<string, readonly Node[]> {
   const byAddress = new Map<string, Node[]>()
   for (const node of nodes) for (const address of node.knownAddresses) addToGroup(byAddress, address, node)
   return byAddress
 }
 
-/** The lowercase names of a node: its service, pod or inventory host, and the host name that it announces. */
+/** Lists the lowercase names of a node: its service, pod or inventory host, and the host name that it broadcasts. */
 export function listHostNames({ deployed, broadcastHostName }: Node): ReadonlySet<string> {
   const names = new Set(deployed ? [deployed.name.toLowerCase(), ...(deployed.hostNames ?? [])] : [])
   return broadcastHostName === undefined ? names : names.add(broadcastHostName)
 }
 
 /**
- * Resolves host names among the nodes of one cluster. A name means a node of the same deployment if there is one, and
- * otherwise the nodes of the only other deployment that has the name.
+ * Creates a resolver for host names among the nodes of one cluster. A name resolves to a node of the same deployment if
+ * there is one, and otherwise to the nodes of the only other deployment that has the name.
  */
 export function createHostNameResolver(nodes: readonly Node[]): (from: Node, host: string) => readonly Node[] {
   const byName = new Map<string, Map<string | undefined, Node[]>>()

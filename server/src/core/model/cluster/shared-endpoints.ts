@@ -1,4 +1,4 @@
-/** Nodes of one cluster that announce one address: only one of them can join. */
+/** Finds nodes of one cluster that broadcast the same address. Only one of them can join. */
 
 import { memoize } from '../../cache/memo.ts'
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
@@ -10,7 +10,7 @@ import type { Cluster } from './cluster.ts'
 export interface DuplicateEndpoint {
   readonly address: string
   readonly span: Span | undefined
-  /** The later one in path order, and the first that has the address. */
+  /** The later node in path order. `first` is the first node that has the address. */
   readonly node: Node
   readonly first: Node
 }
@@ -25,13 +25,16 @@ export const findDuplicateEndpoints: (cluster: Cluster) => readonly DuplicateEnd
     if (key === undefined) continue
     const first = firstByEndpoint.get(key)
     if (!first) firstByEndpoint.set(key, node)
-    // One file for several hosts: what each host makes of it is not written here.
+    // Skip a file that several hosts share: it does not show the address that each host ends up with.
     else if (first.yaml !== node.yaml) duplicates.push({ address: address.value, span: address.span, node, first })
   }
   return duplicates
 })
 
-/** From 4.0 the storage port belongs to the endpoint; undefined when it depends on what is not known. */
+/**
+ * Returns a key that identifies the node's endpoint, which includes the storage port since 4.0. Returns undefined if
+ * the key depends on an unknown value.
+ */
 function findEndpointKey(node: Node, address: string): string | undefined {
   if (isCertainlyBefore(node.version, '4.0')) return address
   if (node.storagePort.kind !== 'known') return undefined

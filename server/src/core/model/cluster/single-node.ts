@@ -1,4 +1,4 @@
-/** Clusters that consist of one node, for which advice about redundancy or production settings makes no sense. */
+/** Detects single-node clusters, for which advice about redundancy or production settings makes no sense. */
 
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -7,7 +7,7 @@ import type { Node, SeedEntry } from '../node/node.ts'
 import { getRawNodeSetting } from '../node/setting.ts'
 import type { Cluster } from './cluster.ts'
 
-/** The cluster has one node, and nothing suggests that the workspace shows only a part of it. */
+/** Checks whether the cluster has one node and nothing suggests that the workspace shows only a part of it. */
 export function isSingleNodeCluster(cluster: Cluster): boolean {
   const { nodes, templates, config, isOnlyCluster } = cluster
   const [node] = nodes
@@ -21,8 +21,8 @@ export function isSingleNodeCluster(cluster: Cluster): boolean {
 }
 
 /**
- * A single node in a container or on a loopback address. A single host with a network address may be a small production
- * server, so it is not included.
+ * Checks whether the cluster is a single node in a container or on a loopback address. A single host with a network
+ * address may be a small production server, so it is not included.
  */
 export function isDevelopmentCluster(cluster: Cluster): boolean {
   if (!isSingleNodeCluster(cluster)) return false

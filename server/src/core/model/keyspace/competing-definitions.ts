@@ -1,4 +1,7 @@
-/** Programs and notes have no execution order. If they disagree about a keyspace, its replication is unknown. */
+/**
+ * Handles conflicting keyspace definitions in programs and notes. These have no execution order, so if they disagree
+ * about a keyspace, its replication is unknown.
+ */
 
 import { formatList } from '../../format/words.ts'
 import { unknown } from '../../source/fact.ts'
@@ -9,7 +12,10 @@ import type { Replication } from '../../validation/cql/replication.ts'
 import { findCqlMapValue, findCqlProperty } from '../../validation/cql/replication-map.ts'
 import type { RunStatement } from '../cluster/cluster.ts'
 
-/** The files of the competing statements; none if they agree, or if a script (`deciding`) settles the replication. */
+/**
+ * Returns the files of the competing statements. The result is empty if they agree, or if the deciding statement is in
+ * a script.
+ */
 export function findCompetingFiles(executions: readonly RunStatement[], decidingSpan: Span): readonly string[] {
   if (getEmbedding(decidingSpan.file) === undefined) return []
   const statements = executions.map(({ statement }) => statement).filter(({ span }) => getEmbedding(span.file))
@@ -17,6 +23,7 @@ export function findCompetingFiles(executions: readonly RunStatement[], deciding
   return [...new Set(statements.map(({ span }) => listOriginFiles(span.file)[0]!.path))]
 }
 
+/** Returns `replication`, or an unknown replication if statements compete for the keyspace. */
 export function resolveCompetingDefinitions(
   replication: Replication,
   executions: readonly RunStatement[],
@@ -39,7 +46,7 @@ function readStrategy({ properties }: CqlKeyspaceStatement): string {
   return strategy?.text.split('.').at(-1) ?? 'unknown'
 }
 
-/** Equal for maps that differ only in order, quoting or the package of the class. */
+/** Returns a key that is equal for replication maps that differ only in order, quoting or the package of the class. */
 function normalizeReplication(statement: CqlKeyspaceStatement): string {
   const value = findCqlProperty(statement.properties, 'replication')?.value
   if (value?.kind !== 'map') return value ? getSpanText(value.span) : ''

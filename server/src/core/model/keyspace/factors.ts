@@ -1,10 +1,10 @@
-/** How many copies of a keyspace each datacenter of its own cluster keeps. */
+/** The replication factor of a keyspace in each datacenter of its cluster. */
 
 import type { ReplicationFactor } from '../../validation/cql/replication.ts'
 import { getEffectiveFactors } from '../../validation/cql/replication-map.ts'
 import type { Keyspace } from '../cluster/cluster.ts'
 
-/** The keyspace's copies by datacenter of its own cluster; see effectiveFactors. */
+/** Returns the keyspace's replication factor by datacenter of its own cluster. See `getEffectiveFactors`. */
 export function getReplicationFactors(keyspace: Keyspace): ReadonlyMap<string, ReplicationFactor> | undefined {
   const datacenterNames = keyspace.cluster?.datacenters.map(({ name }) => name as string) ?? []
   if (

@@ -1,5 +1,6 @@
 /**
- * Schema files run in the order of their names: what keyspaces and tables they leave, and which statement made each.
+ * Replays schema files in the order of their names to find the resulting keyspaces and tables, and the statement that
+ * defined each.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -40,7 +41,10 @@ import { getKeyspaceSettings } from './keyspace-settings.ts'
 interface KeyspaceDraft {
   readonly name: CqlName
   replication: Replication | undefined
-  /** The statement that made the replication, else the first one; and where it names the keyspace. */
+  /**
+   * The statement that set the replication, or else the first statement. `nameSpan` is the keyspace name in that
+   * statement.
+   */
   statement: Span
   nameSpan: Span
   durableWrites: Fact<boolean>
@@ -72,7 +76,7 @@ interface TableDraft {
   readonly options: Map<string, Located<string>>
 }
 
-/** Files that undo: they are no part of the sequence that leads to the schema. */
+/** Matches the names of rollback and cleanup files, which are not part of the sequence that produces the schema. */
 const rollbackFilePattern = /(?:^|[._-])(?:down|rollback|undo|teardown|drop|cleanup|clean|destroy|delete)(?:[._-]|$)/i
 const flywayUndoPattern = /^U\d[\d._]{0,40}?__/
 /** dbmate, goose and sql-migrate keep the rollback in the same file, below this comment. */
@@ -94,8 +98,9 @@ const compareNaturally = (a: string, b: string): number => {
 }
 
 /**
- * Schema files as they run: by path, numbers as numbers (V2 before V10); files that undo are left out when others are
- * there. Statements in programs and notes come first, since a script can only alter what they have created.
+ * Sorts schema files into execution order: by path, in natural order (V2 before V10). Rollback files are dropped if
+ * there are other scripts. Statements in programs and notes come first, since a script can only alter what they have
+ * created.
  */
 export function sortByExecutionOrder(files: readonly ParsedCql[]): readonly ParsedCql[] {
   const sorted = files.toSorted((a, b) => compareNaturally(a.file.path, b.file.path))
@@ -107,8 +112,8 @@ export function sortByExecutionOrder(files: readonly ParsedCql[]): readonly Pars
 }
 
 /**
- * The statements that shape the schema. Of the server's own keyspaces in a record or transcript, only the replication
- * that an operator controls matters.
+ * Lists the statements that affect the schema. For system keyspaces in a schema dump or transcript, only the
+ * replication that an operator controls matters.
  */
 const listEffectiveStatements = memoize(({ file, statements, isSchemaDump }: ParsedCql): readonly CqlStatement[] => {
   const rollbackIndex = statements.findIndex(({ from, span }) =>
@@ -123,7 +128,7 @@ const listEffectiveStatements = memoize(({ file, statements, isSchemaDump }: Par
   })
 })
 
-/** Names of datacenters that a file's keyspaces put copies in. */
+/** Lists the datacenters in which a file's keyspaces have replicas. */
 export function listSchemaDatacenters(parsed: ParsedCql): readonly string[] {
   const names = new Set<string>()
   for (const statement of listEffectiveStatements(parsed)) {
@@ -136,7 +141,10 @@ export function listSchemaDatacenters(parsed: ParsedCql): readonly string[] {
   return [...names]
 }
 
-/** The final keyspaces of files that run against one cluster (undefined: unknown), in order of first mention. */
+/**
+ * Builds the final keyspaces from the files that run against one cluster, in order of first mention. `cluster` is
+ * undefined if it is unknown.
+ */
 export function gatherKeyspaces(
   files: readonly ParsedCql[],
   cluster: Cluster | undefined,
@@ -206,8 +214,8 @@ function applyKeyspaceStatement(
 }
 
 /**
- * Records a CREATE of a keyspace that Cassandra has already created as not applied, and returns whether it was one.
- * Notes are left alone, because they quote the output of DESCRIBE.
+ * Records a CREATE of a keyspace that Cassandra has already created as not applied, and returns whether the statement
+ * was such a CREATE. Notes are exempt, because they quote the output of DESCRIBE.
  */
 function skipExistingSystemKeyspace(
   drafts: Map<string, KeyspaceDraft>,
@@ -223,7 +231,7 @@ function skipExistingSystemKeyspace(
   return true
 }
 
-/** `replication = ${settings}`: the statement sets the replication, but not even the strategy is known. */
+/** Reads `replication = ${settings}`: the statement sets the replication, but not even the strategy is known. */
 function readPlaceholderReplication(property: CqlProperty | undefined): Replication | undefined {
   const value = property?.value
   if (value?.kind !== 'constant' || !value.placeholder) return undefined

@@ -1,6 +1,6 @@
 /**
- * Settings of cassandra.yaml that decide about keyspace statements, as the nodes of a cluster have them; unknown where
- * they differ.
+ * The cassandra.yaml settings that affect keyspace statements, combined over the nodes of a cluster. A setting is
+ * unknown if the nodes disagree.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -10,17 +10,17 @@ import type { Node } from '../node/node.ts'
 import { getBooleanSetting, getClassSetting, getNumberSetting } from '../node/setting.ts'
 
 export interface KeyspaceSettings {
-  /** `default_keyspace_rf`; 1 when nobody sets it. */
+  /** `default_keyspace_rf`, which is 1 if not set. */
   readonly defaultRf: Fact<number>
   readonly transientReplication: Fact<boolean>
   readonly minRfGuardrail: Fact<number>
   readonly maxRfGuardrail: Fact<number>
   readonly simpleStrategyEnabled: Fact<boolean>
-  /** A login is required. */
+  /** Whether authentication is enabled. */
   readonly authEnabled: Fact<boolean>
 }
 
-/** The fact where it is the same on all nodes, else unknown. */
+/** Returns the fact if it is the same on all nodes, and an unknown fact otherwise. */
 function mergeFacts<T>(name: string, facts: readonly Fact<T>[]): Fact<T> {
   let agreed: Fact<T> | undefined
   for (const fact of facts) {
@@ -40,10 +40,10 @@ export const getNodeKeyspaceSettings: (node: Node) => KeyspaceSettings = memoize
   authEnabled: isAuthEnabled(getClassSetting(node, 'authenticator')),
 }))
 
-/** Alone, a statement is taken to run where default_keyspace_rf is 1, as it is shipped. */
+/** Without a cluster, `default_keyspace_rf` is assumed to have its default value of 1. */
 const standaloneSettings: KeyspaceSettings = { ...createUnknownSettings('no cluster is known'), defaultRf: known(1) }
 
-/** Remembered by cluster: every keyspace asks. */
+/** Memoized by cluster, because every keyspace needs these settings. */
 const getClusterSettings = memoize((cluster: Cluster) => readSettings(cluster))
 
 export function getKeyspaceSettings(cluster: Cluster | undefined): KeyspaceSettings {

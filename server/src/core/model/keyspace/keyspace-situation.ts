@@ -1,5 +1,6 @@
 /**
- * What is known of a keyspace's cluster when its statements run; verdicts that hold in every release that it may be.
+ * Validates keyspace statements against the known state of their cluster. Only errors that occur in every candidate
+ * version are reported.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -12,12 +13,15 @@ import { createUnknownServerState, type ServerState } from '../../validation/cql
 import type { Cluster, Keyspace, RunStatement } from '../cluster/cluster.ts'
 import { getKeyspaceSettings } from './keyspace-settings.ts'
 
-/** Counted nodes by datacenter; undefined when there may be nodes or datacenters that no file here tells of. */
+/**
+ * Counts the nodes of each datacenter. Returns undefined if the cluster may have nodes or datacenters that are not in
+ * the workspace.
+ */
 export function countNodesByDatacenter(cluster: Cluster | undefined): ReadonlyMap<string, number> | undefined {
   return cluster && computeNodeCounts(cluster)
 }
 
-/** Remembered by cluster, as the number of tokens is: every keyspace asks. */
+/** Memoized by cluster, like the number of tokens, because every keyspace needs it. */
 const computeNodeCounts = memoize((cluster: Cluster): ReadonlyMap<string, number> | undefined => {
   if (cluster.mayHaveExternalNodes || cluster.nodesWithoutDatacenter.length > 0 || cluster.templates.length > 0)
     return undefined
@@ -34,7 +38,7 @@ const getMinTokenCount = memoize((cluster: Cluster): Fact<number> => {
   return known(min)
 })
 
-/** What is known when a statement of the keyspace runs. */
+/** Returns the known state of the server when a statement of the keyspace runs. */
 export function getServerState(keyspace: Keyspace, execution: RunStatement, series: VersionSeries): ServerState {
   const { cluster } = keyspace
   if (!cluster) return { ...createUnknownServerState(series), previous: execution.before }
@@ -49,7 +53,8 @@ export function getServerState(keyspace: Keyspace, execution: RunStatement, seri
 }
 
 /**
- * Refusals of a statement that hold in every release that the keyspace's cluster may run; those of the shown release.
+ * Returns the errors of a statement that occur in every version that the keyspace's cluster may run, as the displayed
+ * version reports them.
  */
 export function findKeyspaceErrors(keyspace: Keyspace, execution: RunStatement): readonly KeyspaceError[] {
   const { version } = keyspace
@@ -64,7 +69,10 @@ export function findKeyspaceErrors(keyspace: Keyspace, execution: RunStatement):
   )
 }
 
-/** The statement of a file ran before a datacenter came that is only joining: nothing was missing from it then. */
+/**
+ * Checks whether the error concerns a datacenter that is only just joining. The statement ran before that datacenter
+ * existed, so nothing was missing from it at the time.
+ */
 function predatesDatacenter({ kind, text }: KeyspaceError, cluster: Cluster | undefined): boolean {
   const datacenter = cluster?.datacenters.find(({ name }) => name === text)
   return (
@@ -74,17 +82,17 @@ function predatesDatacenter({ kind, text }: KeyspaceError, cluster: Cluster | un
   )
 }
 
-/** The statement that made the final replication. */
+/** Finds the statement that set the final replication. */
 export function findReplicationStatement(keyspace: Keyspace): CqlKeyspaceStatement | undefined {
   return keyspace.statements.find(({ statement }) => statement.span === keyspace.statement)?.statement
 }
 
-/** Whether the final replication is what the server has: its statement was taken. */
+/** Checks whether the server accepted the statement that set the final replication. */
 export function isReplicationApplied(keyspace: Keyspace): boolean {
   return keyspace.statements.some(({ statement, applied }) => applied && statement.span === keyspace.statement)
 }
 
-/** Names of the datacenters of the keyspace's cluster, when all are known. */
+/** Lists the datacenters of the keyspace's cluster. The result is empty unless all of them are known. */
 export function listKnownDatacenterNames(keyspace: Keyspace): readonly string[] {
   return [...(countNodesByDatacenter(keyspace.cluster)?.keys() ?? [])]
 }

@@ -1,4 +1,4 @@
-/** Keyspace statements that were found and are not used, for the list that `foretell nodes` prints. */
+/** Lists the keyspace statements that were found but are not used, for the output of `foretell nodes`. */
 import { extractStatements } from '../../deployments/cql-inside/embedded-schemas.ts'
 import { dirName } from '../../source/source-file.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'

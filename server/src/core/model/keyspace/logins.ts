@@ -15,21 +15,21 @@ import { getNodeKeyspaceSettings } from './keyspace-settings.ts'
 
 export const authKeyspaceName = 'system_auth'
 
-/** The default superuser `cassandra` is read at this level in every version, whatever the settings say. */
+/** The default superuser `cassandra` is read at this consistency level in every version, regardless of the settings. */
 export const superuserReadLevel: ConsistencyLevel = 'QUORUM'
 
 export interface Logins {
   /** The consistency level of role and permission reads. */
   readonly level: ConsistencyLevel
-  /** The files do not settle the version or the setting, so `level` is the default of the version shown. */
+  /** The files do not determine the version or the setting, so `level` is the default of the displayed version. */
   readonly isLevelAssumed: boolean
-  /** `system_auth` as the files leave it; undefined if no statement sets its replication. */
+  /** The final state of `system_auth`. Undefined if no statement sets its replication. */
   readonly keyspace: Keyspace | undefined
   /** The SimpleStrategy replication factor that Cassandra creates `system_auth` with. */
   readonly defaultRf: number
 }
 
-/** Undefined unless some node is known to require a login. */
+/** Returns the login workload of a cluster, or undefined unless some node is known to have authentication enabled. */
 export const findLogins: (cluster: Cluster) => Logins | undefined = memoize(cluster => {
   const nodes = cluster.nodes.filter(node => node.yaml?.root && knownValue(getNodeKeyspaceSettings(node).authEnabled))
   if (nodes.length === 0) return undefined
@@ -44,7 +44,7 @@ export const findLogins: (cluster: Cluster) => Logins | undefined = memoize(clus
   }
 })
 
-/** Where nodes differ, clients meet the strictest level sooner or later. */
+/** If nodes differ, clients encounter the strictest level sooner or later. */
 const levelsByStrictness: readonly ConsistencyLevel[] = [
   'ALL',
   'EACH_QUORUM',
@@ -58,7 +58,10 @@ const levelsByStrictness: readonly ConsistencyLevel[] = [
   'ONE',
 ]
 
-/** Before 4.1 the level is fixed at LOCAL_ONE. Since then it is `auth_read_consistency_level`. */
+/**
+ * Reads the consistency level of role reads. Before 4.1 it is fixed at LOCAL_ONE. Since then it is
+ * `auth_read_consistency_level`.
+ */
 function readAuthLevel(node: Node): { readonly level: ConsistencyLevel; readonly isAssumed: boolean } {
   const { version } = node
   if (isBefore(version.series, '4.1')) return { level: 'LOCAL_ONE', isAssumed: !isCertainlyBefore(version, '4.1') }
@@ -68,7 +71,10 @@ function readAuthLevel(node: Node): { readonly level: ConsistencyLevel; readonly
   return { level, isAssumed: !isCertainlySince(version, '4.1') }
 }
 
-/** AuthKeyspace.metadata: since 4.1, the larger of `default_keyspace_rf` and -Dcassandra.system_auth.default_rf. */
+/**
+ * Reads the initial replication factor of `system_auth`. Since 4.1, it is the larger of `default_keyspace_rf` and
+ * -Dcassandra.system_auth.default_rf (AuthKeyspace.metadata).
+ */
 function readDefaultRf(node: Node): number {
   const builtIn = systemKeyspaces[authKeyspaceName]!.defaultRf!
   if (isBefore(node.version.series, '4.1')) return builtIn

@@ -1,12 +1,15 @@
 /**
- * Weekly windows as foretell.yaml writes them: `Sat 02:00-06:00`, `Mon-Fri 22:00-02:00`, `Mon,Thu 01:00-03:00`, `daily
- * 01:00-03:00`.
+ * Parser for the weekly repair windows of foretell.yaml, such as `Sat 02:00-06:00`, `Mon-Fri 22:00-02:00`, `Mon,Thu
+ * 01:00-03:00` and `daily 01:00-03:00`.
  */
 
 const dayNames = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun']
 const minutesPerWeek = 7 * 1440
 
-/** Minutes from Monday 00:00; a window over the end of the week is split. Empty when the text is none of these. */
+/**
+ * Parses a window into intervals, in minutes from Monday 00:00. An interval that crosses the end of the week is split.
+ * Returns an empty list if the text is invalid.
+ */
 export function parseWeeklyWindows(text: string): readonly { readonly from: number; readonly to: number }[] {
   const match =
     /^\s*(?:(daily|[A-Za-z]{3,9}(?:\s*[-,]\s*[A-Za-z]{3,9}){0,7})\s+)?(\d{1,2}):(\d\d)\s*-\s*(\d{1,2}):(\d\d)\s*$/i.exec(

@@ -1,4 +1,7 @@
-/** Which clusters a schema can be meant for, judging by its location, its datacenter names and its file name. */
+/**
+ * Matches a schema to the clusters that it may be intended for, based on its location, its datacenter names and its
+ * file name.
+ */
 
 import { knownValue } from '../../source/fact.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
@@ -10,7 +13,10 @@ import { listSchemaDatacenters } from './gather-keyspaces.ts'
 
 type Environment = 'development' | 'staging' | 'production'
 
-/** What schemas are matched against. The cluster itself is assembled later, from its nodes and its schemas. */
+/**
+ * The properties of a cluster that schemas are matched against. The cluster itself is assembled later, from its nodes
+ * and its schemas.
+ */
 export interface ClusterProfile {
   readonly index: number
   readonly nodes: readonly Node[]
@@ -47,7 +53,7 @@ function detectEnvironment(name: string): Environment | undefined {
   return ['dev', 'development', 'local', 'ci'].some(word => words.has(word)) ? 'development' : undefined
 }
 
-/** No clusters if the schema fits none. */
+/** Finds the clusters that a schema fits. The list of clusters is empty if it fits none. */
 export function fitSchema(schema: ParsedCql, clusters: readonly ClusterProfile[]): SchemaFit {
   const nearest = findNearest(schema, clusters)
   const [onlyNearest] = nearest.length === 1 ? nearest : []
@@ -66,12 +72,15 @@ export function fitSchema(schema: ParsedCql, clusters: readonly ClusterProfile[]
   }
 }
 
-/** Every cluster without a configured datacenter has `datacenter1`, so that name identifies none of them. */
+/**
+ * Checks whether the schema names a datacenter other than `datacenter1`. Every cluster without a configured datacenter
+ * has that name, so it identifies none of them.
+ */
 export function namesCustomDatacenter(schema: ParsedCql): boolean {
   return listSchemaDatacenters(schema).some(name => name !== 'datacenter1')
 }
 
-/** The clusters that share the most leading folders with the schema; all of them if none shares any. */
+/** Finds the clusters that share the most leading folders with the schema, or all clusters if none shares any. */
 function findNearest({ file }: ParsedCql, clusters: readonly ClusterProfile[]): readonly ClusterProfile[] {
   const depths = clusters.map(({ nodes }) =>
     nodes.reduce((max, node) => Math.max(max, countCommonFolders(file.path, getNodePath(node))), 0),
@@ -80,7 +89,10 @@ function findNearest({ file }: ParsedCql, clusters: readonly ClusterProfile[]): 
   return clusters.filter((_, i) => depths[i] === maxDepth)
 }
 
-/** A cluster that has none of the named datacenters, but may have other nodes, is only a last resort. */
+/**
+ * Keeps the clusters that match the schema's datacenters. A cluster that has none of them, but may have other nodes, is
+ * only a last resort.
+ */
 export function filterByDatacenters(schema: ParsedCql, clusters: readonly ClusterProfile[]): readonly ClusterProfile[] {
   const names = listSchemaDatacenters(schema)
   const matching = clusters.filter(
@@ -94,7 +106,10 @@ export function filterByDatacenters(schema: ParsedCql, clusters: readonly Cluste
   return clusters.filter(({ mayHaveOtherNodes, datacenters }) => mayHaveOtherNodes && !datacenters.has('datacenter1'))
 }
 
-/** Whether some keyspace has more than one replica, so that the schema was not written for a single node. */
+/**
+ * Checks whether some keyspace has more than one replica, which means that the schema was not written for a single
+ * node.
+ */
 export function needsSeveralNodes({ statements }: ParsedCql): boolean {
   return statements.some(statement => {
     if (statement.kind !== 'create-keyspace' && statement.kind !== 'alter-keyspace') return false

@@ -1,6 +1,8 @@
 /**
- * Which definition counts when several files create the same keyspace. Only the first CREATE KEYSPACE to run has an
- * effect. A script is assumed to run before the application, whose `IF NOT EXISTS` is then a fallback for development.
+ * Decides which definition applies when several files create the same keyspace.
+ *
+ * Only the first CREATE KEYSPACE to run has an effect. A script is assumed to run before the application, whose `IF NOT
+ * EXISTS` is then a fallback for development.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -14,7 +16,7 @@ export interface SchemaCandidate {
   readonly isGuess: boolean
 }
 
-/** The keyspaces that a file creates, without Cassandra's own. */
+/** Lists the keyspaces that a file creates, excluding system keyspaces. */
 export const listCreatedKeyspaces = memoize(({ statements }: ParsedCql): readonly CqlName[] =>
   statements.flatMap(statement =>
     statement.kind === 'create-keyspace' && statement.name && !isInternalKeyspace(statement.name.text)
@@ -27,12 +29,12 @@ export function listAlteredKeyspaces({ statements }: ParsedCql): readonly CqlNam
   return statements.flatMap(statement => (statement.kind === 'alter-keyspace' && statement.name) || [])
 }
 
-/** The path of the workspace file in which a schema is written. */
+/** Returns the path of the workspace file in which a schema is written. */
 export function getSchemaPath({ file }: ParsedCql): string {
   return listOriginFiles(file)[0]!.path
 }
 
-/** Scripts, then `.txt` scripts, then programs, then notes. */
+/** Ranks a schema by its source, lowest first: scripts, `.txt` scripts, programs, notes. */
 export function rankSchemaSource({ file }: ParsedCql): number {
   const embedding = getEmbedding(file)
   if (embedding) return embedding === 'program' ? 2 : 3
@@ -44,7 +46,7 @@ function rank({ schema, isGuess }: SchemaCandidate): number {
   return 2 * rankSchemaSource(schema) + Number(isGuess && !isEmbedded)
 }
 
-/** The schemas of one cluster that another one supersedes, each with the reason. */
+/** Finds the schemas of one cluster that are superseded by another schema, each with the reason. */
 export function findSupersededSchemas(candidates: readonly SchemaCandidate[]): ReadonlyMap<ParsedCql, string> {
   const superseded = new Map<ParsedCql, string>()
   const creators = new Map<string, SchemaCandidate>()

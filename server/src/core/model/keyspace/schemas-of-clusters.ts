@@ -36,7 +36,7 @@ export interface UnassignedKeyspace {
 }
 
 export interface SchemaAssignment {
-  /** By the index of the cluster. */
+  /** The schemas of each cluster, by cluster index. */
   readonly schemasByCluster: ReadonlyMap<number, readonly ParsedCql[]>
   /** Schemas that are checked without a cluster. */
   readonly standaloneSchemas: readonly ParsedCql[]
@@ -46,10 +46,12 @@ export interface SchemaAssignment {
   readonly reportingClusters: ReadonlyMap<SourceFile, readonly number[]>
 }
 
-/** For each schema its clusters, each with whether that is a guess. */
+/** For each schema, its clusters, each with whether the match is a guess. */
 type SchemaMatches = Map<ParsedCql, Map<ClusterProfile, boolean>>
 
-/** `base` is the folder of the governing foretell.yaml. */
+/**
+ * Assigns each schema to the clusters that it applies to. `configFolder` is the folder of the governing foretell.yaml.
+ */
 export function assignSchemas(
   files: readonly ParsedFile[],
   nodesByCluster: readonly (readonly Node[])[],
@@ -59,7 +61,7 @@ export function assignSchemas(
   const clusters =
     schemas.length === 0 ? [] : nodesByCluster.map((nodes, i) => profileCluster(nodes, i, mayHaveExternalNodes(nodes)))
   const matches: SchemaMatches = new Map(schemas.map(schema => [schema, new Map()]))
-  /** Why a schema is left out, other than that it fits no cluster. */
+  /** The reason why each schema is omitted, unless it simply fits no cluster. */
   const reasons = new Map<ParsedCql, string>()
   for (const schema of schemas) {
     const reason = explainExclusion(schema, schemas, clusters, configFolder)
@@ -102,7 +104,10 @@ export function assignSchemas(
   }
 }
 
-/** The fields of the model for the parts of a workspace, each of which has its own foretell.yaml. */
+/**
+ * Combines the assignments of the parts of a workspace, each of which has its own foretell.yaml, into the fields of the
+ * model.
+ */
 export function mergeSchemaAssignments(
   parts: readonly { readonly assignment: SchemaAssignment; readonly clusters: readonly Cluster[] }[],
 ): {
@@ -138,7 +143,7 @@ function explainExclusion(
 ): string | undefined {
   if (isTestResource(schema.file.path, configFolder)) return 'the schema is a test resource'
   if (clusters.length !== 1 || rankSchemaSource(schema) > 0) return undefined
-  // A script far from the only cluster that repeats a keyspace of a script beside it is for some other cluster.
+  // A script far from the only cluster that repeats a keyspace of a closer script is intended for some other cluster.
   const getProximity = ({ file }: ParsedCql) =>
     clusters[0]!.nodes.reduce((max, node) => Math.max(max, countCommonFolders(file.path, getNodePath(node))), 0)
   const names = new Set(listCreatedKeyspaces(schema).map(({ text }) => text))
@@ -153,8 +158,9 @@ function explainExclusion(
 }
 
 /**
- * An application often has a one-node compose file beside its schema, and the real cluster elsewhere. A schema with
- * several replicas is then also meant for a larger cluster that has no schema of its own.
+ * Extends schemas from single-node clusters to larger ones. An application often has a one-node compose file next to
+ * its schema, and the real cluster elsewhere. A schema with several replicas is then also intended for a larger cluster
+ * that has no schema of its own.
  */
 function shareBeyondSingleNodes(
   schemas: readonly ParsedCql[],
@@ -194,7 +200,10 @@ function dropSuperseded(cluster: ClusterProfile, matches: SchemaMatches, reasons
   }
 }
 
-/** A migration that only alters keyspaces goes where they are created, unless its own datacenter names say more. */
+/**
+ * Assigns a migration that only alters keyspaces to the clusters in which they are created, unless its own datacenter
+ * names are stronger evidence.
+ */
 function followCreatingFiles(schemas: readonly ParsedCql[], matches: SchemaMatches): void {
   for (const schema of schemas) {
     const matched = matches.get(schema)!
@@ -204,7 +213,8 @@ function followCreatingFiles(schemas: readonly ParsedCql[], matches: SchemaMatch
       continue
     const creators = schemas.filter(other => listCreatedKeyspaces(other).some(({ text }) => altered.has(text)))
     const clusters = new Set(creators.flatMap(creator => [...matches.get(creator)!.keys()]))
-    // If it fits no cluster, it can only be a mistake when there is just one that it can be meant for.
+    // A migration that fits no cluster is treated as a mistake only if there is just one cluster that it can be
+    // intended for.
     if (creators.length === 0 || (matched.size === 0 && clusters.size > 1)) continue
     const followed = [...clusters].filter(cluster => matched.size === 0 || matched.has(cluster))
     matches.set(schema, new Map(followed.map(cluster => [cluster, true])))
@@ -212,8 +222,8 @@ function followCreatingFiles(schemas: readonly ParsedCql[], matches: SchemaMatch
 }
 
 /**
- * Findings are reported for the main cluster: the production one, or else the largest. Other clusters count only if the
- * schema names their datacenters and they are not for development.
+ * Chooses the clusters whose findings in a shared schema are reported. The main cluster is the production one, or else
+ * the largest. Other clusters count only if the schema names their datacenters and they are not for development.
  */
 function chooseReportingClusters(schema: ParsedCql, matched: ReadonlyMap<ClusterProfile, boolean>): readonly number[] {
   const getPriority = ({ environment }: ClusterProfile) =>
@@ -250,7 +260,7 @@ function listKeyspaces(schemas: readonly ParsedCql[]): readonly UnassignedKeyspa
   return [...new Map(keyspaces.map(keyspace => [`${keyspace.name} ${keyspace.file}`, keyspace])).values()]
 }
 
-/** Scripts that create a keyspace but are skipped for their name, such as `drop_and_create.cql`. */
+/** Lists the scripts that create a keyspace but are skipped because of their name, such as `drop_and_create.cql`. */
 function listUndoScripts(clusters: readonly ClusterProfile[], matches: SchemaMatches): SchemaAssignment['omitted'] {
   return clusters.flatMap(cluster => {
     const schemas = listCandidates(cluster, matches).map(({ schema }) => schema)

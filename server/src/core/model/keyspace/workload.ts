@@ -1,6 +1,7 @@
 /**
- * Who reads and writes a keyspace, at which levels and from where: as foretell.yaml declares it, else LOCAL_QUORUM
- * wherever copies and nodes are.
+ * The workloads of a keyspace: the datacenters and consistency levels at which clients read and write it.
+ *
+ * Workloads come from foretell.yaml. The default is LOCAL_QUORUM in every datacenter that has replicas and nodes.
  */
 
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
@@ -13,29 +14,29 @@ import type { WorkloadConfig } from '../project-config/declared.ts'
 
 export type WorkloadOperation = 'read' | 'write' | 'serial'
 
-/** One level and what is done at it: a read and a write at one level are one use. */
+/** A consistency level and the kinds of requests that use it. Reads and writes at the same level are one use. */
 export interface WorkloadUse {
   readonly level: ConsistencyLevel
   readonly kinds: readonly WorkloadOperation[]
-  /** The level in foretell.yaml; undefined when it is assumed. */
+  /** The span of the level in foretell.yaml. Undefined if the level is assumed. */
   readonly span: Span | undefined
 }
 
 export interface Workload {
   readonly keyspace: Keyspace
-  /** Undefined: nobody declares how the keyspace is used. */
+  /** Undefined if foretell.yaml has no workload for the keyspace. */
   readonly config: WorkloadConfig | undefined
   readonly uses: readonly WorkloadUse[]
-  /** The levels are not said. */
+  /** The consistency levels are not configured. */
   readonly levelsAssumed: boolean
-  /** Datacenters that clients are in; empty when a declared workload does not say. */
+  /** The datacenters of the clients. Empty if a configured workload does not list them. */
   readonly clients: readonly string[]
   readonly failover: readonly string[]
 }
 
 /**
- * The keyspace's workloads in the order declared; none for a system keyspace or a strategy whose placement is not
- * known, unless declared.
+ * Returns the keyspace's workloads in the order of foretell.yaml. There is no default workload for a system keyspace,
+ * or for a strategy whose replica placement is unknown.
  */
 export const getWorkloads: (keyspace: Keyspace) => readonly Workload[] = memoize(keyspace => {
   const { cluster } = keyspace
@@ -50,7 +51,7 @@ export const getWorkloads: (keyspace: Keyspace) => readonly Workload[] = memoize
   return [{ keyspace, config: undefined, uses: [use], levelsAssumed: true, clients, failover: [] }]
 })
 
-/** The consistency levels that foretell.yaml declares for the keyspace. */
+/** Lists the consistency levels that foretell.yaml configures for the keyspace. */
 export function listConfiguredLevels(keyspace: Keyspace): readonly ConsistencyLevel[] {
   return getWorkloads(keyspace).flatMap(({ config, uses }) => (config ? uses.map(({ level }) => level) : []))
 }
@@ -76,7 +77,10 @@ function createWorkload(keyspace: Keyspace, config: WorkloadConfig): Workload {
   }
 }
 
-/** Levels that the server refuses for reads, plain writes or conditional updates, whatever is lost. */
+/**
+ * Checks whether the server rejects a consistency level for reads, plain writes or conditional updates, even with every
+ * node up.
+ */
 export function isLevelRejected(kind: WorkloadOperation, level: string): boolean {
   if (kind === 'read') return level === 'ANY'
   const isSerial = level === 'SERIAL' || level === 'LOCAL_SERIAL'
@@ -84,8 +88,8 @@ export function isLevelRejected(kind: WorkloadOperation, level: string): boolean
 }
 
 /**
- * Replication with the factors of its own cluster; undefined when they are unknown, or differ between the releases that
- * it may be.
+ * Returns the keyspace's replication with the replication factors of its own cluster. Returns undefined if they are
+ * unknown or differ between the candidate versions.
  */
 export const getRingReplication: (keyspace: Keyspace) => RingReplication | undefined = memoize(keyspace => {
   const { replication, version } = keyspace

@@ -1,16 +1,18 @@
 /**
- * A few thousand addresses in order, so that a prefix is a range of them: a host's whole routing is then worked out by
- * filling ranges, not by asking every prefix for every address.
+ * A sorted index of a few thousand addresses, in which every prefix is a contiguous range.
+ *
+ * A host's whole routing table can then be computed by filling ranges, instead of testing every prefix against every
+ * address.
  */
 
 import { getAddressWidth, getPrefixKey, type IpAddress, type IpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
 
 export interface AddressIndex {
-  /** Number of different addresses. */
+  /** The number of distinct addresses. */
   readonly size: number
-  /** The number of an address; -1 when it is none of these. */
+  /** Returns the index of an address, or -1 if it is not included. */
   indexOf(address: IpAddress | undefined): number
-  /** Writes a value at every address that the prefix holds. */
+  /** Writes `value` into `row` at the index of every address that the prefix contains. */
   fill(row: Int32Array, prefix: IpPrefix, value: number): void
 }
 
@@ -50,7 +52,7 @@ function compareBigInts(a: bigint, b: bigint): number {
   return a < b ? -1 : 1
 }
 
-/** The place of the first number that is not below a limit. */
+/** Returns the index of the first number that is not less than `limit` (binary search). */
 function lowerBound(sorted: readonly bigint[], limit: bigint): number {
   let [low, high] = [0, sorted.length]
   while (low < high) {

@@ -1,6 +1,6 @@
 /**
- * Meshes from WireGuard files: every peer block finds the end that it is for, every end its mesh. One pass over the
- * peers, by maps.
+ * Builds meshes from WireGuard files: resolves each [Peer] section to its remote interface and assigns each interface
+ * to a mesh. Uses maps, so that one pass over the peers is enough.
  */
 
 import { addToGroup, groupBy } from '../../collections/groups.ts'
@@ -13,7 +13,10 @@ import { createInterfaceDrafts, groupIntoHosts, type InterfaceDraft, isSharedNet
 import { findMisdirectedPeers } from './misdirected-peers.ts'
 import { areInSameCluster, type PeersByInterface, resolvePeers } from './peer-drafts.ts'
 
-/** Every mesh of a workspace, in path order of its first file. Files that no other names are meshes of one. */
+/**
+ * Builds every mesh of a workspace, ordered by the path of its first file. A file that no other file refers to is a
+ * mesh of one interface.
+ */
 export function buildMeshes(
   files: readonly ParsedWireGuard[],
   nodes: readonly Node[],
@@ -45,7 +48,7 @@ export function buildMeshes(
   })
 }
 
-/** An address at which two others dial an end's key is that end's own. */
+/** Records an underlay address for an interface if at least two peers use that address as its endpoint. */
 function recordEndpointHosts(interfaces: readonly InterfaceDraft[], peersByInterface: PeersByInterface): void {
   const endpointCounts = new Map<InterfaceDraft, Map<string, number>>()
   for (const iface of interfaces)
@@ -60,7 +63,10 @@ function recordEndpointHosts(interfaces: readonly InterfaceDraft[], peersByInter
     for (const [host, count] of counts) if (count >= 2) iface.underlayAddresses.add(host)
 }
 
-/** Components of "lists", of "is a node of the same cluster" and of "has a copy of the same key". */
+/**
+ * Returns the connected components of the interfaces. Two interfaces are connected if one lists the other as a peer, if
+ * they belong to nodes of the same cluster, or if they have the same key.
+ */
 function findConnectedComponents(
   interfaces: readonly InterfaceDraft[],
   peersByInterface: PeersByInterface,

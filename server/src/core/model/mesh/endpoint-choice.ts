@@ -1,6 +1,6 @@
 /**
- * Chooses the Endpoint that a fix adds. The address that most peers dial is not enough: it may be private to another
- * datacenter, or be a mistake that the fix would copy.
+ * Chooses the Endpoint that a fix adds. The address that most peers use is not always right: it may be private to
+ * another datacenter, or be a mistake that the fix would copy.
  */
 
 import { getTunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
@@ -24,7 +24,7 @@ import {
   useOnlyPrivateNetwork,
 } from './private-endpoints.ts'
 
-/** The `host:port` at which `from` can dial `to`, or undefined if the files show none that is safe to use. */
+/** Returns the `host:port` at which `from` can reach `to`, or undefined if the files show none that is safe to use. */
 export function chooseEndpoint(mesh: Mesh, from: MeshInterface, to: MeshInterface): string | undefined {
   const { listenPort } = to.file.interface
   for (const { host, peers } of listCandidates(mesh, from, to)) {
@@ -55,11 +55,13 @@ function isUsedForAnotherHost(mesh: Mesh, { from, to }: Connection, host: string
 
 interface Candidate {
   readonly host: string
-  /** The peers that already dial it. */
+  /** The peers that already use this host as their endpoint. */
   readonly peers: readonly MeshPeer[]
 }
 
-/** Hosts that the caller's own datacenter dials come first, then the most used ones. */
+/**
+ * Lists the candidate hosts. Those used from the datacenter of `from` come first, then the most frequently used ones.
+ */
 function listCandidates(mesh: Mesh, from: MeshInterface, to: MeshInterface): readonly Candidate[] {
   const candidates = [...(indexPeersByEndpointHost(mesh).get(to) ?? [])].map(([host, peers]) => ({ host, peers }))
   const rankLocalUse = ({ peers }: Candidate) => Number(isUsedFromSameDatacenter(from, peers))
@@ -74,7 +76,10 @@ function isUsedFromSameDatacenter(from: MeshInterface, peers: readonly MeshPeer[
   return peers.some(({ iface }) => findInterfaceDatacenter(iface) === findInterfaceDatacenter(from))
 }
 
-/** A host name makes the whole interface of a Cassandra node depend on DNS, so a fix never adds the first one. */
+/**
+ * Checks whether a fix may use a host name. A host name makes the whole interface of a Cassandra node depend on DNS, so
+ * a fix never adds the first one.
+ */
 function acceptsHostName({ node, peers }: MeshInterface): boolean {
   return !node || peers.some(({ endpoint }) => endpoint?.form === 'name')
 }

@@ -1,6 +1,6 @@
 /**
- * What each host of a mesh does with a packet for each address that nodes are dialled at, and which packets each
- * interface takes.
+ * Forwarding tables of a mesh: the next hop of each host for each internode address, and the source addresses that each
+ * interface accepts.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -15,23 +15,28 @@ import { listInterfaceRoutes, mayHaveCustomRouting } from './mesh-routes.ts'
 import { isInterfaceRejected } from './node-faults.ts'
 
 /**
- * Other than a peer's number: `lost` is sent where nobody takes it, `underlay` leaves beside the tunnels, `unread` may
- * be carried by what nobody here can read.
+ * Next-hop values other than a peer index:
+ * - `dropped`: the packet is sent where nothing receives it.
+ * - `underlay`: the packet leaves outside the tunnels.
+ * - `unknown`: the packet may be routed by something that Foretell cannot read.
  */
 export const nextHop = { dropped: -1, underlay: -2, unknown: -3 } as const
 
 export interface ForwardingTables {
   readonly addresses: AddressIndex
-  /** Every block of the mesh, by its number. */
+  /** Every [Peer] section of the mesh. The other tables refer to peers by their index in this list. */
   readonly peers: readonly MeshPeer[]
-  /** By address number: a peer's number, or one of `hop`. */
+  /** For each host, by address index: a peer index or a `nextHop` value. */
   readonly nextHops: ReadonlyMap<MeshHost, Int32Array>
-  /** By address number: the peer from which alone an interface takes packets of that source; -1 for none. */
+  /**
+   * For each interface, by address index: the only peer from which it accepts packets with that source, or -1 for none.
+   */
   readonly sourcePeers: ReadonlyMap<MeshInterface, Int32Array>
+  /** By address index: the hosts that have the address on an interface. */
   readonly hostsByAddress: ReadonlyMap<number, readonly MeshHost[]>
 }
 
-/** Of a cluster with a mesh, for the addresses of its nodes. */
+/** Returns the forwarding tables of a cluster's mesh for the addresses of its nodes. */
 export const getForwardingTables: (cluster: Cluster) => ForwardingTables = memoize(({ mesh, nodes }) => {
   const nodeAddresses = nodes.map(findInternodeAddress)
   const addresses = createAddressIndex(nodeAddresses)
@@ -49,13 +54,16 @@ export const getForwardingTables: (cluster: Cluster) => ForwardingTables = memoi
   return { addresses, peers, nextHops, sourcePeers, hostsByAddress: indexHostsByAddress(hosts, addresses) }
 })
 
-/** What other nodes dial. */
+/** Returns the address at which other nodes connect to a node. */
 export function findInternodeAddress(node: Node): IpAddress | undefined {
   const text = knownValue(node.addresses.effectiveBroadcast) ?? knownValue(node.addresses.listen)
   return text === undefined ? undefined : parseIpAddress(text)
 }
 
-/** The longest prefix wins, of equal ones the last: so the shortest are written first. */
+/**
+ * Fills `row` by longest-prefix match; among equal prefixes, the last wins. Shorter prefixes are therefore written
+ * first.
+ */
 function fillByLongestPrefix(
   row: Int32Array,
   addresses: AddressIndex,

@@ -1,6 +1,6 @@
 /**
- * What iptables commands in the hooks of an interface do to a new TCP connection that comes in through it, read in
- * order.
+ * Evaluates the iptables commands in the hooks of a WireGuard interface, in order, to find out whether they block a new
+ * TCP connection that arrives through the interface.
  */
 
 import { type IpAddress, parseIpPrefix, prefixContains } from '../../ip/ip-network.ts'
@@ -15,7 +15,7 @@ export type FirewallVerdict =
 interface FirewallRule {
   readonly hook: WireGuardHook
   readonly command: string
-  /** yes, no, or for some sources only. */
+  /** Whether the rule matches the packet. `some` means that it matches only some of the sources. */
   readonly matches: 'yes' | 'no' | 'some'
   readonly target: string
 }
@@ -23,15 +23,15 @@ interface FirewallRule {
 const passVerdict: FirewallVerdict = { kind: 'passes' }
 const unknownVerdict: FirewallVerdict = { kind: 'unknown' }
 
-/** The packet that is asked about. */
+/** The packet to evaluate. */
 interface Packet {
   readonly interfaceName: string
   readonly port: number
-  /** Addresses that peers call from. */
+  /** The source addresses of the peers. */
   readonly sources: readonly IpAddress[]
 }
 
-/** `sources` are the addresses that peers call from. */
+/** Evaluates the hooks for a connection to `port` from `sources`, the addresses of the peers. */
 export function evaluateFirewall(file: ParsedWireGuard, port: number, sources: readonly IpAddress[]): FirewallVerdict {
   const rules = listInputRules(file, { interfaceName: getInterfaceName(file.file.path), port, sources })
   if (!rules) return unknownVerdict
@@ -51,7 +51,8 @@ function getTargetOutcome(target: string): 'blocked' | 'passes' | 'goes on' | 'u
 }
 
 /**
- * The rules of INPUT in the order in which a packet meets them, the policy last; undefined where one cannot be read.
+ * Lists the rules of the INPUT chain in evaluation order, with the policy last. Returns undefined if a command cannot
+ * be parsed.
  */
 function listInputRules(file: ParsedWireGuard, packet: Packet): readonly FirewallRule[] | undefined {
   const chain: FirewallRule[] = []
@@ -72,7 +73,7 @@ function listInputRules(file: ParsedWireGuard, packet: Packet): readonly Firewal
 interface FirewallCommand {
   readonly hook: WireGuardHook
   readonly command: string
-  /** Behind `iptables`; what stands in quotes is one word. */
+  /** The arguments after `iptables`. A quoted string is one argument. */
   readonly args: readonly string[]
 }
 
@@ -89,21 +90,21 @@ function listFirewallCommands(file: ParsedWireGuard, family: 4 | 6): readonly Fi
     )
 }
 
-/** A command as far as it is read. */
+/** The part of a command that has been parsed so far. */
 interface CommandDraft {
   action: 'append' | 'insert' | 'policy' | 'flush' | undefined
-  /** Where it is inserted, from 1. */
+  /** The 1-based position at which the rule is inserted. */
   position: number
   matches: FirewallRule['matches']
   target: string
-  /** `!` stands before the next option. */
+  /** A `!` precedes the next option. */
   isNegated: boolean
 }
 
-/** `elsewhere`: it concerns another chain or table. */
+/** The reason to stop parsing a command. `elsewhere` means that it applies to another chain or table. */
 type StopReason = 'elsewhere' | 'unreadable'
 
-/** Takes the word behind an option; answers where the command need not, or cannot, be read any further. */
+/** Parses the value of an option. Returns a reason if the rest of the command need not, or cannot, be parsed. */
 type OptionParser = (value: string, draft: CommandDraft, packet: Packet) => StopReason | undefined
 
 function parseCommand(args: readonly string[], packet: Packet): (CommandDraft & { action: string }) | StopReason {

@@ -1,4 +1,7 @@
-/** WireGuard files become ends of hosts: whose they are, how their hosts are called, which addresses they carry. */
+/**
+ * Turns WireGuard files into interfaces and groups them into hosts: the node that owns each interface, its addresses,
+ * and the name of its host.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import { addToGroup } from '../../collections/groups.ts'
@@ -19,21 +22,23 @@ import type { Node } from '../node/node.ts'
 import { getHostFolder } from '../node/node-draft.ts'
 import type { InterfaceAddress, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 
-/** An end while its mesh is being built; afterwards it is read only. */
+/** An interface while its mesh is being built. Afterward it is read-only. */
 export interface InterfaceDraft extends MeshInterface {
   host: MeshHost
   peers: readonly MeshPeer[]
   readonly underlayAddresses: Set<string>
 }
 
-/** `wg0` of `hosts/db1/wg0.conf.j2`. */
+/** Returns the interface name of a file, such as `wg0` for `hosts/db1/wg0.conf.j2`. */
 export function getInterfaceName(path: string): string {
   return baseName(path).split(/\.conf/i, 1)[0]!
 }
 
 const placeholderHost: MeshHost = { kind: 'host', name: '', node: undefined, interfaces: [] }
 
-/** Ends in path order; templates stand for an unknown number of hosts and are left out. */
+/**
+ * Creates one interface for each file, in path order. Templates represent an unknown number of hosts and are skipped.
+ */
 export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: readonly Node[]): InterfaceDraft[] {
   const owners = new Map<ParsedWireGuard, Node>()
   for (const node of nodes) for (const file of node.wireguard) if (!owners.has(file)) owners.set(file, node)
@@ -57,7 +62,7 @@ export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: 
     .sort((a, b) => (a.file.file.path < b.file.file.path ? -1 : 1))
 }
 
-/** Addresses of the interface: Address, and what hooks add with ip(8). Remembered by file. */
+/** Returns the addresses of an interface: those in Address, and those that hooks add with ip(8). Memoized by file. */
 export const getInterfaceAddresses: (file: ParsedWireGuard) => readonly InterfaceAddress[] = memoize(file => {
   const configured = file.interface.addresses.map(address => ({
     address: unmapIpv4(address),
@@ -68,7 +73,7 @@ export const getInterfaceAddresses: (file: ParsedWireGuard) => readonly Interfac
   return [...configured, ...listAddressesAddedByHooks(file)]
 })
 
-/** IPv4 inside IPv6 counts as IPv4, as everywhere. */
+/** Converts an IPv4-mapped IPv6 address to IPv4, as the rest of the code does. */
 function unmapIpv4({ family, bits }: IpAddress): IpAddress {
   return family === 6 && bits >> 32n === 0xffffn ? { family: 4, bits: bits & 0xffffffffn } : { family, bits }
 }
@@ -85,7 +90,7 @@ function listAddressesAddedByHooks({ file, interface: { hooks } }: ParsedWireGua
     )
 }
 
-/** Of the words behind `ip address add`, where they are for this interface. */
+/** Parses the arguments after `ip address add`. Returns no addresses if the command is for another interface. */
 function parseAddressArguments(
   args: readonly string[],
   interfaceName: string,
@@ -112,7 +117,7 @@ function listAddressesMentionedInHooks(file: ParsedWireGuard): string[] {
   return addresses
 }
 
-/** Whether a network is one that hosts of a mesh share: no single address, no link-local one. */
+/** Checks whether the hosts of a mesh can share a network: it is neither a single address nor link-local. */
 export function isSharedNetwork(network: IpPrefix): boolean {
   return (
     network.length < getAddressWidth(network.family) - 1 &&
@@ -124,9 +129,9 @@ export function isSharedNetwork(network: IpPrefix): boolean {
 const interfaceNamePattern = /^wg(?:\d+|[-_.].*|)$/i
 
 /**
- * Puts ends together into hosts. A node's ends are one host; so are unrelated interfaces `wg…` of one folder.
- * Everything else is a host of its own. `related` says whether two ends are peers of each other: then they are two
- * hosts, whatever their folder.
+ * Groups interfaces into hosts. The interfaces of a node are one host, and so are interfaces named `wg…` in one folder.
+ * Every other interface is a host of its own. If `arePeers` is true for two interfaces, they are separate hosts
+ * regardless of their folder.
  */
 export function groupIntoHosts(
   interfaces: readonly InterfaceDraft[],
@@ -170,14 +175,17 @@ function chooseHostName(interfaces: readonly InterfaceDraft[], useFolderName: bo
   return !first.node && useFolderName ? baseName(getHostFolder(first.file.file.path)) : getHostNameFromFile(first)
 }
 
-/** The node's name, else what the file is called beside the interface: `wg-db1.conf` is db1's. */
+/** Returns the node's name, or else the file name without the interface prefix: `wg-db1.conf` belongs to `db1`. */
 function getHostNameFromFile({ node, interfaceName }: MeshInterface): string {
   if (node) return node.name
   const stem = interfaceName.replace(/^wg\d*[-_.]|[-_.]wg\d*$/i, '')
   return stem === '' ? interfaceName : stem
 }
 
-/** What a comment or a host name would call the host of an end, before hosts are gathered. */
+/**
+ * Returns the name that a comment or an endpoint would use for the host of an interface. It is available before hosts
+ * are grouped.
+ */
 export function getHostAlias(iface: MeshInterface): string {
   const folder = baseName(getHostFolder(iface.file.file.path))
   return !iface.node && folder !== '' && interfaceNamePattern.test(iface.interfaceName)

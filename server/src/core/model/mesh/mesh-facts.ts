@@ -1,4 +1,4 @@
-/** Questions about ends and pairs of a mesh that several rules and features ask. */
+/** Queries about the interfaces and peers of a mesh, shared by several rules and editor features. */
 
 import type { OuterIpVersion } from '../../analysis/network/tunnel-mtu.ts'
 import { memoize } from '../../cache/memo.ts'
@@ -17,17 +17,17 @@ import type { InterfaceAddress, Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import { isSharedNetwork } from './mesh-ends.ts'
 import { findPeerForAddress } from './mesh-routes.ts'
 
-/** How a message calls an end: the host, and the interface where the host has several. */
+/** Formats an interface for a message: the host name, with the interface name if the host has several. */
 export function formatInterfaceName(iface: MeshInterface): string {
   return iface.host.interfaces.length > 1 ? `${iface.host.name} (${iface.interfaceName})` : iface.host.name
 }
 
-/** `db1/db2`, names in order. */
+/** Formats two hosts as `db1/db2`, with the names sorted. */
 export function formatHostPair(a: MeshInterface, b: MeshInterface): string {
   return [a.host.name, b.host.name].sort().join('/')
 }
 
-/** Every peer's key of the file can be read: "nobody here has this key" is true or false. */
+/** Checks whether every peer's public key in the file is known, so that the absence of a key can be proven. */
 export function areAllPeerKeysKnown(iface: MeshInterface): boolean {
   return (
     !iface.file.template &&
@@ -36,7 +36,10 @@ export function areAllPeerKeysKnown(iface: MeshInterface): boolean {
   )
 }
 
-/** Addresses of the other end that this block should carry and does not: those in a network that both ends share. */
+/**
+ * Finds the addresses of the remote interface that are in a network that both sides share, but are missing from the
+ * peer's AllowedIPs.
+ */
 export function findUncoveredAddresses(peer: MeshPeer): readonly InterfaceAddress[] {
   const { remote, iface } = peer
   if (!remote || peer.section.allowedIpsUnknown || iface.file.linesMayBeElsewhere) return []
@@ -61,12 +64,12 @@ export function isSameAddress(a: IpAddress, b: IpAddress): boolean {
   return a.family === b.family && a.bits === b.bits
 }
 
-/** A single address as a prefix. */
+/** Returns the prefix that contains only the given address. */
 export function toHostPrefix(address: IpAddress): IpPrefix {
   return toIpPrefix(address, getAddressWidth(address.family))
 }
 
-/** Whether the host has the address itself, or some peer of it carries it. */
+/** Checks whether a host has the address itself, or the AllowedIPs of one of its peers contain it. */
 export function coversAddress(interfaces: readonly MeshInterface[], address: IpAddress): boolean {
   return interfaces.some(
     iface =>
@@ -75,7 +78,7 @@ export function coversAddress(interfaces: readonly MeshInterface[], address: IpA
   )
 }
 
-/** Some AllowedIPs of the host cannot be read: "nobody carries it" is unknown. */
+/** Checks whether some AllowedIPs of a host are unknown, so that the absence of a route cannot be proven. */
 export function hasUnknownAllowedIps(interfaces: readonly MeshInterface[]): boolean {
   return interfaces.some(
     iface => iface.file.linesMayBeElsewhere || iface.file.peers.some(peer => peer.allowedIpsUnknown),
@@ -83,8 +86,8 @@ export function hasUnknownAllowedIps(interfaces: readonly MeshInterface[]): bool
 }
 
 /**
- * An address that only tunnels lead to: some interface of the mesh carries it, whatever its prefix length, or it lies
- * in a network that interfaces share.
+ * Checks whether an address can be reached only through tunnels: an interface of the mesh has it, with any prefix
+ * length, or it is in a network that interfaces share.
  */
 export function isInTunnelNetwork(mesh: Mesh, address: IpAddress): boolean {
   return (
@@ -97,17 +100,20 @@ const indexInterfacesByNode: (mesh: Mesh) => ReadonlyMap<unknown, readonly MeshI
   return groupBy(mesh.interfaces, iface => iface.node)
 })
 
-/** Ends of a Cassandra node in a mesh. */
+/** Returns the interfaces of a Cassandra node in a mesh. */
 export function getNodeInterfaces(mesh: Mesh | undefined, node: unknown): readonly MeshInterface[] {
   return (mesh && indexInterfacesByNode(mesh).get(node)) ?? []
 }
 
-/** The family of a tunnel's outer packets, as far as an endpoint tells; a name or none counts as IPv4. */
+/**
+ * Returns the address family of a tunnel's outer packets, based on its endpoints. A host name or a missing endpoint
+ * counts as IPv4.
+ */
 export function getOuterFamily(peer: MeshPeer): OuterIpVersion {
   return (peer.endpoint?.address ?? peer.reverse?.endpoint?.address)?.family ?? 4
 }
 
-/** How often each host is dialled for each end's key: `address or name` → the blocks. */
+/** For each interface, groups the [Peer] sections that refer to it by the address or host name in their Endpoint. */
 export const indexPeersByEndpointHost: (
   mesh: Mesh,
 ) => ReadonlyMap<MeshInterface, ReadonlyMap<string, readonly MeshPeer[]>> = memoize(mesh => {
@@ -128,7 +134,7 @@ export function findEndpointHost(peer: MeshPeer): string | undefined {
   return endpoint && (endpoint.address ? formatIpAddress(endpoint.address) : endpoint.host.toLowerCase())
 }
 
-/** Where an end can be dialled, by the word of most of its peers, with its own ListenPort. */
+/** Returns the likely endpoint of an interface: the host that most of its peers use, with its own ListenPort. */
 export function findLikelyEndpoint(mesh: Mesh, iface: MeshInterface): string | undefined {
   const hosts = [...(indexPeersByEndpointHost(mesh).get(iface) ?? [])].sort((a, b) => b[1].length - a[1].length)
   const host = hosts[0]?.[0] ?? iface.node?.config.address?.value
@@ -140,12 +146,15 @@ export function formatEndpoint(host: string, port: number): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }
 
-/** The block that another file needs for this end; undefined while its public key is not known. */
+/**
+ * Formats the [Peer] section that another file needs for this interface. Returns undefined if its public key is
+ * unknown.
+ */
 export function suggestPeerSection(mesh: Mesh, iface: MeshInterface): readonly string[] | undefined {
   return formatPeerSection(mesh, iface, findLikelyEndpoint(mesh, iface))
 }
 
-/** Like `peerBlockFor`, with an Endpoint that the caller has chosen, or without one. */
+/** Like `suggestPeerSection`, but with an Endpoint that the caller has chosen, or without one. */
 export function formatPeerSection(
   mesh: Mesh,
   iface: MeshInterface,
@@ -167,7 +176,9 @@ export function formatPeerSection(
   ]
 }
 
-/** By its private key, else as all others have it. */
+/**
+ * Returns the public key of an interface: derived from its private key, or else the key that all its peers agree on.
+ */
 export function findLikelyPublicKey(mesh: Mesh, iface: MeshInterface): string | undefined {
   return iface.publicKey ?? findKeyUsedByPeers(mesh, iface)
 }
@@ -181,7 +192,7 @@ function findKeyUsedByPeers(mesh: Mesh, iface: MeshInterface): string | undefine
   return keys.size === 1 ? [...keys][0] : undefined
 }
 
-/** Every address that some file of the mesh gives a host, as keys of single addresses. */
+/** Returns every interface address in the mesh, as keys of single-address prefixes. */
 export const getMeshAddressKeys: (mesh: Mesh) => ReadonlySet<string | number> = memoize(
   mesh =>
     new Set(
@@ -189,7 +200,7 @@ export const getMeshAddressKeys: (mesh: Mesh) => ReadonlySet<string | number> = 
     ),
 )
 
-/** Whether keys tell that the blocks are for each other's ends; else addresses make it likely. */
+/** Checks whether all given peers were matched by key. A match by address is only likely. */
 export function areMatchedByKey(...peers: readonly (MeshPeer | undefined)[]): boolean {
   return peers.every(peer => peer === undefined || peer.matchedBy === 'key')
 }

@@ -1,4 +1,7 @@
-/** Tunnel MTU of an end, and the underlay that its packets need, from foretell.yaml where it says so. */
+/**
+ * Computes the tunnel MTU of an interface and the underlay MTU that its packets need, using foretell.yaml where it sets
+ * one.
+ */
 
 import {
   computeAutomaticMtu,
@@ -13,10 +16,13 @@ import type { ProjectConfig } from '../project-config/declared.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import { getOuterFamily, isSameAddress } from './mesh-facts.ts'
 
-/** The MTU of the internet's links, where nobody says another. */
+/** The MTU of internet links, assumed unless foretell.yaml sets another. */
 export const defaultUnderlayMtu = 1500
 
-/** What foretell.yaml says of the path: the link between the two datacenters, else the network. */
+/**
+ * Returns the underlay MTU that foretell.yaml sets for a peer: that of the link between the two datacenters, or else
+ * that of the network.
+ */
 export function findConfiguredUnderlayMtu(config: ProjectConfig, peer: MeshPeer): number | undefined {
   const [localDc, remoteDc] = [peer.iface, peer.remote].map(
     iface => iface?.node && knownValue(iface.node.location.datacenter),
@@ -31,17 +37,19 @@ export function findConfiguredUnderlayMtu(config: ProjectConfig, peer: MeshPeer)
   return link?.mtu ?? config.underlayMtu?.value
 }
 
-/** The MTU that the file sets; undefined when it does not or when it is no number. */
+/** Returns the MTU that the file sets, or undefined if it is absent or not a number. */
 export function findExplicitMtu(iface: MeshInterface): number | undefined {
   return knownValue(iface.file.interface.mtu)
 }
 
-/** Whether wg-quick takes the smallest link (since 1.0.20260223) or the largest. */
+/** Checks whether wg-quick derives the MTU from the smallest link (since 1.0.20260223) rather than the largest. */
 export function usesSmallestLinkMtu(mesh: Mesh, iface: MeshInterface): boolean {
   return isWgToolsAtLeast(iface.node?.config.wireguardTools ?? mesh.config.wireguardTools, '1.0.20260223')
 }
 
-/** What wg-quick would set by itself, if every link that foretell.yaml does not name has 1500 bytes. */
+/**
+ * Computes the MTU that wg-quick would choose, assuming 1500 bytes for every link that foretell.yaml does not describe.
+ */
 export function computeInterfaceAutoMtu(mesh: Mesh, iface: MeshInterface): number {
   const endpoints = iface.peers.flatMap(peer => {
     const address = peer.endpoint?.address
@@ -58,7 +66,7 @@ export function computeInterfaceAutoMtu(mesh: Mesh, iface: MeshInterface): numbe
   )
 }
 
-/** The MTU that the end works with. */
+/** Returns the MTU that the interface runs with. */
 export function getEffectiveMtu(mesh: Mesh, iface: MeshInterface): number {
   return findExplicitMtu(iface) ?? computeInterfaceAutoMtu(mesh, iface)
 }
@@ -66,14 +74,14 @@ export function getEffectiveMtu(mesh: Mesh, iface: MeshInterface): number {
 export interface MtuBudget {
   readonly peer: MeshPeer
   readonly outerFamily: OuterIpVersion
-  /** The underlay, declared or the internet's. */
+  /** The underlay MTU, from foretell.yaml or the default. */
   readonly underlayMtu: number
   readonly isConfigured: boolean
-  /** The largest MTU without outer fragments. */
+  /** The largest tunnel MTU at which outer packets are not fragmented. */
   readonly maxMtu: number
 }
 
-/** The budget of the tightest path of an end; undefined without peers. */
+/** Finds the budget of the interface's peer with the lowest `maxMtu`. Returns undefined if there are no peers. */
 export function findTightestMtuBudget(mesh: Mesh, iface: MeshInterface): MtuBudget | undefined {
   let tightest: MtuBudget | undefined
   for (const peer of iface.peers) {

@@ -1,8 +1,9 @@
 /**
- * Who can send to whom over the WireGuard mesh, as the analysis takes it. Routing is static: AllowedIPs choose the
- * peer before a loss and never again. An address that some interface of the mesh carries is reached through tunnels
- * or not at all; only others go over the underlay. A node without WireGuard files stands behind the one gateway that
- * announces its address, or counts as reachable.
+ * Converts a WireGuard mesh into the network that the reachability analysis uses.
+ *
+ * Routing is static: AllowedIPs choose the peer before a failure, and nothing fails over. The address of a mesh
+ * interface is reached through tunnels or not at all; only other addresses use the underlay. A node without WireGuard
+ * files is behind the only gateway that routes its address, or is assumed to be reachable.
  */
 
 import { type GatewayChain, getTunnelKey, type Network, routeKind } from '../../analysis/network/reachability.ts'
@@ -26,11 +27,14 @@ import { createRouteFinder, type Place } from './way-finder.ts'
 
 export interface MeshNetwork {
   readonly network: Omit<Network, 'assumptions'>
-  /** What was taken for granted, and what cuts nodes off for certain. */
+  /** The assumptions that were made, and the faults that are certain to cut nodes off. */
   readonly notes: readonly NetworkNote[]
 }
 
-/** Undefined without WireGuard files: everyone reaches everyone. */
+/**
+ * Builds the network of a cluster. Returns undefined if there are no WireGuard files, in which case every node reaches
+ * every other.
+ */
 export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): MeshNetwork | undefined {
   const { mesh } = cluster
   if (!mesh) return undefined
@@ -70,8 +74,8 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
 }
 
 /**
- * Nodes that every host treats alike, so that one way stands for all between two classes: those behind one gateway,
- * as a rule. A node with interfaces of its own is a class by itself.
+ * Groups nodes that every host treats alike, so that one route represents all routes between two classes. These are
+ * usually the nodes behind one gateway. A node with its own interfaces is a class by itself.
  */
 function groupEquivalentNodes(
   attachments: readonly Place[],
@@ -96,7 +100,7 @@ function buildClassRoutes(
   })
 }
 
-/** Nodes that no packet helps, by what their own files say. */
+/** Returns the indexes of the nodes that their own configuration makes unreachable, whatever the routes are. */
 function findFaultyNodes(
   cluster: Cluster,
   mesh: Mesh,
@@ -126,8 +130,8 @@ interface RoutedNetwork {
 }
 
 /**
- * The one host whose peers send it packets for a network that holds the address; undefined, and noted, when none or
- * several do.
+ * Creates a function that finds the only host to which peers route a network that contains an address. If there is no
+ * such host, or several, the function records a note and returns undefined.
  */
 function createGatewayFinder(
   mesh: Mesh,
@@ -145,7 +149,7 @@ function createGatewayFinder(
   }
 }
 
-/** Networks that peers send to a host and that are none of the tunnels' own. */
+/** Lists the networks that peers route to a host, excluding the tunnel networks. */
 function listRoutedNetworks(mesh: Mesh): readonly RoutedNetwork[] {
   const tunnelNetworkKeys = new Set(mesh.tunnelNetworks.map(getPrefixKey))
   const networks = new Map<string, RoutedNetwork>()

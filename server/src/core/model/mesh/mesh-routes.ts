@@ -1,6 +1,6 @@
 /**
- * What a host does with a packet: which interface routes it, which peer's AllowedIPs carry it, and whether that tunnel
- * can come up.
+ * Routing on a WireGuard host: the interface that routes a packet, the peer whose AllowedIPs match it, and whether that
+ * tunnel can come up.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -9,27 +9,36 @@ import { knownValue } from '../../source/fact.ts'
 import { haveSamePresharedKey } from '../../syntax/wireguard/key.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
 
-/** Peers by AllowedIPs: longest prefix, of equal ones the last. */
+/**
+ * Returns the cryptokey routing table of an interface: peers by AllowedIPs. The longest prefix wins; among equal
+ * prefixes, the last.
+ */
 export const getCryptokeyTable: (iface: MeshInterface) => PrefixTable<MeshPeer> = memoize(iface => {
   const table = new PrefixTable<MeshPeer>()
   for (const peer of iface.peers) for (const { prefix } of peer.prefixes) table.add(prefix, peer)
   return table
 })
 
-/** Which peer of this interface gets packets for an address, and from which alone it takes packets of that source. */
+/**
+ * Finds the peer to which an interface sends packets for an address. It is also the only peer from which packets with
+ * that source are accepted.
+ */
 export function findPeerForAddress(iface: MeshInterface, address: IpAddress): MeshPeer | undefined {
   return getCryptokeyTable(iface).find(address)
 }
 
 const routingDaemonPattern = /\b(?:bird[6c]?|frr|vtysh|bgpd|ospfd|babeld|quagga|zebra|olsrd|batctl|nebula)\b/i
 
-/** Whether wg-quick makes routes of AllowedIPs that lie in the main table. */
+/** Checks whether wg-quick adds routes for AllowedIPs to the main routing table. */
 export function routesAllowedIps(iface: MeshInterface): boolean {
   const table = knownValue(iface.file.interface.table)
   return table === undefined || table === 'auto' || table === 'main' || table === '254'
 }
 
-/** Something else than wg-quick may make routes: a routing daemon, `ip rule`, or a script that nobody here can read. */
+/**
+ * Checks whether something other than wg-quick may add routes: a routing daemon, `ip rule`, or a script that Foretell
+ * cannot read.
+ */
 export function mayHaveCustomRouting(iface: MeshInterface): boolean {
   return iface.file.interface.hooks.some(
     ({ key, fullCommand }) =>
@@ -39,7 +48,7 @@ export function mayHaveCustomRouting(iface: MeshInterface): boolean {
   )
 }
 
-/** Prefixes that hooks route into this interface. */
+/** Returns the prefixes that hooks route to the interface. */
 export const getHookRoutes: (iface: MeshInterface) => readonly IpPrefix[] = memoize(iface => {
   const routes: IpPrefix[] = []
   for (const { key, command } of iface.file.interface.hooks) {
@@ -55,7 +64,7 @@ export const getHookRoutes: (iface: MeshInterface) => readonly IpPrefix[] = memo
   return routes
 })
 
-/** Prefixes that lead into this interface: its own networks, and those that wg-quick or hooks route. */
+/** Lists the prefixes that are routed to the interface: its own networks, and the routes that wg-quick or hooks add. */
 export function listInterfaceRoutes(iface: MeshInterface): readonly IpPrefix[] {
   const routesPeers = routesAllowedIps(iface) || mayHaveCustomRouting(iface)
   return [
@@ -71,19 +80,23 @@ const getRouteTable: (iface: MeshInterface) => PrefixTable<number> = memoize(ifa
   return table
 })
 
-/** Length of the longest route into this interface that holds the address; undefined when none does. */
+/**
+ * Returns the prefix length of the interface's longest route that matches the address, or undefined if none matches.
+ */
 export function findLongestRouteLength(iface: MeshInterface, address: IpAddress): number | undefined {
   return getRouteTable(iface).find(address)
 }
 
-/** Whether the handshake of a block with its other end can succeed. What is unknown counts as yes. */
+/**
+ * Checks whether the handshake between a peer and its remote interface can succeed. Unknown values count as success.
+ */
 export const canTunnelComeUp: (peer: MeshPeer) => boolean = memoize(peer => {
   const { remote, reverse } = peer
   if (!remote) return true
   if (!reverse) {
     if (remote.file.linesMayBeElsewhere) return true
     const isCertain = peer.matchedBy === 'key' && peer.iface.publicKey !== undefined
-    // Without keys: where every block over there is known to be for somebody else.
+    // Without keys, the handshake fails only if every remote [Peer] section is known to refer to another interface.
     return !isCertain && !remote.peers.every(other => other.remote)
   }
   if (haveSamePresharedKey(peer.section, reverse.section) === false) return false

@@ -1,6 +1,6 @@
 /**
- * A WireGuard mesh: which file is which host's end, which peers meet, and the networks that it carries. Built by
- * build-mesh.ts.
+ * Model of a WireGuard mesh: its hosts, their interfaces, the peers that refer to each other, and the tunnel networks.
+ * Built by build-mesh.ts.
  */
 
 import type { IpAddress, IpPrefix } from '../../ip/ip-network.ts'
@@ -9,32 +9,32 @@ import type { ParsedWireGuard, WireGuardEndpoint, WireGuardPeer, WireGuardPrefix
 import type { Node } from '../node/node.ts'
 import type { ProjectConfig } from '../project-config/declared.ts'
 
-/** A machine: a Cassandra node, or one that only has WireGuard files (a gateway, a laptop). */
+/** A machine: a Cassandra node, or a host that has only WireGuard files, such as a gateway or a laptop. */
 export interface MeshHost {
   readonly kind: 'host'
-  /** The node's name; else from folder, file name or address. Unique in the mesh. */
+  /** The node's name, or else a name derived from the folder, file name or address. Unique within the mesh. */
   readonly name: string
   readonly node: Node | undefined
-  /** Its interfaces, in path order. */
+  /** The host's interfaces, in path order. */
   readonly interfaces: readonly MeshInterface[]
 }
 
-/** One interface: a file and what it makes of its host. */
+/** A WireGuard interface, described by one configuration file. */
 export interface MeshInterface {
   readonly file: ParsedWireGuard
-  /** The Cassandra node whose end it is. */
+  /** The Cassandra node that the interface belongs to. */
   readonly node: Node | undefined
   readonly host: MeshHost
-  /** `wg0`, from the file's name. */
+  /** The name derived from the file name, such as `wg0`. */
   readonly interfaceName: string
-  /** The public half of its PrivateKey; undefined when the file does not tell it. */
+  /** The public key derived from PrivateKey. Undefined if the file does not reveal it. */
   readonly publicKey: string | undefined
-  /** Addresses of the interface, also those that hooks add with ip(8). */
+  /** The addresses of the interface, including those that hooks add with ip(8). */
   readonly addresses: readonly InterfaceAddress[]
   readonly peers: readonly MeshPeer[]
-  /** Addresses at which this host is dialled, by address in one spelling: carried by its files or declared. */
+  /** The normalized addresses at which peers reach this host, from its files or from foretell.yaml. */
   readonly underlayAddresses: ReadonlySet<string>
-  /** Where a finding about the whole file is put. */
+  /** The span at which findings about the whole file are reported. */
   readonly span: Span
 }
 
@@ -42,21 +42,29 @@ export interface InterfaceAddress {
   readonly address: IpAddress
   /** The network that becomes a connected route. */
   readonly network: IpPrefix
+  /** The entry of the Address setting. Undefined if a hook adds the address. */
   readonly entry: WireGuardPrefix | undefined
   readonly span: Span
 }
 
-/** A [Peer] block in its place: for whom it is, and the block there that is for us. */
+/** A [Peer] section, resolved to the remote interface that it refers to and to the matching section on that side. */
 export interface MeshPeer {
+  /** The local interface, whose file contains the section. */
   readonly iface: MeshInterface
   readonly section: WireGuardPeer
-  /** Whose end it is for; undefined when no file here is. */
+  /** The interface that the section refers to. Undefined if its file is not in the workspace. */
   readonly remote: MeshInterface | undefined
-  /** `key`: by the public half of a private key. `likely`: by address or name, where keys do not tell. */
+  /**
+   * `key`: matched by the public key derived from a private key. `likely`: matched by address or name, because keys are
+   * unavailable.
+   */
   readonly matchedBy: 'key' | 'likely' | undefined
-  /** The block in `to`'s file that has our key; undefined when there is none. */
+  /** The section in the remote file that refers back to the local interface, if there is one. */
   readonly reverse: MeshPeer | undefined
-  /** AllowedIPs after masking that this peer keeps: of equal prefixes in a file the last peer wins. */
+  /**
+   * The AllowedIPs, with host bits masked. If several peers in a file have the same prefix, the last one wins and
+   * `isOverridden` marks the others.
+   */
   readonly prefixes: readonly {
     readonly prefix: IpPrefix
     readonly entry: WireGuardPrefix
@@ -65,7 +73,7 @@ export interface MeshPeer {
   readonly endpoint: WireGuardEndpoint | undefined
 }
 
-/** Two ends whose files list each other by key. */
+/** Two interfaces whose files list each other by key. */
 export interface MeshTunnel {
   readonly a: MeshPeer
   readonly b: MeshPeer
@@ -75,15 +83,15 @@ export interface Mesh {
   readonly interfaces: readonly MeshInterface[]
   readonly hosts: readonly MeshHost[]
   readonly tunnels: readonly MeshTunnel[]
-  /** Blocks and the end that they were surely meant for, though they carry another key. */
+  /** Sections that have the wrong key, each with the interface that it was clearly intended for. */
   readonly misdirectedPeers: readonly {
     readonly peer: MeshPeer
     readonly intended: MeshInterface
     readonly reason: 'address' | 'private-key'
   }[]
-  /** Ends by public key; several when a private key was copied. */
+  /** Interfaces by public key. A key has several if a private key was copied. */
   readonly interfacesByKey: ReadonlyMap<string, readonly MeshInterface[]>
-  /** Networks of all interface addresses, without single addresses and link-local ones. */
+  /** The networks of all interface addresses, excluding single addresses and link-local networks. */
   readonly tunnelNetworks: readonly IpPrefix[]
   readonly config: ProjectConfig
 }

@@ -1,4 +1,4 @@
-/** [Peer] blocks with a key that is nobody's, and the end that they were surely meant for. */
+/** Finds [Peer] sections whose key matches no interface, and the interface that each was clearly intended for. */
 
 import { addToGroup } from '../../collections/groups.ts'
 import { getAddressWidth, getPrefixKey, toIpPrefix } from '../../ip/ip-network.ts'
@@ -9,8 +9,10 @@ import type { InterfaceDraft } from './mesh-ends.ts'
 import { areInSameCluster, type PeersByInterface } from './peer-drafts.ts'
 
 /**
- * Blocks that have an end's address alone but another key, where that end lists us by our key or belongs to the same
- * cluster; and blocks whose key is some end's private key.
+ * Finds two kinds of sections:
+ * - Those that list an interface's exact address but another key, where that interface lists the local one by key or
+ *   belongs to the same cluster.
+ * - Those whose PublicKey is the private key of some interface.
  */
 export function findMisdirectedPeers(
   interfaces: readonly InterfaceDraft[],

@@ -1,6 +1,8 @@
 /**
- * Cassandra nodes of a mesh that have no peer for another node's tunnel address, gathered by what one edit mends: a
- * node that several others do not know, or a node that does not know others.
+ * Finds Cassandra nodes in a mesh that have no peer for another node's tunnel address.
+ *
+ * The results are grouped so that one edit fixes each: a node that several others lack a peer for, or a node that lacks
+ * peers for others.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -22,12 +24,12 @@ import {
 export interface MeshMember {
   readonly node: Node
   readonly interfaces: readonly MeshInterface[]
-  /** At which others dial it. */
+  /** The address at which other nodes connect to the node. */
   readonly address: IpAddress
 }
 
 export interface MissingPeerGroup {
-  /** `unknown`: the others have no peer for this node. `ignorant`: this node has none for the others. */
+  /** `unknown`: the others have no peer for `member`. `ignorant`: `member` has no peer for the others. */
   readonly kind: 'unknown' | 'ignorant'
   readonly member: MeshMember
   readonly others: readonly MeshMember[]
@@ -47,7 +49,8 @@ export const findMissingPeerGroups: (cluster: Cluster) => readonly MissingPeerGr
 })
 
 /**
- * For each node the others whose address none of its blocks carries; nothing of files that cannot be read as a whole.
+ * Maps each node to the nodes whose address is in none of its AllowedIPs. Skips nodes whose files cannot be read
+ * completely.
  */
 function findMissingPeers(cluster: Cluster): ReadonlyMap<MeshMember, readonly MeshMember[]> {
   const missingBySender = new Map<MeshMember, readonly MeshMember[]>()
@@ -85,7 +88,10 @@ function hasAddress(iface: MeshInterface, address: IpAddress): boolean {
   return iface.addresses.some(assigned => isSameAddress(assigned.address, address))
 }
 
-/** There is a block for the node, and it lacks an address of the shared network: that is said of the block. */
+/**
+ * Checks whether there is a [Peer] section for the node that lacks an address of the shared network. That problem is
+ * reported on the section instead.
+ */
 function hasIncompletePeer(iface: MeshInterface, node: Node): boolean {
   return iface.peers.some(peer => peer.remote?.node === node && findUncoveredAddresses(peer).length > 0)
 }

@@ -1,10 +1,13 @@
-/** What the map of a mesh takes for granted, and what it knows to be cut off: by kind, with the hosts concerned. */
+/**
+ * Notes on the network model of a mesh: the assumptions that it makes and the faults that it knows, by kind, with the
+ * affected hosts.
+ */
 
-/** Taken for granted. The map may be another. */
+/** Assumptions. The real network may differ. */
 const assumptionKinds = ['foreign-peers', 'unread-peers', 'no-files', 'several-gateways', 'beside-tunnels'] as const
-/** Known from the files, though not by keys. */
+/** Inferred from the files, but not confirmed by keys. */
 const inferenceKinds = ['likely-peers'] as const
-/** Known from the files: no outcome may be better than these allow. */
+/** Faults known from the files. No outcome may be better than they allow. */
 const faultKinds = [
   'refused-files',
   'blocked-ports',
@@ -22,13 +25,13 @@ const kindOrder: readonly NetworkNoteKind[] = [...assumptionKinds, ...inferenceK
 
 export interface NetworkNote {
   readonly kind: NetworkNoteKind
-  /** Hosts, by name, in the order in which they were met. */
+  /** The names of the affected hosts, in the order in which they were encountered. */
   readonly names: readonly string[]
 }
 
 export interface NetworkNoteCollector {
   add(kind: NetworkNoteKind, name: string): void
-  /** Guesses first. */
+  /** Returns all notes, with assumptions first. */
   list(): readonly NetworkNote[]
 }
 
@@ -45,7 +48,7 @@ export function createNetworkNoteCollector(): NetworkNoteCollector {
   }
 }
 
-/** Nothing of the map is a guess. */
+/** Checks whether the network model makes no assumptions. */
 export function isNetworkFullyKnown(notes: readonly NetworkNote[]): boolean {
   return !notes.some(({ kind }) => (assumptionKinds as readonly string[]).includes(kind))
 }

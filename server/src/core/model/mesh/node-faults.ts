@@ -1,6 +1,6 @@
 /**
- * What keeps a Cassandra node out of its mesh however good its tunnels are: facts that rules report and that every
- * forecast respects.
+ * Faults that cut a Cassandra node off from its mesh even if its tunnels are correct. Rules report them, and every
+ * simulation takes them into account.
  */
 
 import { type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
@@ -16,7 +16,10 @@ import { evaluateFirewall } from './iptables-in-hooks.ts'
 import type { Mesh, MeshInterface } from './mesh.ts'
 import { getNodeInterfaces, isInTunnelNetwork, isSameAddress } from './mesh-facts.ts'
 
-/** Whether the tools, of whatever version they may be, refuse the file: then there is no such interface. */
+/**
+ * Checks whether every possible version of wireguard-tools rejects the file, in which case the interface does not
+ * exist.
+ */
 export function isInterfaceRejected(mesh: Mesh, { file, node }: MeshInterface): boolean {
   const toolsVersion = node?.config.wireguardTools ?? mesh.config.wireguardTools
   return (
@@ -32,7 +35,7 @@ export interface BlockedPort {
   readonly hook: WireGuardHook
 }
 
-/** The hook that drops what other nodes send to this node through the interface. */
+/** Finds the hook that drops internode traffic arriving through the interface. */
 export function findBlockedStoragePort(mesh: Mesh, { file, node }: MeshInterface): BlockedPort | undefined {
   if (!node || !file.interface.hooks.some(({ command }) => command.includes('tables'))) return undefined
   const port = findInternodePort(node)
@@ -51,7 +54,7 @@ export interface UnbindableAddress {
   readonly span: Span | undefined
 }
 
-/** Addresses of the tunnel network that a node is told to listen on and that its own interfaces do not carry. */
+/** Finds the tunnel network addresses that a node is configured to listen on but that none of its interfaces has. */
 export function findUnbindableAddresses(mesh: Mesh, node: Node): readonly UnbindableAddress[] {
   const interfaces = getNodeInterfaces(mesh, node)
   if (interfaces.length === 0 || interfaces.some(mayHaveOtherAddresses)) return []
@@ -77,8 +80,8 @@ const scriptPattern = /\.sh\b|\bsource\b/
 const portForwardingPattern = /\bDNAT\b|\bdnat\b|\bREDIRECT\b|\bredirect\b|\bsocat\b/
 
 /**
- * The node's own tunnel address that it announces and does not listen on: Cassandra binds listen_address alone unless
- * listen_on_broadcast_address is set, and no hook hands the packets on.
+ * Finds a tunnel address that the node has and broadcasts but does not listen on. Cassandra binds only `listen_address`
+ * unless `listen_on_broadcast_address` is set. Returns undefined if a hook may forward the packets.
  */
 export function findUnboundBroadcastAddress(
   node: Node,

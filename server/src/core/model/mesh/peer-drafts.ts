@@ -1,6 +1,8 @@
 /**
- * For whom each [Peer] block is: the end with the private half of its key; where no file tells that, the end that the
- * block's addresses, its endpoint or its comment name, or that others know by this key.
+ * Resolves each [Peer] section to the interface that it refers to: the one whose private key matches its public key.
+ *
+ * If no file has that private key, the interface is inferred from the section's addresses, endpoint or comment, or from
+ * other sections with the same key.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -29,7 +31,7 @@ export interface PeerDraft extends MeshPeer {
 
 export type PeersByInterface = ReadonlyMap<InterfaceDraft, readonly PeerDraft[]>
 
-/** Every block of every end, tied to the end that it is for and to the block there that is for us. */
+/** Resolves every section of every interface to its remote interface and to the reverse section on that side. */
 export function resolvePeers(
   interfaces: readonly InterfaceDraft[],
   interfacesByKey: ReadonlyMap<string, readonly InterfaceDraft[]>,
@@ -70,12 +72,12 @@ function createPeerDrafts(iface: InterfaceDraft): PeerDraft[] {
   }))
 }
 
-/** Without host bits it is the network itself. */
+/** Returns the network of an AllowedIPs entry, with the host bits cleared. */
 function maskHostBits(entry: WireGuardPrefix): IpPrefix {
   return entry.length === getAddressWidth(entry.family) ? entry : toIpPrefix(entry, entry.length)
 }
 
-/** Of several ends with one key (a copied private key) the one with the longest common path. */
+/** Chooses among interfaces with the same key (a copied private key) the one with the longest common path. */
 function findNearestInterface(
   iface: InterfaceDraft,
   candidates: readonly InterfaceDraft[],
@@ -89,7 +91,7 @@ function findNearestInterface(
     : undefined
 }
 
-/** Copies of one node's file: equal addresses. */
+/** Checks whether the interfaces are copies of one node's file, which means that their addresses are equal. */
 function areCopies(interfaces: readonly InterfaceDraft[]): boolean {
   return (
     new Set(interfaces.map(iface => iface.addresses.map(assigned => formatIpAddress(assigned.address)).join())).size ===
@@ -105,14 +107,18 @@ function countSharedFolders(a: MeshInterface, b: MeshInterface): number {
   return common
 }
 
-// Where the private halves are not in the files
+// Heuristics for interfaces whose private key is not in the files
 
 type PeerHeuristic = (peer: PeerDraft) => readonly InterfaceDraft[]
 
 /**
- * Ends whose key no file tells. An address of the end in AllowedIPs is the best clue; then what others who had it call
- * by this key; then the endpoint; then the name in the comment. Within one folder tree, and only where one end alone
- * fits: two VPNs in one repository may both use 10.0.0.2.
+ * Resolves peers to interfaces whose key is unknown. The evidence, strongest first:
+ * - an address of the interface in AllowedIPs
+ * - other sections with the same key that are already resolved
+ * - the endpoint
+ * - the name in the comment
+ *
+ * A match must be unique and within one folder tree, because two VPNs in one repository may both use 10.0.0.2.
  */
 function resolveByHeuristics(
   interfaces: readonly InterfaceDraft[],
@@ -137,7 +143,7 @@ function resolveByHeuristics(
 }
 
 function applyHeuristic(pending: readonly PeerDraft[], heuristic: PeerHeuristic): void {
-  // Blocks are tied only once all have been asked about.
+  // Evaluate the heuristic for all peers before applying any match.
   const getResolvedKeys = memoize(indexKeysByRemote)
   const matches = pending
     .filter(peer => !peer.remote)
@@ -151,7 +157,7 @@ function applyHeuristic(pending: readonly PeerDraft[], heuristic: PeerHeuristic)
 
 type KeysByInterface = ReadonlyMap<MeshInterface, ReadonlySet<string | undefined>>
 
-/** The ends that blocks of a file are known to be for, with the keys of these blocks. */
+/** Maps each interface that a file's sections are resolved to, to the keys of those sections. */
 function indexKeysByRemote({ peers }: MeshInterface): KeysByInterface {
   const keys = new Map<MeshInterface, Set<string | undefined>>()
   for (const { remote, section } of peers)
@@ -159,7 +165,7 @@ function indexKeysByRemote({ peers }: MeshInterface): KeysByInterface {
   return keys
 }
 
-/** The one candidate that may be meant; of several, the one that the comment names. */
+/** Returns the only plausible candidate or, if there are several, the one that the section's comment names. */
 function pickCandidate(
   peer: PeerDraft,
   candidates: readonly InterfaceDraft[],
@@ -187,7 +193,10 @@ function indexInterfaces<K>(
 
 const toAddressKey = (address: IpAddress) => getPrefixKey(toIpPrefix(address, getAddressWidth(address.family)))
 
-/** Also of `10.0.0.2/24`, which wg reads as the network: it was written for the host. */
+/**
+ * Matches by interface address. This includes an entry such as `10.0.0.2/24`: `wg` reads it as the network, but it was
+ * written for the host.
+ */
 function matchByAddress(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
   const index = indexInterfaces(interfaces, iface => iface.addresses.map(({ address }) => toAddressKey(address)))
   return ({ prefixes }) =>
@@ -219,7 +228,7 @@ function createNameLookup(interfaces: readonly InterfaceDraft[]): (name: string)
   return name => index.get(name.trim().toLowerCase()) ?? []
 }
 
-/** Whom the blocks with the same key were found to be for. */
+/** Matches the interface that other sections with the same key were resolved to. */
 function matchBySharedKey(pending: readonly PeerDraft[]): PeerHeuristic {
   let ownersByKey: Map<string, Set<InterfaceDraft>> | undefined
   const indexOwners = () => {
@@ -238,7 +247,10 @@ function matchBySharedKey(pending: readonly PeerDraft[]): PeerHeuristic {
   }
 }
 
-/** Nodes of one cluster by name, or files of one folder tree with an address network in common. */
+/**
+ * Checks whether two interfaces could be peers: they belong to nodes of one cluster, or their files are in one folder
+ * tree and have a network in common.
+ */
 function couldBePeers(a: InterfaceDraft, b: InterfaceDraft): boolean {
   if (a.node && b.node) return areInSameCluster(a.node, b.node) || countSharedFolders(a, b) > 0
   const sharesNetwork = a.addresses.some(assigned =>
@@ -250,13 +262,16 @@ function couldBePeers(a: InterfaceDraft, b: InterfaceDraft): boolean {
   )
 }
 
-/** `db1/etc/wg0.conf` and `db2/etc/wg0.conf`: folders of hosts at the root, laid out alike. */
+/**
+ * Checks whether two files are in top-level host folders with the same layout, such as `db1/etc/wg0.conf` and
+ * `db2/etc/wg0.conf`.
+ */
 function haveParallelPaths(a: MeshInterface, b: MeshInterface): boolean {
   const [first, second] = [a, b].map(({ file }) => file.file.path.split('/').slice(1).join('/'))
   return first !== '' && first === second
 }
 
-/** Equal names, and some seed in common. */
+/** Checks whether two nodes have the same cluster name and a seed in common. */
 export function areInSameCluster(a: Node, b: Node): boolean {
   const [name, otherName] = [knownValue(a.clusterName), knownValue(b.clusterName)]
   if (name === undefined || name !== otherName) return false
@@ -273,7 +288,7 @@ function linkReversePeers(interfaces: readonly InterfaceDraft[], peersByInterfac
   const peersByRemote = new Map<InterfaceDraft, Map<InterfaceDraft, PeerDraft>>()
   for (const iface of interfaces) {
     const byRemote = new Map<InterfaceDraft, PeerDraft>()
-    // Of two blocks with one key the last counts, as wg merges them.
+    // Of two sections with the same key, the last one counts, because `wg` merges them.
     for (const peer of peersByInterface.get(iface)!) if (peer.remote) byRemote.set(peer.remote, peer)
     peersByRemote.set(iface, byRemote)
   }

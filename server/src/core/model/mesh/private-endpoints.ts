@@ -1,4 +1,4 @@
-/** Private endpoints that cannot be reached from the datacenter that dials them. */
+/** Detects private endpoints that cannot be reached from the datacenter that uses them. */
 
 import { memoize } from '../../cache/memo.ts'
 import { addToGroup } from '../../collections/groups.ts'
@@ -10,7 +10,10 @@ export function findInterfaceDatacenter({ node }: MeshInterface): string | undef
   return node && knownValue(node.location.datacenter)
 }
 
-/** 172.17.0.1 to 172.31.0.1: the address that Docker gives the host in a bridge network, the same on every host. */
+/**
+ * Checks for 172.17.0.1 to 172.31.0.1: the address that Docker gives the host in a bridge network, which is the same on
+ * every host.
+ */
 export function isContainerBridge({ family, bits }: IpAddress): boolean {
   const secondOctet = (bits >> 16n) & 0xffn
   return family === 4 && bits >> 24n === 172n && secondOctet >= 17n && secondOctet <= 31n && (bits & 0xffffn) === 1n
@@ -20,10 +23,10 @@ export function isContainerBridge({ family, bits }: IpAddress): boolean {
 interface EndpointIndex {
   /** By direction, the peers with a private endpoint other than a container bridge. */
   readonly privatePeers: ReadonlyMap<string, readonly MeshPeer[]>
-  /** Directions in which more than one host is dialed at a private address. */
+  /** Directions in which more than one host has a private endpoint. */
   readonly privateDirections: ReadonlySet<string>
   readonly publicDirections: ReadonlySet<string>
-  /** By host, a peer that dials it at a public address, preferably from another datacenter. */
+  /** By interface, a peer that uses a public endpoint for it, preferably from another datacenter. */
   readonly publicPeer: ReadonlyMap<MeshInterface, MeshPeer>
 }
 
@@ -55,7 +58,9 @@ const indexEndpoints: (mesh: Mesh) => EndpointIndex = memoize(mesh => {
   return { privatePeers, privateDirections: new Set(toSeveralHosts.map(([key]) => key)), publicDirections, publicPeer }
 })
 
-/** The datacenters of two hosts dial each other in both directions, and only at private addresses. */
+/**
+ * Checks whether the datacenters of two hosts connect to each other in both directions, and only at private addresses.
+ */
 export function useOnlyPrivateNetwork(mesh: Mesh, a: MeshInterface, b: MeshInterface): boolean {
   const { privatePeers, publicDirections } = indexEndpoints(mesh)
   return [getDirectionKey(a, b), getDirectionKey(b, a)].every(
@@ -63,12 +68,17 @@ export function useOnlyPrivateNetwork(mesh: Mesh, a: MeshInterface, b: MeshInter
   )
 }
 
-/** Whether the endpoints of the mesh show a private network from the datacenter of one host to that of the other. */
+/**
+ * Checks whether the endpoints of the mesh show a private network from the datacenter of one host to that of the other.
+ */
 export function sharePrivateNetwork(mesh: Mesh, from: MeshInterface, to: MeshInterface): boolean {
   return indexEndpoints(mesh).privateDirections.has(getDirectionKey(from, to)) || useOnlyPrivateNetwork(mesh, from, to)
 }
 
-/** If the private endpoint of `peer` is probably unreachable, returns a peer that dials the same host publicly. */
+/**
+ * If the private endpoint of a peer is probably unreachable, returns a peer that uses a public endpoint for the same
+ * host.
+ */
 export function findPublicAlternative(mesh: Mesh, { iface, remote, endpoint }: MeshPeer): MeshPeer | undefined {
   const address = endpoint?.address
   if (!remote || !address || classifyIpAddress(address) !== 'private') return undefined

@@ -1,4 +1,4 @@
-/** The way of a packet from one node of a mesh to another: from host to host, as their AllowedIPs send it. */
+/** Traces the route of a packet between two nodes of a mesh, hop by hop, following the AllowedIPs of each host. */
 
 import { type GatewayChain, routeKind } from '../../analysis/network/reachability.ts'
 import { memoize } from '../../cache/memo.ts'
@@ -16,14 +16,14 @@ export interface RoutingContext {
   readonly tables: ForwardingTables
   readonly attachments: readonly Place[]
   readonly names: readonly string[]
-  /** Hosts by their number in the network. */
+  /** The hosts, by their index in the network. */
   readonly hosts: readonly (MeshHost | undefined)[]
-  /** Ways over other hosts; new ones are put here. */
+  /** The multi-hop routes. Newly found ones are appended. */
   readonly chains: GatewayChain[]
   readonly notes: NetworkNoteCollector
 }
 
-/** Answers with a `route`, or with the index of a chain. */
+/** Creates a function that returns the route between two nodes: a `route` constant, or an index into `chains`. */
 export function createRouteFinder(context: RoutingContext): (from: number, to: number) => number {
   const { attachments } = context
   const internChain = createChainInterner(context)
@@ -54,15 +54,15 @@ function tracePath({ host, gateway }: Place, nextStep: (current: MeshHost) => Ho
   return routeKind.none
 }
 
-/** As a `Chain`, by hosts. */
+/** Like a `GatewayChain`, but with hosts instead of their indexes. */
 interface HostPath {
   readonly via: readonly MeshHost[]
   readonly tunnels: readonly boolean[]
 }
 
 /**
- * What becomes of a packet for a node at a host: it is `there`, goes on to another host, goes on `outside` of the
- * tunnels, or is `lost`.
+ * The next step of a packet at a host: it has arrived (`there`), is forwarded to another host, continues `outside` the
+ * tunnels, or is dropped (`lost`).
  */
 type HopResult = MeshHost | 'there' | 'outside' | 'lost'
 
@@ -74,7 +74,7 @@ function createStepFunction(
   return (current, targetIndex, sourceAddress) => {
     const target = attachments[targetIndex]!
     if (current === target.host) return 'there'
-    // Another host has the address, too, and keeps what was meant for the node.
+    // Another host has the same address, and keeps the packets that were intended for the node.
     if (tables.hostsByAddress.get(target.addressIndex)?.includes(current)) return target.host ? 'lost' : 'there'
     const next = tables.nextHops.get(current)![target.addressIndex]!
     if (next >= 0) return crossTunnel(tables.peers[next]!, sourceAddress, target)
@@ -85,7 +85,10 @@ function createStepFunction(
   }
 }
 
-/** Through the tunnel of a peer, if it comes up and its other end takes packets of the source. */
+/**
+ * Creates a function that sends a packet through a peer's tunnel. It succeeds if the tunnel comes up and the remote
+ * interface accepts the source address.
+ */
 function createTunnelCrossing({
   mesh,
   tables,
@@ -103,13 +106,13 @@ function createTunnelCrossing({
     }
     if (isDown(remote) || !canTunnelComeUp(peer) || (remote.host === target.host && isBlocked(remote))) return 'lost'
     if (peer.matchedBy === 'likely') notes.add('likely-peers', iface.host.name)
-    // The receiver's own AllowedIPs must send the source's address back to us.
+    // The receiver's AllowedIPs must map the source address back to the sending peer.
     const isChecked = sourceAddress >= 0 && reverse && !reverse.section.allowedIpsUnknown
     return isChecked && tables.peers[tables.sourcePeers.get(remote)![sourceAddress]!] !== reverse ? 'lost' : remote.host
   }
 }
 
-/** Chains of the same hosts and tunnels have one number. */
+/** Creates a function that interns paths, so that chains with the same hosts and tunnels have the same index. */
 function createChainInterner({ hosts, chains }: RoutingContext): (path: HostPath) => number {
   const hostIndexes = new Map(hosts.map((host, index) => [host, index]))
   const chainIndexes = new Map<string | number, number>()

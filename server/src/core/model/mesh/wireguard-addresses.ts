@@ -1,4 +1,4 @@
-/** Tying WireGuard files to nodes by the addresses they carry: the last resort after folders and names. */
+/** Assigns WireGuard files to nodes by their addresses. This is the last resort, after folders and names. */
 
 import { memoize } from '../../cache/memo.ts'
 import { latestStableSeries } from '../../catalog/releases/release-lines.ts'
@@ -11,22 +11,23 @@ import type { Node } from '../node/node.ts'
 import type { CompanionFile, NodeDraft } from '../node/node-draft.ts'
 import { getInterfaceAddresses, getInterfaceName } from './mesh-ends.ts'
 
-/** Addresses of the interface, in the one spelling. */
+/** Lists the addresses of the interface in normalized form. */
 export function listWireGuardAddresses(file: ParsedWireGuard): readonly string[] {
   return file.interface.addresses.map(formatIpAddress)
 }
 
 /**
- * Whether a WireGuard interface of the node itself carries an address: whoever comes there from another host came
- * through a tunnel.
+ * Checks whether one of the node's own WireGuard interfaces has an address. Traffic from another host to that address
+ * has come through a tunnel.
  */
 export function isTunnelAddress(node: Pick<Node, 'wireguard'>, address: string): boolean {
   return node.wireguard.some(file => listWireGuardAddresses(file).includes(address))
 }
 
 /**
- * The address that Cassandra takes from an interface, told by the WireGuard file of that name: the first of the
- * preferred family, else any. Of several of one family it depends on the system's order.
+ * Resolves the address that Cassandra takes from an interface, using the WireGuard file of that name: the first address
+ * of the preferred family, or else of any family. With several addresses in one family, the result depends on the
+ * operating system's order and is unknown.
  */
 export function resolveInterfaceAddress(
   files: readonly ParsedWireGuard[],
@@ -43,13 +44,14 @@ export function resolveInterfaceAddress(
   return second ? unknown(`${name} has several addresses`) : known(formatIpAddress(first))
 }
 
+/** Lists the normalized listen, broadcast and RPC addresses that a cassandra.yaml sets. */
 export const listYamlAddresses = memoize((yaml: ParsedCassandraYaml): readonly string[] =>
   ['listen_address', 'broadcast_address', 'rpc_address'].flatMap(
     key => normalizeIpAddress(knownValue(getRawSetting(yaml, latestStableSeries, key)) ?? '') ?? [],
   ),
 )
 
-/** Gives each unowned WireGuard file to the one node whose listen, broadcast or rpc address it carries. */
+/** Assigns each unowned WireGuard file to the only node whose listen, broadcast or RPC address it has. */
 export function assignWireGuardByAddress(drafts: readonly NodeDraft[], unowned: readonly CompanionFile[]): void {
   const wireguardFiles = unowned.filter((file): file is ParsedWireGuard => file.kind === 'wireguard' && !file.template)
   if (wireguardFiles.length === 0) return

@@ -1,24 +1,33 @@
-/** What rules may know of keys: public halves, whether preshared keys are the same, and a short form to show. */
+/**
+ * The information about WireGuard keys that rules may access: public keys, whether preshared keys are equal, and an
+ * abbreviated form for display.
+ */
 import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/file.ts'
 import * as keys from '../../syntax/wireguard/key.ts'
 import { isWgToolsAtLeast } from '../../validation/wireguard/wg-setconf.ts'
 
-/** The public half of a file's PrivateKey in base64; undefined when it has none that is known. */
+/** Returns the base64 public key derived from a file's PrivateKey, or undefined if that is absent or unknown. */
 export function findFilePublicKey(parsed: ParsedWireGuard): string | undefined {
   return keys.findPublicKey(parsed)
 }
 
-/** Whether two blocks have the same PresharedKey (none counts as a value); undefined when that is not known. */
+/**
+ * Checks whether two sections have the same PresharedKey, where an absent key counts as a value. Returns undefined if
+ * that is unknown.
+ */
 export function doPresharedKeysMatch(a: WireGuardPeer, b: WireGuardPeer): boolean | undefined {
   return keys.haveSamePresharedKey(a, b)
 }
 
-/** `dJz6fPSJ…` */
+/** Abbreviates a public key for display, such as `dJz6fPSJ…`. */
 export function formatPublicKey(publicKey: string): string {
   return keys.abbreviateKey(publicKey)
 }
 
-/** Whether tools are at least of a version; undeclared tools are those of 2021. */
+/**
+ * Checks whether wireguard-tools has at least the given version. If no version is configured, the 2021 tools are
+ * assumed.
+ */
 export function hasToolsVersion(toolsVersion: string | undefined, minVersion: string): boolean {
   return isWgToolsAtLeast(toolsVersion, minVersion)
 }

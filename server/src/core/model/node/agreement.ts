@@ -1,23 +1,23 @@
-/** Nodes grouped by the value of a fact, so that rules find the odd one out. */
+/** Groups nodes by the value of a fact, so that rules can find outliers. */
 
 import type { Fact } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { Node } from './node.ts'
 
-/** A node, and where the value was read that puts it in its group. */
+/** A node, with the span of the value that puts it in its group. */
 export interface NodeWithValue {
   readonly node: Node
   readonly span: Span | undefined
 }
 
-/** Nodes with one and the same value. */
+/** Nodes that have the same value. */
 export interface ValueGroup<T> {
   readonly value: T
   readonly nodes: readonly NodeWithValue[]
 }
 
-/** Nodes whose fact is known by its value, the largest group first; of equally large ones, the first in path order. */
+/** Groups the nodes whose fact is known by its value. The largest group comes first, and ties are in path order. */
 export function groupByValue<T>(nodes: readonly Node[], getFact: (node: Node) => Fact<T>): readonly ValueGroup<T>[] {
   const byValue = new Map<T, NodeWithValue[]>()
   for (const node of nodes) {
@@ -34,11 +34,14 @@ export function groupByValue<T>(nodes: readonly Node[], getFact: (node: Node) =>
 
 export interface SharedSpan {
   readonly span: Span
-  /** More than one where they share a file. */
+  /** Several nodes if they share a file. */
   readonly nodes: readonly Node[]
 }
 
-/** One place for each cassandra.yaml of the nodes: that of the fact, else the start of the file, else of the node. */
+/**
+ * Returns one span for each cassandra.yaml of the nodes: the result of `getSpan`, or else the start of the file, or
+ * else the node's span.
+ */
 export function listSpansByFile(
   nodes: readonly Node[],
   getSpan: (node: Node) => Span | undefined,
@@ -53,7 +56,7 @@ export function listSpansByFile(
   return [...spansByFile.values()]
 }
 
-/** Its place is worked out when it is asked for: of many the first few are shown. */
+/** Creates an entry whose span is computed lazily, because only the first few of many are displayed. */
 function createSharedSpan(
   node: Node,
   getSpan: (node: Node) => Span | undefined,
@@ -66,13 +69,14 @@ function createSharedSpan(
   }
 }
 
-/** Where a fact was read. */
+/** Returns the span that a fact was read from, if any. */
 export function findFactSpan(fact: Fact<unknown>): Span | undefined {
   return fact.kind === 'absent' ? undefined : fact.span
 }
 
 /**
- * cluster_name or the first key of the node's cassandra.yaml, also of a shared one; without one the node's own place.
+ * Returns the span of `cluster_name` or of the first key in the node's cassandra.yaml, even a shared one. Falls back to
+ * the node's span.
  */
 function getYamlStartSpan(node: Node): Span {
   return (findYamlEntry(node.yaml?.root, 'cluster_name') ?? node.yaml?.root?.entries[0])?.span ?? node.span

@@ -1,4 +1,4 @@
-/** For how many copies Cassandra spreads the tokens of a node that joins. */
+/** The replication factor for which Cassandra optimizes the tokens of a joining node. */
 
 import { memoize } from '../../cache/memo.ts'
 import type { Node } from './node.ts'
@@ -6,7 +6,10 @@ import { getNumberSetting, getSetting } from './setting.ts'
 
 export const tokenAllocationRfSetting = 'allocate_tokens_for_local_replication_factor'
 
-/** Undefined where it is not known or not set, or where other settings decide the tokens. */
+/**
+ * Returns the replication factor for token allocation. Returns undefined if it is unknown or not set, or if other
+ * settings determine the tokens.
+ */
 export const findTokenAllocationRf: (node: Node) => number | undefined = memoize(node => {
   const rf = getNumberSetting(node, tokenAllocationRfSetting)
   const isOverridden = ['initial_token', 'allocate_tokens_for_keyspace'].some(

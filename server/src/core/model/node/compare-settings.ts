@@ -1,4 +1,4 @@
-/** Which settings differ between nodes that should agree: effective values, those that no file writes included. */
+/** Finds settings that differ between nodes that should agree. Compares effective values, including defaults. */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memoize, memoizeByKey } from '../../cache/memo.ts'
@@ -14,7 +14,7 @@ import { groupByValue, type NodeWithValue, type ValueGroup } from './agreement.t
 import type { Node } from './node.ts'
 import { getClassSetting, getSetting } from './setting.ts'
 
-/** Settings that the node's file writes, by newest name, each with its lines as written. */
+/** Maps each setting in the node's file, by its newest name, to its source text. */
 function collectSettingTexts(node: Node): ReadonlyMap<string, string> {
   const texts = new Map<string, string>()
   for (const entry of getEntryTable(node.yaml?.root).sharedEntries) {
@@ -28,14 +28,17 @@ function collectSettingTexts(node: Node): ReadonlyMap<string, string> {
 const formatEntry = ({ key, value }: YamlEntry) =>
   key.placeholder ? '' : `${key.text}: ${value ? getSpanText(value.span) : ''}\n`
 
-/** A value as text that is equal for equal values: `10s` and `10000ms` are. Of a class its name alone. */
+/**
+ * Returns a setting as text that is equal for equal values, such as `10s` and `10000ms`. A class is represented by its
+ * name only.
+ */
 const getComparableValue = memoizeByKey((node: Node, name: string): Fact<string> => {
   const fact = findDefaultClass(name) === undefined ? getSetting(node, name) : getClassSetting(node, name)
-  // Worked out from the machine at the start, which no file tells.
+  // The value is derived from the machine at startup, so no file shows it.
   if (fact.kind === 'absent') return unknown(`${name} is not set`)
   if (fact.kind === 'unknown') return fact
-  // A file with a line that Cassandra refuses does not mean its defaults: it may be the line of this very setting,
-  // misspelt.
+  // Defaults cannot be assumed for a file with a line that Cassandra rejects: that line may be a misspelling of this
+  // very setting.
   if (!fact.span && hasLoadErrors(node)) return unknown(`a line of ${node.name} is refused`)
   return known(JSON.stringify(fact.value), fact.span)
 })
@@ -45,17 +48,17 @@ const hasLoadErrors: (node: Node) => boolean = memoize(node => {
   return yaml !== undefined && node.version.candidates.some(series => findLoadErrors(yaml, series).length > 0)
 })
 
-/** A setting with several values, each with the nodes that have it. */
+/** A setting that has several values, each with the nodes that have it. */
 export interface SettingMismatch {
   readonly name: string
-  /** The largest first. */
+  /** The largest group is first. */
   readonly groups: readonly ValueGroup<string>[]
 }
 
-/** Which settings are compared: made by `comparedSettings`. */
+/** A set of settings to compare, created by `defineComparedSettings`. */
 export interface ComparedSettings {
   readonly includes: (name: string) => boolean
-  /** Dotted names of single nested settings. */
+  /** The dotted names of individual nested settings. */
   readonly nested: readonly string[]
   /** The lines of a node's file that set them. Nodes with the same lines agree on all of them. */
   readonly getSourceText: (node: Node) => string
@@ -90,7 +93,7 @@ function getTopLevelName(name: string): string {
   return dot < 0 ? name : name.slice(0, dot)
 }
 
-/** Compared settings that some file writes and whose values are not the same on all nodes; by name. */
+/** Finds the compared settings that some file sets and whose values differ between the nodes, sorted by name. */
 export function findSettingMismatches(nodes: readonly Node[], compared: ComparedSettings): readonly SettingMismatch[] {
   const distinct = [...new Map(nodes.map(node => [compared.getSourceText(node), node])).values()]
   if (distinct.length < 2) return []
@@ -107,7 +110,7 @@ export function findSettingMismatches(nodes: readonly Node[], compared: Compared
   })
 }
 
-/** A node's value in the file's own words, or the default's. */
+/** Formats a node's value as its file spells it, or as the default is spelled. */
 export function formatNodeValue({ node, span }: NodeWithValue, name: string): string {
   const text = span ? getSpanText(span).trim() : (findDefaultClass(name) ?? findRawDefault(node.version.series, name))
   const isShort = text !== undefined && text.length <= 60
@@ -116,8 +119,8 @@ export function formatNodeValue({ node, span }: NodeWithValue, name: string): st
 }
 
 /**
- * What to write so that the odd one has the value of most; undefined where one of the two is no plain text under one
- * key.
+ * Creates an edit that gives the outlier the majority's value. Returns undefined unless both values are scalars under
+ * the same key.
  */
 export function createMajorityEdit(
   outlier: NodeWithValue,

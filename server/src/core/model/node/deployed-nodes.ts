@@ -1,4 +1,7 @@
-/** Nodes that compose files, manifests, resources of operators and inventories declare, as drafts like all others. */
+/**
+ * Creates node drafts for the nodes that Compose files, Kubernetes manifests, operator resources and Ansible
+ * inventories declare.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
@@ -11,10 +14,10 @@ import { isTestResource } from './standing.ts'
 
 const emptyNodeConfig: NodeConfig = {}
 
-/** What is rendered is parsed once, as long as it stays the same object. */
+/** Parses a rendered file. Memoized by object identity. */
 export const parseRenderedFile = memoize((file: SourceFile) => parseFile(file))
 
-/** Answers a file of the workspace as it is parsed already. */
+/** The workspace files that have already been parsed. */
 export type ParsedFiles = ReadonlyMap<SourceFile, ParsedFile>
 
 function parseDeployed(file: SourceFile, parsed: ParsedFiles): ParsedFile {

@@ -1,6 +1,6 @@
 /**
- * What a node's files say of encryption between nodes and towards clients. Remembered by node: rules of a cluster ask
- * every node after each edit.
+ * Reads a node's internode and client encryption settings. The results are memoized by node, because cluster rules
+ * query every node after each edit.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -11,7 +11,10 @@ import { getBooleanSetting, getNumberSetting, getStringSetting } from './setting
 
 export type InternodeEncryption = 'none' | 'dc' | 'rack' | 'all'
 
-/** What the node sends; `none` when nothing is written. Unknown words are unknown. */
+/**
+ * Returns the encryption mode for outgoing internode traffic. The default is `none`, and an unrecognized value is
+ * unknown.
+ */
 export const getInternodeEncryption: (node: Node) => Fact<InternodeEncryption> = memoize(node => {
   const fact = getStringSetting(node, 'server_encryption_options.internode_encryption', 'none')
   if (fact.kind !== 'known') return fact
@@ -22,18 +25,18 @@ export const getInternodeEncryption: (node: Node) => Fact<InternodeEncryption> =
 
 export type ClientEncryption = 'off' | 'optional' | 'on'
 
-/** Whether clients may, or must, use TLS. */
+/** Returns whether TLS is off, optional or required for clients. */
 export const getClientEncryption: (node: Node) => Fact<ClientEncryption> = memoize(node => {
   const enabled = getBooleanSetting(node, 'client_encryption_options.enabled', false)
   if (enabled.kind !== 'known') return enabled
   const optional = getBooleanSetting(node, 'client_encryption_options.optional', false)
   if (!enabled.value) {
-    // From 4.0 `optional: true` alone lets clients choose.
+    // Since 4.0, `optional: true` alone lets clients choose.
     if (optional.kind === 'known' && optional.value && isCertainlySince(node.version, '4.0'))
       return known('optional', optional.span)
     return enabled.span ? known('off', enabled.span) : known('off')
   }
-  // With a port of its own for TLS the other one stays plain, whatever `optional` says.
+  // With a separate TLS port, the other port stays unencrypted regardless of `optional`.
   const tlsPort = getNumberSetting(node, 'native_transport_port_ssl')
   if (tlsPort.kind === 'unknown') return tlsPort
   if (tlsPort.kind === 'known' && tlsPort.value !== knownValue(getNumberSetting(node, 'native_transport_port')))
@@ -43,7 +46,7 @@ export const getClientEncryption: (node: Node) => Fact<ClientEncryption> = memoi
 })
 
 /**
- * With `optional: true` it dials again without TLS where a peer refuses that. Source: OutboundConnection,
- * SslFallbackConnectionType; measured with 5.0.9, and not so with 4.1.10.
+ * Checks whether a node with `optional: true` reconnects without TLS when a peer rejects TLS. Source:
+ * OutboundConnection, SslFallbackConnectionType. Observed with 5.0.9, but not with 4.1.10.
  */
 export const supportsTlsFallback = ({ version }: Node): boolean => isCertainlySince(version, '5.0')

@@ -1,4 +1,4 @@
-/** Where clients may reach a node from, as far as its addresses tell. */
+/** Infers from a node's addresses where clients can reach it from. */
 
 import { memoize } from '../../cache/memo.ts'
 import { classifyIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
@@ -6,11 +6,14 @@ import { knownValue } from '../../source/fact.ts'
 import type { Node } from './node.ts'
 
 /**
- * `open`: on every interface or at a public address. `inside`: at a private address. `host`: from the same host only.
+ * `open`: on every interface or at a public address. `inside`: at a private address. `host`: only from the same host.
  */
 export type ClientExposure = 'open' | 'inside' | 'host' | 'unknown'
 
-/** By rpc_address; absent means the address of the host name, which is not known. */
+/**
+ * Returns the exposure based on `rpc_address`. If that is not set, Cassandra uses the address of the host name, which
+ * is unknown.
+ */
 export const getClientExposure: (node: Node) => ClientExposure = memoize(node => {
   const clientsFrom = node.deployed?.clientScope
   if (clientsFrom) return clientsFrom === 'machine' ? 'host' : 'inside'
@@ -28,13 +31,16 @@ export const getClientExposure: (node: Node) => ClientExposure = memoize(node =>
   }
 })
 
-/** What these nodes send to each other leaves no machine: containers of one host. */
+/** Checks whether the nodes are containers on one host, so that their internode traffic never leaves the machine. */
 export function areOnOneMachine(nodes: readonly Node[]): boolean {
   const machine = nodes[0]?.deployed?.machine
   return machine !== undefined && nodes.every(({ deployed }) => deployed?.machine === machine)
 }
 
-/** Carrier-grade addresses (100.64.0.0/10), which overlay networks give to their hosts; most of them encrypt. */
+/**
+ * Checks for a carrier-grade NAT address (100.64.0.0/10). Overlay networks assign these to their hosts, and most of
+ * them encrypt traffic.
+ */
 export const hasOverlayAddress: (node: Node) => boolean = memoize(({ addresses }) => {
   const [, firstOctet, secondOctet] = /^(\d+)\.(\d+)\./.exec(knownValue(addresses.effectiveBroadcast) ?? '') ?? []
   return firstOctet === '100' && Number(secondOctet) >= 64 && Number(secondOctet) < 128

@@ -1,4 +1,7 @@
-/** Which files describe the same host: by foretell.yaml, then the folder, then names in the path, then addresses. */
+/**
+ * Groups the files that describe the same host into node drafts. The evidence, in order: foretell.yaml, the folder,
+ * names in the path, and addresses.
+ */
 
 import { memoizeByKey } from '../../cache/memo.ts'
 import { addToGroup } from '../../collections/groups.ts'
@@ -22,18 +25,18 @@ import { isTestResource, type NodeRole } from './standing.ts'
 
 const emptyNodeConfig: NodeConfig = {}
 
-/** The files of a workspace while they are given to nodes. */
+/** The state of assigning the files of a workspace to nodes. */
 interface GatherContext {
   readonly files: readonly ParsedFile[]
   readonly companions: readonly CompanionFile[]
   readonly config: ProjectConfig
-  /** Files that belong to a node by what foretell.yaml says. */
+  /** The files that foretell.yaml has assigned to a node. */
   readonly claimed: Set<ParsedFile>
 }
 
 /**
- * Nodes with their files, those of deployments among them, in path order, and the WireGuard and other files that belong
- * to none. Names are not yet distinct.
+ * Returns the node drafts in path order, including those of deployments, and the WireGuard and other files that belong
+ * to no node. The names of the drafts are not yet unique.
  */
 export function gatherNodes(
   files: readonly ParsedFile[],
@@ -49,7 +52,10 @@ export function gatherNodes(
   return { drafts, unowned }
 }
 
-/** What lies among test resources belongs to nothing outside of them. */
+/**
+ * Assigns the remaining companion files by location. Test resources are never assigned to a node outside the test
+ * resources.
+ */
 function assignByLocation(drafts: readonly NodeDraft[], context: GatherContext): CompanionFile[] {
   const configFolder = getConfigFolder(context.config)
   const isTest = (companion: CompanionFile) => isTestResource(companion.file.path, configFolder)
@@ -64,7 +70,7 @@ function assignByLocation(drafts: readonly NodeDraft[], context: GatherContext):
   )
 }
 
-/** Nodes whose files foretell.yaml names. */
+/** Yields the nodes whose files are listed in foretell.yaml. */
 function* createConfiguredDrafts({ files, config, claimed }: GatherContext): Iterable<NodeDraft> {
   const configFolder = getConfigFolder(config)
   for (const [name, nodeConfig] of config.nodes) {
@@ -75,12 +81,12 @@ function* createConfiguredDrafts({ files, config, claimed }: GatherContext): Ite
   }
 }
 
-/** The folder that paths of foretell.yaml start from. */
+/** Returns the folder that paths in foretell.yaml are relative to. */
 function getConfigFolder({ file }: ProjectConfig): string {
   return file ? dirName(file.path) : ''
 }
 
-/** Nodes that a layout of foretell.yaml finds in paths. */
+/** Yields the nodes that the `layout` patterns of foretell.yaml find in paths. */
 function* createLayoutDrafts(context: GatherContext): Iterable<NodeDraft> {
   const { config, claimed } = context
   for (const pattern of config.layout)
@@ -110,7 +116,10 @@ function groupFilesByNode(
   return byNode.values()
 }
 
-/** Nodes of the files that foretell.yaml says nothing of: each cassandra.yaml is one, or the hosts that share it. */
+/**
+ * Creates drafts for the files that foretell.yaml does not assign. Each cassandra.yaml is one node, or one for each
+ * host that shares it.
+ */
 function createUnclaimedDrafts(context: GatherContext): readonly NodeDraft[] {
   const { files, config, claimed } = context
   const yamls = files.filter((file): file is ParsedCassandraYaml => file.kind === 'cassandra-yaml')
@@ -132,7 +141,10 @@ function createUnclaimedDrafts(context: GatherContext): readonly NodeDraft[] {
   })
 }
 
-/** `cassandra-rackdc.properties.1`, `.2` … beside a cassandra.yaml: it goes to as many hosts, or racks of them. */
+/**
+ * Groups files such as `cassandra-rackdc.properties.1` and `.2` by folder. A cassandra.yaml next to them is deployed to
+ * that many hosts, or racks of hosts.
+ */
 function groupNumberedRackdcFiles(context: GatherContext): ReadonlyMap<string, readonly ParsedProperties[]> {
   const byFolder = new Map<string, ParsedProperties[]>()
   for (const companion of listUnclaimedCompanions(context)) {
@@ -161,12 +173,15 @@ function listUnclaimedCompanions({ companions, claimed }: GatherContext): readon
   return companions.filter(companion => !claimed.has(companion))
 }
 
-/** The same object each time: else every node would be judged anew after every edit. */
+/**
+ * Adds a default Java version to a node's config. Memoized, because a new object would cause every node to be checked
+ * again after every edit.
+ */
 const withJava = memoizeByKey(
   (nodeConfig: NodeConfig, java: string): NodeConfig => ({ java: Number(java), ...nodeConfig }),
 )
 
-/** What is found when every node has its own files: token files, the Java that is declared for all. */
+/** Adds the data that is resolved once every node has its files: token files and the project-wide Java version. */
 function completeDrafts(drafts: readonly NodeDraft[], { files, config }: GatherContext): void {
   const byPath = new Map(config.nodes.size > 0 ? files.map(({ file }) => [file.path, file] as const) : [])
   for (const draft of drafts) {
@@ -176,7 +191,10 @@ function completeDrafts(drafts: readonly NodeDraft[], { files, config }: GatherC
   }
 }
 
-/** Where a draft sorts: its own home for one of several hosts of a shared file, else its yaml. */
+/**
+ * Returns the path that a draft is sorted by: its own rackdc file if several hosts share its cassandra.yaml, or else
+ * that cassandra.yaml.
+ */
 export function getDraftPath(draft: NodeDraft): string {
   return (
     (draft.yamlIsShared ? draft.rackdc?.file.path : undefined) ??
@@ -209,7 +227,7 @@ function createDraftFromFiles(
 
 type DraftInit = Pick<NodeDraft, 'name' | 'hostFolder' | 'yaml' | 'yamlIsShared' | 'role' | 'config'>
 
-/** Without the files beside its cassandra.yaml, which are given to it later. */
+/** Creates a draft without companion files, which are assigned later. */
 function createDraft({ name, hostFolder, yaml, yamlIsShared, role, config }: DraftInit): NodeDraft {
   return {
     name,
@@ -229,7 +247,9 @@ function createDraft({ name, hostFolder, yaml, yamlIsShared, role, config }: Dra
   }
 }
 
-/** Folder of a cassandra.yaml → the folders below it that hold a rackdc file and no nearer cassandra.yaml. */
+/**
+ * Maps the folder of each cassandra.yaml to the folders below it that have a rackdc file and no nearer cassandra.yaml.
+ */
 function findHostFolders(
   companions: readonly CompanionFile[],
   yamlFolders: ReadonlyMap<string, number>,
@@ -273,7 +293,9 @@ function createYamlDrafts(
   return [createDraft({ name, hostFolder, yaml, yamlIsShared: false, role, config: nodeConfig })]
 }
 
-/** What a file is by itself; whether it is a base of others, only those tell. */
+/**
+ * Determines the role of a file by itself. Whether it is the base of other files is decided later, by comparing them.
+ */
 function classifyYaml(yaml: ParsedCassandraYaml, isAlone: boolean, configFolder: string): NodeRole {
   if (isTestResource(yaml.file.path, configFolder)) return 'test'
   if (yaml.isFragment) return 'fragment'
@@ -282,8 +304,9 @@ function classifyYaml(yaml: ParsedCassandraYaml, isAlone: boolean, configFolder:
 }
 
 /**
- * Gives each side file to the nearest node next to it or above it, else to the node that it is named after. Returns the
- * files that belong to no node. `top` is the folder that holds all files, which says nothing about any one host.
+ * Assigns each companion file to the nearest node next to it or above it, or else to the node that it is named after.
+ * Returns the files that belong to no node. `root` is the folder that contains all files, which identifies no
+ * particular host.
  */
 function assignCompanionFiles(
   drafts: readonly NodeDraft[],
@@ -301,7 +324,8 @@ function assignCompanionFiles(
     register(dirName(draft.yaml.file.path), draft)
     if (!isInFolder(root, draft.hostFolder)) register(draft.hostFolder, draft)
   }
-  // A file such as conf/cassandra.yaml gets what nobody else claims, except the WireGuard files of several hosts.
+  // A file such as conf/cassandra.yaml gets the files that no other node claims, except the WireGuard files of several
+  // hosts.
   const rootDrafts = drafts.filter(draft => draft.yaml && isInFolder(root, draft.hostFolder))
   const isMesh = companions.filter(({ kind }) => kind === 'wireguard').length > 1
   const findRootOwners = (companion: CompanionFile) => {
@@ -322,7 +346,7 @@ function assignCompanionFiles(
   return unowned
 }
 
-/** Of the nearest folder that has nodes: those that the file is for, none where it is not told. */
+/** Finds the owners of a file in the nearest folder that has nodes. Returns undefined if they are ambiguous. */
 function findNearestOwners(
   companion: CompanionFile,
   byFolder: ReadonlyMap<string, NodeDraft[]>,
@@ -349,7 +373,7 @@ function pickOwners(
   return counted.length === 1 ? counted : undefined
 }
 
-/** Of hosts that share a cassandra.yaml. */
+/** Finds the owners of a file among hosts that share a cassandra.yaml. */
 function pickSharingHosts(
   companion: CompanionFile,
   hosts: readonly NodeDraft[],
@@ -358,7 +382,7 @@ function pickSharingHosts(
   const fileFolder = dirName(companion.file.path)
   const exact = hosts.filter(draft => isInFolder(fileFolder, draft.hostFolder))
   if (exact.length > 0) return exact
-  // Beside the shared yaml: for every host, unless it sits in some other host's folder.
+  // A file next to the shared cassandra.yaml belongs to every host, unless it is in the folder of some other host.
   return folder === fileFolder || folder === getHostFolder(companion.file.path) ? hosts : undefined
 }
 
@@ -375,7 +399,8 @@ function findOwnersByName(
 }
 
 /**
- * The path whose end tells a node from its namesakes; a declared one is known by its file's folder and its own name.
+ * Returns the path whose suffix distinguishes a node from others with the same name. For a deployed node, this is the
+ * folder of the declaring file followed by the node's name.
  */
 function getQualifyingPath(draft: NodeDraft, withFile = false): string {
   if (!draft.deployed) return draft.hostFolder === '' ? getDraftPath(draft) : draft.hostFolder
@@ -383,7 +408,7 @@ function getQualifyingPath(draft: NodeDraft, withFile = false): string {
   return joinPath(withFile ? path : dirName(path), draft.deployed.name)
 }
 
-/** Makes names distinct by the shortest path that tells them apart: `prod/db1`, `staging/db1`. */
+/** Makes names unique with the shortest path suffix that distinguishes them, such as `prod/db1` and `staging/db1`. */
 export function disambiguateNodeNames(drafts: readonly NodeDraft[]): void {
   const byName = new Map<string, NodeDraft[]>()
   for (const draft of drafts) addToGroup(byName, draft.name, draft)

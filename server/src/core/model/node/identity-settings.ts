@@ -1,4 +1,7 @@
-/** The settings of cassandra.yaml that say who a node is: as written, which is the same in every release. */
+/**
+ * Reads the cassandra.yaml settings that identify a node: its seeds and addresses. They are read as written, which is
+ * the same in every version.
+ */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
@@ -13,7 +16,7 @@ import { resolveInterfaceAddress } from '../mesh/wireguard-addresses.ts'
 import type { NodeAddresses, SeedEntry } from './node.ts'
 import { getRawClassSetting, getRawNodeSetting, type NodeSettings } from './setting.ts'
 
-/** The scalar that holds the seed list, wherever its form puts it. */
+/** Finds the scalar that holds the seed list, in any of the forms of `seed_provider`. */
 export function findSeedsScalar(yaml: ParsedCassandraYaml | undefined): YamlScalar | undefined {
   const value = findSeedsYamlNode(yaml?.root)
   return value?.kind === 'scalar' ? value : undefined
@@ -28,11 +31,11 @@ function findSeedsYamlNode(root: YamlMapping | undefined): YamlNode | undefined 
   return first?.kind === 'mapping' ? findYamlEntry(first, 'seeds')?.value : undefined
 }
 
-/** Both take the nodes that their list names. */
+/** The seed providers that use the nodes in their `seeds` parameter. */
 const listBasedProviders: ReadonlySet<string> = new Set(['SimpleSeedProvider', 'K8SeedProvider'])
 
 /**
- * The seed list with each entry's place. Unknown for another provider and a placeholder.
+ * Reads the seed list, with the span of each entry. The result is unknown for any other provider and for a placeholder.
  */
 export function readSeeds(settings: NodeSettings): Fact<readonly Located<SeedEntry>[]> {
   const { yaml } = settings
@@ -61,7 +64,7 @@ function splitSeeds(scalar: YamlScalar): Located<SeedEntry>[] {
   )
 }
 
-/** Each with its offset in the list. */
+/** Parses a seed list into entries, each with its offset in the list. */
 const parseSeedList = memoizeByText(100_000, seedList => {
   let offset = 0
   return seedList.split(',').flatMap(part => {
@@ -77,13 +80,16 @@ const parseSeedList = memoizeByText(100_000, seedList => {
   })
 })
 
-/** Whether each character stands for itself: escapes make texts shorter, and only ends of lines become blanks. */
+/**
+ * Checks whether the scalar's value equals its source text. Escapes make a value shorter, and only line breaks become
+ * spaces.
+ */
 function isVerbatim({ text, span }: YamlScalar, quoteLength: number): boolean {
   if (span.end - span.start !== text.length + 2 * quoteLength) return false
   return !/\s/.test(text) || span.file.text.slice(span.start + quoteLength, span.end - quoteLength) === text
 }
 
-/** `host`, `host:port`, `[v6]:port`, a bare IPv6 address. */
+/** Parses `host`, `host:port`, `[v6]:port` or a bare IPv6 address. */
 export function parseSeedEntry(text: string): SeedEntry {
   const bracketed = /^\[([^\]]*)\](?::(\d+))?$/.exec(text)
   const plain = /^([^:]*):(\d+)$/.exec(text)
@@ -92,7 +98,7 @@ export function parseSeedEntry(text: string): SeedEntry {
   return { text, host, port: port === undefined ? undefined : Number(port), address: normalizeIpAddress(host) }
 }
 
-/** Addresses as the node will use them. `localhost` is 127.0.0.1, as on any host. */
+/** Reads the addresses that the node will use. `localhost` is 127.0.0.1, as on any host. */
 export function readNodeAddresses(settings: NodeSettings, wireguard: readonly ParsedWireGuard[]): NodeAddresses {
   const readAddressSetting = (key: string): Fact<string> => toLiteralAddress(getRawNodeSetting(settings, key))
   const orInterfaceAddress = (key: string, fact: Fact<string>): Fact<string> => {

@@ -1,4 +1,7 @@
-/** What a node's JVM files come to: the flags Java is started with, heap, collector and system properties. */
+/**
+ * Derives a node's JVM configuration from its option files and cassandra-env.sh: flags, heap size, garbage collector
+ * and system properties.
+ */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memo.ts'
@@ -10,12 +13,12 @@ import type { Span } from '../../source/span.ts'
 import type { JvmOptionLine, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { Node } from './node.ts'
 
-/** One flag, in the order in which Java meets it. */
+/** A flag on the Java command line. */
 export interface JvmFlag {
   readonly text: string
   readonly span: Span
   readonly file: SourceFile
-  /** The Java whose file it stands in; undefined where every Java reads it. */
+  /** The Java version of the file that contains the flag. Undefined if every Java version reads that file. */
   readonly java: number | undefined
   readonly fromScript: boolean
   readonly placeholder: boolean
@@ -25,15 +28,21 @@ export interface JvmFlag {
 export type GarbageCollector = 'G1' | 'CMS' | 'Parallel' | 'Serial' | 'Shenandoah' | 'ZGC'
 
 export interface JvmFacts {
-  /** Of the server, option files first, then cassandra-env.sh. */
+  /** The server's flags in command-line order: option files first, then cassandra-env.sh. */
   readonly flags: readonly JvmFlag[]
-  /** The largest heap in bytes: -Xmx, else MAX_HEAP_SIZE; absent when cassandra-env.sh works it out from the memory. */
+  /**
+   * The maximum heap size in bytes: -Xmx, or else MAX_HEAP_SIZE. Absent if cassandra-env.sh calculates it from the
+   * machine's memory.
+   */
   readonly maxHeapBytes: Fact<number>
   readonly gc: Fact<GarbageCollector>
-  /** System properties (`-Dname=value`), the last one counts; the empty text without `=`. */
+  /**
+   * The system properties (`-Dname=value`). The last assignment wins, and a property without `=` has an empty value.
+   */
   readonly properties: ReadonlyMap<string, JvmFlag & { readonly name: string; readonly value: string }>
   /**
-   * Some option file or script of the node is here and none of it is unreadable; without, an absent flag is unknown.
+   * The workspace has an option file or script of the node, and all of them are fully readable. Otherwise, a flag that
+   * is not found may still be set.
    */
   readonly isComplete: boolean
 }
@@ -78,8 +87,8 @@ export const getJvmFacts: (node: Node) => JvmFacts = memoize(node => {
 })
 
 /**
- * Option files that the server of this release reads: `jvm.options` until 3.11, `jvm-server.options` and
- * `jvmN-server.options` from 4.0.
+ * Checks whether the node's server reads an option file: `jvm.options` up to 3.11, and `jvm-server.options` and
+ * `jvmN-server.options` since 4.0.
  */
 export function isReadByServer(file: ParsedJvmOptions, node: Node): boolean {
   if (file.audience === 'clients') return false
@@ -97,7 +106,7 @@ export function isReadByServer(file: ParsedJvmOptions, node: Node): boolean {
   })
 }
 
-/** The newest option file that is not newer than the Java that runs. */
+/** Finds the Java version of the newest option file that is not newer than the running Java. */
 function findOptionFileJava(node: Node, java: number): number | undefined {
   const versions = node.jvmOptions.flatMap(file =>
     file.audience === 'server' && file.java !== undefined && file.java <= java ? [file.java] : [],
@@ -143,7 +152,7 @@ function readMaxHeap(node: Node, flags: readonly JvmFlag[]): Fact<number> {
     )
   const last = heapFlags.at(-1)
   if (last) {
-    // Files of several Javas: known only when all agree.
+    // With option files for several Java versions, the size is known only if they all agree.
     const size = parseJvmSize(last.text.replace(/^-Xmx|^-XX:MaxHeapSize=/, ''))
     const isJavaSpecific = heapFlags.some(flag => flag.java !== undefined)
     if (size === undefined || !last.unconditional || last.placeholder || (isJavaSpecific && sizes.size > 1))
@@ -175,7 +184,7 @@ function readGarbageCollector(flags: readonly JvmFlag[]): Fact<GarbageCollector>
     : unknown('several collectors are named')
 }
 
-/** A flag as messages may show it: values of passwords, keys and secrets are left out. */
+/** Redacts the values of passwords, keys and secrets in a flag, so that messages can show it. */
 export function redactJvmFlag(text: string): string {
   const name = /passw|secret|credential|token|api_?key/i.exec(text)
   const separator = name ? text.slice(name.index).search(/[=:]/) : -1
@@ -184,7 +193,10 @@ export function redactJvmFlag(text: string): string {
 
 const unitBytes: Readonly<Record<string, number>> = { '': 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40 }
 
-/** `4G`, `512m`, `1073741824` → bytes, as Java reads sizes; undefined when Java would not. */
+/**
+ * Parses a size such as `4G`, `512m` or `1073741824` into bytes, as Java does. Returns undefined if Java would reject
+ * it.
+ */
 export function parseJvmSize(text: string): number | undefined {
   const match = /^(\d{1,18})([kmgt]?)$/i.exec(text)
   return match ? Number(match[1]) * unitBytes[match[2]!.toLowerCase()]! : undefined

@@ -1,4 +1,4 @@
-/** Where a node stands: datacenter and rack, as its snitch (6.0: its initial location provider) would find them. */
+/** Determines a node's datacenter and rack as its snitch would, or in 6.0 its initial location provider. */
 
 import { memoize } from '../../cache/memo.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
@@ -11,10 +11,13 @@ import type { NodeConfig } from '../project-config/declared.ts'
 import type { NodeLocation } from './node.ts'
 import { parseTopologyKey } from './topology-hosts.ts'
 
-/** How a class learns the place of its own node. */
+/** The source from which a snitch or location provider reads the location of its own node. */
 export type LocationSource = 'rackdc' | 'topology' | 'simple' | 'rack-inferring' | 'cloud'
 
-/** Simple class names of snitches and, from 6.0, initial location providers. Any other class is not known. */
+/**
+ * Location sources by the simple class name of a snitch or, since 6.0, an initial location provider. Any other class is
+ * unknown.
+ */
 export const locationSources: Readonly<Record<string, LocationSource>> = {
   GossipingPropertyFileSnitch: 'rackdc',
   PropertyFileSnitch: 'topology',
@@ -37,13 +40,13 @@ export const locationSources: Readonly<Record<string, LocationSource>> = {
 }
 
 export interface LocationInputs {
-  /** Simple class name of endpoint_snitch. */
+  /** The simple class name of `endpoint_snitch`. */
   readonly snitch: Fact<string>
-  /** Simple class name of initial_location_provider (6.0). */
+  /** The simple class name of `initial_location_provider` (6.0). */
   readonly locationProvider: Fact<string>
   readonly rackdc: ParsedProperties | undefined
   readonly topology: ParsedProperties | undefined
-  /** The normalised address that a topology file may name the node by. */
+  /** The normalized address under which a topology file may list the node. */
   readonly broadcast: Fact<string>
   readonly config: NodeConfig
 }
@@ -51,7 +54,10 @@ export interface LocationInputs {
 const simpleDatacenter = toDatacenterName('datacenter1')
 const simpleRack = toRackName('rack1')
 
-/** Files count over foretell.yaml, which fills in what no file says. */
+/**
+ * Resolves the datacenter and rack of a node. Its files take precedence; foretell.yaml supplies only what they leave
+ * unknown.
+ */
 export function resolveNodeLocation(inputs: LocationInputs): NodeLocation {
   const location = locateBySnitch(inputs)
   const { datacenter, rack } = inputs.config
@@ -130,8 +136,8 @@ function locateByTopology({ topology, broadcast }: LocationInputs): NodeLocation
 }
 
 /**
- * The entry that counts for an address: its own, the last one, else `default`; unknown when a host name or a template
- * may still name it.
+ * Finds the entry that applies to an address: the last one for that address, or else `default`. Returns `unknown` if a
+ * host name or a template might also refer to the address.
  */
 export function findTopologyEntry(topology: ParsedProperties, address: string): PropertyEntry | 'unknown' | undefined {
   const { byAddress, fallback, isComplete } = getTopologyTable(topology)
@@ -139,14 +145,14 @@ export function findTopologyEntry(topology: ParsedProperties, address: string): 
 }
 
 export interface TopologyTable {
-  /** By normalised address. */
+  /** The entries by normalized address. */
   readonly byAddress: ReadonlyMap<string, PropertyEntry>
   readonly fallback: PropertyEntry | undefined
-  /** No key is a host name, a placeholder or may stand elsewhere. */
+  /** No key is a host name or a placeholder, and no keys can come from elsewhere. */
   readonly isComplete: boolean
 }
 
-/** A topology file by address; PropertyFileSnitch drops slashes from keys. */
+/** Indexes a topology file by address. PropertyFileSnitch removes slashes from keys. */
 export const getTopologyTable: (topology: ParsedProperties) => TopologyTable = memoize(topology => {
   const byAddress = new Map<string, PropertyEntry>()
   let fallback: PropertyEntry | undefined
@@ -163,7 +169,7 @@ export const getTopologyTable: (topology: ParsedProperties) => TopologyTable = m
   return { byAddress, fallback, isComplete }
 })
 
-/** `DC:RACK` as PropertyFileSnitch splits it; fewer than two parts give `default:default`. */
+/** Splits `DC:RACK` as PropertyFileSnitch does. A value with fewer than two parts yields `default:default`. */
 export function parseTopologyLocation(entry: PropertyEntry): {
   readonly datacenter: DatacenterName
   readonly rack: RackName

@@ -1,10 +1,10 @@
-/** Nodes whose seed list names only the local host, as the default `127.0.0.1:7000` does. */
+/** Detects nodes whose seed list names only the local host, as the default `127.0.0.1:7000` does. */
 
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node, SeedEntry } from './node.ts'
 
-/** The address or lowercase host name of a seed. `localhost` is 127.0.0.1. */
+/** Returns the address or lowercase host name of a seed. `localhost` is 127.0.0.1. */
 export function getSeedHost({ address, host }: SeedEntry): string {
   const name = address ?? host.toLowerCase()
   return name === 'localhost' ? '127.0.0.1' : name
@@ -19,12 +19,12 @@ export function broadcastsLoopback({ addresses }: Node): boolean {
   return isLoopback(knownValue(addresses.effectiveBroadcast) ?? '')
 }
 
-/** A development node: it listens on a loopback address and looks for seeds only there. */
+/** Checks for a development node, which listens on a loopback address and looks for seeds only there. */
 export function isLocalOnly(node: Node): boolean {
   return broadcastsLoopback(node) && hasOnlyLoopbackSeeds(node)
 }
 
-/** The node's files state an address or host name at which other hosts can reach it. */
+/** Checks whether the node's files specify an address or host name at which other hosts can reach it. */
 export function hasNetworkEndpoint(node: Node): boolean {
   const isLiteral = node.addresses.effectiveBroadcast.kind === 'known'
   return isLiteral ? !broadcastsLoopback(node) : node.broadcastHostName !== undefined

@@ -1,4 +1,4 @@
-/** The files of one node, gathered but not yet understood. */
+/** A node draft: the files of one node, collected but not yet interpreted. */
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { trimChars } from '../../strings/text-ends.ts'
@@ -11,7 +11,7 @@ import type { NodeRole } from './standing.ts'
 
 export interface NodeDraft {
   name: string
-  /** The nearest ancestor folder with a telling name; empty at the root. */
+  /** The nearest ancestor folder with a non-generic name. Empty at the root. */
   readonly hostFolder: string
   role: NodeRole
   readonly yaml: ParsedCassandraYaml | undefined
@@ -21,22 +21,23 @@ export interface NodeDraft {
   readonly jvmOptions: ParsedJvmOptions[]
   environmentScript: ParsedEnvironmentScript | undefined
   readonly wireguard: ParsedWireGuard[]
-  /** What declares it, where no files of its own do. */
+  /** The deployment's declaration of the node. Undefined if the node is defined by its own files. */
   readonly deployed: DeployedNode | undefined
   readonly deployment: Deployment | undefined
-  /** What foretell.yaml names as its tokens; undefined also when that cannot be read. */
+  /** The token file that foretell.yaml names. Undefined if there is none or it cannot be read. */
   tokenFile: SourceFile | undefined
-  /** With the Java that is declared for all, where the node has none of its own. */
+  /** The node's entry in foretell.yaml, with the project-wide Java version unless the node sets its own. */
   config: NodeConfig
 }
 
+/** A configuration file of a node other than its cassandra.yaml. */
 export type CompanionFile = ParsedProperties | ParsedJvmOptions | ParsedEnvironmentScript | ParsedWireGuard
 
 export function isCompanionFile(file: ParsedFile): file is CompanionFile {
   return ['rackdc', 'topology', 'jvm-options', 'cassandra-env', 'wireguard'].includes(file.kind)
 }
 
-/** Folders that are called after what lies in them, not after whom it is for. */
+/** Folders that are named after their contents rather than after a host. */
 const genericFolders = new Set(
   'cassandra conf config configs configuration data etc files main resources src system templates wg_confs wireguard'.split(
     ' ',
@@ -47,14 +48,16 @@ export function isGenericFolder(name: string): boolean {
   return genericFolders.has(name.toLowerCase())
 }
 
-/** The nearest ancestor folder whose name tells something; empty when there is none. */
+/** Returns the nearest ancestor folder with a non-generic name, or an empty string if there is none. */
 export function getHostFolder(path: string): string {
   let folder = dirName(path)
   while (folder !== '' && isGenericFolder(baseName(folder))) folder = dirName(folder)
   return folder
 }
 
-/** The host that a file's name tells: `cassandra-db1.yaml`, `db1.cassandra.yaml`, `db1-rackdc.properties` → `db1`. */
+/**
+ * Extracts the host from a file name: `db1` for `cassandra-db1.yaml`, `db1.cassandra.yaml` and `db1-rackdc.properties`.
+ */
 export function findHostInFileName(path: string): string | undefined {
   const stem = baseName(path)
     .replace(/\.(?:j2|erb|epp|tmpl|tpl|template)$/i, '')
@@ -66,7 +69,7 @@ export function findHostInFileName(path: string): string | undefined {
   return host === '' || /^(?:latest|env|server)$/i.test(host) ? undefined : host
 }
 
-/** Gives a side file to a node. Of two of one kind the one nearer to the node's yaml counts. */
+/** Adds a companion file to a node. Of two files of the same kind, the one nearer to the node's cassandra.yaml wins. */
 export function addCompanionFile(draft: NodeDraft, file: CompanionFile): void {
   const isNearerThan = (current: { file: { path: string } } | undefined) =>
     !current || file.file.path.length < current.file.path.length

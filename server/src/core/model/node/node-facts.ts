@@ -1,6 +1,6 @@
 /**
- * From a node's files to what they say of it. The same files and release give the same object again, so that its
- * findings are not computed anew.
+ * Creates a node from its draft by interpreting its files. The model reuses the node for the same files and version, so
+ * that its findings are not recomputed.
  */
 
 import type { CassandraVersion } from '../../catalog/release.ts'
@@ -20,7 +20,7 @@ import type { NodeDraft } from './node-draft.ts'
 import { readNodeTokens } from './node-tokens.ts'
 import { getNumberSetting, getRawClassSetting, getRawNodeSetting, type NodeSettings } from './setting.ts'
 
-/** The node as it is with another text of one of its files, where nothing else changes. */
+/** Recreates a node with one of its files replaced and everything else unchanged. */
 export function replaceNodeFile(node: Node, oldFile: ParsedFile, newFile: ParsedFile): Node {
   const replace = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(replace)
@@ -88,7 +88,10 @@ function findBroadcastHostName(settings: NodeSettings, addresses: NodeAddresses)
   return knownValue(getRawNodeSetting(settings, key))?.trim().toLowerCase() || undefined
 }
 
-/** What others may name it by; an address that every host has is none. */
+/**
+ * Lists the addresses by which other files may refer to the node. Loopback and wildcard addresses are excluded, because
+ * every host has them.
+ */
 function listKnownAddresses({ config, deployed, wireguard }: NodeDraft, addresses: NodeAddresses): readonly string[] {
   const configured = [config.address?.value, ...(deployed?.addresses ?? [])]
   const candidates = [
@@ -105,7 +108,7 @@ function readTokenCount(settings: NodeSettings, tokens: Fact<readonly bigint[]>)
   return tokens.kind === 'known' ? known(tokens.value.length, tokens.span) : readNumber(settings, 'num_tokens')
 }
 
-/** Of an empty file, which somebody is about to write, not even the defaults are taken. */
+/** Reads a numeric setting. An empty file is about to be written, so not even the defaults are assumed for it. */
 function readNumber(settings: NodeSettings, name: string): Fact<number> {
   return settings.yaml && !settings.yaml.root
     ? unknown('cassandra.yaml sets nothing')

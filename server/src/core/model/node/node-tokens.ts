@@ -1,6 +1,6 @@
 /**
- * A node's tokens: of the token file that foretell.yaml names, else of initial_token. What a ring says stands over what
- * a node was to begin with.
+ * Reads a node's tokens from the token file that foretell.yaml names, or else from `initial_token`. The actual ring
+ * takes precedence over the node's initial configuration.
  */
 
 import type { CassandraVersion } from '../../catalog/release.ts'
@@ -13,12 +13,15 @@ import type { ProjectConfig } from '../project-config/declared.ts'
 import type { NodeDraft } from './node-draft.ts'
 import { getRawNodeSetting, type NodeSettings } from './setting.ts'
 
-/** Path in the workspace of a token file that foretell.yaml names. */
+/** Returns the workspace path of a token file that foretell.yaml names. */
 export function resolveTokenFilePath(config: ProjectConfig, name: string): string {
   return joinPath(config.file ? dirName(config.file.path) : '', name)
 }
 
-/** `names`: addresses and names that rows of a ring may call this node by. */
+/**
+ * Reads the tokens of a node. `names` holds the addresses and names by which the rows of a ring listing may refer to
+ * it.
+ */
 export function readNodeTokens(
   draft: NodeDraft,
   version: CassandraVersion,
@@ -48,7 +51,7 @@ function readTokensFromFile(file: SourceFile, names: ReadonlySet<string>): Fact<
   }
 }
 
-/** The place is that of all of them where nothing else stands between, else that of the first. */
+/** Creates a known fact. Its span covers all tokens if nothing else is between them, and otherwise the first token. */
 function toTokensFact(tokens: readonly Located<bigint>[]): Fact<readonly bigint[]> {
   const { file, start, end } = tokens[0]!.span
   const lastEnd = tokens.at(-1)!.span.end
@@ -59,7 +62,7 @@ function toTokensFact(tokens: readonly Located<bigint>[]): Fact<readonly bigint[
   )
 }
 
-/** With `-pp` a port stands behind the address. */
+/** Lists the names that a row's address may match. With `-pp`, a port follows the address. */
 function listRowNames(address: string): readonly string[] {
   const withoutPort = /^\[?([^\]]*?)\]?:\d{1,5}$/.exec(address)?.[1]
   return [address, ...(withoutPort === undefined ? [] : [withoutPort])].map(name => normalizeIpAddress(name) ?? name)

@@ -1,6 +1,6 @@
 /**
- * A node: everything its files say about it, with places. A template or a shared file stands for an unknown number of
- * nodes and is not counted.
+ * Model of a node: everything that its files specify, with source spans. A template or a shared file represents an
+ * unknown number of nodes and is not counted.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -20,11 +20,11 @@ import type { NodeDraft } from './node-draft.ts'
 import type { NodeRole } from './standing.ts'
 
 export interface SeedEntry {
-  /** As written between the commas, trimmed; empty for an empty entry. */
+  /** The trimmed text between the commas. Empty for an empty entry. */
   readonly text: string
   readonly host: string
   readonly port: number | undefined
-  /** A literal address, normalised (see analysis of addresses); undefined for a host name. */
+  /** The normalized literal address. Undefined for a host name. */
   readonly address: string | undefined
   /**
    * Set if a space or semicolon takes the place of a comma: the whole text that Cassandra fails to resolve. The model
@@ -36,18 +36,18 @@ export interface SeedEntry {
 export interface NodeLocation {
   readonly datacenter: Fact<DatacenterName>
   readonly rack: Fact<RackName>
-  /** What decided it, for messages. */
+  /** The source of the location, for use in messages. */
   readonly source: 'rackdc' | 'topology' | 'simple-snitch' | 'rack-inferring' | 'foretell' | 'unknown'
 }
 
 export interface NodeAddresses {
   /**
-   * Normalised literal addresses. `absent`: not set. `unknown`: placeholder, host name, interface, or rewritten by a
-   * container's entry point.
+   * All addresses are normalized literals. `absent` means not set. `unknown` means a placeholder, a host name, an
+   * interface, or a value that a container's entry point rewrites.
    */
   readonly listen: Fact<string>
   readonly broadcast: Fact<string>
-  /** broadcast_address, else listen_address. What other nodes dial. */
+  /** The address that other nodes connect to: `broadcast_address`, or else `listen_address`. */
   readonly effectiveBroadcast: Fact<string>
   readonly rpc: Fact<string>
   readonly broadcastRpc: Fact<string>
@@ -56,52 +56,55 @@ export interface NodeAddresses {
 export interface Node {
   readonly kind: 'node'
   readonly name: NodeName
-  /** What declares it; missing where files of its own do. */
+  /** The deployment's declaration of the node. Undefined if the node is defined by its own files. */
   readonly deployed: DeployedNode | undefined
-  /** Form and scope of the deployment that it is part of. */
+  /** The deployment that the node is part of, which gives its form and scope. */
   readonly deployment: Deployment | undefined
   readonly role: NodeRole
-  /** It is a node of its own: what its standing says. */
+  /** Whether this is an actual node, which means that its role is `node`. */
   readonly counted: boolean
   readonly version: CassandraVersion
-  /** May be shared by several nodes (the same parsed object). Missing when only rackdc or WireGuard files are there. */
+  /** Several nodes may share the same parsed object. Undefined if the node has only rackdc or WireGuard files. */
   readonly yaml: ParsedCassandraYaml | undefined
-  /** The yaml is another node's too. */
+  /** Another node uses the same cassandra.yaml. */
   readonly yamlIsShared: boolean
   readonly rackdc: ParsedProperties | undefined
   readonly topology: ParsedProperties | undefined
   readonly jvmOptions: readonly ParsedJvmOptions[]
   readonly environmentScript: ParsedEnvironmentScript | undefined
   readonly wireguard: readonly ParsedWireGuard[]
-  /** Files of the workspace that it is made from. */
+  /** The workspace files that the node is built from. */
   readonly files: readonly SourceFile[]
   readonly location: NodeLocation
   readonly addresses: NodeAddresses
-  /** In lowercase, if broadcast_address (or else listen_address) is a host name. */
+  /** The lowercase host name, if `broadcast_address` (or else `listen_address`) is one. */
   readonly broadcastHostName: string | undefined
   /**
-   * Addresses that other files may name this node by: cassandra addresses, WireGuard addresses, foretell.yaml;
-   * normalised.
+   * The normalized addresses by which other files may refer to this node, from cassandra.yaml, WireGuard files and
+   * foretell.yaml.
    */
   readonly knownAddresses: readonly string[]
   readonly seeds: Fact<readonly Located<SeedEntry>[]>
   readonly clusterName: Fact<string>
-  /** Simple class name: `GossipingPropertyFileSnitch`. */
+  /** The simple class name, such as `GossipingPropertyFileSnitch`. */
   readonly snitch: Fact<string>
   readonly partitioner: Fact<string>
-  /** Effective number of tokens; the release's default when absent. */
+  /** The effective number of tokens. If it is not set, this is the version's default. */
   readonly tokenCount: Fact<number>
-  /** From initial_token or a token file. */
+  /** From `initial_token` or a token file. */
   readonly tokens: Fact<readonly bigint[]>
   readonly storagePort: Fact<number>
   readonly config: NodeConfig
-  /** Where findings about the node as a whole are put: its cluster_name or first key, else its first file's start. */
+  /**
+   * The span at which findings about the whole node are reported: its `cluster_name` or first key, or else the start of
+   * its first file.
+   */
   readonly span: Span
   /** The gathered files and declarations that the node was built from. */
   readonly draft: NodeDraft
 }
 
-/** Paths of the files that it starts with, rendered ones among them. */
+/** Returns the paths of the files that the node starts with, including rendered files. */
 export function getNodeFilePaths({
   yaml,
   rackdc,
@@ -115,7 +118,7 @@ export function getNodeFilePaths({
   return new Set([...files.map(({ path }) => path), ...parsedFiles.flatMap(file => file?.file.path ?? [])])
 }
 
-/** Those of some nodes that start with a file, by its path. */
+/** Creates a lookup from a path to those of the given nodes that start with that file. */
 export const indexNodesByFile: (nodes: readonly Node[]) => (path: string) => readonly Node[] = memoize(nodes => {
   const byPath = new Map<string, Node[]>()
   for (const node of nodes) for (const path of getNodeFilePaths(node)) addToGroup(byPath, path, node)

@@ -1,4 +1,7 @@
-/** Finds cassandra.yaml files that look like nodes on their own but are stock copies or the base of other files. */
+/**
+ * Finds cassandra.yaml files that look like nodes in isolation, but are copies of the default file or the base of other
+ * files.
+ */
 
 import { addToGroup } from '../../collections/groups.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
@@ -7,7 +10,7 @@ import { defaultClusterName } from '../cluster/cluster-name.ts'
 import type { Node } from './node.ts'
 import type { NodeRole } from './standing.ts'
 
-/** What only shows when all files are known: those that are no nodes after all. */
+/** Finds the nodes that turn out not to be nodes once all files are known, with their actual roles. */
 export function findNonNodeRoles(nodes: readonly Node[]): ReadonlyMap<Node, NodeRole> {
   const roles = new Map<Node, NodeRole>()
   for (const node of findDefaultFiles(nodes)) roles.set(node, 'shipped')
@@ -15,10 +18,10 @@ export function findNonNodeRoles(nodes: readonly Node[]): ReadonlyMap<Node, Node
   return roles
 }
 
-/** One file as it is shipped may be this machine's node, and two may run on two of its addresses. */
+/** One default file may be the node on this machine, and two may run on two of its addresses. */
 const minCollectionSize = 3
 
-/** Files without a place or a name of their own that all announce one loopback address. */
+/** Finds files without a location or cluster name of their own that all broadcast the same loopback address. */
 function findDefaultFiles(nodes: readonly Node[]): readonly Node[] {
   const byAddress = new Map<string, Node[]>()
   for (const node of nodes) {
@@ -32,8 +35,8 @@ function findDefaultFiles(nodes: readonly Node[]): readonly Node[] {
 }
 
 /**
- * Files that two or more nodes below them were made from: of the same cluster, and without an address that another node
- * could reach.
+ * Finds files that two or more nodes below them were derived from. Such a file has the same cluster name and no address
+ * that another node could reach.
  */
 function findBaseFiles(nodes: readonly Node[]): ReadonlySet<Node> {
   const bases = new Set<Node>()
@@ -56,7 +59,7 @@ function findBaseFiles(nodes: readonly Node[]): ReadonlySet<Node> {
   return bases
 }
 
-/** Whether others can reach it there, or may: an unknown address is one. */
+/** Checks whether other nodes can, or might, reach the node at its address. An unknown address counts as reachable. */
 function mayBeReachable({ addresses: { listen, broadcast } }: Node): boolean {
   const address = broadcast.kind === 'absent' ? listen : broadcast
   return address.kind === 'known' ? !isLoopback(address.value) : address.kind === 'unknown'

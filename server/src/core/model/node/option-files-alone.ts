@@ -1,6 +1,6 @@
 /**
- * JVM option files without a cassandra.yaml of theirs, as when one file is checked by itself: what java refuses of them
- * is known all the same.
+ * Creates drafts for JVM option files that have no cassandra.yaml, as when a single file is checked. The options that
+ * Java rejects can still be detected.
  */
 
 import { addToGroup } from '../../collections/groups.ts'
@@ -10,7 +10,7 @@ import type { ProjectConfig } from '../project-config/declared.ts'
 import type { CompanionFile, NodeDraft } from './node-draft.ts'
 import { isTestResource } from './standing.ts'
 
-/** For each folder a part of some node; no node is counted for it. */
+/** Creates one fragment for each folder. Fragments are not counted as nodes. */
 export function createJvmOptionDrafts(
   unowned: readonly CompanionFile[],
   { file, java }: ProjectConfig,
@@ -32,7 +32,7 @@ export function createJvmOptionDrafts(
     hostFolder: folder,
     role: 'fragment',
     yaml: undefined,
-    // Whoever reads the files is meant.
+    // The draft represents any node that reads these files.
     yamlIsShared: true,
     rackdc: undefined,
     topology: undefined,

@@ -1,4 +1,4 @@
-/** Where passwords stand in configuration files. Their values are never handed out. */
+/** Locates passwords in configuration files. Their values are never returned. */
 
 import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -12,17 +12,17 @@ import {
 } from '../../syntax/yaml/yaml-tree.ts'
 
 export interface LiteralPassword {
-  /** The key, with the block it stands in: `server_encryption_options.keystore_password`. */
+  /** The key with its enclosing block, such as `server_encryption_options.keystore_password`. */
   readonly key: string
-  /** Of the value. */
+  /** The span of the value. */
   readonly span: Span
-  /** It is the word that the shipped file has. */
+  /** The password is the one in the default configuration file. */
   readonly isDefault: boolean
-  /** The encryption that it belongs to is on; undefined when that cannot be told. */
+  /** Whether the encryption that uses the password is enabled. Undefined if that is unknown. */
   readonly inUse: boolean | undefined
 }
 
-/** Literal passwords of a cassandra.yaml, an option file or a start script, in order. */
+/** Finds the literal passwords in a cassandra.yaml, an option file or a startup script, in order. */
 export function findLiteralPasswords(parsed: ParsedFile): readonly LiteralPassword[] {
   switch (parsed.kind) {
     case 'cassandra-yaml':
@@ -76,7 +76,7 @@ function isLiteral(scalar: YamlScalar): boolean {
   )
 }
 
-/** Whether an encryption block is on: `internode_encryption` other than none, or `enabled`. */
+/** Checks whether an encryption block is enabled: `internode_encryption` is not `none`, or `enabled` is true. */
 function isEncryptionEnabled(mapping: YamlMapping): boolean | undefined {
   const internode = findYamlEntry(mapping, 'internode_encryption')?.value
   if (internode?.kind === 'scalar') return internode.placeholder ? undefined : internode.text.toLowerCase() !== 'none'

@@ -1,7 +1,8 @@
 /**
- * The door to a setting of a node: by its newest name, nested ones dotted. As the node runs with it, in one unit
- * whatever the release's name and spelling; or as its file writes it. Where the release is not stated, known only where
- * it is the same in every release that the node may be.
+ * Accessors for the settings of a node. A setting is identified by its newest name, with dots for nested settings.
+ *
+ * Effective values use one unit, regardless of the name and syntax in the node's version. Raw values are the text in
+ * the file. If the version is not specified, a value is known only if it is the same in every candidate version.
  */
 
 import { memoizeByKey } from '../../cache/memo.ts'
@@ -16,12 +17,13 @@ import {
 import { getSettingDisplayName } from '../../validation/cassandra-yaml/setting/written-setting.ts'
 import type { Node } from './node.ts'
 
-/** What a setting needs of a node. */
+/** The parts of a node that are needed to read its settings. */
 export type NodeSettings = Pick<Node, 'yaml' | 'version'>
 
 /**
- * As the node runs with it: durations in milliseconds, sizes in bytes, rates in bytes a second. Known without a span: a
- * default. `whenAbsent` is what a release does that has no value of its own, or no such setting. Remembered by node.
+ * Returns the effective value of a setting: durations in milliseconds, sizes in bytes, and rates in bytes per second. A
+ * known fact without a span is a default. `whenAbsent` is the behavior of a version that has no default or no such
+ * setting. Memoized by node.
  */
 export function getSetting(node: NodeSettings, name: string, whenAbsent?: SettingValue): Fact<SettingValue> {
   if (whenAbsent === undefined) return getCachedSetting(node, name)
@@ -52,13 +54,16 @@ function resolveAcrossVersions<T extends SettingValue>(
   return agreed ?? absent
 }
 
-/** Releases keep some truths as texts (`require_client_auth` in 6.0): what is written alike is the same. */
+/**
+ * Compares two values. Some versions store a boolean as a string (`require_client_auth` in 6.0), so values with the
+ * same text are equal.
+ */
 function isSameValue(a: SettingValue | undefined, b: SettingValue | undefined): boolean {
   if (typeof a === 'object' && typeof b === 'object') return JSON.stringify(a) === JSON.stringify(b)
   return a === b || (typeof a !== 'object' && typeof b !== 'object' && String(a) === String(b))
 }
 
-/** Numbers only: milliseconds, bytes, bytes a second, or plain. */
+/** Returns a numeric setting, in milliseconds, bytes, bytes per second or without a unit. */
 export function getNumberSetting(node: NodeSettings, name: string, whenAbsent?: number): Fact<number> {
   const fact = getSetting(node, name, whenAbsent)
   if (fact.kind !== 'known') return fact
@@ -78,7 +83,10 @@ export function getStringSetting(node: NodeSettings, name: string, whenAbsent?: 
   return typeof fact.value === 'string' ? (fact as Fact<string>) : unknown(`${name} is no text`, fact.span)
 }
 
-/** The class that a setting names, alone or with parameters; a simple name when it is Cassandra's own. */
+/**
+ * Returns the class that a setting names, with or without parameters. Cassandra's own classes are returned by their
+ * simple name.
+ */
 export const getClassSetting = memoizeByKey(
   (node: NodeSettings, name: string): Fact<string> =>
     resolveAcrossVersions(node, name, series => extractClassName(getEffectiveSetting(node.yaml, series, name), name)),
@@ -93,17 +101,20 @@ function extractClassName(fact: Fact<SettingValue>, name: string): Fact<string> 
     : unknown(`${name} names no class`, span)
 }
 
-/** A top-level setting's text as the file has it, under any name of any release; else the default of the shown one. */
+/**
+ * Returns the text of a top-level setting as written, under its name in any version. Falls back to the default of the
+ * displayed version.
+ */
 export function getRawNodeSetting({ yaml, version }: NodeSettings, name: string): Fact<string> {
   return getRawSetting(yaml, version.series, name)
 }
 
-/** As `writtenSetting`, of the class that a setting names. */
+/** Like `getRawNodeSetting`, but returns the class that the setting names. */
 export function getRawClassSetting({ yaml, version }: NodeSettings, name: string): Fact<string> {
   return getRawClassName(yaml, version.series, name)
 }
 
-/** The name of a setting as the node's file writes it, else as its release calls it. */
+/** Returns the name of a setting as the node's file spells it, or else as the node's version names it. */
 export function getNodeSettingName({ yaml, version }: NodeSettings, name: string): string {
   return getSettingDisplayName(yaml, version.series, name)
 }

@@ -1,6 +1,6 @@
 /**
- * What the release of a node refuses of its cassandra.yaml: while loading and at the start. With an inferred release
- * only what every candidate refuses.
+ * Validates a node's cassandra.yaml as its Cassandra version would, during loading and at startup. If the version is
+ * inferred, only errors that occur in every candidate version are reported.
  */
 
 import { memoize, memoizeByKey } from '../../cache/memo.ts'
@@ -29,8 +29,8 @@ export interface SettingsValidation {
 }
 
 /**
- * What a line makes of a node's settings, remembered by node; undefined without a readable file, and for other products
- * unless the release is stated.
+ * Validates a node's settings for one version series. Memoized by node. Returns undefined if there is no readable file,
+ * or if the file is for another product and no version is specified.
  */
 export const validateSettingsForSeries = memoizeByKey(
   (node: Node, series: VersionSeries): SettingsValidation | undefined => {
@@ -41,7 +41,10 @@ export const validateSettingsForSeries = memoizeByKey(
   },
 )
 
-/** Its settings as the start of the shown release sees them; undefined where `judgementOf` is. */
+/**
+ * Returns the settings as the displayed version sees them at startup. Returns undefined whenever `validateNodeSettings`
+ * does.
+ */
 export function findStartupConfig(node: Node): StartupConfig | undefined {
   if (!node.yaml || !canValidate(node)) return undefined
   const { flags, environment } = getStartupInputs(node)
@@ -52,12 +55,12 @@ function canValidate({ yaml, version }: Node): boolean {
   return yaml?.root !== undefined && (version.stated || detectOtherProduct(yaml) === undefined)
 }
 
-/** The judgement of the release that is shown. */
+/** Validates a node's settings for the displayed version. */
 export function validateNodeSettings(node: Node): SettingsValidation | undefined {
   return validateSettingsForSeries(node, node.version.series)
 }
 
-/** What the flags of the node's Java change, and what else its start depends on. */
+/** Returns the loader options that the node's JVM flags set, and the other inputs of its startup. */
 const getStartupInputs = memoize(
   (node: Node): { readonly flags: LoadFlags; readonly environment: StartupEnvironment } => {
     const facts = getJvmFacts(node)
@@ -75,7 +78,7 @@ const getStartupInputs = memoize(
   },
 )
 
-/** Whether the loader refuses a key that is set twice, as a flag of its Java may ask for from 4.1 on. */
+/** Checks whether the loader rejects duplicate keys, which a JVM flag can enable since 4.1. */
 export function rejectsDuplicateKeys(node: Node): boolean {
   return (
     getJvmFacts(node).properties.get('cassandra.allow_duplicate_config_keys')?.value === 'false' &&
@@ -84,11 +87,11 @@ export function rejectsDuplicateKeys(node: Node): boolean {
 }
 
 export type WithVersionSuffix<T> = T & {
-  /** Ends the message when the release was inferred and another would not refuse. */
+  /** Text to append to the message if the version was inferred and another version would not report the error. */
   readonly suffix: string
 }
 
-/** Refusals of loading, those that hold in every release that it may be. */
+/** Returns the load errors that occur in every candidate version. */
 export const getNodeLoadErrors: (node: Node) => readonly WithVersionSuffix<LoadError>[] = memoize(node =>
   findCommonErrors(
     node,
@@ -97,7 +100,7 @@ export const getNodeLoadErrors: (node: Node) => readonly WithVersionSuffix<LoadE
   ),
 )
 
-/** Refusals of the start-up validation, those that hold in every release that it may be. */
+/** Returns the startup errors that occur in every candidate version. */
 export const getNodeStartupErrors: (node: Node) => readonly WithVersionSuffix<StartupError>[] = memoize(node =>
   findCommonErrors(
     node,
@@ -106,7 +109,7 @@ export const getNodeStartupErrors: (node: Node) => readonly WithVersionSuffix<St
   ),
 )
 
-/** Kinds that one line may call one way and the next another way, of the same mistake. */
+/** Returns one group for the error kinds that different versions may report for the same mistake. */
 function getErrorGroup(error: LoadError): string {
   return error.kind === 'unknown-key' || error.kind === 'old-and-new-name' || error.kind === 'null-value'
     ? error.kind

@@ -1,26 +1,33 @@
-/** Whether a cassandra.yaml is a node's own, and what it is when it is not. */
+/** Classifies a cassandra.yaml as the file of an actual node, or as a template, fragment or other kind of file. */
 
 /**
- * `template` stands for an unknown number of nodes; `alternative` lies beside the file that counts; a `fragment` is a
- * part of another file; a `base` is what the files of nodes below it were made from; `shipped` is one of a collection
- * of files as releases ship them; `test` lies among test resources.
+ * The role of a configuration. Only `node` is counted as a node.
+ * - `template`: represents an unknown number of nodes.
+ * - `alternative`: a variant next to the file that is used.
+ * - `fragment`: a part of another file.
+ * - `base`: the file that the files of the nodes below it were derived from.
+ * - `shipped`: one of a collection of default files, as Cassandra versions ship them.
+ * - `test`: a test resource.
  */
 export type NodeRole = 'node' | 'template' | 'alternative' | 'fragment' | 'base' | 'shipped' | 'test'
 
-/** `folder` is that of the foretell.yaml which speaks of the path: whoever puts one among tests means it. */
+/**
+ * Checks whether a path is a test resource. Only folders below `configFolder`, the folder of the governing
+ * foretell.yaml, are considered, because a foretell.yaml among tests is deliberate.
+ */
 export function isTestResource(path: string, configFolder: string): boolean {
   const folders = (configFolder === '' ? path : path.slice(configFolder.length + 1)).split('/').slice(0, -1)
   return folders.some((name, i) => isTestFolder(name, folders[i + 1]))
 }
 
-/** Folders of unit tests: what lies there is no cluster, and no two files there belong together. */
+/** Checks for a unit test folder. Its files form no cluster, and no two of them belong together. */
 function isTestFolder(name: string, child = ''): boolean {
   if (name === 'src') return /^(?:it|test\w*|\w+Tests?)$/.test(child)
   if (/^tests?$/.test(name)) return child === 'resources'
   return /^(?:test-?data|(?:test-?)?fixtures|__fixtures__)$/.test(name)
 }
 
-/** Why a file stands for no node of its own, as a person would be told. */
+/** Describes for the user why a file is not a node of its own. */
 export function describeNonNodeRole(role: Exclude<NodeRole, 'node' | 'template'>): string {
   switch (role) {
     case 'alternative':

@@ -1,4 +1,4 @@
-/** The port at which the other nodes dial a node. */
+/** The port on which other nodes connect to a node. */
 
 import { memoize } from '../../cache/memo.ts'
 import { isCertainlySince } from '../../catalog/release.ts'
@@ -8,8 +8,8 @@ import type { Node } from './node.ts'
 import { getNumberSetting } from './setting.ts'
 
 /**
- * storage_port; of releases before 4.0 ssl_storage_port where nodes encrypt. Undefined where that depends on what is
- * not known.
+ * Returns `storage_port`, or `ssl_storage_port` before 4.0 if internode encryption is enabled. Returns undefined if the
+ * choice depends on an unknown value.
  */
 export const findInternodePort: (node: Node) => number | undefined = memoize(node => {
   const encryption = knownValue(getInternodeEncryption(node))

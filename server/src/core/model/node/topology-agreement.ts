@@ -1,4 +1,4 @@
-/** Whether the nodes of a cluster under PropertyFileSnitch read the same places of nodes. */
+/** Checks whether the nodes of a cluster that uses PropertyFileSnitch agree on the location of each node. */
 
 import { memoize } from '../../cache/memo.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
@@ -6,12 +6,14 @@ import { groupByValue, type ValueGroup } from './agreement.ts'
 import { getTopologyTable } from './location.ts'
 import type { Node } from './node.ts'
 
-/** Nodes by what their topology files say, the largest group first; one group at most where they agree. */
+/**
+ * Groups nodes by the contents of their topology files, largest group first. If they agree, there is at most one group.
+ */
 export const groupByTopologyFile: (nodes: readonly Node[]) => readonly ValueGroup<string>[] = memoize(nodes =>
   groupByValue(nodes, normalizeTopologyFile),
 )
 
-/** Where PropertyFileSnitch puts whom, in an order of its own. */
+/** Returns the locations that PropertyFileSnitch assigns, as text in a canonical order. */
 function normalizeTopologyFile(node: Node): Fact<string> {
   if (!node.topology || knownValue(node.snitch) !== 'PropertyFileSnitch') return unknown('no topology file decides')
   const { byAddress, fallback, isComplete } = getTopologyTable(node.topology)

@@ -18,7 +18,7 @@ export interface UnusedFile {
 
 type Detector = (candidate: Node) => Omit<UnusedFile, 'file'> | undefined
 
-/** Of the counted nodes, those that are not nodes after all. */
+/** Finds the counted nodes that are really unused files. */
 export function findUnusedFiles(nodes: readonly Node[]): ReadonlyMap<Node, UnusedFile> {
   const unused = new Map<Node, UnusedFile>()
   const candidates = nodes.filter(isCandidate)
@@ -33,14 +33,17 @@ export function findUnusedFiles(nodes: readonly Node[]): ReadonlyMap<Node, Unuse
   return unused
 }
 
-/** A node that has an entry in foretell.yaml is always a node. */
+/** Checks whether a node could be an unused file. A node that has an entry in foretell.yaml is always a node. */
 function isCandidate({ deployed, yaml, yamlIsShared, config }: Node): boolean {
   return !deployed && yaml !== undefined && !yamlIsShared && config.span === undefined
 }
 
 const detectNothing: Detector = () => undefined
 
-/** An empty file in a workspace that has real nodes. Among per-node files, it is a node whose settings are missing. */
+/**
+ * Detects an empty file in a workspace that has real nodes. Among per-node files, an empty file is a node whose
+ * settings are missing.
+ */
 function detectEmptyFiles(nodes: readonly Node[]): Detector {
   if (!nodes.some(isEmpty) || nodes.every(isEmpty)) return detectNothing
   const positions = computeNodePositions(nodes)
@@ -58,7 +61,10 @@ function isEmpty({ yaml }: Node): boolean {
   return yaml !== undefined && !yaml.root && yaml.problems.length === 0 && !yaml.keysMayBeElsewhere
 }
 
-/** A cassandra.yaml next to a compose file or manifest that does not mount it, often copied out of a container. */
+/**
+ * Detects a cassandra.yaml next to a compose file or manifest that does not mount it. Such a file was often copied out
+ * of a container.
+ */
 function detectUnmountedCopies(nodes: readonly Node[]): Detector {
   const containersByFolder = new Map<string, Node[]>()
   for (const node of nodes.filter(runsInContainer))
@@ -83,7 +89,10 @@ function detectUnmountedCopies(nodes: readonly Node[]): Detector {
   }
 }
 
-/** Whether a node has an address or a seed in common with another one. Being on 127.0.0.1 alone links nothing. */
+/**
+ * Creates a test for whether a node has an address or a seed in common with another node. Being on 127.0.0.1 alone
+ * links nothing.
+ */
 function indexSeedLinks(nodes: readonly Node[]): (node: Node) => boolean {
   const listHosts = (node: Node) => new Set([...listEndpoints(node), ...listSeeds(node)])
   const isStandalone = (node: Node) => isLocalOnly(node) && knownValue(node.addresses.listen) === '127.0.0.1'
@@ -93,7 +102,7 @@ function indexSeedLinks(nodes: readonly Node[]): (node: Node) => boolean {
   return node => [...listHosts(node)].some(host => (counts.get(host) ?? 0) > (isStandalone(node) ? 0 : 1))
 }
 
-/** The file of a node that was removed from a stack whose other nodes mount the files next to it. */
+/** Detects the file of a node that was removed from a stack whose other nodes mount the files next to it. */
 function detectLeftovers(nodes: readonly Node[]): Detector {
   const containersByPattern = new Map<string, Node[]>()
   for (const node of nodes.filter(runsInContainer)) {
@@ -115,7 +124,7 @@ function detectLeftovers(nodes: readonly Node[]): Detector {
   }
 }
 
-/** The path with a wildcard for the part that names the host. */
+/** Returns the path with a wildcard for the part that names the host. */
 function toPathPattern(path: string): string {
   if (findHostInFileName(path) !== undefined) return `${dirName(path)}/*`
   const segments = path.split('/')
@@ -123,7 +132,10 @@ function toPathPattern(path: string): string {
   return (hostFolder < 0 ? segments : segments.with(hostFolder, '*')).join('/')
 }
 
-/** Undefined if no stack mounts several files of the series, as with one compose file per host. */
+/**
+ * Summarizes a stack. Returns undefined if no stack mounts several files with the same path pattern, as with one
+ * compose file per host.
+ */
 function summarizeStack(containers: readonly Node[]) {
   const lastPaths = new Map(containers.map(node => [node.deployment, findMountedPath(node)]))
   const container = containers.find(node => lastPaths.get(node.deployment) !== findMountedPath(node))
@@ -141,7 +153,7 @@ const retiredWords: ReadonlySet<string> = new Set(['decommissioned', 'retired', 
 /** These are also names of real hosts and datacenters, so they count only for a duplicate of a live node. */
 const backupWords: ReadonlySet<string> = new Set(['old', 'bak', 'backup', 'backups', 'orig', 'archive', 'copy'])
 
-/** A file in a folder such as `db2.bak/` or `decommissioned/`, next to the live files of the same cluster. */
+/** Detects a file in a folder such as `db2.bak/` or `decommissioned/`, next to the live files of the same cluster. */
 function detectRetiredCopies(nodes: readonly Node[]): Detector {
   const paths = nodes.map(getDeclaringPath)
   const root = getCommonFolder(paths)
@@ -178,7 +190,7 @@ function listSeeds({ seeds }: Node): readonly string[] {
   return (knownValue(seeds) ?? []).map(({ value }) => getSeedHost(value))
 }
 
-/** The /24 network of an IPv4 address. */
+/** Returns the /24 network of an IPv4 address. */
 function getSubnet(address: string): string {
   return address.slice(0, address.lastIndexOf('.'))
 }

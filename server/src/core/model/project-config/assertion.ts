@@ -1,11 +1,17 @@
 /**
- * Promises of foretell.yaml as written:
- *   shop LOCAL_QUORUM from dc1 survives any 1 rack · shop lwt survives datacenter dc2 for 6h
+ * Parser for the assertions of foretell.yaml. Examples:
+ *
+ *   shop LOCAL_QUORUM from dc1 survives any 1 rack
+ *   shop lwt survives datacenter dc2 for 6h
  *   every keyspace survives any 1 rack and any 1 gateway
- *   every datacenter reaches every other without any 1 gateway · node db1 reaches datacenter dc2
- *   shop LOCAL_QUORUM from dc1 stays local · hints of a 2h loss of dc2 are delivered within 6h · dc3 rebuilds within 1d
- * Keywords in any case, names as they are, in quotes where they hold blanks. Total: what cannot be read is told with
- * the word that does not fit, and with the one that is meant.
+ *   every datacenter reaches every other without any 1 gateway
+ *   node db1 reaches datacenter dc2
+ *   shop LOCAL_QUORUM from dc1 stays local
+ *   hints of a 2h loss of dc2 are delivered within 6h
+ *   dc3 rebuilds within 1d
+ *
+ * Keywords are case-insensitive. Names are case-sensitive, and need quotes if they contain spaces. The parser never
+ * throws: an invalid assertion yields the unexpected token and the likely correction.
  */
 import {
   type ConsistencyLevel,
@@ -30,14 +36,14 @@ export type { AssertedEndpoint, AssertedFailure, AssertedOperation, AssertedUnit
 
 export interface SurvivalAssertion {
   readonly kind: 'survives'
-  /** Undefined: every keyspace. */
+  /** Undefined means every keyspace. */
   readonly keyspace: Located<string> | undefined
   readonly operation: AssertedOperation | undefined
   readonly level: ConsistencyLevel | undefined
-  /** Datacenters of the clients; none: as declared. */
+  /** The datacenters of the clients. If empty, those of the configured workload apply. */
   readonly clientDatacenters: readonly Located<string>[]
   readonly failure: AssertedFailure
-  /** So long, and no repair is owed afterwards. */
+  /** The duration of the outage, after which no repair may be needed. */
   readonly outageSeconds: number | undefined
 }
 
@@ -48,12 +54,14 @@ export interface ReachabilityAssertion {
   readonly failure: AssertedFailure
 }
 
-/** No request of these waits for another datacenter. */
+/** Asserts that none of these requests waits for another datacenter. */
 export interface LocalityAssertion extends Omit<SurvivalAssertion, 'kind' | 'outageSeconds'> {
   readonly kind: 'stays local'
 }
 
-/** After a loss of so long hints are delivered in time. It can be refuted, never proven. */
+/**
+ * Asserts that hints are delivered in time after an outage of the given duration. It can be refuted, but never proven.
+ */
 export interface HintDeliveryAssertion {
   readonly kind: 'delivered'
   readonly failure: AssertedFailure
@@ -61,7 +69,7 @@ export interface HintDeliveryAssertion {
   readonly withinSeconds: number
 }
 
-/** All nodes of the named datacenter are rebuilt in time. It can be refuted, never proven. */
+/** Asserts that all nodes of the named datacenter are rebuilt in time. It can be refuted, but never proven. */
 export interface RebuildAssertion {
   readonly kind: 'rebuilt'
   readonly failure: AssertedFailure
@@ -70,10 +78,10 @@ export interface RebuildAssertion {
 
 export interface InvalidAssertion {
   readonly kind: 'unreadable'
-  /** What may stand at the place. */
+  /** A description of the tokens that are valid at this position. */
   readonly expected: string
   readonly span: Span
-  /** What is meant instead of the text there, it seems. */
+  /** The likely correction for the text at `span`. */
   readonly replacement: string | undefined
 }
 
@@ -121,7 +129,7 @@ function buildAssertion(draft: AssertionDraft, visited: readonly GrammarState[],
   return { ...request, kind: 'stays local' }
 }
 
-/** Promises of different kinds begin with names: words further on tell them apart. */
+/** Chooses the start state. Assertions of different kinds begin with a name, so later tokens must distinguish them. */
 function chooseStartState(tokens: readonly AssertionToken[]): GrammarState {
   if (isReachabilityAssertion(tokens)) return 'first end'
   const [first, second] = tokens
@@ -129,13 +137,15 @@ function chooseStartState(tokens: readonly AssertionToken[]): GrammarState {
   return tokens.some(token => isOneOf(token, ['rebuilds'])) ? 'rebuilt' : 'promise'
 }
 
-/** Where a promise stands that is still being written. */
+/** The parser state of an assertion that is still being typed. */
 export interface PartialAssertion {
   readonly state: GrammarState
   readonly draft: AssertionDraft
 }
 
-/** Each way in which a text may begin a promise; none where no promise begins so. */
+/**
+ * Returns every way to parse a text as the start of an assertion. The result is empty if no assertion starts that way.
+ */
 export function parsePartialAssertion(text: string): readonly PartialAssertion[] {
   const file = { path: '', text: '' }
   return (['promise', 'first end', 'hints', 'rebuilt'] as const).flatMap(startState => {
@@ -150,7 +160,7 @@ export function parsePartialAssertion(text: string): readonly PartialAssertion[]
   })
 }
 
-/** Whether a word may come next; the draft stays as it is. */
+/** Checks whether a token may come next, without modifying the draft. */
 export function canFollow({ draft }: PartialAssertion, transition: GrammarTransition, text: string): boolean {
   const { clientDatacenters, endpoints, any, named: namedTargets } = draft
   const trial: AssertionDraft = {
@@ -165,7 +175,7 @@ export function canFollow({ draft }: PartialAssertion, transition: GrammarTransi
   return !trial.operation || !trial.level || listAllowedLevels(trial.operation.value).includes(trial.level.value)
 }
 
-/** What a conditional update takes where others take a quorum, and the other way round. */
+/** Maps each quorum level to the serial level that a conditional update uses instead, and vice versa. */
 const serialCounterparts: { readonly [L in ConsistencyLevel]?: ConsistencyLevel } = {
   QUORUM: 'SERIAL',
   LOCAL_QUORUM: 'LOCAL_SERIAL',
@@ -209,18 +219,21 @@ function buildReachabilityAssertion(
   return { kind: 'reaches', clientDatacenters, to, failure: { any, named } }
 }
 
-// Mistakes
+// Error reporting
 
 const isOneOf = (token: AssertionToken, keywords: readonly string[]) => !token.quoted && keywords.includes(token.lower)
 
-/** "reaches" makes it one, or a word near it where nothing "survives". */
+/** Checks for a reachability assertion: it contains "reaches", or a misspelling of it and no "survives". */
 function isReachabilityAssertion(tokens: readonly AssertionToken[]): boolean {
   if (tokens.some(token => isOneOf(token, ['reaches', 'reach']))) return true
   if (tokens.some(token => isOneOf(token, ['survives', 'survive']))) return false
   return tokens.some(token => !token.quoted && findClosestName(token.lower, ['reaches', 'survives']) === 'reaches')
 }
 
-/** CQL writes a keyspace's name in small letters, unless it is in quotes. */
+/**
+ * Checks whether the first token shows that the keyspace is missing. In CQL, a keyspace name is lowercase unless it is
+ * quoted.
+ */
 function lacksKeyspace({ quoted, lower, text }: AssertionToken): boolean {
   if (quoted) return false
   const isLevel = consistencyLevels.some(
@@ -238,7 +251,10 @@ function createMissingKeyspaceError({ text, span }: AssertionToken): InvalidAsse
   }
 }
 
-/** The word behind `passed`, which does not fit at its place; or the one before it, when that was misspelt. */
+/**
+ * Reports the token after the `visited` states, which is invalid in `state`. Reports the previous token instead if that
+ * one was misspelled.
+ */
 function createUnexpectedTokenError(
   tokens: readonly AssertionToken[],
   visited: readonly GrammarState[],
@@ -261,7 +277,10 @@ function createUnexpectedTokenError(
   return { kind: 'unreadable', expected: assertionGrammar[state].expected, span: token.span, replacement: suggestion }
 }
 
-/** The keyword of a place that a word is near to; with `behind`, only where that word fits behind it. */
+/**
+ * Finds the keyword of a state that is closest to a token. If `following` is given, only keywords that it may follow
+ * are considered.
+ */
 function suggestKeyword(state: GrammarState, token: AssertionToken, following?: AssertionToken): string | undefined {
   if (token.quoted) return undefined
   const transitions = assertionGrammar[state].transitions.filter(
@@ -274,7 +293,7 @@ function suggestKeyword(state: GrammarState, token: AssertionToken, following?: 
   return suggestion?.toLowerCase() === token.lower ? undefined : suggestion
 }
 
-/** Words with their places; a comma is a word of its own. */
+/** Splits an assertion into tokens with spans. A comma is a token of its own. */
 function tokenize({ value, span }: Located<string>): readonly AssertionToken[] {
   const raw = span.file.text.slice(span.start, span.end)
   const quoteOffset = raw.slice(1, -1) === value ? 1 : undefined

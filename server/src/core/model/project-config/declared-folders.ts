@@ -1,17 +1,20 @@
 /**
- * Which foretell.yaml speaks of a file: the one in the nearest folder above it. Each speaks of its own folder alone, so
- * that clusters beside each other stay apart.
+ * Finds the foretell.yaml that applies to a file: the one in the nearest ancestor folder. Each applies only to its own
+ * folder tree, so that neighboring clusters stay separate.
  */
 import { dirName } from '../../source/source-file.ts'
 import type { ProjectConfig } from './declared.ts'
 
 export interface ProjectConfigIndex {
-  /** What each foretell.yaml declares, in path order; and, where some file lies below none, what is so without any. */
+  /**
+   * The config of each foretell.yaml, in path order. Includes the fallback config if some file may be under none of
+   * them.
+   */
   readonly all: readonly ProjectConfig[]
   getConfig(path: string): ProjectConfig
 }
 
-/** `otherwise` is for files below none of them. */
+/** Indexes configs by folder. `fallback` applies to files that are under none of them. */
 export function createProjectConfigIndex(
   configs: readonly ProjectConfig[],
   fallback: ProjectConfig,
@@ -32,7 +35,7 @@ export function createProjectConfigIndex(
   return { all, getConfig: path => resolve(dirName(path)) }
 }
 
-/** One foretell.yaml for every file, wherever it lies: `--config`. */
+/** Creates an index that applies one foretell.yaml to every file, wherever it is, as `--config` does. */
 export function createSingleConfigIndex(config: ProjectConfig): ProjectConfigIndex {
   return { all: [config], getConfig: () => config }
 }

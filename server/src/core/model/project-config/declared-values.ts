@@ -1,4 +1,4 @@
-/** Accepted values of foretell.yaml → what they declare: in one unit each, with their places. */
+/** Converts the validated values of foretell.yaml into a project config, with normalized units and source spans. */
 import { type CassandraVersion, parseVersion } from '../../catalog/release.ts'
 import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { type Located, located, type Span } from '../../source/span.ts'
@@ -13,7 +13,7 @@ import type {
 import type { ForetellYaml } from './foretell-yaml-schema.ts'
 import { parseConfigDuration, parseConfigRate, parseConfigSize } from './foretell-yaml-values.ts'
 
-/** Where values and keys stand in the file, by their path. */
+/** Looks up the spans of values and keys by their path. */
 interface SpanLookup {
   readonly file: SourceFile
   readonly getValueSpan: (...path: readonly PropertyKey[]) => Span
@@ -75,7 +75,7 @@ function parseOptional(text: string | undefined, parse: (text: string) => number
   return text === undefined ? undefined : parse(text)
 }
 
-/** A duration with its place. */
+/** Parses a duration into milliseconds and attaches its span. */
 function parseLocatedDuration(text: string | undefined, span: Span): Located<number> | undefined {
   const millis = parseOptional(text, parseConfigDuration)
   return millis === undefined ? undefined : located(millis, span)
@@ -212,7 +212,7 @@ function listReferencedFiles(
     : [...tokenFiles, { purpose: 'baseline', path: joinPath(folder, baseline), span: getValueSpan('baseline') }]
 }
 
-/** `{ [key]: value }`, or nothing when there is no value. */
+/** Returns `{ [key]: value }`, or an empty object if there is no value. */
 function optionalField<K extends string, V>(key: K, value: V): { readonly [P in K]?: Exclude<V, undefined | '' | 0> } {
   return (value === undefined || value === '' ? {} : { [key]: value }) as {
     readonly [P in K]?: Exclude<V, undefined | '' | 0>

@@ -1,5 +1,6 @@
 /**
- * What foretell.yaml declares: facts that no other file says. All optional; durations in milliseconds, sizes in bytes.
+ * Types of the project config (foretell.yaml), which supplies facts that no other file contains. Everything is
+ * optional. Durations are in milliseconds and sizes in bytes.
  */
 import type { CassandraVersion } from '../../catalog/release.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -8,14 +9,14 @@ import type { MergeConflict } from '../../syntax/merge-conflict.ts'
 import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
 
 export interface NodeConfig {
-  /** Globs of its files, relative to the folder of foretell.yaml. */
+  /** Globs for the node's files, relative to the folder of foretell.yaml. */
   readonly files?: readonly string[]
   readonly address?: Located<string>
   readonly memoryBytes?: number
   readonly cores?: number
   readonly java?: number
   readonly volumes?: Readonly<Record<string, string>>
-  /** Path of a token file, relative to foretell.yaml. */
+  /** The path of a token file, relative to foretell.yaml. */
   readonly tokens?: string
   readonly gateway?: boolean
   readonly state?: 'new' | 'joining'
@@ -31,12 +32,12 @@ export interface DatacenterConfig {
   readonly role?: 'operational' | 'analytics' | 'search'
   readonly state?: 'new' | 'joining'
   readonly release?: CassandraVersion
-  /** On the disks of one node. */
+  /** The size of the data on the disks of one node. */
   readonly loadBytes?: number
-  /** What one node serves. */
+  /** The capacity of one node, like `writesPerSecond`. */
   readonly readsPerSecond?: number
   readonly writesPerSecond?: number
-  /** The longest that a rebuild of the datacenter, or the replacement of a node, may take. */
+  /** The maximum time for a rebuild of the datacenter. `replaceMillis` is the maximum for the replacement of a node. */
   readonly rebuildMillis?: Located<number>
   readonly replaceMillis?: Located<number>
   readonly span: Span
@@ -50,19 +51,19 @@ export interface WorkloadConfig {
   readonly strong: boolean
   readonly clients: readonly string[]
   readonly failover: readonly string[]
-  /** Of all its clients together. */
+  /** The total over all clients of the workload, like `readsPerSecond`. */
   readonly writesPerSecond?: number
   readonly readsPerSecond?: number
-  /** Of one write as Cassandra serializes it. */
+  /** The mean size of one write as Cassandra serializes it. */
   readonly meanWriteBytes?: number
   readonly span: Span
-  /** Where the value of each key stands (`read`, `clients` …), and each item of a list (`clients[0]`). */
+  /** The span of each key's value (`read`, `clients` and so on) and of each list item (`clients[0]`). */
   readonly spans: ReadonlyMap<string, Span>
 }
 
 export interface LinkConfig {
   readonly between: readonly [string, string]
-  /** Where the two are named. */
+  /** The spans of the two datacenter names. */
   readonly nameSpans: readonly [Span, Span]
   readonly roundTripMillis?: number
   readonly rateBitsPerSecond?: number
@@ -70,12 +71,12 @@ export interface LinkConfig {
   readonly span: Span
 }
 
-/** A file that foretell.yaml names. */
+/** A file that foretell.yaml refers to. */
 export interface ReferencedFile {
   readonly purpose: 'tokens' | 'baseline'
-  /** In the workspace. */
+  /** The path in the workspace. */
   readonly path: string
-  /** Where it is named. */
+  /** The span of the reference. */
   readonly span: Span
 }
 
@@ -87,22 +88,22 @@ export interface SuppressionConfig {
   readonly span: Span
 }
 
-/** YAML that declares something which is not accepted. */
+/** Valid YAML with a key or value that foretell.yaml does not accept. */
 export interface ConfigSchemaProblem {
-  /** `unknown-key:datacenters` says which key is meant, it seems. */
+  /** A suffix, as in `unknown-key:datacenters`, names the key that was probably intended. */
   readonly kind: 'foretell' | 'value' | 'unknown-key' | `unknown-key:${string}`
-  /** In words, without the full stop. */
+  /** The message, without a final period. */
   readonly detail: string
   readonly span: Span
-  /** What is meant instead of the text there, it seems. */
+  /** The likely correction for the text at `span`. */
   readonly replacement?: string
-  /** The key that it concerns, dotted and without the numbers of entries. */
+  /** The affected key as a dotted path, without list indexes. */
   readonly setting?: string
 }
 
 export type ProjectConfigProblem = ConfigSchemaProblem | YamlProblem | MergeConflict
 
-/** foretell.yaml as read; `problems` are its own findings (`syntax/foretell-unreadable`). */
+/** The contents of a foretell.yaml. `problems` holds the errors in the file itself (`syntax/foretell-unreadable`). */
 export interface ProjectConfig {
   readonly file: SourceFile | undefined
   readonly release?: CassandraVersion
@@ -115,19 +116,19 @@ export interface ProjectConfig {
   readonly layout: readonly string[]
   readonly exclude: readonly string[]
   readonly underlayMtu?: Located<number>
-  /** Inside a datacenter. */
+  /** The round-trip time within a datacenter. */
   readonly localRoundTripMillis?: number
   readonly links: readonly LinkConfig[]
   readonly workloads: readonly WorkloadConfig[]
   readonly longestOutageMillis?: Located<number>
   readonly repairIntervalMillis?: Located<number>
   readonly repairWindows: ReadonlyMap<string, Located<string>>
-  /** What one node validates in a repair. */
+  /** The validation throughput of one node during a repair. */
   readonly validationBytesPerSecond?: number
-  /** Between the clocks of clients. */
+  /** The skew between the clocks of clients. */
   readonly clockSkewMillis?: Located<number>
   readonly assertions: readonly Located<string>[]
-  /** Rule id → `off` or a severity. */
+  /** Maps a rule id to `off` or a severity. */
   readonly rules: ReadonlyMap<string, Located<string>>
   readonly suppress: readonly SuppressionConfig[]
   readonly files: readonly ReferencedFile[]

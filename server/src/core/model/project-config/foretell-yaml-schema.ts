@@ -1,6 +1,6 @@
 /**
- * The one description of foretell.yaml: what is accepted, and its JSON Schema for editors. Meanings stand beside the
- * keys.
+ * The schema of foretell.yaml. It is the single source for validation, for the JSON Schema that editors use, and for
+ * the description of each key.
  */
 
 import * as z from 'zod/mini'
@@ -29,14 +29,14 @@ const size = z.string('a size such as 64GiB').check(z.regex(sizePattern, 'a size
 const rate = z.string('a rate such as 1Gbit/s').check(z.regex(ratePattern, 'a rate such as 1Gbit/s'))
 const stringList = z.array(z.string('a word'), 'a list')
 const text = z.string('text')
-/** A repository that is only looked at must not lead to files elsewhere. */
+/** A relative path inside the project. Checking an untrusted repository must not read files outside it. */
 const projectPath = text.check(
   z.regex(
     /^(?![/\\]|[A-Za-z]:)(?!(?:.*[/\\])?\.\.(?:[/\\]|$)).+$/,
     'a path below the folder of this file, without ".."',
   ),
 )
-/** Patterns of paths, with these names in braces. */
+/** A list of path patterns that may use the given names in braces. */
 const patterns = (...names: string[]) =>
   z.array(
     z.string('a pattern').check(context => {
@@ -152,7 +152,7 @@ const link = z.strictObject(
 const workload = z.strictObject(
   {
     keyspace: text.check(describe('The keyspace that is read and written.')),
-    // What the server refuses for reads or writes is the rules' matter.
+    // Levels that the server rejects for reads or writes are accepted here, and reported by rules.
     read: z.optional(levelEnum(levels).check(describe('Consistency level of reads.'))),
     write: z.optional(levelEnum(levels).check(describe('Consistency level of writes.'))),
     serial: z.optional(
@@ -290,7 +290,7 @@ export const foretellYamlSchema = z.strictObject(
 
 export type ForetellYaml = z.output<typeof foretellYamlSchema>
 
-/** The JSON Schema (draft 2020-12) of foretell.yaml. */
+/** Returns the JSON Schema (draft 2020-12) of foretell.yaml. */
 export function createForetellJsonSchema(): unknown {
   return { title: 'foretell.yaml', ...z.toJSONSchema(foretellYamlSchema, { io: 'input', unrepresentable: 'any' }) }
 }

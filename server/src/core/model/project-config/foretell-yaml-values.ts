@@ -1,4 +1,4 @@
-/** How foretell.yaml writes durations, sizes and rates. Each reader answers undefined for what it does not accept. */
+/** Parsers for the durations, sizes and rates of foretell.yaml. Each returns undefined for invalid text. */
 
 const millisPerUnit: Readonly<Record<string, number>> = {
   ms: 1,
@@ -48,17 +48,17 @@ function parseQuantity(text: string, units: Readonly<Record<string, number>>): n
   return match && multiplier !== undefined ? Number(match[1]) * multiplier : undefined
 }
 
-/** `80ms`, `6h`, `7d` → milliseconds. */
+/** Parses a duration such as `80ms`, `6h` or `7d` into milliseconds. */
 export function parseConfigDuration(text: string): number | undefined {
   return parseQuantity(text, millisPerUnit)
 }
 
-/** `64GiB`, `512 MB` → bytes. */
+/** Parses a size such as `64GiB` or `512 MB` into bytes. */
 export function parseConfigSize(text: string): number | undefined {
   return parseQuantity(text, bytesPerUnit)
 }
 
-/** `1Gbit/s`, `125MB/s` → bits per second. */
+/** Parses a rate such as `1Gbit/s` or `125MB/s` into bits per second. */
 export function parseConfigRate(text: string): number | undefined {
   return parseQuantity(text, bitsPerSecondPerUnit)
 }

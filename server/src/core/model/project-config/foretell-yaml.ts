@@ -1,6 +1,6 @@
 /**
- * foretell.yaml → `Declared`. What is not accepted becomes a problem at its place and is left out; the rest counts all
- * the same, so that one mistyped key does not undo a file.
+ * Reads foretell.yaml into a `ProjectConfig`. An invalid key or value is reported at its span and dropped. The rest
+ * still applies, so that one mistyped key does not disable the whole file.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -16,13 +16,13 @@ import { type ForetellYaml, foretellYamlSchema } from './foretell-yaml-schema.ts
 type YamlPath = readonly PropertyKey[]
 type PlainValue = string | number | boolean | null | PlainValue[] | { [key: string]: PlainValue }
 
-/** Where each value stands, by its path. */
+/** The spans of keys and values, by path. */
 interface SpanIndex {
   readonly keys: Map<string, Span>
   readonly values: Map<string, Span>
 }
 
-/** What is declared when there is no foretell.yaml. */
+/** Creates the config that applies when there is no foretell.yaml. */
 export function createEmptyProjectConfig(): ProjectConfig {
   return {
     file: undefined,
@@ -42,7 +42,7 @@ export function createEmptyProjectConfig(): ProjectConfig {
   }
 }
 
-/** What a foretell.yaml declares. Total: an unreadable file declares nothing but its problems. */
+/** Reads a foretell.yaml. Never throws: an unreadable file yields a config that has only problems. */
 export function readForetellYaml(parsed: ParsedForetellYaml): ProjectConfig {
   const problems: ProjectConfigProblem[] = [...parsed.problems]
   const spans: SpanIndex = { keys: new Map(), values: new Map() }
@@ -69,17 +69,17 @@ export function readForetellYaml(parsed: ParsedForetellYaml): ProjectConfig {
 
 function describeInvalidAssertion({ span, expected, replacement }: InvalidAssertion): string {
   const prefix = 'This promise cannot be read and is not checked'
-  // More than one word is no correction of what stands there, but an addition to it.
+  // A replacement of several words is an addition to the text, not a correction of it.
   if (replacement === undefined || replacement.includes(' ')) return `${prefix}: expected ${expected}`
   return `${prefix}: "${getSpanText(span)}" is meant to be ${replacement}, it seems`
 }
 
-/** Without the numbers of list entries: entries move. */
+/** Formats a path without list indexes, because list entries can move. */
 const toDottedKey = (path: YamlPath) => path.filter(part => typeof part === 'string').join('.')
 
 const toPathKey = (path: YamlPath) => path.map(String).join('\u0000')
 
-/** YAML 1.2 values; a number whose text says more than its value (`5.0`, `4.10`) stays text. */
+/** Converts a node to a YAML 1.2 value. A number that would lose part of its text (`5.0`, `4.10`) stays a string. */
 function toPlainValue(
   node: YamlNode | undefined,
   path: YamlPath,
@@ -117,7 +117,7 @@ interface ValidatedValue extends Pick<PrunedValue, 'toSourcePath'> {
   readonly accepted: ForetellYaml
 }
 
-/** The part of a value that the schema accepts; the rest becomes problems. */
+/** Returns the part of a value that the schema accepts, and adds a problem for everything else. */
 function extractValidPart(
   plain: PlainValue,
   spans: SpanIndex,
@@ -138,7 +138,7 @@ function extractValidPart(
       const path = toSourcePath(issue.path)
       if (issue.code === 'unrecognized_keys')
         for (const key of issue.keys) reject([...path, key], createUnknownKeyProblem(path, key, spans, fileSpan))
-      // Said already, and its block cannot do without it.
+      // Already reported, and the enclosing block is invalid without it.
       else if (removed.has(toPathKey(path))) rejected.add(toPathKey(path.slice(0, -1)))
       else reject(path, createInvalidValueProblem(path, issue, spans, fileSpan))
     }
@@ -180,7 +180,7 @@ function createInvalidValueProblem(
   }
 }
 
-/** `workloads[0].read` */
+/** Formats a path, such as `workloads[0].read`. */
 function formatPath(path: YamlPath): string {
   return (
     path.map((step, i) => (typeof step === 'number' ? `[${step}]` : `${i > 0 ? '.' : ''}${String(step)}`)).join('') ||
@@ -188,7 +188,7 @@ function formatPath(path: YamlPath): string {
   )
 }
 
-/** Of a few words that may stand there, the one that is near to what does. */
+/** Suggests the allowed value that is closest to the actual text, if the schema allows only a fixed set. */
 function suggestValue(valueSpan: Span | undefined, issue: SchemaIssue) {
   if (!valueSpan || !Array.isArray(issue.values)) return {}
   const allowed = issue.values.filter(value => typeof value === 'string')
@@ -212,11 +212,14 @@ function findAncestorSpan(path: YamlPath, spans: SpanIndex): Span | undefined {
 
 interface PrunedValue {
   readonly value: PlainValue
-  /** A path in it as the file has it: entries of a list move up where one before them is left out. */
+  /**
+   * Maps a path in `value` to the path in the file. They differ because list entries move up when an earlier entry is
+   * removed.
+   */
   toSourcePath(path: YamlPath): YamlPath
 }
 
-/** Without what stands at some paths. A key with nothing after it is as good as absent, too. */
+/** Removes the values at the given paths. A key without a value is treated as absent, too. */
 function prunePaths(root: PlainValue, removed: ReadonlySet<string>): PrunedValue {
   const indexes = new Map<string, readonly number[]>()
   const prune = (value: PlainValue, path: YamlPath): PlainValue => {
@@ -242,7 +245,7 @@ interface SchemaShape {
   readonly def?: { readonly innerType?: unknown; readonly element?: unknown; readonly valueType?: unknown }
 }
 
-/** The keys that the schema knows at a path. */
+/** Lists the keys that the schema allows at a path. */
 function listAllowedKeys(path: YamlPath): string[] {
   let current: SchemaShape | undefined = foretellYamlSchema as unknown as SchemaShape
   const unwrap = (schema: unknown): SchemaShape | undefined => {
@@ -254,5 +257,5 @@ function listAllowedKeys(path: YamlPath): string[] {
   return Object.keys(current?.shape ?? {})
 }
 
-/** As `readForetellYaml`, remembered by file. */
+/** Like `readForetellYaml`, but memoized by file. */
 export const getProjectConfig: (parsed: ParsedForetellYaml) => ProjectConfig = memoize(readForetellYaml)

@@ -1,6 +1,9 @@
 /**
- * Globs of foretell.yaml: `*` and `?` within a folder, `**` across folders, `{name}` for a named part of a folder's or
- * file's name. Matched folder by folder in time that grows with pattern times path, whatever a stranger writes.
+ * Glob patterns of foretell.yaml. `*` and `?` match within a path segment, `**` matches across folders, and `{name}`
+ * captures part of a folder or file name.
+ *
+ * Matching uses dynamic programming, segment by segment. It takes O(pattern length × path length) time even for
+ * untrusted patterns.
  */
 import { matchesWildcards } from '../../strings/wildcards.ts'
 
@@ -29,7 +32,10 @@ function parseSegment(text: string): Segment {
   return { text: text.replace(/\*+/g, '*'), parts, hasCaptures: parts.some(({ kind }) => kind === 'named') }
 }
 
-/** What is wrong with a pattern as it stands in foretell.yaml, as what it should be; `names` may stand in braces. */
+/**
+ * Validates a pattern from foretell.yaml. If it is invalid, returns a description of what is expected. `names` lists
+ * the names that may appear in braces.
+ */
 export function validatePathPattern(pattern: string, names: readonly string[]): string | undefined {
   const bracesMessage =
     names.length === 0
@@ -48,7 +54,10 @@ export function validatePathPattern(pattern: string, names: readonly string[]): 
   return checks.find(([isInvalid]) => isInvalid)?.[1]
 }
 
-/** The named parts of a path; undefined when it does not match. A name that stands twice must stand for the same. */
+/**
+ * Matches a path and returns its captures, or undefined if it does not match. A name that occurs twice must capture the
+ * same text.
+ */
 export function matchPathPattern(pattern: PathPattern, path: string): ReadonlyMap<string, string> | undefined {
   const folders = path.split('/')
   const { segments } = pattern
@@ -62,7 +71,7 @@ export function matchPathPattern(pattern: PathPattern, path: string): ReadonlyMa
   let position = 0
   for (const [s, segment] of segments.entries()) {
     if (segment === '**') {
-      // As many folders as the rest of the pattern leaves.
+      // Consume as many folders as the rest of the pattern allows.
       let next = folders.length
       while (!suffixMatches(s + 1, next)) next--
       position = next
@@ -77,8 +86,9 @@ export function matchPathPattern(pattern: PathPattern, path: string): ReadonlyMa
 }
 
 /**
- * Whether the pattern from one place on matches the path from another on, worked out once for all pairs, from their
- * ends. `fits` answers for one part of each; `any` stands for as many as there are.
+ * Computes, for every pair of positions, whether the rest of the pattern matches the rest of the path. The table is
+ * filled backward from the ends. `matchesAt` compares one element of each, and returns `any` for a wildcard that
+ * matches any number of elements.
  */
 function computeSuffixMatches(
   patternLength: number,
@@ -101,7 +111,7 @@ function computeSuffixMatches(
 
 const noCaptures: readonly (readonly [string, string])[] = []
 
-/** The named parts of one folder's or file's name; undefined when it does not match. Each takes what it can. */
+/** Matches one folder or file name and returns its captures, or undefined if it does not match. Captures are greedy. */
 function matchSegment(
   segment: Exclude<Segment, '**'>,
   pathSegment: string,
@@ -112,7 +122,7 @@ function matchSegment(
       text[position] === '?' || text[position] === character ? 1 : 0
     return matchesWildcards(text, pathSegment, getMatchLength) ? noCaptures : undefined
   }
-  // A named part is one character, then any: it is never empty.
+  // A capture is one character followed by a wildcard, so it is never empty.
   const steps = parts.flatMap((part): readonly SegmentPart[] =>
     part.kind === 'named' ? [part, { kind: 'any' }] : [part],
   )
@@ -146,8 +156,8 @@ function extractCaptures(
 }
 
 /**
- * Whether a path matches one of the patterns, each relative to `folder`. A pattern without wildcards also matches what
- * lies below it.
+ * Checks whether a path matches one of the patterns, each relative to `folder`. A pattern without wildcards also
+ * matches everything below it.
  */
 export function matchesAnyPathPattern(path: string, patterns: readonly string[], folder: string): boolean {
   const prefix = folder === '' ? '' : `${folder}/`

@@ -1,6 +1,7 @@
 /**
- * The grammar of promises as one table: what may stand at each place of a sentence, and which place comes then. The
- * reader walks it, a misspelt word is compared with what it holds, and completion can offer it.
+ * The grammar of assertions as a state machine: the tokens that each state accepts, and the state that follows.
+ *
+ * The same table drives the parser, the suggestions for misspelled words, and completion.
  */
 import {
   type AssertionDraft,
@@ -36,7 +37,7 @@ const failureTransitions: readonly GrammarTransition[] = [
   acceptUnit('name of a thing'),
 ]
 
-/** A node or a datacenter at one end of a way. */
+/** Creates the transitions for a node or datacenter on one side of a reachability assertion. */
 function createEndpointTransitions(
   everyState: GrammarState,
   nameState: GrammarState,
@@ -66,7 +67,7 @@ const namedEndpoint = (next: GrammarState) =>
   acceptName('thing of the unit', next, (draft, name) =>
     draft.endpoints.push({ kind: 'one', unit: draft.unit === 'node' ? 'node' : 'datacenter', name }),
   )
-/** "every other": of what the first end is. */
+/** Handles "every other", which has the same unit as the first side. */
 const addEveryOther = (draft: AssertionDraft) => {
   draft.endpoints.push({ kind: 'every', unit: draft.endpoints[0]?.unit ?? 'datacenter' })
 }
@@ -220,7 +221,7 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
   end: { expected: 'nothing more', transitions: [], isFinal: true },
 }
 
-/** The step that takes a word at a place; what it says is in the draft then. */
+/** Finds the transition that accepts a token in a state, and records the token in the draft. */
 export function applyTransition(
   state: GrammarState,
   draft: AssertionDraft,

@@ -1,4 +1,7 @@
-/** The words of promises: what each takes, what it enters into a promise that is being read, and what comes next. */
+/**
+ * Building blocks of the assertion grammar. Each transition defines the tokens that it accepts, what it records in the
+ * draft, and the next state.
+ */
 import {
   type ConsistencyLevel,
   consistencyLevels,
@@ -11,13 +14,16 @@ import { parseConfigDuration } from './foretell-yaml-values.ts'
 export type AssertedUnit = 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
 export type AssertedOperation = Exclude<Operation, 'truncate'>
 
-/** What is lost: any so many of each kind, and the named ones, all at once. */
+/** The failure in an assertion: any given number of each unit, and the named targets, all at the same time. */
 export interface AssertedFailure {
   readonly any: readonly { readonly count: number; readonly unit: AssertedUnit }[]
   readonly named: readonly { readonly unit: AssertedUnit; readonly name: Located<string> }[]
 }
 
-/** A datacenter or a node; `every`: each of them. `unit` undefined: whichever has that name. */
+/**
+ * One side of a reachability assertion: `every` datacenter or node, or `one` by name. If `unit` is undefined, the name
+ * may be of either kind.
+ */
 export type AssertedEndpoint =
   | { readonly kind: 'every'; readonly unit: 'datacenter' | 'node' }
   | { readonly kind: 'one'; readonly unit: 'datacenter' | 'node' | undefined; readonly name: Located<string> }
@@ -29,7 +35,7 @@ export interface AssertionToken {
   readonly span: Span
 }
 
-/** A promise while it is read. */
+/** An assertion while it is being parsed. */
 export interface AssertionDraft {
   keyspace: Located<string> | undefined
   operation: Located<AssertedOperation> | undefined
@@ -40,7 +46,7 @@ export interface AssertionDraft {
   readonly named: AssertedFailure['named'][number][]
   outageMillis: Located<number> | undefined
   withinMillis: Located<number> | undefined
-  /** Of the loss that is being read. */
+  /** The count in the failure clause that is being parsed. `unit` is its unit. */
   count: number
   unit: AssertedUnit | undefined
 }
@@ -98,22 +104,22 @@ export type GrammarState =
   | 'end'
 
 export interface GrammarTransition {
-  /** Keywords that it takes; none for a step that takes names, numbers or durations. */
+  /** The keywords that the transition accepts. Empty if it accepts names, numbers or durations. */
   readonly keywords: readonly string[]
-  /** Those of them that are offered to whoever writes; others say the same. */
+  /** The keywords that completion offers. The others are synonyms. */
   readonly completions: readonly string[]
-  /** What it takes instead of keywords. */
+  /** The kind of value that the transition accepts instead of keywords. */
   readonly valueKind?: 'keyspace' | 'datacenter' | 'datacenter or node' | 'thing of the unit' | 'number' | 'duration'
   readonly next: GrammarState
-  /** Enters what the word says; false: the word does not belong here. */
+  /** Records the token in the draft. Returns false if the transition does not accept it. */
   readonly accept: (draft: AssertionDraft, token: AssertionToken) => boolean
 }
 
 export interface StateDefinition {
-  /** In words, for a sentence that begins with "expected". */
+  /** A description of the valid tokens, to follow the word "expected" in a message. */
   readonly expected: string
   readonly transitions: readonly GrammarTransition[]
-  /** The promise may be over here. */
+  /** The assertion may end in this state. */
   readonly isFinal?: true
 }
 
@@ -146,14 +152,14 @@ const operationWords: Readonly<Record<string, AssertedOperation>> = {
   scans: 'scan',
 }
 const numberWords: Readonly<Record<string, number>> = { one: 1, two: 2, three: 3, four: 4, five: 5, a: 1, single: 1 }
-/** Words that are never a bare name: in quotes they are. */
+/** Words that can be used as a name only in quotes. */
 const reservedWords = new Set(['survives', 'survive', 'reaches', 'reach', 'from', 'any', 'and', ',', 'without', 'for'])
 
 const isReserved = ({ quoted, lower }: AssertionToken) => !quoted && reservedWords.has(lower)
 const lookUpWord = <V>(table: Readonly<Record<string, V>>, { quoted, lower }: AssertionToken): V | undefined =>
   !quoted && Object.hasOwn(table, lower) ? table[lower] : undefined
 
-/** The first word is the one that is offered. */
+/** Creates a transition that accepts one of the keywords. Completion offers the first. */
 export function acceptKeyword(
   keywords: readonly string[],
   next: GrammarState,
@@ -171,7 +177,7 @@ export function acceptKeyword(
   }
 }
 
-/** A name as it is; in quotes where it is a keyword. */
+/** Creates a transition that accepts a name. A name that is a reserved word must be quoted. */
 export function acceptName(
   valueKind: Exclude<GrammarTransition['valueKind'], undefined | 'number' | 'duration'>,
   next: GrammarState,
@@ -190,7 +196,7 @@ export function acceptName(
   }
 }
 
-/** The unit of a loss; behind it may stand a name. */
+/** Creates a transition that accepts a failure unit, which a name may follow. */
 export function acceptUnit(
   next: GrammarState,
   onAccept: (draft: AssertionDraft) => void = () => undefined,

@@ -1,4 +1,6 @@
-/** Suppressions written as comments: `# foretell: ignore seeds/too-few until 2027-01-31 second seed is ordered`. */
+/**
+ * Parser for suppression comments, such as `# foretell: ignore seeds/too-few until 2027-01-31 second seed is ordered`.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import { getLineStarts, getLineText } from '../../source/line-index.ts'
@@ -7,18 +9,21 @@ import { createSpan, type Span } from '../../source/span.ts'
 
 export interface SuppressionComment {
   readonly file: SourceFile
-  /** Id of a rule, or a group, as written. */
+  /** The id of a rule or a group of rules, as written. */
   readonly rule: string
   readonly wholeFile: boolean
-  /** `YYYY-MM-DD`, the last day that it counts. */
+  /** The last day on which the suppression applies, as `YYYY-MM-DD`. */
   readonly until: string | undefined
   readonly reason: string
-  /** Line that it covers, from 0; undefined for a whole file, or when nothing follows. */
+  /**
+   * The zero-based line that the comment applies to. Undefined if it applies to the whole file, or if nothing follows
+   * it.
+   */
   readonly targetLine: number | undefined
   /** The comment without its indentation. */
   readonly span: Span
   readonly ruleSpan: Span
-  /** The comment's line with its line break: what is deleted to remove it. */
+  /** The comment's line including its line break, which is the span to delete when removing the comment. */
   readonly lineSpan: Span
 }
 
@@ -26,7 +31,7 @@ const marker = 'foretell:'
 const directivePattern = /^([ \t]*)(?:#+|--|\/\/|!)[ \t]*foretell:[ \t]*ignore(-file)?/
 const emptyOrCommentPattern = /^[ \t]*(?:#|--|\/\/|!|$)/
 
-/** Every suppression comment of a file, in order. */
+/** Returns every suppression comment of a file, in order. */
 export const getSuppressionComments = memoize((file: SourceFile): readonly SuppressionComment[] => {
   if (!file.text.includes(marker)) return []
   const comments: SuppressionComment[] = []
@@ -72,7 +77,7 @@ function parseComment(file: SourceFile, lineNumber: number, lineSpan: Span): Sup
   }
 }
 
-/** The next line that is neither empty nor a comment. */
+/** Finds the next line that is neither empty nor a comment. */
 function findNextCodeLine(file: SourceFile, line: number): number | undefined {
   const { length } = getLineStarts(file)
   for (let next = line + 1; next < length; next++) if (!emptyOrCommentPattern.test(getLineText(file, next))) return next

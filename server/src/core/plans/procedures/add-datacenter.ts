@@ -1,6 +1,6 @@
 /**
- * A datacenter added to a cluster that serves: its nodes join empty, keyspaces name it, it is filled, and only then
- * clients read there.
+ * Procedure: adds a datacenter to a live cluster. The new nodes join empty, keyspaces are replicated to the datacenter,
+ * its nodes are rebuilt, and only then do clients read from it.
  */
 
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
@@ -18,13 +18,13 @@ import type { ClusterState, PlanRequest, Procedure, Step } from '../procedure.ts
 import { buildSeedReloadActions, chooseSeeds, writeSeeds } from '../seed-lists.ts'
 import { createTunnelStep } from './add-site.ts'
 
-/** What the plan is about, once names are checked. */
+/** The validated parameters of the plan. */
 interface PlanParameters {
   readonly datacenter: string
-  /** Those that are to come: of a plan that is half done, what is left of them. */
+  /** The nodes to add. If the plan is partly done, only those that do not exist yet. */
   readonly hosts: readonly NewNode[]
   readonly reference: Node
-  /** The datacenter that the new one is filled from. */
+  /** The datacenter that the new one is rebuilt from. */
   readonly source: string
 }
 
@@ -83,7 +83,7 @@ function resolveParameters({ datacenter, hosts }: PlanRequest, state: ClusterSta
   })
 }
 
-/** The datacenter that has copies of most keyspaces. */
+/** Finds the datacenter that has replicas of the most keyspaces. */
 function findRebuildSource(cluster: Cluster, excluded: string): string | undefined {
   const countKeyspaces = (name: string) =>
     cluster.keyspaces.filter(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0).length
@@ -121,7 +121,7 @@ const createStartStep = ({ datacenter, hosts, reference }: PlanParameters): Step
 
 const getStoragePort = ({ nodes }: Cluster) => knownValue(nodes[0]!.storagePort) ?? 7000
 
-/** Levels that count copies anywhere may be met by empty ones. */
+/** Checks the read consistency levels. A level that counts replicas in any datacenter may be met by empty replicas. */
 function checkReadLevels({ keyspaces, config }: Cluster) {
   const nonLocalReads = config.workloads.filter(
     ({ keyspace, read }) =>
@@ -138,7 +138,10 @@ function checkReadLevels({ keyspaces, config }: Cluster) {
   }
 }
 
-/** Keyspaces that get copies there, and how many: as many as where most are. */
+/**
+ * Computes the new replication of each keyspace. The new datacenter gets the keyspace's highest replication factor,
+ * limited by its number of nodes.
+ */
 function computeNewReplication(
   { cluster }: ClusterState,
   datacenter: string,

@@ -1,4 +1,7 @@
-/** Nodes that join a datacenter with data: one after another, each copying what will be its own. */
+/**
+ * Procedure: adds nodes to a datacenter that has data. The nodes bootstrap one at a time, and each streams the token
+ * ranges that it takes over.
+ */
 
 import { err, ok } from '../../control-flow/result.ts'
 import { msg } from '../../format/say.ts'
@@ -67,7 +70,7 @@ const createJoinStep = (host: NewNode, referenceName: string): Step => ({
   outOfOrder: 'While another node joins, this one is refused: Other bootstrapping/leaving/moving nodes detected.',
 })
 
-/** Racks hold a copy each: the nodes of a smaller one hold more. */
+/** Checks that the racks stay balanced. Each rack holds one replica, so the nodes of a smaller rack store more data. */
 function checkRackBalance({ datacenters }: Cluster, { datacenter, rack }: NewNode): Precondition {
   const racks = datacenters.find(({ name }) => name === datacenter)?.racks ?? []
   const sizes = new Map(racks.map(({ name, nodes }) => [name as string, nodes.length]))

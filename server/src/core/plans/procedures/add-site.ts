@@ -1,4 +1,7 @@
-/** Hosts that join the mesh: their own end first, then a block for each in the file of every other host. */
+/**
+ * Procedure: adds hosts to the WireGuard mesh. It writes the file of each new host, then adds a [Peer] section for that
+ * host to the file of every other host.
+ */
 import { err, ok } from '../../control-flow/result.ts'
 import type { Node } from '../../model/node/node.ts'
 import { createFileDrafts } from '../file-drafts.ts'
@@ -32,7 +35,10 @@ interface TunnelParameters {
   readonly reference: Node
 }
 
-/** The step by which new hosts reach all others; where the mesh has gateways, the operator writes the files. */
+/**
+ * Creates the step that connects new hosts to all other hosts. If the mesh has gateways, the operator has to write the
+ * files.
+ */
 export function createTunnelStep(
   { cluster }: ClusterState,
   subject: string,
@@ -41,7 +47,7 @@ export function createTunnelStep(
   const step = {
     title: `Open tunnels to ${subject}`,
     guarantee: 'as before',
-    // Tunnels and nodes may come in one edit: who reaches whom, other rules tell.
+    // One edit may add both the tunnels and the nodes. Other rules check reachability.
     isCombinable: true,
     outOfOrder: 'A node that reaches some of the others only is up for these and down for the rest.',
   } as const

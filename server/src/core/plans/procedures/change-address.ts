@@ -1,4 +1,7 @@
-/** A node that moves to another address, with its data: it is the same node for the others. */
+/**
+ * Procedure: moves a node to a new address. The node keeps its data, and the rest of the cluster still sees it as the
+ * same node.
+ */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { prepareAddressRename } from '../../editor/rename/address.ts'
@@ -72,7 +75,10 @@ const createMoveStep = (name: string, to: string): Step => ({
     'A list of seeds that still has the old address alone keeps the node from starting: Unable to gossip with any peers.',
 })
 
-/** The others go on with the old list until they are told; before 4.0 until their next start. */
+/**
+ * Lists the actions that reload the seed list. Other nodes use the old list until they reload it, or before 4.0 until
+ * they restart.
+ */
 function listSeedReloadActions({ cluster: { nodes, name } }: ClusterState): readonly StepAction[] {
   const command = getReloadSeedsCommand(nodes[0]!.version.series)
   return command === undefined ? [] : [{ kind: 'run', on: `each node of ${name}`, command }]

@@ -1,4 +1,7 @@
-/** Another port for clients. Drivers learn ports in different ways: one datacenter at a time goes without clients. */
+/**
+ * Procedure: changes the client port. Drivers discover ports in different ways, so the port changes in one datacenter
+ * at a time, while that datacenter has no clients.
+ */
 
 import { isCertainlySince } from '../../catalog/release.ts'
 import { err, ok } from '../../control-flow/result.ts'
@@ -37,7 +40,9 @@ export const changeClientPort: Procedure = {
 const getDatacenterNodes = ({ cluster }: ClusterState, datacenter: string) =>
   cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? []
 
-/** foretell.yaml may say that clients are there. */
+/**
+ * Builds the precondition that the datacenter has no clients. It is not met if foretell.yaml declares clients there.
+ */
 function checkNoClients({ cluster }: ClusterState, datacenter: string): Precondition {
   const hasClients = cluster.config.workloads.some(({ clients }) => clients.includes(datacenter))
   const description = `the clients of ${datacenter} are in another datacenter: foretell plan switch-clients`

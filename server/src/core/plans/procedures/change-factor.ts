@@ -1,4 +1,7 @@
-/** More or fewer copies of a keyspace: up one by one, each filled before the next; down at once. */
+/**
+ * Procedure: changes the replication factor of a keyspace. It is raised by one replica at a time, with a repair after
+ * each, and lowered in a single step.
+ */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/say.ts'

@@ -1,4 +1,7 @@
-/** Another MTU of the tunnels: a smaller one at any time, a greater one only where every path carries it. */
+/**
+ * Procedure: changes the MTU of the tunnels. It can be lowered at any time, but raised only if every underlay path
+ * carries the larger packets.
+ */
 
 import { err, ok } from '../../control-flow/result.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
@@ -28,7 +31,7 @@ export const changeMtu: Procedure = {
 
 const getMtu = ({ file }: MeshInterface) => knownValue(file.interface.mtu)
 
-/** Bytes that WireGuard adds around a packet, by the family of the addresses outside. */
+/** The bytes that WireGuard adds to each packet, by IP version of the underlay. */
 const overheadByFamily = { 4: 60, 6: 80 } as const
 
 const createMtuStep = (newMtu: number): Step => ({
@@ -58,7 +61,7 @@ const createMtuStep = (newMtu: number): Step => ({
     'Until both ends have it, foretell check tells them apart; as long as the greater one fits the way, nothing is lost.',
 })
 
-/** The narrowest way that foretell.yaml tells of, less what WireGuard adds. */
+/** Checks the MTU against the smallest underlay MTU in foretell.yaml, minus WireGuard's overhead. */
 function checkUnderlayMtu({ cluster: { config, mesh } }: ClusterState, newMtu: number): Precondition {
   const underlayMtus = [config.underlayMtu?.value, ...config.links.map(({ mtu }) => mtu)].filter(
     mtu => mtu !== undefined,

@@ -1,4 +1,7 @@
-/** Other seeds: the new ones are named beside the old ones first, so that every start finds somebody. */
+/**
+ * Procedure: changes the seeds. The new seeds are first added next to the old ones, so that a starting node can always
+ * reach a seed.
+ */
 
 import { err, ok } from '../../control-flow/result.ts'
 import { formatList } from '../../format/words.ts'

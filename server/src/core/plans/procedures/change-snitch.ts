@@ -1,4 +1,7 @@
-/** Another snitch with the same names: what it reads is written first, and no node changes its place. */
+/**
+ * Procedure: changes the snitch while keeping all datacenter and rack names. The files that the new snitch reads are
+ * written first, so that no node changes its location.
+ */
 import { err, ok } from '../../control-flow/result.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -39,7 +42,7 @@ function validateNodes(nodes: readonly Node[]): string | undefined {
   return shared && `${shared.yaml!.file.path} is shared: each node needs a folder with a cassandra-rackdc.properties`
 }
 
-/** Where the node's own names stand: beside its cassandra.yaml. */
+/** Returns the path of the node's cassandra-rackdc.properties. A new file goes next to its cassandra.yaml. */
 const getRackdcPath = ({ rackdc, yaml }: Node) => {
   const folder = dirName(yaml!.file.path)
   return rackdc?.file.path ?? `${folder === '' ? '' : `${folder}/`}cassandra-rackdc.properties`

@@ -1,4 +1,7 @@
-/** TLS towards clients: nodes take both for as long as some client needs the other one. */
+/**
+ * Procedure: enables or disables client-to-node TLS. Nodes accept both encrypted and unencrypted connections until
+ * every client has switched.
+ */
 import { err, ok } from '../../control-flow/result.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -31,7 +34,10 @@ export const clientEncryptionProcedure: Procedure = {
   },
 }
 
-/** `from`: nodes that are further are left as they are. */
+/**
+ * Creates the step that makes TLS optional on the nodes in state `from`. Nodes that are further along are left
+ * unchanged.
+ */
 const createAcceptBothStep = (from: 'on' | 'off'): Step =>
   createRollingStep({
     title: 'Take connections with TLS and without',

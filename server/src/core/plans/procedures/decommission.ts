@@ -1,4 +1,7 @@
-/** A node that leaves a cluster which serves: it hands its data over, and only then its files and tunnels go. */
+/**
+ * Procedure: decommissions a node of a live cluster. The node streams its data to the other nodes, and only then are
+ * its files and tunnels removed.
+ */
 
 import { err, ok } from '../../control-flow/result.ts'
 import { msg } from '../../format/say.ts'
@@ -37,6 +40,7 @@ const findCurrentNodes = ({ cluster }: ClusterState, nodes: readonly Node[]) => 
   return cluster.nodes.filter(({ name }) => names.has(name))
 }
 
+/** Creates the step that removes the nodes from every seed list. */
 export const createSeedRemovalStep = (nodes: readonly Node[]): Step => ({
   title: msg`Take ${nodes} out of the lists of seeds`,
   guarantee: 'as before',
@@ -49,10 +53,11 @@ export const createSeedRemovalStep = (nodes: readonly Node[]): Step => ({
   outOfOrder: 'A node that starts later asks seeds that are gone, and does not start where it finds no other.',
 })
 
-/** What else happens when a whole datacenter goes. */
+/** The additional work when a whole datacenter is decommissioned. */
 interface DatacenterRemoval {
   /**
-   * The last node leaves although a keyspace has a copy on it, which nodetool refuses otherwise: others have it, too.
+   * Whether the last node must leave although it holds a replica of a keyspace, which nodetool rejects without
+   * `--force`. Other datacenters have replicas of that data.
    */
   readonly isForced: boolean
   readonly edit: (drafts: FileDrafts, state: ClusterState) => void
@@ -98,7 +103,7 @@ function buildDecommissionCommands(nodes: readonly Node[], isForced: boolean): r
   ]
 }
 
-/** Each datacenter keeps at least as many nodes as a keyspace has copies there. */
+/** Checks that each datacenter keeps at least as many nodes as the highest replication factor in it. */
 function checkRemainingNodes({ datacenters, keyspaces }: Cluster, leaving: readonly Node[]): readonly Precondition[] {
   const leavingSet = new Set(leaving)
   return datacenters.flatMap(({ name, nodes }): readonly Precondition[] => {

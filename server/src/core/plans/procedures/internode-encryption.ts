@@ -1,6 +1,7 @@
 /**
- * TLS between nodes, switched on or off while the cluster serves: three rolling restarts from 4.0 on. A node that dials
- * TLS needs every other one to accept it already, unless it falls back.
+ * Procedure: enables or disables internode TLS on a live cluster, which takes three rolling restarts in 4.0 and later.
+ * Before a node connects with TLS, every other node must accept TLS, unless the node falls back to unencrypted
+ * connections.
  */
 
 import { isCertainlySince } from '../../catalog/release.ts'
@@ -20,12 +21,15 @@ const section = 'server_encryption_options'
 
 const connectsWithTls = (node: Node) => knownValue(getInternodeEncryption(node)) !== 'none'
 const isOptional = (node: Node) => knownValue(getBooleanSetting(node, `${section}.optional`))
-/** The shipped file names the usual place, whether there is a keystore or not. */
+/** The default cassandra.yaml names the default path whether or not a keystore exists, so that path does not count. */
 const hasCustomKeystore = (node: Node) => {
   const path = knownValue(getStringSetting(node, `${section}.keystore`))
   return path !== undefined && path !== defaultKeystorePath
 }
-/** It takes TLS from others: it says so, or it has a keystore and does not say the contrary. */
+/**
+ * Returns true if the node accepts inbound TLS, either explicitly or because it has a keystore and does not set
+ * `optional: false`.
+ */
 const acceptsTls = (node: Node) =>
   connectsWithTls(node) || isOptional(node) === true || (hasCustomKeystore(node) && isOptional(node) !== false)
 
@@ -55,7 +59,7 @@ export const internodeEncryptionProcedure: Procedure = {
   },
 }
 
-/** Values of the options written on some nodes, and all restarted. */
+/** Creates a step that writes encryption options on the affected nodes and then restarts all nodes. */
 const createOptionsStep = (
   step: Omit<RollingChange, 'write'>,
   isAffected: (node: Node) => boolean,
@@ -69,7 +73,7 @@ const createOptionsStep = (
     },
   })
 
-/** `fallsBack`: the first two steps may be one edit. */
+/** Creates the steps that enable TLS. If `fallsBack` is set, the first two steps may be combined in one edit. */
 const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): readonly Step[] => [
   createOptionsStep(
     {

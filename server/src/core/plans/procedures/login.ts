@@ -1,4 +1,7 @@
-/** Logins switched on while clients go on: their names are known everywhere before anybody is asked for one. */
+/**
+ * Procedure: enables authentication and authorization without interrupting clients. Their roles exist on every node
+ * before any client is required to log in.
+ */
 
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -43,7 +46,10 @@ export const loginProcedure: Procedure = {
 
 const recommendedAuthRf = 3
 
-/** system_auth with three copies in each datacenter, or as many as there are nodes. */
+/**
+ * Computes a replication for system_auth with three replicas in each datacenter, or one per node if there are fewer
+ * nodes. The result is empty if no change is needed or the current replication is unknown.
+ */
 function computeAuthReplication({ cluster }: ClusterState): ReadonlyMap<Keyspace, ReadonlyMap<string, number>> {
   const systemAuth = cluster.keyspaces.find(({ name }) => name === 'system_auth')
   const factors = systemAuth && findRfByDatacenter(systemAuth)
@@ -80,7 +86,10 @@ const replicateAuthStep: Step = {
   outOfOrder: 'With a single copy nobody can log in while its node is down.',
 }
 
-/** A class that one node takes before the others, since only such a node accepts the statements that prepare them. */
+/**
+ * An authenticator or authorizer that is enabled on one node first. Only such a node accepts the statements that
+ * prepare the rest of the cluster.
+ */
 interface FirstNodeChange extends Pick<Step, 'title' | 'outOfOrder'> {
   readonly isEnabled: (node: Node) => boolean
   readonly key: string

@@ -1,4 +1,7 @@
-/** A datacenter taken out of a cluster that serves: clients first, copies next, and the nodes last. */
+/**
+ * Procedure: removes a datacenter from a live cluster. Clients are moved first, then the replicas are dropped, and the
+ * nodes are decommissioned last.
+ */
 
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { err, ok } from '../../control-flow/result.ts'
@@ -97,11 +100,14 @@ const createRepairStep = (datacenter: string, successor: string): Step => ({
 const listReplicatedKeyspaces = ({ cluster }: ClusterState, datacenter: string) =>
   cluster.keyspaces.filter(keyspace => (findRfByDatacenter(keyspace)?.get(datacenter) ?? 0) > 0)
 
-/** From 4.1 on system_auth has to name every datacenter that has nodes. */
+/** In 4.1 and later, system_auth must be replicated to every datacenter that has nodes. */
 const requiresAuthEverywhere = ({ cluster }: ClusterState) =>
   hasReplicationBehavior('system-auth-names-every-datacenter', cluster.version.series)
 
-/** Each keyspace with so many copies in the datacenter; those with none are not named there. */
+/**
+ * Sets each keyspace's replication factor in the datacenter to the result of `getRf`. Zero removes the datacenter from
+ * the replication map.
+ */
 function writeDatacenterRf(
   drafts: FileDrafts,
   state: ClusterState,

@@ -1,4 +1,7 @@
-/** A dead node whose place an empty one takes: the same tokens, copied from the others. */
+/**
+ * Procedure: replaces a dead node with an empty one, which takes over the same tokens and streams their data from the
+ * other replicas.
+ */
 
 import { err, ok } from '../../control-flow/result.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
@@ -40,7 +43,7 @@ export const replaceNode: Procedure = {
 
 const findNode = ({ cluster }: ClusterState, name: string) => cluster.nodes.find(node => node.name === name)
 
-/** The file of options that is the node's own. */
+/** Finds the path of a JVM options file that no other node uses. */
 const findOwnOptionsPath = ({ cluster }: ClusterState, node: Node | undefined) =>
   node?.jvmOptions.find(({ file }) =>
     cluster.nodes.every(other => other === node || other.jvmOptions.every(options => options.file.path !== file.path)),
@@ -78,7 +81,10 @@ const createReplaceStep = (name: string, address: string): Step => ({
   outOfOrder: 'As a seed, or with auto_bootstrap: false, it joins without data.',
 })
 
-/** What was written after the hints stopped, only the others have. */
+/**
+ * Lists the repair that is needed after a long outage. Only the other replicas have the writes made after the hint
+ * window ended.
+ */
 function listRepairActions(state: ClusterState, name: string): readonly StepAction[] {
   const { hintWindow } = getOutageDeadlines(state, [`node:${name}`])
   if (hintWindow === undefined) return []

@@ -1,6 +1,6 @@
 /**
- * An upgrade of all nodes while the cluster serves: batch by batch the files that the new release wants and its
- * binaries, then what may only begin when no old node is left.
+ * Procedure: upgrades all nodes of a live cluster. Each batch gets the configuration files and binaries of the new
+ * version. The steps that require every node to be upgraded come last.
  */
 
 import { lazy } from '../../cache/memo.ts'
@@ -21,7 +21,7 @@ import { getCmsInitializeCommand, nodetool } from '../operator-commands.ts'
 import type { ClusterState, Precondition, Procedure, Step } from '../procedure.ts'
 import { buildRestartActions, listRestartBatches } from '../rolling-restart.ts'
 
-/** More batches than these are one step. */
+/** With more batches than this, all batches after the first are combined into one step. */
 const maxBatchSteps = 8
 
 export const rollingUpgrade: Procedure = {
@@ -72,7 +72,10 @@ function validateUpgrade({ series }: CassandraVersion, state: ClusterState): str
 }
 
 const getStorageMode = (node: Node) => knownValue(getStringSetting(node, 'storage_compatibility_mode'))
-/** It writes what its release can, whatever an older one could read. */
+/**
+ * Returns true if the node uses every feature of its version's storage format, whether or not an older version can read
+ * it.
+ */
 const isInFinalMode = (node: Node) => getStorageMode(node) === 'NONE'
 
 const createPreparationStep = (from: VersionSeries): Step => ({
@@ -139,7 +142,7 @@ function createUpgradeSteps(start: ClusterState, from: VersionSeries, target: Ca
   })
 }
 
-/** What the new release refuses and no fix settles. */
+/** Lists, as unmet preconditions, the settings that the new version rejects and that no fix resolves. */
 function listRejectedSettings(
   remaining: ReturnType<typeof computeMigration>['remaining'],
   { series }: CassandraVersion,
@@ -150,7 +153,7 @@ function listRejectedSettings(
     .map(({ message, span }) => ({ description: `${series}: ${span.file.path}: ${message}`, isMet: false }))
 }
 
-/** What begins when no old node is left. */
+/** Creates the steps that can start only after every node is upgraded. */
 function createFinalSteps({ cluster }: ClusterState, from: VersionSeries, target: VersionSeries): readonly Step[] {
   const cmsCommand = getCmsInitializeCommand(target)
   const hasModes = findCompatibilityMode(from, target) !== undefined || (from === target && isSince(target, '5.0'))
@@ -179,7 +182,7 @@ function createFinalSteps({ cluster }: ClusterState, from: VersionSeries, target
   ]
 }
 
-/** The release of the whole cluster, in the place that said the old one. */
+/** Declares the new version for the whole cluster, at the place in foretell.yaml that declared the old version. */
 function declareClusterVersion(state: ClusterState, target: VersionSeries) {
   const drafts = createFileDrafts(state)
   const { config, name, nodes, datacenters } = state.cluster
@@ -193,7 +196,7 @@ function declareClusterVersion(state: ClusterState, target: VersionSeries) {
   return drafts.contents
 }
 
-/** A mode written on the nodes that are not as far yet. */
+/** Creates a step that sets the storage compatibility mode on the nodes that have not reached that mode yet. */
 const createModeStep = (mode: string, isAffected: (node: Node) => boolean, outOfOrder: string): Step => ({
   title: `Write storage_compatibility_mode: ${mode}`,
   guarantee: 'as before',

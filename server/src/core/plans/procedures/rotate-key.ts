@@ -1,4 +1,7 @@
-/** A new WireGuard key for a host: an interface has one key, so its tunnels are down while the change is made. */
+/**
+ * Procedure: rotates the WireGuard key of a host. An interface has only one key, so its tunnels are down during the
+ * change.
+ */
 
 import { err, ok } from '../../control-flow/result.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
@@ -65,7 +68,10 @@ const createRotationStep = (name: string, iface: MeshInterface): Step => ({
 const getKeyPath = (iface: MeshInterface) =>
   quoteShellWord(findPrivateKeyFile(iface) ?? `/etc/wireguard/${iface.interfaceName}.key`)
 
-/** Both halves as placeholders: the public one in the files of the peers, the private one where a file has it. */
+/**
+ * Replaces both keys with placeholders: the public key in the files of the peers, and the private key if the host's
+ * file contains it.
+ */
 function writeKeyPlaceholders({ cluster, snapshot }: ClusterState, name: string) {
   const drafts = createFileDrafts({ cluster, snapshot })
   const interfaces = cluster.mesh?.interfaces ?? []

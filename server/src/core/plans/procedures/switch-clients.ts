@@ -1,4 +1,7 @@
-/** Clients that go to another datacenter for a while, and back without missing what was written meanwhile. */
+/**
+ * Procedure: moves clients to another datacenter temporarily, and moves them back without missing the writes made in
+ * the meantime.
+ */
 
 import { isSince } from '../../catalog/release.ts'
 import { err, ok } from '../../control-flow/result.ts'
@@ -60,7 +63,10 @@ const createMaintenanceStep = (from: string): Step => ({
   outOfOrder: `Clients that are still in ${from} lose it.`,
 })
 
-/** LOCAL_ONE and LOCAL_QUORUM need copies where the clients are. */
+/**
+ * Checks that the target datacenter has replicas of every keyspace that the source has. LOCAL_ONE and LOCAL_QUORUM need
+ * replicas in the client's datacenter.
+ */
 function checkTargetReplicas({ cluster }: ClusterState, from: string, to: string): Precondition {
   const missing = cluster.keyspaces.filter(keyspace => {
     const factors = findRfByDatacenter(keyspace)
@@ -71,7 +77,7 @@ function checkTargetReplicas({ cluster }: ClusterState, from: string, to: string
     : { description: `${to} has no copies of ${missing.map(({ name }) => name).join(', ')}`, isMet: false }
 }
 
-/** `before`: where the clients were. */
+/** Creates the step that moves clients back. `original` holds the workloads as they were before the move. */
 const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[]): Step => ({
   title: `Send clients back to ${from}`,
   guarantee: 'as before',
@@ -90,7 +96,10 @@ const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[])
   outOfOrder: `Clients that go back too early read in ${from} what was true when it went down.`,
 })
 
-/** By how long it was away: hints, a repair, or a start from nothing. */
+/**
+ * Lists how the datacenter catches up, depending on the length of the outage: by hints, by a repair, or by a rebuild
+ * from scratch.
+ */
 function listCatchUpPreconditions(state: ClusterState, from: string): readonly Precondition[] {
   const { hintWindow, gcGrace } = getOutageDeadlines(state, [`dc:${from}`])
   const hintCheck = isSince(state.cluster.version.series, '4.1') ? { verifyWith: 'nodetool listpendinghints' } : {}

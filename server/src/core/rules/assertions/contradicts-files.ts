@@ -1,4 +1,4 @@
-/** Facts of foretell.yaml that a file tells otherwise. */
+/** Reports a datacenter, rack or address in foretell.yaml that contradicts the node's own files. */
 
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -37,7 +37,7 @@ nodes:
       if (config.datacenter) yield* checkProperty(node, 'datacenter', config.datacenter, location.datacenter)
       if (config.rack) yield* checkProperty(node, 'rack', config.rack, location.rack)
       const address = config.address && normalizeIpAddress(config.address.value)
-      // With WireGuard files it may be the address of the host, outside the tunnels.
+      // If the node has WireGuard files, the configured address may be the host's address outside the tunnels.
       if (config.address && address !== undefined && node.wireguard.length === 0) {
         const isNodeAddress = [node.addresses.listen, node.addresses.rpc, node.addresses.broadcastRpc].some(
           fact => fact.kind === 'known' && fact.value === address,

@@ -1,4 +1,4 @@
-/** Promises that do not hold. */
+/** Reports an assertion in foretell.yaml that fails. */
 
 import { evaluateAssertion } from '../../assertions/promise-kept.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
@@ -41,7 +41,7 @@ assertions:
       const result = evaluateAssertion(cluster, assertion)
       if (result.kind !== 'failed') continue
       const keyspace = cluster.keyspaces.find(({ name }) => name === result.keyspace)
-      // Only a single thing that is fatal is what the failure/* rules tell of, too.
+      // The failure/* rules only report single points of failure, so only those can be duplicates of this finding.
       const supersedesFailureRules = result.size <= 1 && result.keyspace !== undefined
       const entity = result.keyspace === undefined ? undefined : keyspaceEntity(cluster, result.keyspace)
       yield {

@@ -1,4 +1,4 @@
-/** Names in foretell.yaml that stand for nothing. */
+/** Reports a name in foretell.yaml that matches no keyspace, datacenter, rack or node. */
 
 import {
   type AssertedEntity,
@@ -99,7 +99,7 @@ function createRenameFixes({ name, span }: AssertedEntity, suggestion: string): 
   return [{ title: `Write ${suggestion}`, safe: false, edits: [{ span, newText }] }]
 }
 
-/** `dc3` is no misspelt `dc1`. */
+/** Checks whether two names differ only in their numbers. `dc3` is another name, not a misspelling of `dc1`. */
 function differsOnlyInNumbers(name: string, other: string): boolean {
   const getNumbers = (text: string) => text.replace(/\D+/g, ' ').trim()
   return name.replace(/\d+/g, '') === other.replace(/\d+/g, '') && getNumbers(name) !== getNumbers(other)
@@ -113,8 +113,8 @@ function listAssertionReferences({ assertions }: ProjectConfig): readonly Assert
 }
 
 /**
- * Names in workloads, links, repair windows and the settings of datacenters. What is declared as new or joining need
- * not be here yet.
+ * Lists the names in workloads, links, repair windows and datacenter settings. Datacenters that are configured as new
+ * or joining are skipped, because they need not exist yet.
  */
 function listOtherReferences(config: ProjectConfig): readonly AssertedEntity[] {
   const entities: AssertedEntity[] = []

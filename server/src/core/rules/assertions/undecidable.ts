@@ -1,4 +1,4 @@
-/** Promises that nobody can judge from these files. */
+/** Reports an assertion or a workload that cannot be evaluated because the files leave a fact unknown. */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { evaluateAssertion } from '../../assertions/promise-kept.ts'
 import { type AssertedEntity, checkEntityExists, listAssertedEntities } from '../../assertions/things-of-a-promise.ts'
@@ -69,7 +69,10 @@ assertions:
   },
 })
 
-/** Why a promise is about none of the clusters; undefined where assertions/names-nothing says it. */
+/**
+ * Explains why an assertion applies to none of the clusters. Returns undefined if assertions/names-nothing reports the
+ * cause.
+ */
 function explainNoMatchingCluster(clusters: readonly Cluster[], assertion: ValidAssertion): string | undefined {
   const entities = listAssertedEntities(assertion)
   const checkEachCluster = (entity: AssertedEntity) =>
@@ -81,7 +84,7 @@ function explainNoMatchingCluster(clusters: readonly Cluster[], assertion: Valid
   return `no cluster has all of ${formatList(entities.map(({ name }) => name))}`
 }
 
-/** Workloads at a local level that do not say where their clients are. */
+/** Reports workloads that use a local consistency level but do not list the datacenters of their clients. */
 function* checkClientDatacenters({ keyspaces, datacenters }: Cluster): Generator<Violation> {
   if (datacenters.length < 2) return
   for (const keyspace of keyspaces)

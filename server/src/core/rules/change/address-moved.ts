@@ -1,4 +1,4 @@
-/** Others know a node by its address, in many files. */
+/** Reports files that still refer to the old address of a node whose address has changed. */
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import { joinSentences, msg } from '../../format/say.ts'
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
@@ -72,8 +72,8 @@ rpc_address: 10.20.1.31
 })
 
 /**
- * Seed lists, topology files and AllowedIPs that name an address alone; each place once. Routes to an address that the
- * node still has are right.
+ * Lists the distinct spans in seed lists, topology files and AllowedIPs that name exactly this address. AllowedIPs are
+ * skipped if the node still has the address, because routes to it remain correct.
  */
 function listAddressReferences(
   address: string,

@@ -1,4 +1,4 @@
-/** The first nodes of a datacenter have nothing to copy when they join. */
+/** Reports nodes that will bootstrap in a new datacenter, where there is no data to stream yet. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { getSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'

@@ -1,10 +1,13 @@
-/** What rules about changes say alike: how an edit is taken back, and where a setting stands. */
+/** Message text, spans and revert fixes that the change/* rules share. */
 import type { Node } from '../../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import type { Fix } from '../rule.ts'
 
-/** Writes again what stood there; none where either place is missing. */
+/**
+ * Creates a fix that replaces the text at `span` with the text at `previousSpan`. Returns no fix if either span is
+ * missing.
+ */
 export function createRevertFixes(span: Span | undefined, previousSpan: Span | undefined): readonly Fix[] {
   if (!span || !previousSpan) return []
   const newText = getSpanText(previousSpan)
@@ -13,20 +16,20 @@ export function createRevertFixes(span: Span | undefined, previousSpan: Span | u
   ]
 }
 
-/** The place of a setting's value; of a default that of the node. */
+/** Returns the span of a setting's value, or the span of the node if the setting has its default. */
 export function getSettingSpan(node: Node, name: string): Span {
-  // Releases keep some classes in different forms: then the text tells the place.
+  // Some class settings have different forms in different versions. The raw setting then provides the span.
   const facts = [getSetting(node, name), getRawNodeSetting(node, name)]
   return facts.flatMap(fact => (fact.kind === 'known' && fact.span) || [])[0] ?? node.span
 }
 
-/** As `restored`, for a setting that both revisions write. */
+/** Creates a fix that restores the old value of a setting. Returns no fix unless both revisions set it. */
 export function createSettingRevertFixes(before: Node, after: Node, name: string): readonly Fix[] {
   const [oldFact, newFact] = [getSetting(before, name), getSetting(after, name)]
   return oldFact.kind === 'known' && newFact.kind === 'known' ? createRevertFixes(newFact.span, oldFact.span) : []
 }
 
-/** The node at the beginning of a sentence; where several have its file, words that fit all of them. */
+/** Names a node at the start of a sentence. If several nodes share its file, returns a phrase that fits all of them. */
 export function describeNodeCapitalized({ name, yamlIsShared, role }: Node): string {
   return yamlIsShared || role === 'template' ? 'Any node with this file' : name
 }

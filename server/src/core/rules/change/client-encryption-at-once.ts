@@ -1,4 +1,6 @@
-/** Clients and nodes have to change to TLS one after the other. */
+/**
+ * Reports client TLS that is turned on or off in one step, without a phase in which nodes accept both kinds of client.
+ */
 
 import { joinSentences } from '../../format/say.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'

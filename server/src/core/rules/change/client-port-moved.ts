@@ -1,4 +1,4 @@
-/** Clients dial the port that they have been told. */
+/** Reports a change of `native_transport_port`, after which clients that use the old port cannot connect. */
 
 import { joinSentences } from '../../format/say.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'

@@ -1,4 +1,7 @@
-/** storage_compatibility_mode is a staircase, and every node has to be on a step before the next one. */
+/**
+ * Reports a change of `storage_compatibility_mode` that skips UPGRADING. Every node must reach one mode before any node
+ * moves on to the next.
+ */
 
 import { joinSentences } from '../../format/say.ts'
 import { getStringSetting } from '../../model/node/setting.ts'

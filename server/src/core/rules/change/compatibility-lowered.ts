@@ -1,4 +1,6 @@
-/** A mode that reads less than the node has written. */
+/**
+ * Reports a change to a `storage_compatibility_mode` that cannot read the SSTables that the node has already written.
+ */
 import { getSstableFormatGeneration } from '../../catalog/sstable-generation.ts'
 import { joinSentences } from '../../format/say.ts'
 import { getStringSetting } from '../../model/node/setting.ts'

@@ -1,4 +1,6 @@
-/** A datacenter that a keyspace names from now on answers with nothing until it is rebuilt. */
+/**
+ * Reports a datacenter that is added to a keyspace's replication. Its replicas return no data until they are rebuilt.
+ */
 import { computeBlockFor, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { type ChangedFactor, listChangedFactors } from '../../changes/changed-factors.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -84,7 +86,7 @@ CREATE KEYSPACE shop WITH replication =
   },
 })
 
-/** Where most copies are already. */
+/** Finds the datacenter that already has the most replicas, as the source for `nodetool rebuild`. */
 function findRebuildSource(keyspace: Keyspace): string | undefined {
   const replication = getRingReplication(keyspace)
   if (replication?.kind !== 'networkTopology') return undefined
@@ -92,7 +94,10 @@ function findRebuildSource(keyspace: Keyspace): string | undefined {
   return replicated.sort(([nameA, rfA], [nameB, rfB]) => rfB.total - rfA.total || (nameA < nameB ? -1 : 1))[0]?.[0]
 }
 
-/** A level of the keyspace's clients elsewhere that copies of the new datacenter can meet without any other. */
+/**
+ * Finds a read consistency level, used by clients in other datacenters, that the replicas of the new datacenter can
+ * meet on their own.
+ */
 function findLevelMetByNewReplicas(
   keyspace: Keyspace,
   { datacenter, after: newRf }: ChangedFactor,

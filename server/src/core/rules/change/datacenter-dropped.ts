@@ -1,4 +1,6 @@
-/** A keyspace that leaves a datacenter while its nodes and clients are still there. */
+/**
+ * Reports a datacenter that is removed from a keyspace's replication while its nodes, and possibly its clients, remain.
+ */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { listChangedFactors } from '../../changes/changed-factors.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -85,7 +87,7 @@ CREATE KEYSPACE shop WITH replication =
   },
 })
 
-/** Of declared clients only. */
+/** Finds a local consistency level that clients in the datacenter use. Only workloads from foretell.yaml count. */
 function findLocalClientLevel(keyspace: Keyspace, datacenter: string): string | undefined {
   return getWorkloads(keyspace)
     .filter(({ config, clients }) => config && clients.includes(datacenter))

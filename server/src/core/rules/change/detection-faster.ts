@@ -1,4 +1,4 @@
-/** Nodes hold silent ones for dead sooner. */
+/** Reports a lowered `phi_convict_threshold`, which makes a node mark unresponsive nodes down sooner. */
 import { computeConvictionSeconds } from '../../analysis/failure/failure-detection.ts'
 import { joinSentences } from '../../format/say.ts'
 import { formatDecimal } from '../../format/words.ts'

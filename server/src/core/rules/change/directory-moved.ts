@@ -1,4 +1,4 @@
-/** A node finds its files where its settings say, and nowhere else. */
+/** Reports a changed data, commit log or hints directory. The node no longer finds the files in the old directory. */
 import type { Pair } from '../../changes/pair-up.ts'
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -65,7 +65,10 @@ const consequences: Readonly<Record<string, string>> = {
   hints_directory: 'hints that it keeps for others there are never sent',
 }
 
-/** Directories that both revisions state, without those that are still looked into. */
+/**
+ * Lists the directories of the old revision that the new revision no longer uses. Empty unless the setting is known in
+ * both.
+ */
 function listAbandonedDirectories({ before, after }: Pair<Node>, name: string): readonly string[] {
   const [oldFact, newFact] = [getSetting(before, name), getSetting(after, name)]
   if (oldFact.kind !== 'known' || newFact.kind !== 'known') return []

@@ -1,4 +1,7 @@
-/** During a rolling restart nodes of both kinds have to talk to each other. */
+/**
+ * Reports a change of internode encryption that prevents restarted nodes from connecting to the remaining nodes during
+ * a rolling restart.
+ */
 import { isCertainlyBefore } from '../../catalog/release.ts'
 import { joinSentences } from '../../format/say.ts'
 import { getInternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
@@ -90,7 +93,7 @@ server_encryption_options:
   },
 })
 
-/** How a node talks to others, and what it takes from them. */
+/** The kinds of internode connection that a node initiates and accepts. */
 interface TlsSupport {
   readonly initiatesTls: boolean
   readonly initiatesPlaintext: boolean
@@ -114,7 +117,7 @@ function getTlsSupport(node: Node): TlsSupport | undefined {
     }
   const optional = knownValue(getBooleanSetting(node, 'server_encryption_options.optional'))
   const keystore = getSetting(node, 'server_encryption_options.keystore')
-  // With a keystore of its own a node without encryption takes both, unless it is told not to.
+  // A node without encryption accepts both kinds if it has a configured keystore, unless `optional` is false.
   const hasKeystore = keystore.kind === 'known' && keystore.span !== undefined
   return {
     initiatesTls,

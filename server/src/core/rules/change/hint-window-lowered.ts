@@ -1,4 +1,4 @@
-/** Hints are kept for a shorter time: repairs are owed earlier. */
+/** Reports a lowered `max_hint_window`, after which shorter outages need a repair. */
 
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences } from '../../format/say.ts'

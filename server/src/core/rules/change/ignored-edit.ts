@@ -1,4 +1,4 @@
-/** A node that has joined keeps what it took then, whatever its files ask for. */
+/** Reports an edit that has no effect because the node keeps the values that it saved when it joined the cluster. */
 import { getSettingActivation } from '../../catalog/taking-effect.ts'
 import type { Pair } from '../../changes/pair-up.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
@@ -9,7 +9,7 @@ import { datacenterLocationEntity, nodeSettingEntity } from '../../model/thing.t
 import { defineRule } from '../rule.ts'
 import { describeNodeCapitalized, getSettingSpan } from './change-words.ts'
 
-/** Taken away once a datacenter is built, as it should be. */
+/** Not reported, because `auto_bootstrap` is meant to be removed once a datacenter is built. */
 const exemptSettings: ReadonlySet<string> = new Set(['auto_bootstrap'])
 
 export default defineRule({

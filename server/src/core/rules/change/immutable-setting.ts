@@ -1,4 +1,4 @@
-/** What a node saved when it joined cannot be edited: it is compared at each start. */
+/** Reports an edit of a value that a node saved when it joined the cluster and checks at every start. */
 import type { Pair } from '../../changes/pair-up.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from '../../changes/saved-state.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -62,7 +62,7 @@ partitioner: Murmur3Partitioner
 function* checkSavedState(pair: Pair<Node>): Iterable<Violation> {
   for (const conflict of findSavedStateConflicts(pair)) {
     if (conflict.reaction !== 'refuses' && conflict.reaction !== 'starts-empty') continue
-    // One line that moves both datacenter and rack is one fault.
+    // A single line that changes both the datacenter and the rack is reported once.
     if (conflict.fact === 'rack' && sharesSpanWithDatacenter(pair, conflict)) continue
     yield {
       span: conflict.span ?? pair.after.span,

@@ -1,4 +1,4 @@
-/** A node that is its own seed copies nothing when it joins. */
+/** Reports a new node that is in its own seed list, and therefore joins without streaming its data. */
 
 import { joinSentences } from '../../format/say.ts'
 import { formatSeedAddress, getSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'

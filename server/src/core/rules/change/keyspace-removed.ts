@@ -1,4 +1,4 @@
-/** A keyspace does not leave a cluster with the file that made it. */
+/** Reports a keyspace that is removed from the files, which does not drop it from the cluster. */
 import { joinSentences } from '../../format/say.ts'
 import { defineRule } from '../rule.ts'
 

@@ -1,4 +1,6 @@
-/** A login that is demanded from one restart to the next. */
+/**
+ * Reports an edit that enables authentication, so that each node rejects clients without credentials once it restarts.
+ */
 
 import { joinSentences } from '../../format/say.ts'
 import { getClassSetting } from '../../model/node/setting.ts'

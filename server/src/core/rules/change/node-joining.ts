@@ -1,4 +1,7 @@
-/** Nodes that come take over data from the others, one at a time. */
+/**
+ * Reports nodes that are added to an existing datacenter. They take over data from the other nodes and must join one at
+ * a time.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'

@@ -1,4 +1,4 @@
-/** Files can be deleted; a node leaves the ring by decommission only. */
+/** Reports nodes whose files are deleted. A node stays in the ring until it is decommissioned. */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import { joinSentences, msg } from '../../format/say.ts'

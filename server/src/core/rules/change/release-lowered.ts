@@ -1,4 +1,4 @@
-/** A release reads the tables of older ones, and not those of newer ones. */
+/** Reports a downgrade of Cassandra. A version can read older SSTable formats, but not newer ones. */
 import { getSstableFormatGeneration } from '../../catalog/sstable-generation.ts'
 import { listVersionChanges } from '../../changes/release-changes.ts'
 import { joinSentences } from '../../format/say.ts'

@@ -1,4 +1,4 @@
-/** An upgrade that goes too far in one step. */
+/** Reports an upgrade that skips a required intermediate version of Cassandra. */
 import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
 import { listVersionChanges } from '../../changes/release-changes.ts'
 import { joinSentences } from '../../format/say.ts'

@@ -1,4 +1,6 @@
-/** A node that has joined cannot replace another one any more. */
+/**
+ * Reports `cassandra.replace_address` on a node that has already joined the cluster and cannot replace another node.
+ */
 
 import { joinSentences } from '../../format/say.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'

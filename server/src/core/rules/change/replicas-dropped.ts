@@ -1,4 +1,6 @@
-/** Fewer copies: what they tolerate is less at once, their disk space is free after a cleanup. */
+/**
+ * Reports a lowered replication factor. Fault tolerance drops immediately, but disk space is only freed by a cleanup.
+ */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { listChangedFactors } from '../../changes/changed-factors.ts'
 import { joinSentences } from '../../format/say.ts'

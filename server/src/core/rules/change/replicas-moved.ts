@@ -1,4 +1,7 @@
-/** Copies that a cluster counts on before they hold anything: nothing streams by itself. */
+/**
+ * Reports a change of replication factor, strategy or rack that creates empty replicas. Cassandra uses the new replicas
+ * immediately, but does not stream data to them.
+ */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { listChangedFactors } from '../../changes/changed-factors.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
@@ -89,7 +92,7 @@ function describeReplicationChange(pair: Pair<Keyspace>, change: ChangedCluster)
   )
 }
 
-/** Nodes that start in another rack all the same. */
+/** Reports nodes whose rack has changed and that will start despite the change. */
 function* checkRackChanges(change: ChangedCluster): Iterable<Violation> {
   const movedKeyspaces = computeMovedData(change).flatMap(({ keyspace, copies }) => (copies === 0 ? [] : [keyspace]))
   if (movedKeyspaces.length === 0) return

@@ -1,4 +1,7 @@
-/** A prefix belongs to one peer of an interface: the one that gets it takes it from the other at once. */
+/**
+ * Reports an AllowedIPs prefix that moves from one peer to another. A prefix belongs to only one peer of an interface,
+ * so the old peer loses it immediately.
+ */
 import { listChangedInterfaces } from '../../changes/changed-ends.ts'
 import type { Pair } from '../../changes/pair-up.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -121,7 +124,7 @@ interface MovedPrefix {
   readonly newPeer: MeshPeer
 }
 
-/** Prefixes whose old and new peers are both there before and after. */
+/** Lists the prefixes that move between two peers that both exist in both revisions. */
 function listMovedPrefixes({ before, after }: Pair<MeshInterface>): readonly MovedPrefix[] {
   const getPublicKey = ({ section }: MeshPeer) => knownValue(section.publicKey)
   const oldPeerByPrefix = new Map(

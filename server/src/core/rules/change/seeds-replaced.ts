@@ -1,4 +1,7 @@
-/** A node asks its seeds at each start: somebody on the list has to answer. */
+/**
+ * Reports a seed list in which every seed is replaced, or that no longer names a known node. A node contacts its seeds
+ * at every start and needs a response from one of them.
+ */
 import { isSince } from '../../catalog/release.ts'
 import { listRunningSeries } from '../../changes/candidate-lines.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
@@ -87,9 +90,11 @@ seed_provider:
 })
 
 interface AddressIndex {
-  /** Every address that a node has, before or after, and the node as it is after the edit. */
+  /** Maps every address that a node has in either revision to the node, as it is after the edit. */
   readonly nodeByAddress: ReadonlyMap<string, Node>
-  /** Some list named nodes that are not here already before: who else is there is not known. */
+  /**
+   * A seed list of the old revision may name nodes that are not in the files, so the cluster may have unknown nodes.
+   */
   readonly hasUnknownSeeds: boolean
 }
 
@@ -120,14 +125,14 @@ function findEffect(
   const knownSeeds = newSeeds.filter(address => nodeByAddress.has(address) && nodeByAddress.get(address) !== after)
   const isUnchanged = String(oldSeeds) === String(newSeeds) && getBroadcastAddress(before) === ownAddress
   if (knownSeeds.length === 0 && !hasUnknownSeeds && !isUnchanged) {
-    // 6.0 knows the ring from its own log.
+    // Cassandra 6.0 reads the ring from its own metadata log.
     if (listRunningSeries(after.version).every(series => !isSince(series, '6.0'))) return 'refuses'
     return undefined
   }
   return areAllReplaced(oldSeeds, newSeeds, nodeByAddress) ? 'breaks-later' : undefined
 }
 
-/** No entry means a node that the old list meant, by whichever address. */
+/** Checks that no new seed refers to a node that the old list referred to, under any of its addresses. */
 function areAllReplaced(
   oldSeeds: readonly string[],
   newSeeds: readonly string[],
@@ -138,7 +143,7 @@ function areAllReplaced(
   return newSeeds.every(address => !oldNames.has(resolveName(address)))
 }
 
-/** Addresses of the list in order; undefined where a name stands among them, or the list is not known. */
+/** Lists the seed addresses, sorted. Returns undefined if the seed list is unknown or contains a host name. */
 function listSeedAddresses({ seeds }: Node): readonly string[] | undefined {
   if (seeds.kind !== 'known') return undefined
   const entries = seeds.value.filter(({ value }) => value.text !== '')

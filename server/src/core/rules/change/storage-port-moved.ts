@@ -1,4 +1,7 @@
-/** Nodes dial each other at the port that they know. */
+/**
+ * Reports a change of `storage_port`. During a rolling restart, nodes that have not restarted still connect to the old
+ * port.
+ */
 import { isCertainlyBefore } from '../../catalog/release.ts'
 import { joinSentences } from '../../format/say.ts'
 import { nodeSettingEntity } from '../../model/thing.ts'

@@ -1,4 +1,7 @@
-/** A loss that clients did not notice before the edit, and will after it. */
+/**
+ * Reports a replication change after which client requests no longer tolerate a single failure that they tolerated
+ * before.
+ */
 import { formatKeyspaceReplication } from '../../changes/list-changes.ts'
 import { listResilienceChanges, type ResilienceChange } from '../../changes/resilience-changes.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -20,14 +23,14 @@ export default defineRule({
   remedy:
     'Take the edit back, or make sure that nobody counts on it: `foretell resilience` shows what each keyspace survives.',
   sources: ['Foretell: simulation of every loss before and after the edit', 'Cassandra: ConsistencyLevel'],
-  // What else is new and speaks of the keyspace says why.
+  // Another new finding about the keyspace names the cause.
   supersededBy: [
     { rule: 'failure/*', sharing: 'keyspace' },
     { rule: 'replication/*', sharing: 'keyspace', minSeverity: 'warning' },
     { rule: 'consistency/*', sharing: 'keyspace', minSeverity: 'warning' },
     { rule: 'change/datacenter-dropped', sharing: 'keyspace' },
   ],
-  // The failure rules are off, and the edit is still reported.
+  // The failure/* rules are turned off, and the edit is still reported.
   invalid: `
 #- cluster: 1x3
 #- foretell.yaml
@@ -52,7 +55,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       ({ before, after }) => toleratesOneFailure(before) && !toleratesOneFailure(after),
     )
     for (const { before, after: keyspace } of change.keyspaces.pairs) {
-      // What the mesh or the places of nodes do to it, rules about these say.
+      // If the cause is a change to the mesh or to node locations, the rules for those changes report it.
       if (formatKeyspaceReplication(before) === formatKeyspaceReplication(keyspace)) continue
       const keyspaceRegressions = regressions.filter(regression => regression.keyspace === keyspace.name)
       const requests = listKeyspaceRequests(keyspace).filter(request =>

@@ -1,4 +1,7 @@
-/** A port that changes in all files changes on no two hosts at once. */
+/**
+ * Reports a changed ListenPort of a WireGuard interface. Even if all files are updated, the hosts do not apply them at
+ * the same moment.
+ */
 import { listChangedInterfaces } from '../../changes/changed-ends.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -76,7 +79,7 @@ PersistentKeepalive = 25
   },
 })
 
-/** Some other end dials the new port. */
+/** Checks whether another interface has an endpoint for `iface` with this port. */
 function hasPeerUsingPort({ after: { mesh } }: ChangedCluster, iface: MeshInterface, port: number): boolean {
   return (mesh?.interfaces ?? []).some(({ peers }) =>
     peers.some(({ remote, endpoint }) => remote === iface && endpoint?.port === port),

@@ -1,4 +1,7 @@
-/** A key that changes in all files changes on no two hosts at once. */
+/**
+ * Reports a changed key of a WireGuard interface. Even if all files are updated, the hosts do not apply them at the
+ * same moment.
+ */
 import { listChangedInterfaces } from '../../changes/changed-ends.ts'
 import { joinSentences } from '../../format/say.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'

@@ -1,4 +1,4 @@
-/** The compaction limit is shared by all compactors. */
+/** Reports a `compaction_throughput` that is too low for the number of compactors, which all share the limit. */
 
 import { formatBytes } from '../../format/words.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
@@ -7,6 +7,7 @@ import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { outOfRangeRule } from '../yields.ts'
 
+/** In bytes per second. */
 const minRatePerCompactor = 8 * 2 ** 20
 
 export default defineRule({

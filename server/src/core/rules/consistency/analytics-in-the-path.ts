@@ -1,4 +1,4 @@
-/** Operational requests that may wait for a datacenter that runs analytics or search. */
+/** Reports operational requests whose consistency level may make them wait for an analytics or search datacenter. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatList } from '../../format/words.ts'

@@ -1,4 +1,4 @@
-/** A level that asks for more copies than there are. */
+/** Reports a consistency level that needs more replicas than exist. */
 
 import type { ReplicaShortage } from '../../analysis/failure/single-loss.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -15,7 +15,7 @@ import { defineRule } from '../rule.ts'
 import { assumedLevelNote, capitalize, describeUse, formatClientClause, locateUse } from '../workload-words.ts'
 import { locationNameRules } from '../yields.ts'
 
-/** `2 copies in dc1 must answer, and there is only 1. Lower the factor …`. */
+/** Describes a shortage, such as `2 replicas in dc1 must respond, and there is only 1`. */
 function describeMissingReplicas({ datacenter, needed, remaining }: ReplicaShortage): string {
   const inDatacenter = datacenter !== null && ` in ${datacenter}`
   const availability = remaining === 0 ? 'there are none' : msg`there [is|are] only ${remaining}`

@@ -1,4 +1,4 @@
-/** Levels that the server refuses whatever is up. */
+/** Reports a consistency level that Cassandra rejects for an operation, regardless of which nodes are up. */
 
 import { memoize } from '../../cache/memo.ts'
 import { isCertainlyBefore } from '../../catalog/release.ts'
@@ -106,7 +106,7 @@ interface LevelGuardrail {
   readonly span: Span | undefined
 }
 
-/** Guardrails of the cluster's nodes that forbid some level. */
+/** Lists the guardrails of the cluster's nodes that disallow at least one consistency level. */
 const listLevelGuardrails: (cluster: Cluster) => readonly LevelGuardrail[] = memoize(cluster =>
   cluster.nodes.flatMap(node =>
     ['read_consistency_levels_disallowed', 'write_consistency_levels_disallowed'].flatMap((name): LevelGuardrail[] => {
@@ -118,7 +118,9 @@ const listLevelGuardrails: (cluster: Cluster) => readonly LevelGuardrail[] = mem
   ),
 )
 
-/** The nodes that clients of a workload talk to; all where it does not say. */
+/**
+ * Lists the nodes that the clients of a workload connect to, or all nodes if the workload does not list its clients.
+ */
 function listCoordinators(keyspace: Keyspace, workload: WorkloadConfig): readonly Node[] {
   const datacenters = keyspace.cluster?.datacenters ?? []
   const clientDatacenters =

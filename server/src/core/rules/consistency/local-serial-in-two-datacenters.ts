@@ -1,4 +1,4 @@
-/** Conditional updates that two datacenters decide apart. */
+/** Reports conditional updates at LOCAL_SERIAL from several datacenters, each of which runs Paxos independently. */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-shape.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -97,7 +97,7 @@ workloads:
   },
 })
 
-/** Whether SERIAL, which asks a majority of all copies, gets one without any one datacenter. */
+/** Checks whether SERIAL, which needs a majority of all replicas, still succeeds while any one datacenter is down. */
 function toleratesDatacenterFailure(replication: RingReplication): boolean {
   if (replication.kind === 'simple') return false
   const total = getTotalRf(replication)

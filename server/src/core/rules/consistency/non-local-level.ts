@@ -1,4 +1,4 @@
-/** Levels that may wait for another datacenter. */
+/** Reports a consistency level that may make requests wait for another datacenter. */
 import type { RingReplication } from '../../analysis/ring/cluster-shape.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -72,8 +72,8 @@ workloads:
 })
 
 /**
- * Datacenters with copies that some client is not in, with the round trip where it is declared. Those for analytics are
- * another rule's.
+ * Describes the datacenters with replicas that are remote for at least one client, with their round trips if
+ * configured. Analytics and search datacenters are left to consistency/analytics-in-the-path.
  */
 function describeRemoteDatacenters(
   cluster: Cluster,

@@ -1,4 +1,7 @@
-/** Levels whose sets of copies need not meet. */
+/**
+ * Reports read and write consistency levels whose replica sets need not overlap, so that a read may miss the last
+ * write.
+ */
 
 import {
   type ConsistencyLevel,
@@ -86,7 +89,10 @@ interface ReadWriteLevels {
   readonly write: ConsistencyLevel
 }
 
-/** Words for the first pair of datacenters where a read may miss a write; within one datacenter before across two. */
+/**
+ * Describes the first pair of client datacenters in which a read may miss a write. A reader and a writer in the same
+ * datacenter are checked first.
+ */
 function describeFirstStaleRead(
   keyspace: Keyspace,
   replication: RingReplication,

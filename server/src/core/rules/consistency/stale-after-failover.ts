@@ -1,4 +1,7 @@
-/** What clients do not see after they move to another datacenter. */
+/**
+ * Reports a workload that writes at a local consistency level and may miss its last writes after a failover to another
+ * datacenter.
+ */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { joinSentences, msg } from '../../format/say.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'

@@ -1,4 +1,4 @@
-/** A schema that uses what its nodes have switched off. */
+/** Reports a schema that uses a feature that is disabled on every node. */
 
 import { addToGroup } from '../../collections/groups.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -11,9 +11,9 @@ import type { GatedFeature, GatedFeatureUse } from '../../validation/cql/switche
 import { defineRule, type Violation } from '../rule.ts'
 
 interface FeatureText {
-  /** `… are switched off`. */
+  /** The name of the feature in messages. */
   readonly label: string
-  /** What else does it, or what to know before it is switched on. */
+  /** An alternative to the feature, or a caveat about enabling it. */
   readonly advice: string
 }
 

@@ -1,4 +1,4 @@
-/** A table whose memtable is none of the configurations of its nodes. */
+/** Reports a table whose `memtable` option names a configuration that no node defines. */
 import { listSeriesBetween } from '../../catalog/release.ts'
 import { joinSentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -52,7 +52,7 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
   },
 })
 
-/** Whether a node has such a configuration, or nobody can tell. */
+/** Returns true if the node defines the memtable configuration, or if its configurations are unknown. */
 function mayDefineMemtable({ yaml }: Node, name: string): boolean {
   if (yaml?.root?.kind !== 'mapping') return true
   const memtable = findYamlEntry(yaml.root, 'memtable')?.value

@@ -1,4 +1,4 @@
-/** Faults of one kind that the declaration of a node has. */
+/** Gives the deploy/* rules access to the faults that a deployment reader found in a node's declaration. */
 import type { DeploymentFault } from '../../deployments/deployment.ts'
 import type { Node } from '../../model/node/node.ts'
 

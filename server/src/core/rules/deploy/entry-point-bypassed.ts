@@ -1,4 +1,4 @@
-/** A command that goes past the image's entry point, so that no variable has an effect. */
+/** Reports a container command that bypasses the image's entrypoint, so that no environment variable has an effect. */
 import { joinSentences, msg } from '../../format/say.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'

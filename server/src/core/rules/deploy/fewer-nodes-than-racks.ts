@@ -1,4 +1,4 @@
-/** An operator's datacenter that is smaller than its racks. */
+/** Reports an operator resource with a datacenter that has fewer nodes than racks. */
 import { joinSentences, msg } from '../../format/say.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'

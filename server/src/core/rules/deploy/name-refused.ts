@@ -1,4 +1,4 @@
-/** A name that an operator cannot make objects of Kubernetes from. */
+/** Reports a name that an operator rejects because it cannot derive Kubernetes object names from it. */
 import { msg } from '../../format/say.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'

@@ -1,4 +1,4 @@
-/** Two clusters whose names come to one name of Kubernetes objects. */
+/** Reports two clusters whose names map to the same Kubernetes object name. */
 import { joinSentences, msg } from '../../format/say.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'

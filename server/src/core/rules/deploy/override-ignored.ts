@@ -1,4 +1,4 @@
-/** A value for one datacenter that k8ssandra-operator takes for nothing said. */
+/** Reports a datacenter's override that k8ssandra-operator treats as unset. */
 import { joinSentences, msg } from '../../format/say.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'

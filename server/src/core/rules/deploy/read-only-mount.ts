@@ -1,4 +1,4 @@
-/** A file that the image's entry point writes into, mounted so that it cannot. */
+/** Reports a read-only mount of a file that the image's entrypoint must write to. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { baseName } from '../../source/source-file.ts'

@@ -1,4 +1,4 @@
-/** A section of an operator's resource that is for other releases, or for another server. */
+/** Reports a section of an operator resource that is meant for other Cassandra versions or for another server type. */
 import { joinSentences, msg } from '../../format/say.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'

@@ -1,4 +1,4 @@
-/** A setting that the operator sets by itself, whatever is written for it. */
+/** Reports a setting that the operator overwrites, whatever the resource specifies. */
 import { joinSentences, msg } from '../../format/say.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'

@@ -1,4 +1,4 @@
-/** A value that an image's entry point breaks when it writes it into a file. */
+/** Reports an environment variable whose value the image's entrypoint corrupts when it writes the value into a file. */
 import { joinSentences, msg } from '../../format/say.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'

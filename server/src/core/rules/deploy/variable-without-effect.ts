@@ -1,4 +1,4 @@
-/** A variable of another image, which this one does not read. */
+/** Reports an environment variable that belongs to another image and that this image does not read. */
 import { joinSentences, msg } from '../../format/say.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'

@@ -1,4 +1,7 @@
-/** A tunnel that was restarted is silent for up to sixteen seconds. */
+/**
+ * Reports a `phi_convict_threshold` so low that nodes are marked down while a restarted tunnel recovers. Without
+ * keepalive, the tunnel stalls for up to about 16 seconds.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -10,7 +13,7 @@ import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { outOfRangeRule } from '../yields.ts'
 
-/** Longest stall of a restarted tunnel without keepalive, in seconds; measured. */
+/** The longest measured stall of a restarted tunnel without keepalive. */
 const maxStallSeconds = 16.1
 
 export default defineRule({

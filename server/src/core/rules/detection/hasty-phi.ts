@@ -1,4 +1,7 @@
-/** Over a WAN, silence of some seconds is ordinary. */
+/**
+ * Reports a `phi_convict_threshold` that is too low for a multi-datacenter cluster. Pauses of several seconds are
+ * normal on a WAN.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -12,7 +15,7 @@ import { type Fact, knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { misspelledKeyRule, outOfRangeRule } from '../yields.ts'
 
-/** A node is convicted after phi × ln 10 × the mean interval of its heartbeats, which is one second at rest. */
+/** A node is marked down after phi × ln 10 × its mean heartbeat interval, which is one second in a healthy cluster. */
 const secondsPerPhi = Math.LN10
 
 export default defineRule({

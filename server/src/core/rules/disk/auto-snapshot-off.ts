@@ -1,4 +1,4 @@
-/** DROP and TRUNCATE without a way back. */
+/** Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible. */
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'

@@ -1,4 +1,7 @@
-/** The commit log writes in sequence; data files do not. */
+/**
+ * Reports a commit log on the same volume as a data directory. Commit log writes are sequential, but access to data
+ * files is not.
+ */
 
 import { joinSentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -56,7 +59,7 @@ nodes:
   },
 })
 
-/** The volume of the longest declared folder above a path. */
+/** Finds the volume of a path, from the longest configured folder that contains it. */
 function findVolume(path: string, volumes: Readonly<Record<string, string>>): string | undefined {
   let longestMatch: string | undefined
   for (const folder of Object.keys(volumes)) {

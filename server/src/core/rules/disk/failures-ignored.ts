@@ -1,4 +1,4 @@
-/** What a node does when its disk fails. */
+/** Reports a `disk_failure_policy` of `ignore`, which keeps a node with a failed disk in the cluster. */
 
 import { joinSentences } from '../../format/say.ts'
 import { getStringSetting } from '../../model/node/setting.ts'

@@ -1,4 +1,4 @@
-/** Settings that decide for the whole cluster, set differently on some nodes. */
+/** Reports a cluster-wide setting or a cassandra-topology.properties file that differs between nodes. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { ValueGroup } from '../../model/node/agreement.ts'

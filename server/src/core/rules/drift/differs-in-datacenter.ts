@@ -1,4 +1,4 @@
-/** Performance settings that differ from the rest of the datacenter. */
+/** Reports a performance setting that differs from the value on most nodes of the same datacenter. */
 
 import { memoize } from '../../cache/memo.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -22,7 +22,7 @@ const includedSettingPattern =
   /^(?:phi_convict_threshold|max_hint_window|native_transport_port)$|^(?:concurrent|memtable|commitlog)_|throughput|_cache_|_(?:timeout|throttle|failure_policy)$/
 const excludedSettingPattern = /director|class_name|disk_access_mode/
 
-/** What is compared besides the settings of cassandra.yaml. */
+/** The properties that are compared in addition to the settings of cassandra.yaml. */
 const otherProperties: readonly {
   readonly name: string
   readonly getFact: (node: Node) => Fact<string>
@@ -156,7 +156,10 @@ function toStringFact(fact: Fact<number>): Fact<string> {
   return fact.kind === 'known' ? known(String(fact.value), fact.span) : fact
 }
 
-/** -XX flags but heap and collector, sorted; those of system properties often name the host. */
+/**
+ * Returns the node's -XX flags, sorted, without those for the heap and the garbage collector. System properties are
+ * left out, because they often contain the host name.
+ */
 const getComparableFlags: (node: Node) => Fact<string> = memoize(node => {
   const facts = getJvmFacts(node)
   if (!facts.isComplete || facts.flags.length === 0) return unknown('the JVM options cannot be read')

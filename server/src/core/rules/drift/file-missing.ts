@@ -1,4 +1,4 @@
-/** A file that every other node has. */
+/** Reports a node that lacks a rackdc or WireGuard file that every other node has. */
 
 import { joinSentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'

@@ -1,4 +1,4 @@
-/** All copies of some data in one rack, though there are others. */
+/** Reports a keyspace that keeps all replicas of some data in one rack, although the cluster has other racks. */
 
 import { findRacksWithAllReplicas } from '../../analysis/failure/copies-in-units.ts'
 import { getTotalRf } from '../../analysis/ring/cluster-shape.ts'

@@ -1,9 +1,12 @@
-/** What a lost tunnel or gateway leaves, in words. */
+/** Message text for requests that fail while a tunnel or gateway is down. */
 import type { SinglePointOfFailure } from '../../analysis/failure/single-loss.ts'
 import { describeShortage } from '../../simulation/shortage-words.ts'
 import { formatShare } from '../workload-words.ts'
 
-/** `fail for 40 % of the data: 2 copies in dc2 must answer, and none can be reached.` */
+/**
+ * Describes how requests fail when replicas are unreachable. The text follows the subject of a sentence, for example
+ * `fail for 40 % of the data: 2 copies in dc2 must answer, and none can be reached.`
+ */
 export function describeUnreachableReplicas({ short, share }: SinglePointOfFailure): string {
   const portion = share === undefined || share > 0.9995 ? '' : ` for ${formatShare(share)} of the data`
   return `fail${portion}: ${describeShortage(short, true)}.`

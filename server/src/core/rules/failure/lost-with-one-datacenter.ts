@@ -1,4 +1,4 @@
-/** A level that needs another datacenter. */
+/** Reports a workload whose consistency level depends on another datacenter being available. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatList } from '../../format/words.ts'
@@ -76,7 +76,7 @@ workloads:
           msg`${capitalize(describeUse(keyspace, use))} fail ${uses.map(describeFailureCase).join('; ')}: ${describeShortage(short)}.`,
           workload.levelsAssumed ? assumedLevelNote : suggestLocalQuorum(use.level),
         ),
-        // Clients elsewhere are not what fails.
+        // The clients' datacenters are left out of the related entities because they are not the ones that fail.
         ...getFailureEntities(keyspace, [], failures),
         fixes: () => createLevelFixes(first, toLocalLevel(use.level)),
       }

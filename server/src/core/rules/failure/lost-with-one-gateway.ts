@@ -1,4 +1,4 @@
-/** A host that carries others' traffic and cannot be spared. */
+/** Reports a workload that fails while a single gateway is down. */
 
 import { filterUsedRoutes } from '../../analysis/network/routes.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -17,7 +17,7 @@ import {
 import { failedAssertionRule, locationNameRules } from '../yields.ts'
 import { describeUnreachableReplicas } from './loss-words.ts'
 
-/** Example files: three nodes that reach each other only through `hub`. */
+/** Fixture files for three nodes that reach each other only through `hub`. */
 const hubAndSpokes = `
 #- dc1/db1/wg0.conf
 [Interface]
@@ -151,7 +151,7 @@ workloads:
   },
 })
 
-/** Nodes that send or receive over a host. */
+/** Lists the names of the nodes that send or receive traffic through a gateway. */
 function listNodesRoutedThrough(cluster: Parameters<typeof projectCluster>[0], gateway: string): readonly string[] {
   const { topology, network } = projectCluster(cluster)
   const gatewayIndex = network?.hosts.indexOf(gateway) ?? -1

@@ -1,4 +1,4 @@
-/** Consistency levels that fail while a single node is down. */
+/** Reports a consistency level that fails while a single node is down. */
 
 import type { ReplicaShortage } from '../../analysis/failure/single-loss.ts'
 import { joinSentences, msg } from '../../format/say.ts'

@@ -1,4 +1,4 @@
-/** A rack that holds too many copies of some data. */
+/** Reports a workload that fails while a single rack is down, because the rack holds too many replicas of some data. */
 
 import type { SinglePointOfFailure } from '../../analysis/failure/single-loss.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -81,8 +81,8 @@ workloads:
     for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'rack')) {
       const { workload, use } = uses[0]!
       const { levelsAssumed } = workload
-      // Assumed levels add nothing to the racks that are too few for the factor: topology/racks-fewer-than-factor says
-      // it.
+      // With assumed consistency levels, this would only repeat what topology/racks-fewer-than-factor reports: there
+      // are fewer racks than the replication factor.
       if (!workload.config && keyspace.replication.kind === 'network-topology') continue
       const failures = keepFirstPerDatacenter(uses.flatMap(tolerance => tolerance.failures[0]!.critical))
       const worst = failures.find(failure => failure.certainty !== 'possible') ?? failures[0]!

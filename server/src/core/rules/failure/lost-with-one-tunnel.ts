@@ -1,4 +1,4 @@
-/** A tunnel between gateways that cannot be spared. */
+/** Reports a workload that fails while a single tunnel between gateways is down. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-losses.ts'
@@ -14,7 +14,7 @@ import {
 import { failedAssertionRule, locationNameRules } from '../yields.ts'
 import { describeUnreachableReplicas } from './loss-words.ts'
 
-/** Example files: one tunnel that carries all traffic between dc1 and dc2. */
+/** Fixture files for one tunnel that carries all traffic between dc1 and dc2. */
 const twoGateways = `
 #- gw1/wg0.conf
 [Interface]
@@ -69,7 +69,7 @@ workloads:
 #                                                ^^^^^^^^^^^ warning[failure/lost-with-one-tunnel]: gw1/gw2
 `,
   moreInvalid: [
-    // One datacenter on both sides of the tunnel.
+    // A single datacenter has nodes on both sides of the tunnel.
     `
 #- cluster: 2x3
 ${twoGateways}

@@ -1,4 +1,4 @@
-/** A cap on hints that is reached long before they are too old. */
+/** Reports a `max_hints_size_per_host` limit that an outage reaches before `max_hint_window` ends. */
 import { listSeriesSince } from '../../catalog/release.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences } from '../../format/say.ts'

@@ -1,5 +1,7 @@
 /**
- * Hints live no longer than gc_grace_seconds of their table: a shorter one drops them while the window is still open.
+ * Reports a table whose `gc_grace_seconds` is shorter than the hint window.
+ *
+ * A hint lives no longer than the `gc_grace_seconds` of its table, so hints expire before the window ends.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -80,7 +82,10 @@ CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;
   },
 })
 
-/** Milliseconds; undefined when some node's is unknown. 0: hints are off everywhere. Every keyspace asks. */
+/**
+ * Returns the longest hint window of a cluster in milliseconds: undefined if the window of any node is unknown, and 0
+ * if hints are disabled on all nodes. Memoized because the check of every keyspace needs it.
+ */
 const getLongestHintWindow = memoize((cluster: Cluster): { readonly millis: number | undefined } => ({
   millis: computeLongestHintWindow(cluster),
 }))
@@ -95,7 +100,7 @@ function computeLongestHintWindow(cluster: Cluster): number | undefined {
   return longest
 }
 
-/** As `longestWindow`, of one node. */
+/** Returns the hint window of a node in milliseconds: undefined if it is unknown, and 0 if hints are disabled. */
 const getHintWindow = memoize((node: Node): number | undefined => {
   if (knownValue(getBooleanSetting(node, 'hinted_handoff_enabled')) === false) return 0
   return knownValue(getNumberSetting(node, 'max_hint_window'))

@@ -1,4 +1,4 @@
-/** Hints for a datacenter that some coordinators keep and others do not. */
+/** Reports a datacenter for which some coordinators store hints and others do not. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
@@ -29,7 +29,7 @@ hinted_handoff_disabled_datacenters: [dc2]
 `,
   *check(cluster) {
     for (const { name } of cluster.datacenters) {
-      // Nodes of the datacenter itself may well leave it in.
+      // The datacenter's own nodes may legitimately keep hints enabled for it.
       const coordinators = cluster.nodes.filter(
         ({ yaml, location }) => yaml && location.datacenter.kind === 'known' && location.datacenter.value !== name,
       )

@@ -1,4 +1,4 @@
-/** Hints are kept for a while only. */
+/** Reports a `longestOutage` in foretell.yaml that is longer than the hint window of some node. */
 
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'

@@ -1,4 +1,9 @@
-/** From 4.1 on old hints that wait keep new ones from being stored. */
+/**
+ * Reports a hint backlog that would leave a second outage without hints.
+ *
+ * Since Cassandra 4.1, a coordinator stores no new hints for a node while hints older than the hint window await
+ * delivery.
+ */
 import { listSeriesSince } from '../../catalog/release.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences } from '../../format/say.ts'

@@ -1,4 +1,4 @@
-/** Hints that take longer to deliver than they took to gather. */
+/** Reports hints that take longer to deliver than the outage lasted. */
 
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences } from '../../format/say.ts'

@@ -1,4 +1,8 @@
-/** Without hints a short outage leaves gaps until the next repair. */
+/**
+ * Reports hinted handoff that is disabled, entirely or for a datacenter.
+ *
+ * Without hints, even a short outage leaves replicas with missing writes until the next repair.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import { joinSentences, msg } from '../../format/say.ts'

@@ -1,4 +1,4 @@
-/** A datacenter that does not exist disables nothing. */
+/** Reports a name in `hinted_handoff_disabled_datacenters` that matches no datacenter and therefore has no effect. */
 
 import { joinSentences } from '../../format/say.ts'
 import { formatList } from '../../format/words.ts'

@@ -1,4 +1,4 @@
-/** Nodes that are to gossip must carry one cluster name. */
+/** Reports a node whose `cluster_name` differs from that of the other nodes, which prevents gossip between them. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'

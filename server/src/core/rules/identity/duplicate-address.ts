@@ -1,4 +1,4 @@
-/** One address, one node. */
+/** Reports two nodes of a cluster that have the same address. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { findDuplicateEndpoints } from '../../model/cluster/shared-endpoints.ts'

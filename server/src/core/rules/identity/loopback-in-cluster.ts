@@ -1,4 +1,4 @@
-/** A node that other nodes are to reach must not announce a loopback address. */
+/** Reports a node of a multi-node cluster that announces a loopback address to other nodes or to clients. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
@@ -112,7 +112,7 @@ function reportAllOnLoopback(cluster: Cluster, sharedSpans: readonly SharedSpan[
   }
 }
 
-/** A test cluster on one host: every node on a loopback address (or port) of its own. */
+/** Checks for a test cluster on one host, where every node has its own loopback address or port. */
 function runsOnOneHost(cluster: Cluster): boolean {
   const endpoints = cluster.nodes.map(node => {
     const address = knownValue(node.addresses.effectiveBroadcast)

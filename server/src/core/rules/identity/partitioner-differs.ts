@@ -1,4 +1,4 @@
-/** Nodes that are to gossip must hash keys the same way. */
+/** Reports a node whose partitioner differs from that of the other nodes, which prevents gossip between them. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'

@@ -1,4 +1,4 @@
-/** Two listeners of one node on one port. */
+/** Reports two listeners of one node that use the same port. */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
 import { joinSentences, msg } from '../../format/say.ts'

@@ -1,4 +1,4 @@
-/** The name that every fresh installation has is no name for a cluster of several nodes. */
+/** Reports a multi-node cluster that keeps the default name, "Test Cluster". */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { knownValue } from '../../source/fact.ts'

@@ -1,4 +1,4 @@
-/** Before 4.0 all nodes must listen on one port. */
+/** Reports nodes with different storage ports before Cassandra 4.0, where all nodes must listen on the same port. */
 
 import { listSeriesBefore } from '../../catalog/release.ts'
 import { joinSentences, msg } from '../../format/say.ts'

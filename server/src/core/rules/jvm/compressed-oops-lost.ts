@@ -1,4 +1,8 @@
-/** A heap a little above 32 GiB holds less than one a little below. */
+/**
+ * Reports a heap that is just too large for compressed object pointers.
+ *
+ * A heap slightly above 32 GiB holds fewer objects than one slightly below.
+ */
 
 import { formatBytes } from '../../format/words.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'

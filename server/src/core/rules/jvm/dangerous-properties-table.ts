@@ -1,8 +1,9 @@
-/** System properties that switch off a check of Cassandra, and the values that make them act. */
+/** System properties that disable a safety check of Cassandra, and the values that activate them. */
 
 export interface DangerousProperty {
-  /** Without `cassandra.`. */
+  /** The property name without the `cassandra.` prefix. */
   readonly name: string
+  /** Matches the values that disable the check. */
   readonly unsafeValue: RegExp
   readonly consequence: string
   /** The node serves no requests, which matters in a development cluster too. */

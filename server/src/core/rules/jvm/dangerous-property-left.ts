@@ -1,4 +1,4 @@
-/** Options for one emergency start that stay in a file. */
+/** Reports a system property that is meant for a single emergency start but remains in a configuration file. */
 
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { settingEntity } from '../../model/thing.ts'

@@ -1,4 +1,4 @@
-/** The heap is not all that Cassandra needs. */
+/** Reports a heap that takes more than half of the node's memory. Cassandra also needs memory outside the heap. */
 
 import { joinSentences } from '../../format/say.ts'
 import { formatBytes } from '../../format/words.ts'

@@ -1,4 +1,4 @@
-/** What the start script, or java itself, refuses of heap sizes and collectors that do not go together. */
+/** Combinations of heap sizes and garbage collectors that the startup script or the JVM rejects. */
 import { isCertainlySince } from '../../catalog/release.ts'
 import { type GarbageCollector, type JvmFlag, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -10,8 +10,9 @@ export interface HeapConflict extends Pick<Violation, 'related' | 'fixes'> {
   readonly message: string
 }
 
+/** Finds the heap and garbage collector options that prevent a node from starting. */
 export function* findHeapConflicts(node: Node, flags: readonly JvmFlag[]): Generator<HeapConflict> {
-  // Of files alone it is not known what stands beside them.
+  // Without cassandra.yaml the option files are checked in isolation, and other files may supply the missing options.
   if (node.yaml) yield* checkOptionFileHeap(node, flags)
   yield* checkScriptHeap(node, flags)
   yield* checkMultipleCollectors(flags.filter(({ unconditional }) => unconditional))
@@ -19,7 +20,10 @@ export function* findHeapConflicts(node: Node, flags: readonly JvmFlag[]): Gener
     yield* checkMissingCollector(flags)
 }
 
-/** The pair is checked by the script, which is there in every installation. */
+/**
+ * Checks the heap flags in the option files. The startup script, which every installation has, requires -Xms and -Xmx
+ * as a pair.
+ */
 function* checkOptionFileHeap(node: Node, flags: readonly JvmFlag[]): Generator<HeapConflict> {
   const fileFlags = flags.filter(flag => flag.unconditional && !flag.fromScript)
   const [xmx, xms, xmn] = ['-Xmx', '-Xms', '-Xmn'].map(name => fileFlags.findLast(({ text }) => text.startsWith(name)))
@@ -54,7 +58,10 @@ function* checkInitialHeapSize(xms: JvmFlag, xmx: JvmFlag): Generator<HeapConfli
   yield { span: xms.span, message }
 }
 
-/** MAX_HEAP_SIZE and HEAP_NEWSIZE of cassandra-env.sh, which only other collectors than G1 need together. */
+/**
+ * Checks MAX_HEAP_SIZE and HEAP_NEWSIZE in cassandra-env.sh. Only garbage collectors other than G1 require them as a
+ * pair.
+ */
 function* checkScriptHeap(node: Node, flags: readonly JvmFlag[]): Generator<HeapConflict> {
   const script = node.environmentScript
   if (!script || node.jvmOptions.length === 0 || flags.some(flag => isG1(flag) || flag.text.startsWith('-Xmx'))) return
@@ -63,7 +70,7 @@ function* checkScriptHeap(node: Node, flags: readonly JvmFlag[]): Generator<Heap
     assignment.unconditional && !assignment.placeholder
   const findAssignment = (name: string) =>
     listAssignments(name).findLast(assignment => isDefinite(assignment) && assignment.value !== '')
-  // What the script works out by itself sets both.
+  // The script's own heap calculation sets both variables, so its assignments do not count.
   const mayBeSet = (name: string) =>
     listAssignments(name).some(
       assignment => !isDefinite(assignment) && !/max_heap_size_in_mb|desired_yg/.test(assignment.value),
@@ -87,7 +94,10 @@ const gcByFlag: Readonly<Record<string, GarbageCollector>> = {
   UseZGC: 'ZGC',
 }
 
-/** G1 is what Java from 9 on takes by itself, on every machine that Cassandra could use. */
+/**
+ * Finds G1 disabled with no other collector selected. Since Java 9, G1 is the default on any machine that can run
+ * Cassandra.
+ */
 function* checkMissingCollector(flags: readonly JvmFlag[]): Generator<HeapConflict> {
   const last = flags.findLast(({ text }) => /^-XX:[+-]UseG1GC$/.test(text))
   if (last?.text !== '-XX:-UseG1GC' || (last.java ?? 8) < 9) return
@@ -96,7 +106,7 @@ function* checkMissingCollector(flags: readonly JvmFlag[]): Generator<HeapConfli
     yield { span: last.span, message: 'G1 is switched off, and no other collector is chosen. Remove the line.' }
 }
 
-/** In what one Java reads. */
+/** Finds two garbage collectors selected among the flags that one Java version reads. */
 function* checkMultipleCollectors(flags: readonly JvmFlag[]): Generator<HeapConflict> {
   const javaVersions = new Set(flags.flatMap(flag => flag.java ?? []))
   for (const java of javaVersions.size === 0 ? [undefined] : javaVersions) {

@@ -1,12 +1,12 @@
-/** Heap sizes at which Java or its collectors change their behaviour; bytes. */
+/** Heap sizes, in bytes, at which the JVM or its garbage collectors change behavior. */
 import type { GarbageCollector } from '../../model/node/jvm-facts.ts'
 
 const mebibyte = 2 ** 20
 const gibibyte = 2 ** 30
 
 /**
- * The first heap size with which object pointers are no longer compressed; missing for collectors that never compress.
- * Measured on Java 17.
+ * The smallest heap size at which object pointers are no longer compressed, by garbage collector. Collectors that never
+ * compress them have no entry. Measured on Java 17.
  */
 export const minUncompressedHeapBytes: Partial<Readonly<Record<GarbageCollector, number>>> = {
   G1: 32736 * mebibyte + 1,
@@ -16,5 +16,5 @@ export const minUncompressedHeapBytes: Partial<Readonly<Record<GarbageCollector,
   Serial: 32 * gibibyte,
 }
 
-/** Above this, collectors that stop the world for a whole generation may stop it for long. */
+/** Above this size, collectors that stop the world to collect a whole generation may cause long pauses. */
 export const largeHeapBytes = 16 * gibibyte

@@ -1,4 +1,4 @@
-/** Lines of option files that never reach java. */
+/** Reports lines in JVM option files that have no effect. */
 
 import { isCertainlySince } from '../../catalog/release.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -97,11 +97,11 @@ function* checkUnreadFile(node: Node, file: Node['jvmOptions'][number]): Generat
   }
 }
 
-/** Flags whose repeats add up, or whose meaning is a list. */
+/** Matches flags that may be repeated, because their values accumulate or form a list. */
 const repeatableFlagPattern =
   /^-(?:-add-|Xlog|javaagent|agentlib|agentpath|-patch-module|XX:CompileCommand|XX:OnOutOfMemoryError|XX:OnError|XX:Flags|cp$|classpath$|Xloggc)/
 
-/** Java options of one file or of two that one Java reads together: same flag, another value, the last counts. */
+/** Reports a flag that the same file repeats with a different value. The JVM uses the last value. */
 function* checkOverriddenFlags(node: Node): Generator<Violation> {
   const lastFlags = new Map<string, ReturnType<typeof getJvmFacts>['flags'][number]>()
   for (const flag of getJvmFacts(node).flags) {
@@ -131,7 +131,10 @@ function parseFlagName(flag: string): string | undefined {
   )
 }
 
-/** From 4.1 on settings by system property need a second property. */
+/**
+ * Reports `cassandra.settings.*` properties, which since Cassandra 4.1 take effect only if a second property allows
+ * them.
+ */
 function* checkSettingProperties(node: Node): Generator<Violation> {
   if (!isCertainlySince(node.version, '4.1')) return
   const { properties, isComplete } = getJvmFacts(node)

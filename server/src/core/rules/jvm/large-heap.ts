@@ -1,4 +1,4 @@
-/** Large heaps and collectors that stop the world. */
+/** Reports a heap above 16 GiB with a garbage collector that has stop-the-world pauses. */
 
 import { joinSentences } from '../../format/say.ts'
 import { formatBytes } from '../../format/words.ts'

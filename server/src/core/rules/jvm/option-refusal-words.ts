@@ -1,9 +1,9 @@
-/** Why a Java does not take an option, in words, and what to write instead. */
+/** Messages that explain why the JVM rejects an option and how to correct it. */
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatBytes } from '../../format/words.ts'
 import type { JavaOptionError } from '../../validation/java/java-option.ts'
 
-/** What took the place of flags that are gone. */
+/** Replacements for flags that were removed from Java, by name pattern. */
 const replacementFlags: readonly (readonly [RegExp, string])[] = [
   [/^(?:CMS|UseCMS|UseConcMark|UseParNew|ParGC|ParallelCMS|ExplicitGCInvokesConcurrentAnd)/, 'G1 (-XX:+UseG1GC)'],
   [
@@ -12,7 +12,7 @@ const replacementFlags: readonly (readonly [RegExp, string])[] = [
   ],
 ]
 
-/** Options of one file that a Java dropped. */
+/** Describes the options of one file that a Java version has removed, and their replacements. */
 export function describeRemovedOptions(names: readonly string[], java: string): string {
   const replacements = new Set(
     names.flatMap(name => replacementFlags.find(([pattern]) => pattern.test(name))?.[1] ?? []),
@@ -23,7 +23,7 @@ export function describeRemovedOptions(names: readonly string[], java: string): 
   )
 }
 
-/** A sentence for each kind; `java` names the Java that reads the option. */
+/** Describes why the JVM rejects an option. `java` is the display name of the Java version that reads the option. */
 export function describeJavaOptionError(error: JavaOptionError, java: string): string {
   const { name } = error
   switch (error.kind) {
@@ -73,7 +73,7 @@ function describeRange({ name, min, max }: Extract<JavaOptionError, { kind: 'out
   return max === undefined ? `at least ${formatBound(min)}` : msg`between ${formatBound(min)} and ${formatBound(max)}`
 }
 
-/** Of a word that is not the first of its line. */
+/** Describes a rejected token that is not the first on its line. The startup script splits lines at spaces. */
 export function describeSplitOption(token: string, line: string): string {
   return joinSentences(
     `the start script cuts a line at its blanks, and java cannot use \`${token}\`.`,
@@ -83,6 +83,7 @@ export function describeSplitOption(token: string, line: string): string {
   )
 }
 
+/** Returns the flag that unlocks diagnostic or experimental options. */
 export function getUnlockFlag(lock: 'diagnostic' | 'experimental'): string {
   return lock === 'diagnostic' ? '-XX:+UnlockDiagnosticVMOptions' : '-XX:+UnlockExperimentalVMOptions'
 }

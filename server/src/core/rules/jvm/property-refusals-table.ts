@@ -1,4 +1,4 @@
-/** Values of `-Dcassandra.*` with which Cassandra stops at its start. */
+/** Values of `-Dcassandra.*` system properties that prevent Cassandra from starting. */
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
@@ -10,7 +10,7 @@ interface SystemPropertyError {
   readonly message: string
 }
 
-/** Read as whole numbers when their classes are loaded. */
+/** Properties that Cassandra parses as integers when it loads their classes. */
 const integerProperties = ['ring_delay_ms', 'fd_initial_value_ms', 'fd_max_interval_ms']
 
 export function* findSystemPropertyErrors(node: Node): Generator<SystemPropertyError> {
@@ -32,8 +32,8 @@ export function* findSystemPropertyErrors(node: Node): Generator<SystemPropertyE
 }
 
 /**
- * A node that does not bootstrap replaces nobody. With `_first_boot` only a new node tries it: one that holds data
- * ignores the property.
+ * Describes why a node cannot replace another node, if that is the case: a replacement requires bootstrap. With
+ * `_first_boot`, only a new node attempts the replacement. A node that has data ignores the property.
  */
 function findReplacementConflict(node: Node, name: string): string | undefined {
   const { properties } = getJvmFacts(node)

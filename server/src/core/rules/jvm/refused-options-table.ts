@@ -1,4 +1,4 @@
-/** The options of a node that java does not take, in the order in which it reads them. */
+/** Detection of the Java options of a node that the JVM rejects, in the order in which the JVM reads them. */
 
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -10,7 +10,7 @@ import { getUnlockFlag } from './option-refusal-words.ts'
 export interface RejectedJavaOption {
   readonly flag: JvmFlag
   readonly error: JavaOptionError
-  /** Java that refuses it, in words. */
+  /** The display name of the Java version that rejects the option. */
   readonly java: string
 }
 
@@ -21,26 +21,26 @@ export function* findRejectedJavaOptions(node: Node, flags: readonly JvmFlag[]):
   let rejectedLine: Span | undefined
   for (const { flag, text } of joinOptionValues(flags)) {
     const isUnknown = !flag.unconditional || flag.placeholder
-    // An open one may be any, those that unlock others among them.
+    // A conditional or templated flag could be any flag, including one that unlocks others.
     for (const lock of lockKinds) if (isUnknown || text === getUnlockFlag(lock)) context.unlocked.add(lock)
     if (isUnknown || text === '-XX:+IgnoreUnrecognizedVMOptions') context.ignoresUnknown = true
     const javaVersions = listJavaVersionsForFlag(node, flag)
     const error = isUnknown ? undefined : validateJavaOption(text, javaVersions, context)
-    // java stops at the first of a line's words.
+    // The JVM stops at the first rejected token of a line, so later tokens are not reported.
     if (!error || isOnLine(rejectedLine, flag)) continue
     rejectedLine = findRestOfLine(flag)
     yield { flag, error, java: javaVersions.length === 1 ? `Java ${javaVersions[0]}` : 'Java' }
   }
 }
 
-/** From a flag of an option file on. */
+/** Returns the span from a flag to the end of its line, or undefined if the flag is not from an option file. */
 function findRestOfLine({ fromScript, span: { file, start } }: JvmFlag): Span | undefined {
   return fromScript ? undefined : { file, start, end: file.text.indexOf('\n', start) + 1 || file.text.length }
 }
 
 const isOnLine = (line: Span | undefined, { span }: JvmFlag) => line?.file === span.file && span.start < line.end
 
-/** `--add-opens` and the word behind it are one option. */
+/** Joins an option such as `--add-opens` with the following token, which is its value. */
 function* joinOptionValues(flags: readonly JvmFlag[]): Generator<{ readonly flag: JvmFlag; readonly text: string }> {
   let isValue = false
   for (const [i, flag] of flags.entries()) {

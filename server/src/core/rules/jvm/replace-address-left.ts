@@ -1,4 +1,4 @@
-/** replace_address is for one start. */
+/** Reports `-Dcassandra.replace_address`, which is valid for one start only and makes the next restart fail. */
 
 import { joinSentences } from '../../format/say.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
@@ -43,7 +43,7 @@ export default defineRule({
       entities: [node],
       relatedEntities: [settingEntity(node, getJavaOptionName(flag.span))],
       fixes: () => {
-        // Every line of it: else the one before would count.
+        // Edit every occurrence. Otherwise an earlier one would take effect.
         const name = '-Dcassandra.replace_address'
         const edits = getJvmFacts(node)
           .flags.filter(({ unconditional, span }) => unconditional && span.file.text.startsWith(`${name}=`, span.start))

@@ -1,14 +1,14 @@
-/** A size of the JVM without a unit counts bytes. */
+/** Reports a small JVM size without a unit, which the JVM reads as bytes. */
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { settingEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 import { getJavaOptionName } from './flag-words.ts'
 
-/** Options that count bytes, and that people set. */
+/** Matches commonly set size options whose value has no unit. */
 const unitlessSizePattern =
   /^-(?:XX:(?:G1HeapRegionSize|MaxDirectMemorySize|(?:Max)?MetaspaceSize|(?:Reserved|Initial)CodeCacheSize|(?:Max)?NewSize|(?:Soft)?MaxHeapSize|InitialHeapSize|GCLogFileSize)=|X(?:ms|mn))(\d+)$/
 
-/** Below this nobody means bytes. */
+/** A smaller value is assumed not to be meant as bytes. */
 const minPlausibleBytes = 65_536
 
 export default defineRule({

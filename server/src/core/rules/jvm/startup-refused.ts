@@ -1,4 +1,4 @@
-/** JVM options with which java, or cassandra-env.sh before it, stops. */
+/** Reports JVM options that the JVM or cassandra-env.sh rejects, so that the node will not start. */
 
 import { addToGroup } from '../../collections/groups.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
@@ -79,7 +79,10 @@ function createViolation(node: Node, span: Span, message: string): Violation {
   }
 }
 
-/** Options that are gone from one Java are one finding a file: they came there together. */
+/**
+ * Reports rejected options. Options that a Java version has removed get one finding per file, because they were added
+ * together.
+ */
 function* checkRejectedOptions(node: Node, flags: readonly JvmFlag[]): Generator<Violation> {
   const removedByFile = new Map<string, RejectedJavaOption[]>()
   for (const rejected of findRejectedJavaOptions(node, flags)) {
@@ -108,7 +111,9 @@ function* checkRejectedOptions(node: Node, flags: readonly JvmFlag[]): Generator
 
 const getLineStart = ({ span }: JvmFlag): number => span.file.text.lastIndexOf('\n', span.start - 1) + 1
 
-/** Of a word that an option stands before: the line up to it. */
+/**
+ * Returns the text that precedes a flag on its line. It is empty if the flag starts the line or comes from the script.
+ */
 function getLinePrefix(flag: JvmFlag): string {
   return flag.fromScript ? '' : flag.span.file.text.slice(getLineStart(flag), flag.span.start).trim()
 }
@@ -125,7 +130,7 @@ function createFixes({ flag, error }: RejectedJavaOption): readonly Fix[] {
     : [{ title: `Write ${corrected}`, safe: false, edits: [{ span: flag.span, newText: corrected }] }]
 }
 
-/** The option as java takes it, where only its spelling or the unit is wrong. */
+/** Returns the corrected option if only its spelling or unit is wrong. */
 function suggestOption(text: string, error: JavaOptionError): string | undefined {
   switch (error.kind) {
     case 'misspelt':
@@ -150,7 +155,9 @@ function createCommentOutFix(flags: readonly JvmFlag[]): Fix {
   return { title: flags.length === 1 ? 'Comment it out' : 'Comment them out', safe: false, edits }
 }
 
-/** The start script splits lines at blanks: java takes `#` for the class that it should run. */
+/**
+ * Reports a comment after an option. The startup script splits lines at spaces, so `java` reads `#` as the main class.
+ */
 function* checkTrailingComments(node: Node): Generator<Violation> {
   for (const { audience, lines } of node.jvmOptions) {
     if (audience === 'clients') continue
@@ -180,7 +187,7 @@ function* checkTrailingComments(node: Node): Generator<Violation> {
   }
 }
 
-/** The start script's own check of the Java that foretell.yaml declares. */
+/** Reproduces the startup script's version check for the Java version in foretell.yaml. */
 function* checkJavaVersion(node: Node): Generator<Violation> {
   const { java, span } = node.config
   if (java === undefined) return

@@ -1,4 +1,4 @@
-/** Nodes that are left and cannot take the reads of those that are lost. */
+/** Reports a datacenter whose remaining nodes cannot handle the read load after a failure. */
 import { type FailureUnit, noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { joinSentences } from '../../format/say.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
@@ -64,6 +64,7 @@ workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond
   },
 })
 
+/** Returns the read rate of the busiest live node in a datacenter. */
 function getMaxReadRate(
   cluster: Cluster,
   datacenter: Datacenter,
@@ -75,7 +76,10 @@ function getMaxReadRate(
   return Math.max(0, ...nodes.filter(node => !downNodes.has(node)).map(node => reads[node]!))
 }
 
-/** The smallest losses first: a node, a rack, another datacenter whose clients come here. */
+/**
+ * Lists the failures to try, smallest first: one node, each rack, then each other datacenter, whose clients may fail
+ * over to this one.
+ */
 function listFailureUnits(
   cluster: Cluster,
   { name, nodes, racks }: Datacenter,

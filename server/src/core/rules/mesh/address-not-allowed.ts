@@ -1,4 +1,7 @@
-/** A tunnel that comes up and carries nothing for an address. */
+/**
+ * Reports an interface address that the peer's AllowedIPs do not cover. The tunnel comes up but drops traffic for that
+ * address.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'

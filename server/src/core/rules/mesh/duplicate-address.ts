@@ -1,4 +1,4 @@
-/** One tunnel address on two hosts. */
+/** Reports a WireGuard interface address that two hosts use. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import {
@@ -100,7 +100,7 @@ interface AddressOwner {
 const haveSameKey = (a: MeshInterface, b: MeshInterface) => b.publicKey !== undefined && a.publicKey === b.publicKey
 
 function createViolation(mesh: Mesh, first: AddressOwner, second: AddressOwner): Violation {
-  // Its own cassandra.yaml says which of the two has the wrong one.
+  // The nodes' cassandra.yaml files show which of the two hosts has the wrong address.
   const [offender, other] =
     findIntendedAddress(mesh, first) && !findIntendedAddress(mesh, second) ? [first, second] : [second, first]
   const [localName, remoteName, addressText] = [
@@ -129,7 +129,9 @@ function createViolation(mesh: Mesh, first: AddressOwner, second: AddressOwner):
   }
 }
 
-/** The address that the node's cassandra.yaml has in this network and no interface carries. */
+/**
+ * Finds the intended address: one that the node's cassandra.yaml uses in the same network and that no interface has.
+ */
 function findIntendedAddress(mesh: Mesh, { iface, assigned }: AddressOwner): IpAddress | undefined {
   const { listen, effectiveBroadcast } = iface.node?.addresses ?? {}
   return [listen, effectiveBroadcast]
@@ -140,7 +142,10 @@ function findIntendedAddress(mesh: Mesh, { iface, assigned }: AddressOwner): IpA
     )
 }
 
-/** In the file of one of the two the block of the other seems to be its own. */
+/**
+ * Lists the entities of the [Peer] sections in the owner's file that allow exactly the duplicate address. Such a
+ * section is for the other host but appears to describe the owner itself.
+ */
 function listPeersWithAddress({ iface, assigned }: AddressOwner) {
   const matchingPeers = iface.peers.filter(({ prefixes }) =>
     prefixes.some(({ prefix }) => isSamePrefix(prefix, toHostPrefix(assigned.address))),

@@ -1,4 +1,4 @@
-/** Two hosts that list each other as peers, both without an Endpoint. */
+/** Reports two hosts that list each other as peers, both without an Endpoint. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { prefixContains } from '../../ip/ip-network.ts'
@@ -120,14 +120,14 @@ PersistentKeepalive = 25
   },
 })
 
-/** Neither a line nor a hook sets one. */
+/** Checks that neither a setting nor a hook gives the peer an endpoint. */
 function hasNoEndpoint({ section, iface }: MeshPeer): boolean {
   if (section.endpoint.kind !== 'absent' || iface.file.linesMayBeElsewhere) return false
   if (section.settings.some(({ key }) => key === 'Endpoint')) return false
   return !iface.file.interface.hooks.some(({ fullCommand }) => /\bendpoint\b/.test(fullCommand))
 }
 
-/** Another peer that can be called and whose prefixes hold the other host, too. */
+/** Finds the name of another peer that has an endpoint and whose AllowedIPs also cover the remote host. */
 function findGatewayName({ iface, remote }: MeshPeer): string | undefined {
   const gateway = iface.peers.find(
     other =>
@@ -138,7 +138,10 @@ function findGatewayName({ iface, remote }: MeshPeer): string | undefined {
   return gateway && (gateway.remote ? formatInterfaceName(gateway.remote) : (gateway.section.name ?? 'the other peer'))
 }
 
-/** The other side still has no Endpoint, so it depends on a keepalive from this side after a restart. */
+/**
+ * Creates a fix that adds an Endpoint on one side. The other side still has none, so it depends on a keepalive from
+ * this side after a restart.
+ */
 function createEndpointFixes(mesh: Mesh, meshPeer: MeshPeer): readonly Fix[] {
   const { iface, remote } = meshPeer
   const endpoint = chooseEndpoint(mesh, iface, remote!)

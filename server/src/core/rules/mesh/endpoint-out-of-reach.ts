@@ -1,4 +1,4 @@
-/** A private or container-bridge endpoint that the dialing host cannot reach. */
+/** Reports a private or container bridge endpoint that the connecting host cannot reach. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'

@@ -1,4 +1,4 @@
-/** Table = off: traffic for a node that leaves in clear by the default route. */
+/** Reports `Table = off` when traffic for a node then bypasses the tunnel and takes the default route unencrypted. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpAddress, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'

@@ -1,11 +1,17 @@
-/** How a finding speaks when no key tells whose block it is: a warning at most, and the message says so. */
+/**
+ * Downgrading of findings about peers that were not matched to their hosts by key.
+ *
+ * Such a match is only likely, so the finding is at most a warning and its message gives the reason.
+ */
 
 import { joinSentences } from '../../format/say.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
 import { areMatchedByKey } from '../../model/mesh/mesh-facts.ts'
 import type { Violation } from '../rule.ts'
 
-/** The report as it is, or, of blocks that only addresses tie to their hosts, as advice. */
+/**
+ * Returns the violation unchanged if all peers were matched by key, and as advice if any was matched only by address.
+ */
 export function downgradeIfUncertain(violation: Violation, ...peers: readonly (MeshPeer | undefined)[]): Violation {
   if (areMatchedByKey(...peers)) return violation
   return {

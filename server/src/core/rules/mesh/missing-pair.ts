@@ -1,4 +1,4 @@
-/** Two nodes of one cluster and one tunnel network that do not know each other. */
+/** Reports two nodes in the same cluster and tunnel network that do not list each other as peers. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { prefixContains } from '../../ip/ip-network.ts'
@@ -33,7 +33,7 @@ export default defineRule({
     'Cassandra: OutboundConnections, one set of connections to every peer',
   ],
   supersededBy: [...unmatchedPeerRules, { rule: 'reach/missing-path', sharing: 'tunnel' }],
-  // The mesh has addresses of its own, which Cassandra does not use.
+  // In this example the mesh has its own addresses, which Cassandra does not use.
   invalid: `
 #- cluster: 1x3
 #- dc1/db1/wg0.conf

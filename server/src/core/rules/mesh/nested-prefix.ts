@@ -1,4 +1,4 @@
-/** A peer's prefix inside a wider one of another peer. */
+/** Reports an AllowedIPs prefix that lies inside a wider prefix of another peer. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpPrefix, getAddressWidth, type IpPrefix, PrefixTable, prefixContains } from '../../ip/ip-network.ts'
@@ -95,7 +95,10 @@ function createViolation({ peer, allowed }: PeerRoute, wider: PeerRoute): Violat
   }
 }
 
-/** The one address of the peer's own host; of a peer without a file, any single address. */
+/**
+ * Checks whether a prefix is a single address of the peer's own host. For a peer without a file, any single address
+ * counts.
+ */
 function isPeerHostAddress({ remote }: MeshPeer, prefix: IpPrefix): boolean {
   if (prefix.length !== getAddressWidth(prefix.family)) return false
   return (

@@ -1,4 +1,4 @@
-/** A host that lists another, which does not list it. */
+/** Reports a host that lists a peer whose file does not list the host in return. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
@@ -103,12 +103,12 @@ const hasDuplicateKey = ({ interfacesByKey }: Mesh, { publicKey }: MeshInterface
 
 const areBothKeysKnown = ({ matchedBy, iface }: MeshPeer) => matchedBy === 'key' && iface.publicKey !== undefined
 
-/** The other file certainly has no block for this host. */
+/** Checks that the remote file definitely has no [Peer] section for this host. */
 function isOneSided(mesh: Mesh, peer: MeshPeer): boolean {
   const { iface, remote, reverse } = peer
   if (!remote || reverse || remote === iface || !areAllPeerKeysKnown(remote) || hasDuplicateKey(mesh, remote))
     return false
-  // Without keys, only where every block of the other file is known to be for somebody else.
+  // Without keys, this is certain only if every section of the remote file is known to be for another host.
   return areBothKeysKnown(peer) || (!iface.file.linesMayBeElsewhere && remote.peers.every(other => other.remote))
 }
 

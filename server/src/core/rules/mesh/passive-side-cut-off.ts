@@ -1,4 +1,8 @@
-/** One side alone can call, and it stays silent until it has something to say. */
+/**
+ * Reports a tunnel that only one side can initiate, if that side sends no keepalives.
+ *
+ * After a restart, the side without an Endpoint must wait until the initiator has traffic to send.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { MeshPeer, MeshTunnel } from '../../model/mesh/mesh.ts'

@@ -1,4 +1,4 @@
-/** Prefixes that open the mesh to more than Cassandra. */
+/** Reports an AllowedIPs prefix that contains no node of the mesh and so opens the mesh to other machines. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpPrefix, getAddressWidth, getPrefixKey, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
@@ -71,7 +71,7 @@ PersistentKeepalive = 25
     const addressKeys = getMeshAddressKeys(mesh)
     for (const iface of nodeInterfaces)
       for (const peer of iface.peers) {
-        // A block with the wrong address is another rule's matter.
+        // A [Peer] section with the wrong address is reported by mesh/address-not-allowed.
         if (findUncoveredAddresses(peer).length > 0) continue
         for (const { prefix, entry } of peer.prefixes) {
           if (prefix.length === getAddressWidth(prefix.family) && addressKeys.has(getPrefixKey(prefix))) continue

@@ -1,4 +1,4 @@
-/** Preshared keys that differ, or stand on one side only. */
+/** Reports a tunnel whose preshared keys differ, or that has a preshared key on one side only. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'

@@ -1,4 +1,4 @@
-/** Two peers behind one address and one port. */
+/** Reports two peers that have the same endpoint address and port. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { classifyIpAddress, formatIpAddress } from '../../ip/ip-network.ts'
@@ -82,7 +82,7 @@ function* checkInterface(iface: MeshInterface): Generator<Violation> {
       peersByEndpoint.set(endpointKey, peer)
       continue
     }
-    // One key twice is one peer.
+    // Two sections with the same key are the same peer.
     if (knownValue(other.section.publicKey) === knownValue(peer.section.publicKey)) continue
     const [peerName, otherName] = [formatPeerName(peer), formatPeerName(other)]
     yield {
@@ -98,7 +98,10 @@ function* checkInterface(iface: MeshInterface): Generator<Violation> {
   }
 }
 
-/** Known keys only; what stands on this host itself is a forwarder's business. */
+/**
+ * Returns the normalized `host:port` of a peer whose public key is known. Endpoints on the local host are skipped
+ * because a forwarder may handle them.
+ */
 function findEndpointKey({ endpoint, section }: MeshPeer): string | undefined {
   if (!endpoint || section.publicKey.kind !== 'known' || endpoint.port === 0) return undefined
   const { address, host, port } = endpoint

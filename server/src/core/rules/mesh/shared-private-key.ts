@@ -1,4 +1,4 @@
-/** Two hosts with one private key. */
+/** Reports two hosts that have the same WireGuard private key. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
@@ -72,7 +72,10 @@ PersistentKeepalive = 25
   },
 })
 
-/** Two files with one key and one address are copies of one host’s file. */
+/**
+ * Checks whether two interfaces with the same key belong to different hosts. Files that also share an address are
+ * copies of one host's file.
+ */
 function areDifferentHosts(a: MeshInterface, b: MeshInterface): boolean {
   if (a.node && b.node) return a.node !== b.node
   const listAddresses = (iface: MeshInterface) => iface.addresses.map(({ address }) => formatIpAddress(address)).sort()

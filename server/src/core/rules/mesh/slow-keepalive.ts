@@ -1,4 +1,4 @@
-/** Keepalives that are too rare for address translation, or missing between database nodes. */
+/** Reports a keepalive interval that is too long for NAT, and missing keepalives between Cassandra nodes. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
@@ -111,7 +111,10 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
   }
 }
 
-/** Between two database nodes that can both call; where one side alone can, another rule says more. */
+/**
+ * Checks for a missing keepalive between two Cassandra nodes that both have an Endpoint. If only one side has an
+ * Endpoint, mesh/passive-side-cut-off gives a more specific finding.
+ */
 function lacksKeepalive({ section, iface, remote, endpoint, reverse }: MeshPeer): boolean {
   if (!iface.node || !remote?.node || !endpoint || reverse?.section.endpoint.kind === 'absent') return false
   return section.keepalive.kind === 'absent' || knownValue(section.keepalive) === 0

@@ -1,4 +1,4 @@
-/** Two interfaces of one host that both want the same route. */
+/** Reports two WireGuard interfaces of one host that need the same route. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpPrefix, getPrefixKey, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
@@ -91,7 +91,10 @@ interface Route {
   readonly iface: MeshInterface
   readonly prefix: IpPrefix
   readonly span: Span
-  /** Made by `ip route add`, which fails where the route exists; that of an address is added in silence. */
+  /**
+   * Whether `ip route add` creates the route, which fails if it already exists. The route of an interface address is
+   * added without an error.
+   */
   readonly isExplicit: boolean
 }
 
@@ -104,7 +107,7 @@ function* checkHost(host: MeshHost): Generator<Violation> {
       if (!existing) routes.set(key, route)
       if (!existing || existing.iface === iface || areAlternatives(existing.iface, iface)) continue
       const failsToStart = existing.isExplicit || route.isExplicit
-      // The one that is added is the odd one: it may come second.
+      // Report the route that `ip route add` creates, because it fails if it comes second.
       const [offender, other] = route.isExplicit || !existing.isExplicit ? [route, existing] : [existing, route]
       const prefix = formatIpPrefix(route.prefix)
       yield {
@@ -131,7 +134,7 @@ function* listRoutes(iface: MeshInterface): Generator<Route> {
   for (const peer of iface.peers)
     for (const { prefix, entry } of peer.prefixes) {
       const key = getPrefixKey(prefix)
-      // A default route goes into a table of its own.
+      // A default route goes into a separate routing table.
       if (prefix.length === 0 || seen.has(key) || networks.some(({ network }) => prefixContains(network, prefix)))
         continue
       seen.add(key)
@@ -139,7 +142,10 @@ function* listRoutes(iface: MeshInterface): Generator<Route> {
     }
 }
 
-/** Two files for one remote host or with one key are two ways to it, of which one is up at a time. */
+/**
+ * Checks whether two files share a private key or a remote host. Such files are alternative connections, and only one
+ * is up at a time.
+ */
 function areAlternatives(a: MeshInterface, b: MeshInterface): boolean {
   if (a.publicKey !== undefined && a.publicKey === b.publicKey) return true
   const peerKeys = new Set(a.peers.map(({ section }) => knownValue(section.publicKey)))

@@ -1,4 +1,4 @@
-/** Many prefixes of one peer that are exactly one. */
+/** Reports many AllowedIPs prefixes of one peer that a single prefix can replace exactly. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import {
@@ -14,7 +14,7 @@ import { prefixEntity } from '../../model/thing.ts'
 import { deleteLines, replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 
-/** From here on a list is worth a summary. */
+/** The number of prefixes from which aggregation is worthwhile. */
 const minPrefixCount = 8
 
 export default defineRule({
@@ -70,7 +70,7 @@ PersistentKeepalive = 25
         if (peer.prefixes.length < minPrefixCount || peer.section.allowedIpsUnknown || iface.file.linesMayBeElsewhere)
           continue
         const allPrefixes = peer.prefixes.map(({ prefix }) => prefix)
-        // What lies inside another prefix of the same peer is no part of a sum.
+        // A prefix inside another prefix of the same peer does not count toward an aggregate.
         const prefixes = removeNestedPrefixes(allPrefixes)
         for (const { summary, count } of aggregateWithCounts(prefixes)) {
           if (
@@ -103,14 +103,14 @@ PersistentKeepalive = 25
   },
 })
 
-/** What contains others comes before them. */
+/** Orders prefixes so that a prefix comes before those that it contains. */
 function comparePrefixes(a: IpPrefix, b: IpPrefix): number {
   if (a.family !== b.family) return a.family - b.family
   if (a.bits !== b.bits) return a.bits < b.bits ? -1 : 1
   return a.length - b.length
 }
 
-/** Those that lie inside no other, as they were written. */
+/** Returns the prefixes that lie inside no other prefix, in their original order. */
 function removeNestedPrefixes(prefixes: readonly IpPrefix[]): readonly IpPrefix[] {
   const nested = new Set<IpPrefix>()
   let outer: IpPrefix | undefined
@@ -120,7 +120,7 @@ function removeNestedPrefixes(prefixes: readonly IpPrefix[]): readonly IpPrefix[
   return prefixes.filter(prefix => !nested.has(prefix))
 }
 
-/** The sums of prefixes that do not contain each other, and how many each stands for. */
+/** Aggregates prefixes that do not contain each other, and counts the prefixes that each aggregate replaces. */
 function aggregateWithCounts(
   prefixes: readonly IpPrefix[],
 ): readonly { readonly summary: IpPrefix; readonly count: number }[] {

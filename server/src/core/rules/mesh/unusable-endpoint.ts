@@ -1,4 +1,6 @@
-/** Endpoints that are this host itself, nobody, or inside the tunnel that they should carry. */
+/**
+ * Reports an endpoint that is the local host, is not a host address, or lies inside the tunnel that it should carry.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import {
@@ -81,7 +83,8 @@ function describeEndpointProblem(peer: MeshPeer): string | undefined {
     case 'broadcast':
       return 'is the address of a group, not of a host'
     case 'loopback':
-      // A program on this host may pass packets on; between two known hosts nothing hints at that.
+      // A local forwarder may relay the packets. Report only if the remote host is known and the file mentions no
+      // forwarder.
       return remote && !forwarderPattern.test(iface.file.file.text) ? 'is this host itself' : undefined
     default:
       return isLocalAddress(peer, address) ? 'is this host itself' : describeRoutingLoop(peer, address)

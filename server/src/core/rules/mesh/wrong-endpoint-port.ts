@@ -1,4 +1,4 @@
-/** An endpoint's port on which the peer does not listen. */
+/** Reports an endpoint port on which the peer does not listen. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
@@ -119,7 +119,9 @@ PersistentKeepalive = 25
   },
 })
 
-/** 0 where every start takes a random one; undefined when it is not known. */
+/**
+ * Returns the listen port of an interface: 0 if it is chosen randomly at every start, and undefined if it is unknown.
+ */
 function findListenPort({ file }: MeshInterface): number | undefined {
   const { listenPort, hooks } = file.interface
   if (listenPort.kind === 'unknown' || file.linesMayBeElsewhere) return undefined
@@ -156,8 +158,8 @@ function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPe
 }
 
 /**
- * A file or hook of the host carries the address, foretell.yaml says so, or two other blocks dial it for the same key;
- * else a port may be forwarded.
+ * Checks that the endpoint address belongs to the remote host itself: a file or hook of that host has the address,
+ * foretell.yaml declares it, or two other [Peer] sections use it for the same key. Otherwise the port may be forwarded.
  */
 function isDirectEndpoint(mesh: Mesh, peer: MeshPeer): boolean {
   const host = findEndpointHost(peer)!

@@ -1,4 +1,4 @@
-/** A block that was meant for one host and has another key. */
+/** Reports a [Peer] section that is meant for a known host but does not have that host's public key. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'

@@ -1,4 +1,4 @@
-/** Defaults that change with an upgrade, where the file leaves them to the release. */
+/** Reports a setting that cassandra.yaml does not set and whose default changes with the planned upgrade. */
 
 import { isBefore, listSeriesSince } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -14,7 +14,7 @@ import { getDefaultSetting, type SettingValue } from '../../validation/cassandra
 import { appendLines } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
-/** Settings whose default an operator would notice, and what the new one does. */
+/** Settings whose changed default an operator would notice, with the effect of the new default. */
 const notableSettings: { readonly [setting: string]: string } = {
   internode_timeout:
     'Nodes then drop late requests by the clock of the sender: keep all clocks in sync, or write the old value.',
@@ -83,7 +83,7 @@ seed_provider:
 interface DefaultChange {
   readonly oldValue: SettingValue
   readonly newValue: SettingValue
-  /** The first release that has another default. */
+  /** The first version series that has a different default. */
   readonly since: VersionSeries
 }
 
@@ -132,7 +132,7 @@ function formatValue(setting: string, value: SettingValue): string {
   return /_(?:period|timeout)$/.test(setting) ? formatDuration(value) : String(value)
 }
 
-/** The value as this line writes it; undefined where its unit is not plain. */
+/** Formats a value in the cassandra.yaml syntax of a version series. Returns undefined if the unit is not obvious. */
 function toYamlValue(series: VersionSeries, name: string, value: SettingValue): string | undefined {
   if (typeof value === 'boolean' || typeof value === 'string') return String(value)
   if (typeof value !== 'number') return undefined

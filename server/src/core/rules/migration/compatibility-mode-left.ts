@@ -1,4 +1,4 @@
-/** Nodes of 5.0 that write for 4.x, which is gone. */
+/** Reports a cluster that runs Cassandra 5.0 on all nodes but is still in storage compatibility mode for 4.x. */
 
 import { memoize } from '../../cache/memo.ts'
 import { isBetween, listSeriesBetween } from '../../catalog/release.ts'
@@ -46,7 +46,7 @@ storage_compatibility_mode: NONE
       const mode = getCompatibilityMode(node)
       const isVersion5 = node.version.stated && isBetween(node.version.series, '5.0', '6.0')
       if (!isVersion5 || mode.kind !== 'known' || mode.value !== 'CASSANDRA_4') return
-      // Where an image writes the file, nobody here can change it.
+      // If an image generates the file, the user cannot edit it in this workspace.
       if (!node.yaml || isRendered(node.yaml.file)) return
       if (mode.span) spans.push(mode.span)
     }

@@ -1,4 +1,7 @@
-/** A release that is judged by the next line's facts: said once, so that nobody takes the verdicts for its own. */
+/**
+ * Reports that Cassandra 3.0 is validated as 3.11, once per cluster, so that the results are not mistaken for those of
+ * 3.0.
+ */
 import { listSeriesBefore } from '../../catalog/release.ts'
 import { defineRule } from '../rule.ts'
 

@@ -1,4 +1,9 @@
-/** From 4.0 on one port takes both kinds of connections; nodes of 3.x still dial the one for TLS. */
+/**
+ * Reports an upgrade from 3.x with internode encryption but without `legacy_ssl_storage_port_enabled`.
+ *
+ * Since Cassandra 4.0, one port accepts both plain and TLS connections, but 3.x nodes still connect to the separate TLS
+ * port.
+ */
 import { isBefore, isBetween } from '../../catalog/release.ts'
 import { joinSentences } from '../../format/say.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'

@@ -1,4 +1,4 @@
-/** Nodes of one cluster that state different releases. */
+/** Reports a cluster whose nodes are configured with different Cassandra versions. */
 import { isBefore, isSince } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { addToGroup } from '../../collections/groups.ts'

@@ -1,4 +1,4 @@
-/** Upgrades that skip a release which must lie between. */
+/** Reports a planned upgrade that skips a required intermediate version. */
 
 import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
 import { joinSentences } from '../../format/say.ts'

@@ -1,4 +1,4 @@
-/** What the release that an upgrade is planned to will refuse, seen before the upgrade. */
+/** Reports settings, schemas and Java options that the target version of a planned upgrade will reject. */
 import { isBefore } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { findConfigProperty, getLatestSettingName, rootConfigClass } from '../../catalog/settings-catalogue.ts'
@@ -110,7 +110,9 @@ CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANG
   },
 })
 
-/** A line that says what the release does without it can go first. */
+/**
+ * Describes when to remove a setting. A line that only repeats the current default can be removed before the upgrade.
+ */
 function describeRemovalTime(node: Node, name: string): string {
   const { series } = node.version
   const value = knownValue(getSetting(node, getLatestSettingName(name)))
@@ -132,7 +134,7 @@ function describeErrorReason(error: StartupError): string {
   return `\`${error.settings[0]}\` ${error.expected ? `must be ${describeExpectedSetting(error.expected)}` : 'is not taken'}.`
 }
 
-/** Names that the target has new ones for. */
+/** Reports settings that have a new name in the target version. */
 function* checkRenamedSettings(node: Node, target: VersionSeries): Iterable<Violation> {
   const { series } = node.version
   for (const entry of node.yaml?.root?.entries ?? []) {

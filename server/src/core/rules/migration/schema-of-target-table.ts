@@ -1,4 +1,4 @@
-/** What the release that an upgrade is planned to refuses of schemas and of options of Java, and today's does not. */
+/** Checks for schemas and Java options that the current Cassandra version accepts and the upgrade target rejects. */
 import type { CassandraVersion } from '../../catalog/release.ts'
 import { isBefore, isSince } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -68,7 +68,10 @@ function* checkFunctionLanguages(keyspace: Keyspace): Iterable<Violation> {
       }
 }
 
-/** The node as it starts with the same files and the new release; with another Java where today's is too old for it. */
+/**
+ * Returns the node as it would start with the same files on the target version. The configured Java version is dropped
+ * if the target does not accept it.
+ */
 function toUpgradedNode(node: Node, target: VersionSeries): Node {
   const { java, ...configWithoutJava } = node.config
   const keepsJava = java !== undefined && findJavaSupport(target)?.accepts(java) !== false

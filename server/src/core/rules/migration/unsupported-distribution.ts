@@ -1,4 +1,4 @@
-/** Files of products that share Cassandra's file names but not its settings. */
+/** Reports a configuration file of a product that shares Cassandra's file names but not its settings. */
 
 import { formatList } from '../../format/words.ts'
 import { fileEntity } from '../../model/thing.ts'

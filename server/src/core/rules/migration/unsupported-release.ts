@@ -1,4 +1,4 @@
-/** A release that gets no more fixes. */
+/** Reports a Cassandra version that has reached its end of life and no longer receives fixes. */
 import { endOfSupport } from '../../catalog/release-support.ts'
 import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
 import { joinSentences } from '../../format/say.ts'

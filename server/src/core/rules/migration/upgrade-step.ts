@@ -1,4 +1,6 @@
-/** What a planned upgrade needs beside its files, in the order in which it is done. */
+/**
+ * Reports the steps that a planned upgrade needs in addition to file changes, in the order in which to perform them.
+ */
 import { isBefore, isSince } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -38,7 +40,7 @@ cluster_name: prod
     const target = cluster.config.upgradeTo?.series
     const first = cluster.nodes.find(({ version }) => version.stated)
     if (target === undefined || !first || !isBefore(first.version.series, target)) return
-    // Within 4.x nothing but the files changes.
+    // An upgrade within 4.x needs only file changes.
     if (first.version.series[0] === target[0]) return
     const message = joinSentences(
       describeJavaStep(first, target),
@@ -55,7 +57,10 @@ cluster_name: prod
   },
 })
 
-/** Another Java comes first: one that both releases take, where there is one. */
+/**
+ * Describes the Java upgrade, if one is needed. It comes first, to a version that both Cassandra versions accept if
+ * there is one.
+ */
 function describeJavaStep({ version, config }: Node, target: VersionSeries): string | undefined {
   const support = findJavaSupport(target)
   const currentJavas =
@@ -66,7 +71,10 @@ function describeJavaStep({ version, config }: Node, target: VersionSeries): str
     : `Java ${tooOld} is too old for ${target}, which needs ${support!.description}: change that first.`
 }
 
-/** 5.0 writes what 4.x can read until it is told otherwise; 6.0 does not. */
+/**
+ * Describes the compatibility mode to set during the upgrade. By default, 5.0 writes data that 4.x can read, but 6.0
+ * does not stay compatible.
+ */
 function describeCompatibilityStep(node: Node, target: VersionSeries): string | undefined {
   if (!isSince(target, '6.0')) return undefined
   const mode = isBefore(node.version.series, '5.0') ? 'CASSANDRA_4' : 'CASSANDRA_5'
@@ -76,7 +84,10 @@ function describeCompatibilityStep(node: Node, target: VersionSeries): string | 
   )
 }
 
-/** From 6.0 on a service keeps the cluster's metadata: it begins with one member, and is down with it. */
+/**
+ * Describes how to set up the cluster metadata service (CMS) of 6.0 and later. The service starts with a single member
+ * and is unavailable while that node is down.
+ */
 function describeMetadataStep({ datacenters }: Cluster, { version }: Node, target: VersionSeries): string | undefined {
   if (!isBefore(version.series, '6.0') || !isSince(target, '6.0')) return undefined
   const factors = datacenters.map(({ name, nodes }) => `${name}:${Math.min(3, nodes.length)}`)

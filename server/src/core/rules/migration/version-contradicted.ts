@@ -1,4 +1,4 @@
-/** A file that is plainly for another release than the one that is stated. */
+/** Reports a cassandra.yaml that is evidently written for a different Cassandra version than the configured one. */
 
 import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
 import { acceptsSetting } from '../../catalog/settings-catalogue.ts'

@@ -1,4 +1,4 @@
-/** A tunnel MTU whose packets do not fit the network below. */
+/** Reports a tunnel MTU whose encrypted packets do not fit the underlay. */
 import { computeOuterPacketLength } from '../../analysis/network/tunnel-mtu.ts'
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'

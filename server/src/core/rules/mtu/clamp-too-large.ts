@@ -1,4 +1,4 @@
-/** A TCP clamp that forgets the padding. */
+/** Reports a TCP MSS clamp that leaves no room for WireGuard's padding. */
 import { computeSafeSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
 import { joinSentences, msg } from '../../format/say.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
@@ -73,7 +73,7 @@ network:
   },
 })
 
-/** What `iptables` and `ip6tables` clamp to, and where the number stands. */
+/** Finds the `--set-mss` values of `iptables` and `ip6tables` commands, with the offset of each value. */
 function* findMssClamps(commands: string) {
   for (const { 0: command, index } of commands.matchAll(/[^;&|]+/g)) {
     const program = /\bip6?tables\b/.exec(command)?.[0]

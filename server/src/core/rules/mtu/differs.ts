@@ -1,4 +1,4 @@
-/** Two ends of a tunnel with different MTUs. */
+/** Reports a tunnel whose two interfaces have different MTUs. */
 import { computePathMtuForUnequalEnds } from '../../analysis/network/tunnel-mtu.ts'
 import { addToGroup } from '../../collections/groups.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -64,7 +64,8 @@ PersistentKeepalive = 25
 })
 
 /**
- * By end, those of its tunnels whose ends differ and whose path is not declared; whoever differs from most is first.
+ * Groups by interface the peers that have a different MTU and no configured underlay MTU. The interface that differs
+ * from the most peers comes first.
  */
 function groupMismatchedPeers(mesh: Mesh): readonly (readonly [MeshInterface, readonly MeshPeer[]])[] {
   const peersByInterface = new Map<MeshInterface, MeshPeer[]>()

@@ -1,4 +1,6 @@
-/** No MTU on a database node: wg-quick guesses from the local link. */
+/**
+ * Reports a Cassandra node's WireGuard interface that sets no MTU, so that wg-quick guesses one from the local link.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'

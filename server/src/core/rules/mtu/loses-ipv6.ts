@@ -1,4 +1,4 @@
-/** An MTU at which the kernel takes IPv6 away. */
+/** Reports an MTU so small that the kernel removes IPv6 from the interface. */
 
 import { computeAutomaticMtu, minIpv6Mtu } from '../../analysis/network/tunnel-mtu.ts'
 import { joinSentences, msg } from '../../format/say.ts'

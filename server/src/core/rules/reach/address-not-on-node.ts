@@ -1,4 +1,4 @@
-/** A node told to listen on a tunnel address that is not its own. */
+/** Reports a node that is configured to listen on a tunnel address that it does not have. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'

@@ -1,4 +1,4 @@
-/** A node in the mesh that is dialled outside it. */
+/** Reports a node in a WireGuard mesh whose broadcast address sends internode traffic outside the tunnel. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { classifyIpAddress, formatIpAddress, type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
@@ -81,7 +81,7 @@ rpc_address: 10.20.1.12
   },
 })
 
-/** The address that other nodes dial, where no tunnel carries it. */
+/** Returns the node's broadcast address if it is outside the tunnel network. */
 function findBroadcastOutsideTunnel(mesh: Mesh, node: Node): IpAddress | undefined {
   const address = parseIpAddress(knownValue(node.addresses.effectiveBroadcast) ?? '')
   return !address || isInTunnelNetwork(mesh, address) ? undefined : address
@@ -101,7 +101,7 @@ function createViolation(node: Node, address: IpAddress, tunnelAddress: Interfac
     relatedEntities: [node],
     fixes: () => {
       if (replacement === undefined || !span) return []
-      // Announced alone, nobody would listen there.
+      // Changing only the broadcast address would announce an address that the node does not listen on.
       const listensOnBroadcast =
         node.addresses.broadcast.kind === 'absent' || knownValue(node.addresses.listen) === replacement
       const edits = listensOnBroadcast ? [] : [insertBelow(span, 'listen_on_broadcast_address: true')]

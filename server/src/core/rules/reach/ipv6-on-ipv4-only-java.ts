@@ -1,4 +1,4 @@
-/** IPv6 addresses under a Java that was told to stay with IPv4. */
+/** Reports an IPv6 listen or broadcast address on a node whose JVM runs with `-Djava.net.preferIPv4Stack=true`. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'

@@ -1,4 +1,6 @@
-/** A node whose tunnels carry nothing for another node's address. */
+/**
+ * Reports a node that cannot reach another node because the AllowedIPs of its peers do not cover that node's address.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
@@ -94,9 +96,10 @@ PersistentKeepalive = 25
             : msg`${other.node} is dialed at ${formatIpAddress(other.address)}`,
         })),
         entities: [node],
-        // Two nodes that do not list each other are one cause.
+        // Two nodes that do not list each other share one cause.
         ...(otherNodes.length === 1 ? { cause: [node.name, otherNodes[0]!.name].sort().join('–') } : {}),
-        // A node without a way to so many lacks more than one tunnel: no finding of a tunnel is the cause.
+        // A node that cannot reach this many nodes lacks more than one tunnel, so no finding about a single tunnel is
+        // the root cause.
         relatedEntities: group.others.length > 50 ? [] : group.others.map(other => tunnelEntity(node, other.node)),
         fixes: () => buildFixes(mesh, group),
       }

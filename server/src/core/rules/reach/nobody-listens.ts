@@ -1,4 +1,4 @@
-/** Cassandra announces an address at which it does not listen. */
+/** Reports nodes that broadcast a tunnel address that Cassandra does not listen on. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { findUnboundBroadcastAddress } from '../../model/mesh/node-faults.ts'

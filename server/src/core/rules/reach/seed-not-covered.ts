@@ -1,4 +1,4 @@
-/** A seed in the tunnel network that no peer of the node carries. */
+/** Reports a seed in the tunnel network that the AllowedIPs of the node's peers do not cover. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
@@ -55,7 +55,7 @@ seed_provider:
         continue
       for (const { value, span } of knownValue(node.seeds) ?? []) {
         const address = value.address === undefined ? undefined : parseIpAddress(value.address)
-        // A node's own address without a way is a missing path, which says more.
+        // An unreachable seed that is the address of a node is left to reach/missing-path, which gives more detail.
         if (
           !address ||
           broadcastAddresses.has(value.address!) ||

@@ -1,4 +1,4 @@
-/** A firewall command in a hook that keeps the other nodes out. */
+/** Reports a firewall command in a WireGuard hook that blocks the storage port. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
@@ -86,7 +86,7 @@ PersistentKeepalive = 25
   },
 })
 
-/** Advice for 3.x opens 7001, which newer releases do not use. */
+/** Checks whether a hook accepts port 7001, which advice for Cassandra 3.x recommends and later versions do not use. */
 function opensLegacyTlsPort({ file }: MeshInterface): boolean {
   return file.interface.hooks.some(({ command }) =>
     /-j\s+ACCEPT/.test(

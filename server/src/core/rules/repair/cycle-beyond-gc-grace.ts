@@ -1,4 +1,8 @@
-/** The time that a repair takes counts as well: a deletion may just have missed one. */
+/**
+ * Reports tables whose gc_grace_seconds is too short for the repair interval plus the duration of a repair.
+ *
+ * The duration counts because a deletion can be written just after its range was repaired.
+ */
 
 import {
   computeRepairMargin,
@@ -85,7 +89,10 @@ repair: { interval: 7d, throughput: 100MB/s }
   },
 })
 
-/** Node after node, each its own range: what all of them hold once is validated one after another. */
+/**
+ * Estimates the longest repair cycle of any datacenter, in seconds. Assumes that nodes repair their primary ranges one
+ * at a time, so one replica of all the data is validated serially.
+ */
 function estimateLongestCycle(cluster: Cluster, keyspace: Keyspace): number | undefined {
   const configuredRate = cluster.config.validationBytesPerSecond
   const cycles = cluster.datacenters.flatMap(datacenter => {

@@ -1,4 +1,4 @@
-/** Repair must come round before tombstones go. */
+/** Reports tables whose repair interval is not shorter than gc_grace_seconds, so deleted data can come back. */
 
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'

@@ -1,7 +1,4 @@
-/**
- * Options of tables that the release does not take: those of read repair that 4.0 removed, and any other that it
- * refuses.
- */
+/** Reports table options that the Cassandra version rejects, such as the read repair options that 4.0 removed. */
 
 import {
   acceptsTableOption,
@@ -74,7 +71,7 @@ CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000 AND 
   },
 })
 
-/** Some table has an option that only ScyllaDB or DataStax Enterprise take. */
+/** Checks whether any table has an option that only ScyllaDB or DataStax Enterprise accepts. */
 function isForAnotherProduct({ statements }: ParsedCql): boolean {
   return statements.some(statement => {
     if (!('properties' in statement) || !/-(?:table|view)$/.test(statement.kind)) return false
@@ -119,7 +116,10 @@ function buildFixes(error: TableError, { properties, span }: CqlTableStatement, 
   ]
 }
 
-/** How long a word at the end of a text is, with the blanks around it; 0 where the text ends otherwise. */
+/**
+ * Returns the length of `word` and its surrounding whitespace at the end of `text`, or 0 if the text does not end with
+ * the word followed by whitespace.
+ */
 function measureTrailingWord(word: string, text: string): number {
   const trimmed = text.trimEnd()
   const prefix = trimmed.slice(0, -word.length)

@@ -1,4 +1,4 @@
-/** What is wrong with an option of a table, as the server that refuses it would say it in plain words. */
+/** Messages for the errors with which Cassandra rejects a table statement. */
 import { acceptsTableOption } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -52,7 +52,7 @@ export function describeTableError(
   }
 }
 
-/** The option of a map that is meant by one that the release does not know. */
+/** Suggests the intended key for a map option that the Cassandra version does not recognize. */
 export function suggestMapOption({ key, knownOptions, expected }: TableError): string | undefined {
   if (expected?.kind === 'renamed') return expected.to
   return key !== undefined && knownOptions ? findClosestName(key, knownOptions.options.keys()) : undefined

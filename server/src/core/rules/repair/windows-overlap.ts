@@ -1,4 +1,4 @@
-/** Repairs of two datacenters at once share the link between them. */
+/** Reports overlapping repair windows of two datacenters, whose repairs would share the link between them. */
 
 import { joinSentences } from '../../format/say.ts'
 import { parseWeeklyWindows } from '../../model/keyspace/repair-window.ts'
@@ -7,7 +7,7 @@ import { defineRule } from '../rule.ts'
 
 const dayNames = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
 
-/** Of a week: `Sat 05:00`. */
+/** Formats a minute of the week, such as `Sat 05:00`. */
 function formatMinuteOfWeek(minuteOfWeek: number): string {
   const [hour, minute] = [Math.floor((minuteOfWeek % 1440) / 60), minuteOfWeek % 60].map(part =>
     String(part).padStart(2, '0'),

@@ -1,4 +1,4 @@
-/** A keyspace that keeps nothing in a datacenter of its cluster. */
+/** Reports a keyspace that has no replicas in an operational datacenter of its cluster. */
 
 import { formatList } from '../../format/words.ts'
 import { getReplicationFactors } from '../../model/keyspace/factors.ts'

@@ -1,4 +1,4 @@
-/** Writes that skip the commit log. */
+/** Reports a keyspace with `durable_writes = false`, whose writes skip the commit log. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'

@@ -1,4 +1,8 @@
-/** More copies than nodes: the copies are not made, yet consistency levels count them. */
+/**
+ * Reports a replication factor that exceeds the number of nodes.
+ *
+ * Cassandra does not create the extra replicas, but consistency levels still count them.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { pluralize } from '../../format/words.ts'
@@ -39,7 +43,7 @@ CREATE KEYSPACE shop WITH replication =
 `,
   *check(keyspace) {
     const nodeCounts = countNodesByDatacenter(keyspace.cluster)
-    // The server warns of none of its own keyspaces.
+    // Cassandra does not give this warning for its system keyspaces.
     if (!nodeCounts || keyspace.isSystem || !isReplicationApplied(keyspace)) return
     const { name } = keyspace
     for (const shortage of [
@@ -79,11 +83,11 @@ interface NodeShortage {
   readonly nodeCount: number
   readonly datacenter: string | undefined
   readonly span: Span
-  /** The factor itself stands at the place. */
+  /** Whether `span` is the literal replication factor, which a fix can replace. */
   readonly isLiteral: boolean
 }
 
-/** Of SimpleStrategy, which counts all nodes. */
+/** Finds a shortage for SimpleStrategy, which counts the nodes of all datacenters. */
 function findClusterShortage(
   { replication }: Keyspace,
   nodeCounts: ReadonlyMap<string, number>,

@@ -1,4 +1,8 @@
-/** Factors that are not written for each datacenter: they are those of the day on which the statement ran. */
+/**
+ * Reports NetworkTopologyStrategy without an explicit replication factor for each datacenter.
+ *
+ * Cassandra expands an implicit factor only to the datacenters that exist when the statement runs.
+ */
 
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { listSeriesSince } from '../../catalog/release.ts'

@@ -1,6 +1,5 @@
 /**
- * What an operator reads for each reason to refuse a keyspace statement, and what would be taken (table 3.6 of the rule
- * catalogue).
+ * Messages and fixes for the errors with which Cassandra rejects a keyspace statement (table 3.6 of the rule catalog).
  */
 import { listKeyspaceProperties, maxKeyspaceNameLength, usableStrategies } from '../../catalog/cql-replication.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -14,7 +13,7 @@ import type { KeyspaceError, KeyspaceErrorKind } from '../../validation/cql/keys
 import type { Fix } from '../rule.ts'
 import { formatNetworkTopologyMap, formatServerName } from './replication-words.ts'
 
-/** Rows that other rules report, or that only the running server knows. */
+/** Error kinds that another rule reports, or that only a running server can detect. */
 export const errorKindsReportedElsewhere: ReadonlySet<KeyspaceErrorKind> = new Set(['unknown-datacenter'])
 
 export function describeKeyspaceError(
@@ -28,7 +27,7 @@ export function describeKeyspaceError(
   return describeReplicationError(error, name, serverName) ?? describeStatementError(error, keyspace, command)
 }
 
-/** Refusals of the replication map. */
+/** Describes an error in the replication map. Returns undefined for other errors. */
 function describeReplicationError(
   { kind, text, detail }: KeyspaceError,
   name: string,
@@ -75,7 +74,7 @@ function describeReplicationError(
   }
 }
 
-/** What else is refused: properties, names, switches and guardrails. */
+/** Describes the remaining errors: properties, names, disabled features and guardrails. */
 function describeStatementError({ kind, text, detail }: KeyspaceError, keyspace: Keyspace, command: string): string {
   const { name, version } = keyspace
   const serverName = formatServerName(version)
@@ -128,7 +127,7 @@ function explainRejectedStrategy(className: string, status: string | undefined):
   return 'there is no such class, and case counts'
 }
 
-/** Edits that make the server take the statement, where there is one likely reading. */
+/** Builds fixes that make Cassandra accept the statement, if there is one likely intent. */
 export function buildKeyspaceErrorFixes(
   { kind, text, span }: KeyspaceError,
   keyspace: Keyspace,

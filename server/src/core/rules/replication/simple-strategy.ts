@@ -1,4 +1,4 @@
-/** SimpleStrategy, which knows neither datacenters nor racks. */
+/** Reports a user keyspace with SimpleStrategy, which ignores datacenters and racks. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatList } from '../../format/words.ts'
@@ -72,7 +72,8 @@ CREATE KEYSPACE shop WITH replication =
       fixes: () => {
         if (rf === undefined || cluster.mayHaveExternalNodes) return []
         const chooseRf = ({ nodes }: Datacenter) => Math.max(1, Math.min(rf, nodes.length))
-        // Copies by rack need racks: which factor is right with fewer of them, only a person can tell.
+        // Rack-aware placement needs a rack for each replica. With fewer racks, the user has to choose the replication
+        // factor.
         if (cluster.datacenters.some(dc => dc.racks.length > 1 && dc.racks.length < chooseRf(dc))) return []
         const map = formatNetworkTopologyMap(cluster.datacenters.map(dc => [dc.name, chooseRf(dc)]))
         return [

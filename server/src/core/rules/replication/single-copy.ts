@@ -1,4 +1,4 @@
-/** A keyspace with replication factor 1. */
+/** Reports a keyspace with replication factor 1. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'

@@ -1,4 +1,4 @@
-/** CREATE and ALTER KEYSPACE that the server says no to, whose grammar is right. */
+/** Reports a syntactically valid CREATE or ALTER KEYSPACE statement that Cassandra rejects or ignores. */
 
 import { cqlFalseValues, cqlTrueValues, replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { isCertainlyBefore } from '../../catalog/release.ts'
@@ -89,7 +89,10 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   },
 })
 
-/** Cassandra creates these keyspaces at its first start, so only ALTER KEYSPACE can set their replication. */
+/**
+ * Reports a CREATE of a system keyspace. Cassandra creates these keyspaces at its first start, so only ALTER KEYSPACE
+ * can set their replication.
+ */
 function* checkCreateOfSystemKeyspace(keyspace: Keyspace, executed: RunStatement): Iterable<Violation> {
   const { statement, applied } = executed
   const isAltered = isReplicationApplied(keyspace)
@@ -110,7 +113,10 @@ function* checkCreateOfSystemKeyspace(keyspace: Keyspace, executed: RunStatement
   }
 }
 
-/** Offered only if Cassandra would accept the ALTER and it would not leave logins with too few replicas. */
+/**
+ * Offers to replace CREATE with ALTER, but only if Cassandra would accept it and it would not leave logins with too few
+ * replicas.
+ */
 function replaceWithAlter(keyspace: Keyspace, executed: RunStatement): readonly Fix[] {
   const { cluster, version } = keyspace
   const alter = { ...executed.statement, kind: 'alter-keyspace', conditional: false } as const
@@ -130,7 +136,7 @@ function replaceWithAlter(keyspace: Keyspace, executed: RunStatement): readonly 
   return [{ title: 'Use ALTER KEYSPACE', safe: false, edits: [{ span, newText: 'ALTER KEYSPACE ' }] }]
 }
 
-/** A property or a key of the map that stands twice: the parser itself refuses it. */
+/** Reports a duplicate property or map key, which Cassandra's parser rejects. */
 function checkDuplicateName(keyspace: Keyspace, { statement }: RunStatement): Violation | undefined {
   const results = keyspace.version.candidates.map(series => validateCqlSyntax(statement, series))
   const result = results[0]!
@@ -150,7 +156,9 @@ function checkDuplicateName(keyspace: Keyspace, { statement }: RunStatement): Vi
   }
 }
 
-/** 3.x takes any text for durable_writes, and what is not true counts as false. */
+/**
+ * Reports an unrecognized value of durable_writes. Cassandra 3.x accepts any text and reads anything but true as false.
+ */
 function* checkDurableWritesValue(keyspace: Keyspace, { statement }: RunStatement): Iterable<Violation> {
   const value = findCqlProperty(statement.properties, 'durable_writes')?.value
   if (value?.kind !== 'constant' || value.placeholder || !isCertainlyBefore(keyspace.version, '4.0')) return

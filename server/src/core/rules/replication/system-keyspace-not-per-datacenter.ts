@@ -1,4 +1,4 @@
-/** The replication of `system_auth`, which decides whether users can log in during an outage. */
+/** Reports replication of `system_auth` that can prevent users from logging in during an outage. */
 
 import type { ReplicaShortage } from '../../analysis/failure/single-loss.ts'
 import { findSinglePointsOfFailure } from '../../analysis/failure/single-loss-search.ts'
@@ -96,7 +96,7 @@ function checkExplicit(cluster: Cluster, keyspace: Keyspace, logins: Logins): Vi
   if (!replication) return undefined
   const span = keyspace.replication.span
   const request = { cluster, replication, level: logins.level }
-  // An operator that sets the replication also creates its own superuser.
+  // A Kubernetes operator that sets the replication also creates its own superuser.
   const isSetByOperator = isDeploymentDefault(span)
   const problem =
     checkDatacenters(request) ??
@@ -158,7 +158,10 @@ function checkSuperuserReads({ cluster, replication }: ReplicatedRequest): Probl
   }
 }
 
-/** No statement in the files changes the replication, although someone may have run one on the cluster. */
+/**
+ * Checks the default replication, which applies if no statement in the files changes it. Such a statement may still
+ * have been run on the cluster.
+ */
 function checkDefault(cluster: Cluster, logins: Logins | undefined): Violation | undefined {
   if (cluster.nodes.length < 2 || cluster.nodes.some(hasReplicationProperty)) return undefined
   const rf = logins?.defaultRf ?? 1
@@ -173,7 +176,7 @@ function checkDefault(cluster: Cluster, logins: Logins | undefined): Violation |
   const consequence = toleratesNodeDown ? 'logins depend on other datacenters' : 'one node down blocks some logins'
   return {
     span: userKeyspace?.nameSpan ?? findFactSpan(getClassSetting(node, 'authenticator')) ?? node.span,
-    // Operators often run this one statement by hand, so the default is only an assumption.
+    // Administrators often run this one statement manually, so the default is only an assumption.
     effect: 'informs',
     message: joinSentences(
       msg`Keyspace system_auth has SimpleStrategy with RF ${rf} by default, and no file here changes it.`,
@@ -184,13 +187,16 @@ function checkDefault(cluster: Cluster, logins: Logins | undefined): Violation |
   }
 }
 
-/** The management API of the Kubernetes operators, and DSE, create system keyspaces from these properties. */
+/**
+ * Checks for the JVM properties from which DSE and the management API of the Kubernetes operators create system
+ * keyspaces.
+ */
 function hasReplicationProperty(node: Node): boolean {
   return [...getJvmFacts(node).properties.keys()].some(name => name.includes('.system_distributed_replication'))
 }
 
 interface Shortages {
-  /** What a login lacks with every node up. */
+  /** The replica shortage of a login when every node is up. */
   readonly withAllUp: ReplicaShortage | undefined
   readonly withNodeDown: readonly ReplicaShortage[]
 }
@@ -221,7 +227,10 @@ function findShortages({ cluster, replication, level }: ReplicatedRequest): Shor
   }
 }
 
-/** Where no datacenter is known, all replicas are counted as local. */
+/**
+ * Maps a local consistency level to its cluster-wide equivalent. If no datacenter is known, all replicas count as
+ * local.
+ */
 function toNonLocalLevel(level: ConsistencyLevel): ConsistencyLevel {
   return level === 'LOCAL_ONE' ? 'ONE' : 'QUORUM'
 }
@@ -231,7 +240,7 @@ function isAvailable(request: ReplicatedRequest): boolean {
   return !withAllUp && withNodeDown.length === 0
 }
 
-/** `RF 2 in dc1`, for the datacenters that lack replicas. */
+/** Formats the replication factors of the datacenters that lack replicas, such as `RF 2 in dc1`. */
 function formatFactors(replication: RingReplication, shortages: readonly ReplicaShortage[]): string {
   if (replication.kind === 'simple') return `RF ${replication.rf.total}`
   const factors = [...replication.rfByDatacenter].filter(([name]) =>
@@ -240,7 +249,10 @@ function formatFactors(replication: RingReplication, shortages: readonly Replica
   return msg`${factors.map(([name, { total }]) => `RF ${total} in ${name}`)}`
 }
 
-/** Offered only if logins then tolerate one node down. At a quorum, RF 2 on two nodes is worse than RF 1. */
+/**
+ * Offers to replicate to every datacenter, but only if logins then tolerate one node down. At a quorum level, RF 2 on
+ * two nodes is worse than RF 1.
+ */
 function fixReplication(
   cluster: Cluster,
   logins: Logins | undefined,

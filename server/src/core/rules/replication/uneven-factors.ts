@@ -1,4 +1,4 @@
-/** Datacenters that serve the same users with different numbers of copies. */
+/** Reports a keyspace whose replication factor differs between operational datacenters. */
 
 import { formatList } from '../../format/words.ts'
 import { getReplicationFactors } from '../../model/keyspace/factors.ts'

@@ -1,4 +1,4 @@
-/** A keyspace that names a datacenter in which no node is. */
+/** Reports a keyspace that replicates to a datacenter that has no nodes. */
 
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { formatList } from '../../format/words.ts'

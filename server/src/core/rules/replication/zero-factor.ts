@@ -1,4 +1,7 @@
-/** A datacenter with factor 0: nothing in 4.0 and later, a trap before. */
+/**
+ * Reports a datacenter with replication factor 0, which breaks EACH_QUORUM before Cassandra 4.0 and has no effect
+ * since.
+ */
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
 import { keyspaceDatacenterEntities } from '../../model/thing.ts'

@@ -1,4 +1,4 @@
-/** Clients that talk to the cluster in plain text. */
+/** Reports nodes that accept unencrypted client connections. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
@@ -64,11 +64,12 @@ client_encryption_options:
     const plaintextNodes = cluster.nodes.filter(node => {
       const mode = knownValue(getClientEncryption(node))
       const address = knownValue(node.addresses.rpc)
-      // At an address of the mesh WireGuard encrypts what comes from other hosts.
+      // WireGuard encrypts the traffic that other hosts send to a mesh address.
       const isTunneled = address !== undefined && isTunnelAddress(node, address)
       return (mode === 'off' || mode === 'optional') && !isTunneled
     })
-    // The way from everywhere is the finding; that from inside goes with it.
+    // Nodes that are open to every network take priority. Those on an internal network are reported only if there are
+    // none.
     const openNodes = plaintextNodes.filter(node => getClientExposure(node) === 'open')
     const nodes = openNodes.length > 0 ? openNodes : plaintextNodes.filter(node => getClientExposure(node) === 'inside')
     const [first, ...rest] = listSpansByFile(

@@ -1,4 +1,4 @@
-/** Private and preshared keys in files that are shared. */
+/** Reports WireGuard private and preshared keys that are written in a shared configuration file. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { settingEntity } from '../../model/thing.ts'
@@ -100,7 +100,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
   },
 })
 
-/** Hooks that set every secret key of the file from files that stay on the host. */
+/** Builds a fix that replaces every secret key in the file with a hook that reads the key from a file on the host. */
 function replaceKeysWithHooks({ interface: iface, peers }: ParsedWireGuard): readonly Fix[] {
   const peerHooks = peers.flatMap((peer, i) => buildPeerHook(peer, i + 1))
   const hasPrivateKey = iface.privateKey.kind === 'known' && !iface.privateKey.value.isZero

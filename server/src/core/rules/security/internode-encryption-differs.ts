@@ -1,4 +1,4 @@
-/** One node sends plain to another that takes TLS only. */
+/** Reports a node that sends plaintext to another node that accepts only TLS. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { findFactSpan } from '../../model/node/agreement.ts'
@@ -53,7 +53,7 @@ server_encryption_options:
   *check(cluster) {
     const tlsOnlyNodes = cluster.nodes.filter(acceptsOnlyTls)
     const conflicts = findConflicts(cluster.nodes, tlsOnlyNodes)
-    // The odd ones out: those who send plain, or the few who refuse it.
+    // Report the smaller group: the nodes that send plaintext, or the nodes that reject it.
     if (conflicts.length <= tlsOnlyNodes.length)
       for (const { node, receiver } of conflicts)
         yield {
@@ -101,7 +101,7 @@ const remedy = 'Use one value everywhere; while you change it, set optional: tru
 
 interface EncryptionConflict {
   readonly node: Node
-  /** Takes TLS only, and gets it plain from the node. */
+  /** A node that accepts only TLS and receives plaintext from `node`. */
   readonly receiver: Node
 }
 
@@ -109,7 +109,7 @@ function findConflicts(nodes: readonly Node[], tlsOnlyNodes: readonly Node[]): r
   if (tlsOnlyNodes.length === 0) return []
   const byDatacenter = groupFirstTwo(tlsOnlyNodes, findDatacenterName)
   const byRack = groupFirstTwo(tlsOnlyNodes, findRackKey)
-  /** To whom a node sends plain, by what it says. */
+  /** The TLS-only nodes that a node sends plaintext to, by its internode_encryption mode. */
   const receiversByMode: { readonly [mode: string]: (node: Node) => readonly Node[] | undefined } = {
     none: () => tlsOnlyNodes.slice(0, 2),
     dc: node => byDatacenter.get(findDatacenterName(node)),
@@ -125,7 +125,7 @@ function findConflicts(nodes: readonly Node[], tlsOnlyNodes: readonly Node[]): r
 
 const findDatacenterName = (node: Node): string | undefined => knownValue(node.location.datacenter)
 
-/** `all`, and not optional. Before 4.0 there is no optional. */
+/** Checks for mode `all` without `optional`. The `optional` setting does not exist before 4.0. */
 function acceptsOnlyTls(node: Node): boolean {
   if (knownValue(getInternodeEncryption(node)) !== 'all') return false
   return knownValue(getBooleanSetting(node, 'server_encryption_options.optional', false)) === false

@@ -1,4 +1,4 @@
-/** Traffic between datacenters that nothing encrypts. */
+/** Reports traffic between datacenters that neither TLS nor a tunnel encrypts. */
 
 import { routeKind } from '../../analysis/network/reachability.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -63,7 +63,7 @@ server_encryption_options:
   internode_encryption: dc
 `,
   *check(cluster) {
-    // Where topology files differ it is not certain who is in which datacenter: drift/differs-in-cluster says so.
+    // If the topology files differ, the datacenter of a node is uncertain. drift/differs-in-cluster reports that.
     if (areOnOneMachine(cluster.nodes)) return
     if (cluster.datacenters.length < 2 || groupByTopologyFile(cluster.nodes).length > 1) return
     const plaintextNodes = cluster.nodes.filter(node => knownValue(getInternodeEncryption(node)) === 'none')
@@ -94,7 +94,7 @@ server_encryption_options:
   },
 })
 
-/** Nodes that send to another datacenter beside every tunnel. */
+/** Finds the plaintext nodes whose traffic to a plaintext node in another datacenter bypasses every tunnel. */
 function findExposedSenders(cluster: Cluster, plaintextNodes: readonly Node[]): readonly Node[] {
   const { network, nodes, topology } = projectCluster(cluster)
   if (!network) return plaintextNodes

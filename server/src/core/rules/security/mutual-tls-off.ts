@@ -1,4 +1,4 @@
-/** TLS that asks nobody who he is. */
+/** Reports TLS that does not require a certificate from the connecting node or client. */
 
 import { joinSentences } from '../../format/say.ts'
 import { getClientEncryption, getInternodeEncryption } from '../../model/node/encryption.ts'

@@ -1,4 +1,4 @@
-/** JMX from outside, without a password, is a remote shell. */
+/** Reports remote JMX without authentication, which amounts to a remote shell. */
 
 import { joinSentences } from '../../format/say.ts'
 import { findFactSpan } from '../../model/node/agreement.ts'
@@ -47,7 +47,7 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
     const remotePort =
       properties.get('cassandra.jmx.remote.port') ?? properties.get('com.sun.management.jmxremote.port')
     const authFlag = properties.get('com.sun.management.jmxremote.authenticate')
-    // LOCAL_JMX decides about flags of cassandra-env.sh only.
+    // LOCAL_JMX controls only the flags that cassandra-env.sh sets.
     const isSetByEnvScript = remotePort?.name === 'cassandra.jmx.remote.port'
     if (remotePort && authFlag && /^false$/i.test(authFlag.value))
       yield {

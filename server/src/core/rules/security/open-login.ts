@@ -1,4 +1,4 @@
-/** A cluster that asks nobody for a password. */
+/** Reports a cluster that accepts clients without authentication. */
 
 import { memoize } from '../../cache/memo.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -48,7 +48,8 @@ authorizer: CassandraAuthorizer
   *check(cluster) {
     if (cluster.nodes.length < 2) return
     const nodesWithoutAuth = cluster.nodes.filter(isAuthDisabled)
-    // The way from everywhere is the finding; that from inside goes with it.
+    // Nodes that are open to every network take priority. Those on an internal network are reported only if there are
+    // none.
     const exposed = nodesWithoutAuth.filter(node => getClientExposure(node) === 'open')
     const nodes = exposed.length > 0 ? exposed : nodesWithoutAuth.filter(node => getClientExposure(node) === 'inside')
     const [first, ...rest] = listSpansByFile(

@@ -1,4 +1,7 @@
-/** With `dc` and `rack` a node takes the word of whoever connects for where he is. */
+/**
+ * Reports internode_encryption `dc` or `rack`, with which a node accepts plaintext from any caller that claims to be in
+ * the same datacenter or rack.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'

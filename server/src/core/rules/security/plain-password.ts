@@ -1,4 +1,4 @@
-/** A password in a file that many people and machines read. */
+/** Reports a plaintext password in a configuration file, which many people and machines can read. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { findLiteralPasswords } from '../../model/node/password-settings.ts'

@@ -1,4 +1,4 @@
-/** Functions in JavaScript that run in the threads of the server: CVE-2021-44521. */
+/** Reports JavaScript user-defined functions that run in the server's own threads (CVE-2021-44521). */
 import { listSeriesBefore } from '../../catalog/release.ts'
 import { joinSentences } from '../../format/say.ts'
 import { findFactSpan } from '../../model/node/agreement.ts'

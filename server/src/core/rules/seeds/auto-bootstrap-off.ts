@@ -1,4 +1,4 @@
-/** auto_bootstrap: false is for the first nodes of a datacenter, not for a file that stays. */
+/** Reports a leftover `auto_bootstrap: false`, which is meant only for the first nodes of a new datacenter. */
 
 import { memoize } from '../../cache/memo.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -72,7 +72,10 @@ interface SettingLocation {
   readonly nodes: Node[]
 }
 
-/** Where the line stands, but for datacenters that are being built and for nodes that copy nothing anyway. */
+/**
+ * Lists the locations of `auto_bootstrap: false`, one per file. Skips datacenters that are being built and nodes that
+ * would not bootstrap anyway.
+ */
 function listDisabledBootstraps(cluster: Cluster): readonly SettingLocation[] {
   const newDatacenters = new Set<string>(
     cluster.datacenters
@@ -86,7 +89,7 @@ function listDisabledBootstraps(cluster: Cluster): readonly SettingLocation[] {
     const setting = getAutoBootstrap(node)
     if (setting.kind !== 'known' || !setting.span || setting.value) continue
     if (newDatacenters.has(knownValue(node.location.datacenter) ?? '')) continue
-    // Its own seed: it would not stream anyway. A host name may be itself.
+    // A node that is its own seed would not stream anyway. A seed given as a host name may be the node itself.
     if (getSeedNodes(seeds).has(node) || seeds.some(seed => seed.target === 'name')) continue
     const existing = locations.find(location => location.span.file === setting.span!.file)
     if (existing) existing.nodes.push(node)

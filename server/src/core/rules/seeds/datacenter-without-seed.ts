@@ -1,4 +1,4 @@
-/** A datacenter whose nodes ask only nodes of other datacenters. */
+/** Reports a datacenter whose seeds are all in other datacenters. */
 
 import { isBefore, isCertainlySince } from '../../catalog/release.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -85,7 +85,7 @@ seed_provider:
       relatedEntities: [cluster, ...nodes],
       fixes: () => {
         const allSeeds = collectSeedNodes(cluster, cluster.nodes) ?? seeds
-        // Not all nodes may be seeds.
+        // At least one node must remain a non-seed.
         const maxNewSeeds = Math.min(2, cluster.nodes.length - allSeeds.size - 1)
         const added = listSeedCandidates(datacenter, seeds)
           .slice(0, Math.max(1, maxNewSeeds))
@@ -102,7 +102,10 @@ seed_provider:
   },
 })
 
-/** The topology files of other nodes place its node elsewhere: they differ, which another rule says. */
+/**
+ * Checks whether the topology file of another node puts the datacenter's only node in a different datacenter. Another
+ * rule reports that disagreement.
+ */
 function hasDisputedLocation({ cluster, name, nodes: [node, ...others] }: Datacenter): boolean {
   const address = node && knownValue(node.addresses.effectiveBroadcast)
   if (address === undefined || others.length > 0 || node?.location.source !== 'topology') return false

@@ -1,4 +1,6 @@
-/** Empty entries of a seed list: a trailing comma is not harmless before 4.0. */
+/**
+ * Reports an empty entry in a seed list, such as a trailing comma, which Cassandra before 4.0 resolves to 127.0.0.1.
+ */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
 import { joinSentences, msg } from '../../format/say.ts'

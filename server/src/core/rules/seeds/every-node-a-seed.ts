@@ -1,4 +1,8 @@
-/** A seed does not bootstrap, so a cluster of seeds only cannot be repaired node by node. */
+/**
+ * Reports a cluster in which every node is a seed.
+ *
+ * A seed does not bootstrap, so none of these nodes can be replaced.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
@@ -37,7 +41,7 @@ seed_provider:
   valid: '#- cluster: 1x4',
   *check(cluster) {
     if (cluster.nodes.length < 4 || cluster.templates.length > 0) return
-    // Each datacenter needs one seed: with one node each there is no choice.
+    // Each datacenter needs a seed, so with one node per datacenter every node has to be a seed.
     if (cluster.datacenters.length === cluster.nodes.length) return
     const seedMap = getSeedMap(cluster)
     for (const node of cluster.nodes) {

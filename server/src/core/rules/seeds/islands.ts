@@ -1,4 +1,4 @@
-/** Seed lists that never lead from one part of the cluster to the other. */
+/** Reports seed lists that split a cluster into groups of nodes that cannot discover each other. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -76,7 +76,7 @@ seed_provider:
       yield reportDefaultSeed(cluster, stranded)
       return
     }
-    // A template may be the node that asks both.
+    // A node made from a template may have seeds in both groups.
     if (!seedMap.isComplete || cluster.nodes.length < 2 || cluster.templates.length > 0) return
     const groups = findConnectedComponents(cluster.nodes, node => seedMap.editableLists.get(node) ?? [])
     if (
@@ -102,7 +102,8 @@ seed_provider:
       }
   },
   *checkTemplate(template) {
-    // A template of one node alone is right so; it has no snitch for several places.
+    // A template for a single node is right to be its own seed. It is recognized by SimpleSnitch, which supports only
+    // one location.
     if (!template.yaml || knownValue(template.snitch) === 'SimpleSnitch') return
     const seeds = findSeedsScalar(template.yaml)
     const ownAddress = ['broadcast_address', 'listen_address']
@@ -128,9 +129,12 @@ seed_provider:
   },
 })
 
-/** Nodes on the network whose seeds are all loopback addresses. They are not seeds themselves and reach none. */
+/**
+ * Finds nodes that listen on the network but have only loopback seeds. They are not seeds themselves and cannot reach
+ * one.
+ */
 function findNodesWithDefaultSeed(cluster: Cluster): readonly Node[] {
-  // Where a node does listen on a loopback address, the seed may be right and the address wrong.
+  // If a node does listen on a loopback address, the seed may be right and the address wrong.
   if (cluster.nodes.length < 2 || cluster.nodes.some(broadcastsLoopback)) return []
   const { editableLists } = getSeedMap(cluster)
   return cluster.nodes.filter(node => editableLists.has(node) && hasOnlyLoopbackSeeds(node))
@@ -161,12 +165,15 @@ function buildCommonSeedsFix(cluster: Cluster, nodes: readonly Node[]): readonly
   return edits.length > 0 ? [{ title: msg`Use ${seeds} as seeds on ${target}`, safe: false, edits }] : []
 }
 
-/** Without the quotes that a placeholder keeps. */
+/** Returns a scalar's text without whitespace and without the quotes that a placeholder retains. */
 function normalizeScalarText({ text }: YamlScalar): string {
   return text.replace(/^["']|["']$/g, '').replace(/\s+/g, '')
 }
 
-/** Connected parts of the graph node – its seeds, in path order. */
+/**
+ * Finds the connected components of the graph that links each node to its seeds, by breadth-first search. Each
+ * component keeps the path order of the nodes.
+ */
 function findConnectedComponents(nodes: readonly Node[], getSeeds: (node: Node) => readonly ResolvedSeed[]): Node[][] {
   const neighbors = new Map<Node, Node[]>(nodes.map(node => [node, []]))
   for (const node of nodes)

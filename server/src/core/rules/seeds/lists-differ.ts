@@ -1,4 +1,4 @@
-/** All nodes of a cluster should ask the same seeds. */
+/** Reports nodes of one cluster that have different seed lists. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -71,7 +71,10 @@ seed_provider:
   },
 })
 
-/** A list in one spelling; what a node adds for itself alone is another matter. */
+/**
+ * Returns a node's seed list in a canonical form. Omits the node itself if no other node lists it, which is reported
+ * separately.
+ */
 function normalizeSeedList(cluster: Cluster, node: Node): Fact<string> {
   const list = getSeedMap(cluster).editableLists.get(node)
   if (node.seeds.kind !== 'known') return node.seeds
@@ -126,7 +129,10 @@ function reportDifferentList(cluster: Cluster, minority: ValueGroup<string>, maj
   }
 }
 
-/** The usual list for the odd nodes, if it is a good one; else a better one for all. */
+/**
+ * Builds a fix that gives the outliers the majority's seed list if that list is sound, or else gives every node a
+ * better list.
+ */
 function buildAlignmentFix(cluster: Cluster, outliers: readonly Node[], reference: Node): readonly Fix[] {
   const seeds = getSeedMap(cluster).editableLists.get(reference) ?? []
   const referenceSeeds = getSeedNodes(seeds)

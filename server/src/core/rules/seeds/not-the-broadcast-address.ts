@@ -1,4 +1,6 @@
-/** A seed is known by its broadcast address; its listen address is another thing. */
+/**
+ * Reports a seed that is listed by its listen address, although Cassandra identifies seeds by their broadcast address.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { getSeedMap } from '../../model/cluster/seed-map.ts'

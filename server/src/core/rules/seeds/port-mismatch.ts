@@ -1,4 +1,7 @@
-/** A seed entry must name the port on which that node listens. */
+/**
+ * Reports a seed entry whose port is not the one that the seed listens on, or that has a port at all before Cassandra
+ * 4.0.
+ */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
 import { joinSentences, msg } from '../../format/say.ts'

@@ -1,4 +1,4 @@
-/** A seed address that nobody carries, in a list whose other entries are known. */
+/** Reports a seed address that belongs to no node, in a list that also names known nodes. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
@@ -26,7 +26,7 @@ export default defineRule({
     'If the node lives in another repository, declare it in foretell.yaml.',
   ),
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.sendGossip'],
-  // The address is often that which one of the two should have.
+  // When two nodes share an address, the unknown seed is often the address that one of them should have.
   supersededBy: [loopbackRule, { rule: 'identity/duplicate-address', sharing: 'node' }],
   invalid: `
 #- cluster: 1x3
@@ -39,7 +39,7 @@ seed_provider:
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    // Of a lone node nobody knows where the others are.
+    // With only one node in the workspace, the addresses of the other nodes are unknown.
     if (cluster.nodes.length < 2 || cluster.templates.length > 0) return
     if (cluster.nodes.some(node => node.addresses.effectiveBroadcast.kind !== 'known')) return
     const unknownSeeds = findUnknownSeeds(cluster)
@@ -65,7 +65,10 @@ interface SeedLocation {
   readonly node: Node
 }
 
-/** By address, each file once. Lists without any known node are for a cluster that lives elsewhere. */
+/**
+ * Groups the seed entries that match no node by address, with one location per file. Skips lists without any known
+ * node, which belong to a cluster outside the workspace.
+ */
 function findUnknownSeeds(cluster: Cluster): ReadonlyMap<string, readonly SeedLocation[]> {
   const configuredAddresses = new Set([...cluster.config.nodes.values()].flatMap(node => node.address?.value ?? []))
   const unknownSeeds = new Map<string, SeedLocation[]>()
@@ -83,7 +86,7 @@ function findUnknownSeeds(cluster: Cluster): ReadonlyMap<string, readonly SeedLo
   return unknownSeeds
 }
 
-/** The most similar address of a node that the lists do not name yet. */
+/** Suggests the most similar node address that no seed list contains yet. */
 function buildFixes(
   cluster: Cluster,
   addresses: readonly string[],

@@ -1,4 +1,4 @@
-/** Seeds that fail together are one seed. */
+/** Reports a datacenter whose seeds are all in one rack, so that they fail together. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import {

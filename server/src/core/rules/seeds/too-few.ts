@@ -1,4 +1,4 @@
-/** One seed is a single point of failure for every start. */
+/** Reports a datacenter that has only one seed, which is a single point of failure for joining nodes. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import {

@@ -1,4 +1,4 @@
-/** Seeds separated by spaces or semicolons. Cassandra splits the list only at commas. */
+/** Reports seeds that are separated by spaces or semicolons. Cassandra splits the list only at commas. */
 
 import { isCertainlySince } from '../../catalog/release.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -67,7 +67,7 @@ seed_provider:
       span: seeds.span,
       entities: [nodeSettingEntity(node, 'seed_provider')],
       relatedEntities: [node, nodeSettingEntity(node, seedsSetting)],
-      // Seed names in the message must not be taken for the node that the finding is about.
+      // Sets the cause so that seed names in the message are not mistaken for the node that the finding is about.
       cause: problem.message,
     }
   },
@@ -97,7 +97,7 @@ function checkList(node: Node, seeds: readonly Located<SeedEntry>[]): Problem | 
   }
 }
 
-/** Separators that are wrong whatever a template fills in: in a final `join`, or between two expressions. */
+/** Matches separators that are wrong whatever a template fills in: in a final `join`, or between two expressions. */
 const templateSeparatorPattern =
   /(?<=\| ?join\(["'])[ ;]{1,3}(?=["']\) ?\}\})|(?<=\}) ?; ?(?=\{\{|\$\{)|(?<=address(?:["']\])? ?\}\}) (?=\{\{)/g
 
@@ -162,7 +162,10 @@ function replaceSeparators(list: Span): readonly TextEdit[] {
   return [...editsByOrigin.values()].filter(({ span, newText }) => getSpanText(span) !== newText)
 }
 
-/** In `[CASSANDRA_SEEDS=a b]` or `{seeds: a b}`, a comma would end the YAML value. */
+/**
+ * Checks for an unquoted value such as `[CASSANDRA_SEEDS=a b]` or `{seeds: a b}`, where a comma would end the YAML
+ * value.
+ */
 function isUnquotedInFlowCollection({ file, start }: Span): boolean {
   const before = file.text.slice(file.text.lastIndexOf('\n', start - 1) + 1, start)
   const findLastIndex = (...characters: string[]) =>

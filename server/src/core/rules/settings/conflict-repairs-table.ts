@@ -1,6 +1,8 @@
 /**
- * What mends a start-up conflict. Where the missing half of what the operator wants is known, it is written; only else
- * one of the two settings goes.
+ * Fixes for conflicts between settings that prevent startup.
+ *
+ * If the value that would complete the intended configuration is known, the fix sets it. Only otherwise does it remove
+ * one of the two settings.
  */
 import { isSince } from '../../catalog/release.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -15,12 +17,12 @@ interface Conflict {
   readonly error: StartupError
   readonly node: Node
   readonly neighbors: readonly Node[]
-  /** The settings by the names that the file or the release has for them. */
+  /** `a` and `b` are the conflicting settings, named as in the file or the Cassandra version. */
   readonly a: string
   readonly b: string
 }
 
-/** A value to write, or without one a line to take away. Nothing where only a person can tell. */
+/** A value to set, or a line to remove if there is no value. No change is offered if the user has to decide. */
 interface SettingChange {
   readonly name: string
   readonly value?: string | undefined
@@ -41,7 +43,8 @@ const changesByCheck: { readonly [check: string]: (conflict: Conflict) => readon
   'commitlog-access-with-compression': ({ a }) => setValue(a, 'auto'),
   'commitlog-access-standard': ({ a }) => setValue(a, 'auto'),
   'tokens-without-count': ({ b, error }) => setValue(b, error.actual),
-  // Nodes of a datacenter have equally many tokens: where the others have fewer, one of these is too many.
+  // Nodes of a datacenter have the same number of tokens. If another node has the configured count, the token list is
+  // what is wrong.
   'token-count-differs': ({ b, error, node, neighbors }) =>
     neighbors.some(neighbor => neighbor !== node && String(knownValue(neighbor.tokenCount)) === error.conflictingValue)
       ? []
@@ -61,6 +64,7 @@ const changesByCheck: { readonly [check: string]: (conflict: Conflict) => readon
   'dynamic-snitch-without-delay': removeFirst,
 }
 
+/** Builds the fixes for a startup conflict between settings. */
 export function buildConflictFixes(node: Node, error: StartupError, { getClusterNodes }: FixContext): readonly Fix[] {
   const [a = '', b = ''] = error.settings
   const getChanges = Object.hasOwn(changesByCheck, error.check) ? changesByCheck[error.check] : undefined
@@ -72,7 +76,7 @@ export function buildConflictFixes(node: Node, error: StartupError, { getCluster
   )
 }
 
-/** Either may go, where it is a line of its own and nothing that every start needs. */
+/** Offers to remove either setting, if it has its own line and is not required for startup. */
 function removeEither(settings: readonly string[]): readonly SettingChange[] {
   if (settings.length < 2) return []
   return settings.filter(name => !requiredSettings.has(name) && !/_address$/.test(name)).map(name => ({ name }))

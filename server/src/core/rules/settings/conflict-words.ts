@@ -1,4 +1,4 @@
-/** What each start-up conflict is, in words. `a` and `b` are the settings as the file calls them. */
+/** Messages for conflicts between settings that prevent startup. `a` and `b` are the settings, named as in the file. */
 
 import { msg } from '../../format/say.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/start/start-refusal.ts'
@@ -6,7 +6,7 @@ import { quoteSettingValue } from './setting-words.ts'
 
 type ConflictFormatter = (a: string, b: string, error: StartupError) => string
 
-/** The block of a dotted option of its factory. */
+/** Returns the first two keys of a dotted path: the factory block that a parameter belongs to. */
 const getFactoryPath = (path: string): string => path.split('.').slice(0, 2).join('.')
 
 const formatActual = (error: StartupError): string => quoteSettingValue(error.settings[0] ?? '', error.actual ?? '')

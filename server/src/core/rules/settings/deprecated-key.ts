@@ -1,4 +1,4 @@
-/** A setting that the release marks for removal. */
+/** Reports a setting that is deprecated in the node's Cassandra version. */
 
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'

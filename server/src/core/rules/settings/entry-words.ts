@@ -1,4 +1,4 @@
-/** Entries of a cassandra.yaml by the dotted path that refusals carry, for fixes. */
+/** Lookup of cassandra.yaml entries by the dotted paths in validation errors, for use in fixes. */
 
 import { memoize } from '../../cache/memo.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -14,20 +14,21 @@ import {
 
 export interface EntryMatch {
   readonly entry: YamlEntry
-  /** Keys of the same block. */
+  /** The keys of the mapping that contains the entry. */
   readonly siblings: readonly string[]
 }
 
 const getMappingKeys = memoize((mapping: YamlMapping): readonly string[] => mapping.entries.map(({ key }) => key.text))
 
 /**
- * The last entry at a path of keys; a key may hold dots itself. Lists are looked into: their items have one path, and
- * `keySpan` tells which is meant.
+ * Finds the last entry at a dotted path. A key may itself contain dots.
+ *
+ * Also searches lists. Their items share one path, so `keySpan` selects among them.
  */
 export function findEntryByPath(root: YamlMapping | undefined, path: string, keySpan?: Span): EntryMatch | undefined {
   if (!root) return undefined
   const siblings = getMappingKeys(root)
-  // A hostile file has as many keys as findings: each is found at once.
+  // A hostile file can have one finding per key, so this lookup must take constant time.
   if (!path.includes('.')) {
     const entry = findYamlEntry(root, path)
     return entry && { entry, siblings }
@@ -54,7 +55,7 @@ function listValueMappings(node: YamlNode | undefined): readonly YamlMapping[] {
   return []
 }
 
-/** Every block of a file, the outermost first. */
+/** Lists every mapping in a file, outermost first. */
 export function collectYamlMappings(root: YamlNode): readonly YamlMapping[] {
   const mappings: YamlMapping[] = []
   const visit = (node: YamlNode | undefined): void => {
@@ -67,7 +68,7 @@ export function collectYamlMappings(root: YamlNode): readonly YamlMapping[] {
   return mappings
 }
 
-/** Entries at the top of a file whose keys are old names in a line. */
+/** Finds the top-level entries whose keys are legacy names in a version series. */
 export const findLegacyNameEntries = createEntrySearch(
   ({ key }, series: VersionSeries) => findConfigProperty(series, rootConfigClass, key.text)?.renamed !== undefined,
 )

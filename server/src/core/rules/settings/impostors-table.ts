@@ -1,14 +1,14 @@
 /**
- * Keys that people write into cassandra.yaml and that were never there, and where what they mean belongs. From
- * questions, blogs and other products.
+ * Keys that are often written in cassandra.yaml but never existed there, with advice on what to use instead. Collected
+ * from forum questions, blogs and other products.
  */
 
 export interface MistakenKey {
-  /** Ends the message: what to do instead. */
+  /** The last sentence of the message, which says what to do instead. */
   readonly advice: string
-  /** The setting that is meant, when one is; the value stays. */
+  /** The intended setting, if there is one. The fix keeps the value. */
   readonly setting?: string
-  /** Nothing takes its place: delete the line. */
+  /** No setting replaces the key, so the fix deletes the line. */
   readonly remove?: true
 }
 

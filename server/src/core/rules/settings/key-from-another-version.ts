@@ -1,4 +1,4 @@
-/** A key that some other release has: refused by this one. */
+/** Reports a key that the node's Cassandra version rejects but another version accepts. */
 
 import { listUnits, toBaseAmount } from '../../catalog/quantity.ts'
 import { isSince } from '../../catalog/release.ts'
@@ -73,7 +73,7 @@ seed_provider:
   },
 })
 
-/** Keys that came with a later patch of the same line. */
+/** Reports keys that were added in a later patch of the same version series. */
 function* checkLaterPatchKeys(node: Node): Iterable<Violation> {
   const { series, patch, stated } = node.version
   if (!stated || patch === undefined) return
@@ -98,7 +98,7 @@ const findPatchDependentEntries = createEntrySearch(
   ({ key }, series: VersionSeries) => findFirstPatchWithSetting(series, key.text) !== undefined,
 )
 
-/** Another name of a setting that the line takes. */
+/** Finds another name for the same setting that the version series accepts. */
 function findEquivalentKey(series: VersionSeries, key: string): string | undefined {
   return listSettingAliases(key).find(name => name !== key && acceptsSetting(series, name))
 }
@@ -109,11 +109,11 @@ function buildFixes(node: Node, error: LoadError, equivalent: string | undefined
   const removal: Fix = { title: `Remove ${error.path}`, safe: false, edits: [deleteYamlEntry(match.entry)] }
   if (equivalent === undefined || match.siblings.includes(equivalent)) return [removal]
   const edits = buildRenameEdits(equivalent, match.entry)
-  // Without the line its default would count, or the start miss it.
+  // Prefer renaming. Without the line, the default would apply or startup would fail for lack of the setting.
   return edits ? [{ title: `Write ${equivalent}`, safe: false, edits }] : [removal]
 }
 
-/** `removed in 4.0`, `new in 5.0`. */
+/** Says when a key was added or removed, such as `it is new in 5.0` or `it was removed in 4.0`. */
 function describeKeyHistory(acceptingSeries: readonly VersionSeries[], series: VersionSeries): string {
   const addedIn = acceptingSeries[0]!
   if (!isSince(series, addedIn)) return `it is new in ${addedIn}`
@@ -123,7 +123,10 @@ function describeKeyHistory(acceptingSeries: readonly VersionSeries[], series: V
   return `it was removed in ${removedIn ?? series}`
 }
 
-/** A new name's value under the old name that this line still has: its unit goes into the name. */
+/**
+ * Builds edits that rename a key. If the target is a legacy name, which includes the unit, also converts the value to a
+ * plain number of that unit.
+ */
 function buildRenameEdits(equivalent: string, { key, value }: YamlEntry): readonly TextEdit[] | undefined {
   const renameEdit = replaceSpan(key.span, equivalent)
   const unit = findLegacyUnit(equivalent)

@@ -1,12 +1,16 @@
 /**
- * What somebody meant who wrote a duration, size or rate that Cassandra does not read: the same amount as it does read
- * it. Bits are not bytes; where a unit may be either, nothing is guessed.
+ * Suggestions for a duration, size or rate that Cassandra cannot parse: the same amount in a form that it accepts.
+ *
+ * Bits and bytes are kept apart. If a unit could be either, there is no suggestion.
  */
 import { formatQuantity, type QuantityError, type QuantityType } from '../../catalog/quantity.ts'
 import { listSettingAliases } from '../../catalog/settings-catalogue.ts'
 import { findLegacyUnit } from '../../validation/cassandra-yaml/load/convert-old-name.ts'
 
-/** Undefined where it cannot be told. `setting` says what a bare number counted under its old name. */
+/**
+ * Suggests valid text for a quantity, or returns undefined if the intent is unclear. A bare number is read in the unit
+ * of the legacy name of `setting`.
+ */
 export function suggestQuantity(
   text: string,
   type: QuantityType,
@@ -69,7 +73,7 @@ const storageUnits: { readonly [unit: string]: string } = {
 
 const siMultipliers: { readonly [prefix: string]: number } = { k: 1e3, m: 1e6, g: 1e9 }
 
-/** `Mb`, `mbps` and `Mbit` are bits, `MB` and `MiB` bytes; `mb` may be either. */
+/** `Mb`, `mbps` and `Mbit` are bits, and `MB` and `MiB` are bytes. `mb` is ambiguous. */
 function suggestRate(number: number, unit: string, type: QuantityType): string | undefined {
   const bits = /^(?:([kKmMgG])(?:bits?|bps)|([KMG])b)$/.exec(unit)
   if (bits) return formatQuantity((number * siMultipliers[(bits[1] ?? bits[2])!.toLowerCase()]!) / 8, type)

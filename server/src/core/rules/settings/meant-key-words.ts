@@ -1,4 +1,4 @@
-/** Which setting somebody meant who wrote a key that no release has. */
+/** Suggestions of the intended setting for a key that no Cassandra version has. */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
 import { lazy, memoize } from '../../cache/memo.ts'
@@ -19,21 +19,21 @@ import { findMistakenKey } from './impostors-table.ts'
 
 export interface KeySuggestions {
   readonly names: readonly string[]
-  /** Only the spelling differs; else the written key is a part of the name. */
+  /** True if only the spelling differs. False if, for example, the written key is just a part of the name. */
   readonly isCertain: boolean
 }
 
-/** The last key of a refused path, or the whole of a dotted one at the top. */
+/** Returns the last key of the rejected path, or the whole path for a dotted key at the top level. */
 export function getRejectedKey({ owner, path }: LoadError): string {
   return owner === rootConfigClass ? path : path.slice(path.lastIndexOf('.') + 1)
 }
 
-/** Some release takes the key in this place: it is no misspelt one. */
+/** Checks whether any Cassandra version accepts the key at this path, in which case it is not a misspelling. */
 export function isKeyInAnyVersion(error: LoadError): boolean {
   return listSeriesAcceptingKey(error).length > 0
 }
 
-/** The lines that take a refused key in its place. */
+/** Lists the version series that accept a rejected key at its path. */
 export function listSeriesAcceptingKey(error: LoadError): readonly VersionSeries[] {
   const key = getRejectedKey(error)
   if (error.owner === rootConfigClass) return key.includes('.') ? [] : listSeriesWithSetting(key)
@@ -44,7 +44,10 @@ const getTopLevelKeysBySeries = lazy(
   () => new Map(allVersionSeries.map(series => [series, listTopLevelSettings(series)])),
 )
 
-/** Keys of the block that a path ends in. Its class may have another name in another release. */
+/**
+ * Lists the valid keys of the block that contains the last key of `path`. The block's class may have a different name
+ * in another version.
+ */
 function listValidKeys(series: VersionSeries, owner: string, path: string): readonly string[] {
   if (owner === rootConfigClass) return getTopLevelKeysBySeries().get(series)!
   const schema = findClassSchema(series, findBlockClass(series, path) ?? owner)
@@ -66,21 +69,21 @@ function findBlockClass(series: VersionSeries, path: string): string | undefined
 
 const noSuggestions: KeySuggestions = { names: [], isCertain: false }
 
-/** Keys that the release has and that a refused one is likely to stand for. */
+/** Suggests the keys of the version series that a rejected key was probably meant to be. */
 export function suggestSettingKeys(error: LoadError, series: VersionSeries): KeySuggestions {
   const key = getRejectedKey(error)
   if (key.length > 100 || (error.owner === rootConfigClass && findMistakenKey(key))) return noSuggestions
   return getCachedSuggester(listValidKeys(series, error.owner, error.path))(key)
 }
 
-/** A slip in a template is on every host. */
+/** Cached, because a typo in a template appears on every host. */
 const getCachedSuggester = memoize((keys: readonly string[]) =>
   memoizeByText(50_000, key => computeSuggestions(key, keys)),
 )
 
 function computeSuggestions(key: string, keys: readonly string[]): KeySuggestions {
   const similar = findSimilarKey(key, keys)
-  // Signs of a template and control characters are no slip of the hand.
+  // Template syntax and control characters are not typos.
   if (similar !== undefined) return { names: [similar], isCertain: !/[{}<>%$\0-\x1f]/.test(key) }
   const longerNames = new Set(
     keys.filter(name => isPrefixOrSuffix(key, name)).map(name => preferLatestName(name, keys)),
@@ -88,7 +91,10 @@ function computeSuggestions(key: string, keys: readonly string[]): KeySuggestion
   return longerNames.size === 0 || longerNames.size > 2 ? noSuggestions : { names: [...longerNames], isCertain: false }
 }
 
-/** `inter_dc_stream_throughput` begins `inter_dc_stream_throughput_outbound` as a whole word. */
+/**
+ * Checks whether `key` is a whole-word prefix or suffix of `name`, as `inter_dc_stream_throughput` is of
+ * `inter_dc_stream_throughput_outbound`.
+ */
 function isPrefixOrSuffix(key: string, name: string): boolean {
   return key.length > 3 && name.includes(key) && (name.startsWith(`${key}_`) || name.endsWith(`_${key}`))
 }
@@ -101,7 +107,10 @@ function preferLatestName(name: string, keys: readonly string[]): string {
 const normalizeKey = (name: string): string => name.toLowerCase().replaceAll(/[-_. ]/g, '')
 const normalizeKeys = memoize((names: readonly string[]) => names.map(normalizeKey))
 
-/** The same letters but for case, `-` and `_`; else at most two changes, and only one name so near. */
+/**
+ * Finds the one name that equals `key` when case and separators are ignored, or else the closest name within two edits
+ * (one for a short key).
+ */
 function findSimilarKey(key: string, names: readonly string[]): string | undefined {
   const normalizedKey = normalizeKey(key)
   const normalizedNames = normalizeKeys(names)
@@ -120,10 +129,12 @@ function findSimilarKey(key: string, names: readonly string[]): string | undefin
   return best
 }
 
-/** A file with more unknown keys is not misspelt, but none of Cassandra's. */
+/** A file with more unknown keys than this is not misspelled; it is not a Cassandra file. */
 const maxMisspelledKeys = 500
 
-/** Settings of a node that stand under a misspelt key: they are not missing. */
+/**
+ * Returns the settings that a node's file has under a misspelled key, so that they are not also reported as missing.
+ */
 export const getMisspelledSettings: (node: Node) => ReadonlySet<string> = memoize(
   node =>
     new Set(

@@ -1,4 +1,4 @@
-/** What every cassandra.yaml must say. */
+/** Reports a cassandra.yaml that lacks a setting required for startup. */
 import { isSince } from '../../catalog/release.ts'
 import { listSettingAliases } from '../../catalog/settings-catalogue.ts'
 import { formatList } from '../../format/words.ts'
@@ -18,7 +18,7 @@ function isEmptyConfig({ root, keysMayBeElsewhere, problems }: ParsedCassandraYa
   return !root && !keysMayBeElsewhere && problems.length === 0
 }
 
-/** A file of nothing but comments, or of nothing at all. */
+/** Reports a file that is empty or contains only comments. */
 function reportEmptyFile(file: SourceFile): Violation {
   const firstLine = /\S[^\n]{0,200}/.exec(file.text.slice(0, 10_000))
   const start = firstLine?.index ?? 0
@@ -80,7 +80,7 @@ seed_provider:
   },
 })
 
-/** All that is missing at the top of one file, in one finding. */
+/** Reports all missing top-level settings of a file in one finding. */
 function reportMissingSettings(node: Node, missing: readonly WithVersionSuffix<StartupError>[]): Violation {
   const names = missing.map(({ check, settings }) => (check === 'locator' ? 'endpoint_snitch' : settings[0]!))
   const { span, suffix } = missing[0]!
@@ -95,7 +95,7 @@ function reportMissingSettings(node: Node, missing: readonly WithVersionSuffix<S
   }
 }
 
-/** Lines for what is missing: those of the other nodes, else the shipped ones. */
+/** Builds a fix that adds the missing settings, copied from the other nodes or else from the default file. */
 function buildInsertFix(node: Node, names: readonly string[], { getClusterNodes }: FixContext): Fix {
   const neighbors = getClusterNodes(node)
   const ownAddress = knownValue(node.addresses.effectiveBroadcast)
@@ -116,7 +116,7 @@ function buildInsertFix(node: Node, names: readonly string[], { getClusterNodes 
   }
 }
 
-/** Lines of the shipped file; a first node is its own seed. */
+/** Lines from the default cassandra.yaml. A first node is its own seed. */
 const defaultLines: { readonly [name: string]: (ownAddress: string | undefined) => string } = {
   commitlog_sync: () => 'commitlog_sync: periodic',
   partitioner: () => 'partitioner: org.apache.cassandra.dht.Murmur3Partitioner',

@@ -1,4 +1,4 @@
-/** A key without a value where a value must be. */
+/** Reports a key that has no value although the setting requires one. */
 
 import { findPropertyPath } from '../../catalog/settings-catalogue.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -62,10 +62,11 @@ seed_provider:
         entities: [nodeSettingEntity(node, error.path)],
         fixes: () => {
           const match = findEntryByPath(node.yaml?.root, error.path, error.keySpan)
-          // Behind a dash it may be all that the list holds, which would be left without a value.
+          // After a dash, the entry may be the list's only content, and removing it would leave the list without a
+          // value.
           if (!match || !isFirstOnLine(match.entry.key.span)) return []
           const { entry, siblings } = match
-          // Without it an earlier line of the same key would count.
+          // With a duplicate key, removing this entry would make the earlier one take effect.
           const safe = siblings.indexOf(entry.key.text) === siblings.lastIndexOf(entry.key.text)
           return [{ title: `Remove ${error.path}`, safe, edits: [deleteYamlEntry(entry)] }]
         },
@@ -74,5 +75,5 @@ seed_provider:
   },
 })
 
-/** A quote follows the key: a value whose end is not found is not missing. */
+/** Checks whether a quote follows the key. An unterminated quoted value is not a missing value. */
 const isFollowedByQuote = ({ file, end }: Span) => /^:[ \t]*["']/.test(file.text.slice(end, end + 80))

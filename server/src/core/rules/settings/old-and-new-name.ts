@@ -1,4 +1,4 @@
-/** Both names of one setting. */
+/** Reports a setting that is present under both its legacy name and its new name. */
 
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { isBetween, listSeriesSince } from '../../catalog/release.ts'
@@ -97,10 +97,13 @@ seed_provider:
   },
 })
 
-/** Both names may stand together: the last one counts. From 4.1 on they are refused. */
+/**
+ * Checks whether a series accepts both names together, in which case the last one wins. Cassandra 4.1 and later reject
+ * them.
+ */
 const acceptsBothNames = (series: VersionSeries): boolean => isBetween(series, '4.0', '4.1')
 
-/** The old line goes. A value that the new name does not take either is written as it does. */
+/** Builds a fix that removes the legacy entry, and corrects the value of the new entry if that is invalid too. */
 function buildRemoveLegacyFix({ yaml, version }: Node, legacyName: string, name: string): readonly Fix[] {
   const entry = findEntryByPath(yaml?.root, legacyName)?.entry
   const value = findEntryByPath(yaml?.root, name)?.entry.value

@@ -1,4 +1,4 @@
-/** A number beyond what the release takes. */
+/** Reports a number outside the range that the node's Cassandra version accepts. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { getNodeLoadErrors, getNodeStartupErrors } from '../../model/node/settings-verdict.ts'

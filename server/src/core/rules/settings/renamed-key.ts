@@ -1,4 +1,4 @@
-/** An old name that the release still takes, with a warning at every start. */
+/** Reports a legacy setting name that Cassandra still accepts but warns about at every start. */
 
 import { listSeriesSince } from '../../catalog/release.ts'
 import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'

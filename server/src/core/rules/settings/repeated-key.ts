@@ -1,4 +1,4 @@
-/** One key twice in one block: the last counts, silently. */
+/** Reports a key that appears twice in one mapping. By default, Cassandra silently uses the last value. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { rejectsDuplicateKeys, validateNodeSettings } from '../../model/node/settings-verdict.ts'
@@ -10,7 +10,7 @@ import { defineRule } from '../rule.ts'
 import { collectYamlMappings } from './entry-words.ts'
 import { quoteSettingValue } from './setting-words.ts'
 
-/** So many are no slips: a file was appended to itself or to another one. */
+/** This many duplicates are not separate mistakes: the file was appended to itself or to another file. */
 const bulkDuplicateThreshold = 10
 
 export default defineRule({
@@ -97,7 +97,7 @@ function hasDuplicateKeys(root: YamlMapping): boolean {
 
 interface DuplicateEntry {
   readonly entry: YamlEntry
-  /** The last one of the key. */
+  /** The last entry with the same key, which takes effect. */
   readonly effective: YamlEntry
 }
 
@@ -106,7 +106,7 @@ function findDuplicates({ entries }: YamlMapping): readonly DuplicateEntry[] {
   const lastByKey = new Map(entries.map(entry => [entry.key.text, entry]))
   return entries.flatMap(entry => {
     const effective = lastByKey.get(entry.key.text)!
-    // Keys of a merged block stand in one place for all who merge it.
+    // A key of a merged mapping has the same span wherever it is merged, so it is not a duplicate of itself.
     const isOverridden =
       effective !== entry && !entry.key.placeholder && entry.key.span.start !== effective.key.span.start
     return isOverridden ? [{ entry, effective }] : []

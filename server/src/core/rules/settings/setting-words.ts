@@ -1,4 +1,7 @@
-/** How messages about settings speak: values without secrets, types in operators' words, old values in new units. */
+/**
+ * Message and fix helpers for setting values: quoting with secrets redacted, describing types for users, and converting
+ * legacy values to new units.
+ */
 import { findQuantityType, listAcceptedUnits } from '../../catalog/quantity.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { findEnumConstants, type ResolvedProperty } from '../../catalog/settings-catalogue.ts'
@@ -10,7 +13,7 @@ import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
 
 const secretKeyPattern = /(?:password|passphrase|secret|private_key|credential|token)(?!_file)\b|_password\b/i
 
-/** A value as messages quote it: short, and dots for a secret. */
+/** Quotes a setting's value for a message. Truncates a long value and redacts a secret. */
 export function quoteSettingValue(path: string, text: string): string {
   const lastKey = path.slice(path.lastIndexOf('.') + 1)
   if (secretKeyPattern.test(lastKey) && lastKey !== 'initial_token') return '`•••`'
@@ -24,7 +27,7 @@ const quantityExamples = {
   rate: { kind: 'a rate', number: 24 },
 } as const
 
-/** What a type wants: `a duration such as 10s (ms, s, m, h or d)`. */
+/** Describes the values that a type accepts, such as `a duration such as 10s, in ms, s, m, h or d`. */
 export function describeExpectedType(
   series: VersionSeries,
   type: string | undefined,
@@ -69,7 +72,10 @@ export function describeExpectedType(
   return constants ? `one of ${constants.join(', ')}` : 'a block of options'
 }
 
-/** The text of an old name's value under its new name. Undefined: it cannot be told. Null: the line goes. */
+/**
+ * Converts the value of a legacy setting to the text for its new name. Returns undefined if the value cannot be
+ * converted, and null if the line should be removed.
+ */
 export function convertLegacyValueText(text: string, resolved: ResolvedProperty): string | null | undefined {
   const converter = findLegacyConverter(resolved.renamed?.converter)
   if (!converter) return text
@@ -86,7 +92,10 @@ export function convertLegacyValueText(text: string, resolved: ResolvedProperty)
   return `${Math.round(value * (converter.multiplier ?? 1))}${converter.unit}`
 }
 
-/** Renames a key and converts its value; undefined when the value is not a plain one. */
+/**
+ * Builds edits that rename a legacy key and convert its value. Returns undefined if the value is not a plain,
+ * convertible scalar.
+ */
 export function buildLegacyRenameEdits(entry: YamlEntry, resolved: ResolvedProperty): readonly TextEdit[] | undefined {
   const { value } = entry
   if (value === undefined) return [replaceSpan(entry.key.span, resolved.name)]

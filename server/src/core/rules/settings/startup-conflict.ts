@@ -1,4 +1,4 @@
-/** Settings that the start-up validation refuses together. */
+/** Reports a combination of settings that Cassandra rejects at startup. */
 
 import { joinSentences } from '../../format/say.ts'
 import { getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
@@ -20,7 +20,7 @@ export default defineRule({
     'Cassandra: DatabaseDescriptor, AuthConfig, EncryptionOptions, GuardrailsOptions',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  // The container stops before Cassandra does.
+  // With a read-only mount, the container fails before Cassandra validates its settings.
   supersededBy: [{ rule: 'deploy/read-only-mount', sharing: 'node' }],
   invalid: `
 #- cassandra: 4.1

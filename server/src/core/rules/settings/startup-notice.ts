@@ -1,4 +1,4 @@
-/** What a start only remarks on, and what is worth knowing before it does. */
+/** Reports settings that Cassandra adjusts, ignores or only warns about at startup. */
 
 import { isBetween, isCertainlySince, isSince } from '../../catalog/release.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -74,7 +74,7 @@ const timeoutSettings = [
   'truncate_request_timeout',
 ]
 
-/** A node and the configuration that its shown release judges. */
+/** A node with its startup configuration, as validated for the node's displayed version. */
 interface NoticeContext {
   readonly node: Node
   readonly config: StartupConfig
@@ -176,7 +176,7 @@ function* checkCompaction(context: NoticeContext): Iterable<Violation> {
     )
 }
 
-/** Settings that something else makes needless. */
+/** Reports settings that a replacement or another setting makes unnecessary. */
 function* checkRedundantSettings(context: NoticeContext): Iterable<Violation> {
   const { config } = context
   if (isBetween(config.series, '5.0', '6.0') && isSetInFile(config, 'native_transport_port_ssl'))

@@ -1,4 +1,4 @@
-/** A key that no release has: Cassandra refuses the whole file. */
+/** Reports a key that no Cassandra version has, which makes Cassandra reject the whole file. */
 
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { isSince } from '../../catalog/release.ts'
@@ -108,7 +108,10 @@ function buildFixes(
   return fixes
 }
 
-/** The entry under another name, with a value that this one takes; undefined where there is none. */
+/**
+ * Builds edits that rename an entry and give it a value that the new key accepts. Returns undefined if that is not
+ * possible.
+ */
 function buildRenameEdits(
   { key, value }: YamlEntry,
   name: string,

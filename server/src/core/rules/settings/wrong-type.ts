@@ -1,4 +1,4 @@
-/** A value that is not of the setting's type. */
+/** Reports a value that does not have the type of its setting. */
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { findEnumConstants } from '../../catalog/settings-catalogue.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -129,7 +129,7 @@ function buildFixes(error: LoadError, series: VersionSeries): readonly Fix[] {
   return suggestion ? [{ title: `Write ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }] : []
 }
 
-/** A list of texts where one text is wanted: joined by commas, as seeds are. */
+/** Builds a fix for a list where a string is expected. Joins the items with commas, as in a seed list. */
 function buildJoinFix(error: LoadError): readonly Fix[] {
   if (error.node?.kind !== 'sequence') return []
   const texts = error.node.items.flatMap(item => (item?.kind === 'scalar' && !item.placeholder ? [item.text] : []))

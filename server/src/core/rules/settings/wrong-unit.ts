@@ -1,4 +1,4 @@
-/** A quantity without its unit, or with one that Cassandra does not read. */
+/** Reports a duration, size or rate that has no unit, or a unit that Cassandra does not accept. */
 
 import { findQuantityType, type QuantityError } from '../../catalog/quantity.ts'
 import { listSeriesSince } from '../../catalog/release.ts'

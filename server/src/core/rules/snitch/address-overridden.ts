@@ -1,4 +1,4 @@
-/** Ec2MultiRegionSnitch announces the public address, whatever cassandra.yaml says. */
+/** Reports a broadcast or tunnel address that Ec2MultiRegionSnitch overrides with the node's public address. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { findFactSpan } from '../../model/node/agreement.ts'

@@ -1,4 +1,4 @@
-/** One cluster, one snitch. */
+/** Reports nodes of one cluster that use different snitches. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'

@@ -1,4 +1,4 @@
-/** A place that is written down and not used: the snitch reads another file, or none. */
+/** Reports a configured datacenter and rack that have no effect, because the snitch reads another file or none. */
 
 import { isCertainlyBefore } from '../../catalog/release.ts'
 import { addToGroup } from '../../collections/groups.ts'
@@ -64,7 +64,7 @@ rack=rack7
   },
 })
 
-/** Nodes whose rackdc file says something that their snitch does not read: one finding for each snitch. */
+/** Reports nodes whose snitch ignores the location in their rackdc file, with one finding per snitch. */
 function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
   const bySnitch = new Map<string, { readonly node: Node; readonly entry: PropertyEntry }[]>()
   for (const node of cluster.nodes) {
@@ -96,7 +96,9 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
   }
 }
 
-/** The entry point writes them into a file that the shipped snitch does not read. */
+/**
+ * Describes ignored container variables. The entry point writes them to a file that the default snitch does not read.
+ */
 function describeIgnoredVariables(nodes: readonly Node[], snitch: string): string {
   return joinSentences(
     msg`The datacenter and rack that ${nodes} [is|are] given have no effect: ${snitch} does not read them.`,
@@ -105,7 +107,10 @@ function describeIgnoredVariables(nodes: readonly Node[], snitch: string): strin
   )
 }
 
-/** Its `dc`, where the file says more than the shipped one and something else than what counts. */
+/**
+ * Returns the `dc` entry of an ignored rackdc file, if its location is neither the default nor the node's effective
+ * one.
+ */
 function findIgnoredEntry(node: Node): PropertyEntry | undefined {
   const snitch = knownValue(node.snitch)
   const source = snitch === undefined ? undefined : locationSources[snitch]
@@ -129,7 +134,10 @@ function formatLocation({ datacenter, rack }: Node['location']): string | undefi
   return datacenter.kind === 'known' && rack.kind === 'known' ? `${datacenter.value}, ${rack.value}` : undefined
 }
 
-/** Before 6.0 GossipingPropertyFileSnitch asks a topology file beside it about peers that have not gossiped yet. */
+/**
+ * Reports topology entries that contradict a node's own location. Before 6.0, GossipingPropertyFileSnitch falls back to
+ * a topology file for peers that have not gossiped yet.
+ */
 function* checkTopologyConflicts(cluster: Cluster): Generator<Violation> {
   const byAddress = new Map<string, Node>()
   for (const node of cluster.nodes) {

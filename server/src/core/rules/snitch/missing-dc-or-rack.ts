@@ -1,4 +1,4 @@
-/** GossipingPropertyFileSnitch needs both lines of cassandra-rackdc.properties. */
+/** Reports a cassandra-rackdc.properties without `dc` or `rack`, both of which GossipingPropertyFileSnitch requires. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -64,7 +64,7 @@ interface Misspelling {
   readonly entry: PropertyEntry
 }
 
-/** `DC`, ` rack` or a key behind a byte order mark. */
+/** Finds a variant of the key, such as `DC`, ` rack` or a key after a byte order mark. */
 function findMisspelling({ entries }: ParsedProperties, key: RequiredKey): Misspelling | undefined {
   const entry = entries.findLast(candidate => candidate.key.replace(/^ï»¿/, '').trim().toLowerCase() === key)
   return entry && { key, entry }
@@ -112,7 +112,10 @@ function reportMissingKeys(
   }
 }
 
-/** What a comment of the file says, else where all neighbours are; the shipped name only where there are none. */
+/**
+ * Guesses the datacenter or rack from a commented-out line, or else from the name that all other nodes share. Uses the
+ * default name only if there are no other nodes.
+ */
 function guessLocationName(
   cluster: Cluster,
   node: Node,

@@ -1,4 +1,8 @@
-/** Several datacenters are easier to keep right with a file per node than with one file about all. */
+/**
+ * Reports a multi-datacenter cluster that uses PropertyFileSnitch or RackInferringSnitch.
+ *
+ * One file per node is easier to keep correct than one file that describes every node.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { knownValue } from '../../source/fact.ts'

@@ -1,4 +1,4 @@
-/** prefer_local takes the nodes of a datacenter out of their tunnels. */
+/** Reports `prefer_local=true` where it moves the traffic within a datacenter out of the WireGuard tunnels. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'

@@ -1,4 +1,4 @@
-/** Lines of cassandra-rackdc.properties that count for nothing. */
+/** Reports lines of cassandra-rackdc.properties that have no effect. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { locationSources } from '../../model/node/location.ts'

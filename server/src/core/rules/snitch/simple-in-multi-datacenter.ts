@@ -1,4 +1,8 @@
-/** SimpleSnitch knows one datacenter; whoever names others gets no replicas there. */
+/**
+ * Reports SimpleSnitch in a cluster that refers to other datacenters.
+ *
+ * SimpleSnitch puts every node in datacenter1, so the other datacenters get no replicas.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -74,7 +78,7 @@ endpoint_snitch: SimpleSnitch
   },
 })
 
-/** Other datacenters than datacenter1 that files, foretell.yaml or keyspaces name. */
+/** Collects the datacenters other than datacenter1 that rackdc files, foretell.yaml or keyspaces refer to. */
 function collectReferencedDatacenters(cluster: Cluster, nodes: readonly Node[]): ReadonlyMap<string, Located<string>> {
   const inFiles = new Map<string, Located<string>>()
   for (const node of nodes) {
@@ -86,7 +90,7 @@ function collectReferencedDatacenters(cluster: Cluster, nodes: readonly Node[]):
   for (const [name, datacenter] of cluster.isOnlyCluster ? cluster.config.datacenters : [])
     if (!inFiles.has(name)) inFiles.set(name, { value: name, span: datacenter.span })
   const inKeyspaces = collectKeyspaceDatacenters(cluster)
-  // The shipped rackdc file says dc1 and is not read: one name alone is snitch/file-ignored's matter.
+  // The default rackdc file says dc1 and is not read, so a single name is left to snitch/file-ignored.
   const datacenters = inFiles.size >= 2 ? new Map([...inFiles, ...inKeyspaces]) : inKeyspaces
   datacenters.delete('datacenter1')
   return datacenters

@@ -1,4 +1,8 @@
-/** PropertyFileSnitch finds every node, itself first, in cassandra-topology.properties. */
+/**
+ * Reports a cassandra-topology.properties that lacks an entry for the node itself or has invalid entries.
+ *
+ * PropertyFileSnitch looks up every node in this file, starting with its own.
+ */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -88,13 +92,13 @@ endpoint_snitch: PropertyFileSnitch
   },
 })
 
-/** From 6.0 on an empty default is none. */
+/** Checks whether the node has no usable entry. Since 6.0, an empty default counts as missing. */
 function isMissing({ version }: Node, entry: PropertyEntry | 'unknown' | undefined): boolean {
   if (entry === undefined) return true
   return entry !== 'unknown' && entry.key === 'default' && entry.value === '' && isCertainlySince(version, '6.0')
 }
 
-/** Lines for which the whole file is refused. */
+/** Reports the lines that make Cassandra reject the whole file. */
 function* checkInvalidLines(node: Node, topology: ParsedProperties): Generator<Violation> {
   const common = { effect: 'refuses', entities: [fileEntity(topology.file)], relatedEntities: [node] } as const
   for (const problem of topology.problems)
@@ -104,7 +108,7 @@ function* checkInvalidLines(node: Node, topology: ParsedProperties): Generator<V
         span: problem.span,
         message: msg`${node} refuses to start: Java reads no file with \`\\u\` but four hexadecimal digits behind it. Write \`\\\\u\`.`,
       }
-  // A later release stops reading at the node's own line, wherever that comes.
+  // Since 6.0, Cassandra stops reading at the node's own entry, wherever that comes in the iteration.
   if (!isCertainlyBefore(node.version, '6.0') && mayHaveOwnEntry(node, topology)) return
   for (const entry of topology.entries) {
     const host = parseTopologyKey(entry.key)

@@ -1,8 +1,11 @@
-/** Places that a container is told by variables, which its entry point writes into the file that snitches read. */
+/**
+ * Detection of a datacenter or rack that is set by container variables, which the entry point writes to the rackdc
+ * file.
+ */
 import { isDeploymentDefault, isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
 
-/** Whether a value of a rackdc file stands in a declaration's variables, not in such a file. */
+/** Checks whether a value in a rackdc file originates in a deployment's variables rather than in a properties file. */
 export function isFromContainerVariable(span: Span): boolean {
   return isRendered(span.file) && !isDeploymentDefault(span) && !/\.properties/.test(resolveOrigin(span).file.path)
 }

@@ -1,4 +1,7 @@
-/** The overall limit comes first. */
+/**
+ * Reports a cross-datacenter streaming limit that has no effect because it is not below the overall limit, which
+ * applies first.
+ */
 
 import { formatBytes } from '../../format/words.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'

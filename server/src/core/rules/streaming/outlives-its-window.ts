@@ -1,4 +1,4 @@
-/** A rebuild or a replacement that cannot be through in the time that is given to it. */
+/** Reports a rebuild or node replacement that cannot finish within its planned time window. */
 
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences } from '../../format/say.ts'

@@ -1,6 +1,7 @@
 /**
- * A suppression whose date is past. Judged where findings are hidden (workspace/suppressions.ts), with the date that
- * the host gives.
+ * Reports a suppression whose expiration date has passed.
+ *
+ * The check runs where suppressions are applied (findings/suppressions.ts), with the date that the host provides.
  */
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -33,7 +34,7 @@ rack=r1
   check: () => [],
 })
 
-/** `shown`: how many findings show again. */
+/** Reports an expired suppression. `findingCount` is the number of findings that are no longer hidden. */
 export function reportExpiredSuppression(span: Span, until: string, findingCount: number): Violation {
   if (findingCount === 0) return { span, message: `Expired on ${until}; and nothing is left to suppress: delete it.` }
   const consequence = findingCount === 1 ? '1 finding shows again' : `${findingCount} findings show again`

@@ -1,6 +1,7 @@
 /**
- * A suppression that hides nothing: its finding is gone, or was never there. Judged where findings are hidden
- * (workspace/suppressions.ts).
+ * Reports a suppression that hides nothing, because its finding is gone or never existed.
+ *
+ * The check runs where suppressions are applied (findings/suppressions.ts).
  */
 
 import { formatList } from '../../format/words.ts'
@@ -34,12 +35,12 @@ rack=r1
   check: () => [],
 })
 
-/** The entity of a suppression is a name that several things have. */
+/** Reports a suppression whose entity name matches several entities. */
 export function reportAmbiguousSuppression(span: Span, names: readonly string[]): Violation {
   return { span, message: `Nothing is suppressed: the entity may be ${formatList(names, 4)}. Write one of them.` }
 }
 
-/** `removal` is what must be deleted to be rid of it, where that is known. */
+/** Reports an unused suppression. `removal` is the span to delete to remove it, if known. */
 export function reportUnusedSuppression(span: Span, ruleId: string, removal: Span | undefined): Violation {
   return {
     span,

@@ -1,6 +1,7 @@
 /**
- * A suppression or a severity for a rule that does not exist. Judged where findings are hidden
- * (workspace/suppressions.ts).
+ * Reports a suppression or severity override for a rule that does not exist.
+ *
+ * The check runs where suppressions are applied (findings/suppressions.ts).
  */
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -32,7 +33,7 @@ rack=r1
   check: () => [],
 })
 
-/** `idSpan` is where the id itself stands, if it may be replaced. */
+/** Reports an unknown rule id. `idSpan` is the span of the id itself, if a fix may replace it. */
 export function reportUnknownRule(
   span: Span,
   id: string,
@@ -48,6 +49,7 @@ export function reportUnknownRule(
   }
 }
 
+/** Reports a rule pattern that would suppress an error. An error can be suppressed only by its exact rule id. */
 export function reportPatternMatchingError(span: Span, pattern: string, ruleId: string): Violation {
   return {
     span,

@@ -1,4 +1,4 @@
-/** A suppression without a reason is a question for whoever comes next. */
+/** Reports a suppression without a reason, which later readers need to decide whether it still applies. */
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
 import { getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
 import { fileEntity } from '../../model/thing.ts'

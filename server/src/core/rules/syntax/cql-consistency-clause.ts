@@ -1,4 +1,4 @@
-/** A consistency level written into a statement. */
+/** Reports a consistency level inside a CQL statement, which CQL 3 does not allow. */
 
 import { joinSentences } from '../../format/say.ts'
 import { createSpan } from '../../source/span.ts'
@@ -66,7 +66,9 @@ INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;
   },
 })
 
-/** An INSERT that ends with its values: nothing follows them. A dump is made of such. */
+/**
+ * Checks for an INSERT that ends with its VALUES list, so that no clause can follow. Dumps consist of such statements.
+ */
 function endsWithValues(text: string, start: number, end: number): boolean {
   if ((text.charCodeAt(start) | 32) !== 105) return false
   let last = end - 1
@@ -75,7 +77,7 @@ function endsWithValues(text: string, start: number, end: number): boolean {
   return text.charCodeAt(last) === 41
 }
 
-/** Few statements are searched one by one, many all at once. */
+/** With few statements, each is searched separately. With many, one scan of the whole text first rules out a clause. */
 function needsClauseSearch(text: string, extents: readonly (readonly [number, number])[]): boolean {
   return extents.length < 1000 || mayContainConsistencyClause(text)
 }

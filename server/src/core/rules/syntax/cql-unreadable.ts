@@ -1,4 +1,4 @@
-/** Statements about keyspaces and tables that are not CQL to the server. */
+/** Reports keyspace and table statements that Cassandra's CQL parser rejects. */
 
 import { statementEntity } from '../../model/thing.ts'
 import { createSpan, type Span } from '../../source/span.ts'
@@ -63,7 +63,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   },
 })
 
-/** Its first words: what it makes or changes. */
+/** Identifies a statement by its first words, which say what it creates or alters. */
 function getStatementName({ span }: CqlStatement): string {
   const words = span.file.text.slice(span.start, Math.min(span.end, span.start + 200)).split(/[\s(]+/)
   const plainWordCount = words.findIndex(word => !/^[\w."]{1,48}$/.test(word))
@@ -75,7 +75,7 @@ function truncate(token: string): string {
   return firstLine.length > 40 ? `${firstLine.slice(0, 39)}…` : firstLine
 }
 
-/** The token; where the statement ends too early, its last character. */
+/** Returns the span of the offending token, or of the last character if the statement ends too early. */
 function getErrorSpan(statement: CqlStatement, error: CqlSyntaxError): Span {
   const { file, start, end } = statement.span
   if (error.start < error.end && error.end <= end) return createSpan(file, error.start, error.end)
@@ -128,7 +128,10 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
   return []
 }
 
-/** Another entry wants a comma; where the map ends without its brace, nothing but the brace is missing. */
+/**
+ * Builds a fix for an error inside a map: a comma before another entry, or the closing brace if the map ends without
+ * one.
+ */
 function buildMapFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span): readonly Fix[] {
   const { text } = span.file
   const isCutOff = error.start === error.end
@@ -147,13 +150,13 @@ function buildMapFixes(statement: CqlStatement, error: CqlSyntaxError, span: Spa
   ]
 }
 
-/** The parser tells of the first slip in a map alone: its fix mends the keys, colons and commas behind it too. */
+/** Extends a fix to the remaining keys, colons and commas of a map, because the parser reports only the first error. */
 function buildWholeMapFix(statement: CqlStatement, title: string, first: TextEdit): Fix {
   const { file } = first.span
   const tokens = 'tree' in statement ? statement.tree.tokens.filter(({ start }) => start >= first.span.start) : []
   const symbols = tokens.map(({ kind, text }) => (kind === 'symbol' ? text.replace('=', ':') : '_'))
   const edits = [first]
-  // Entry by entry, from the first value on: a value, perhaps a comma, a key, a colon.
+  // Walk the entries from the first value: a value, an optional comma, a key and a colon.
   for (let valueIndex = symbols.slice(0, 2).indexOf(':') + 1; symbols[valueIndex] === '_'; ) {
     const keyIndex = valueIndex + (symbols[valueIndex + 1] === ',' ? 2 : 1)
     if (symbols[keyIndex] !== '_' || symbols[keyIndex + 1] !== ':') break

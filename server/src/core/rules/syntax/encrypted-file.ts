@@ -1,11 +1,11 @@
-/** Files that nobody can read as they stand: encrypted, or a pointer to what is kept elsewhere. */
+/** Reports a file that cannot be analyzed because it is encrypted or is a pointer to content stored elsewhere. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { fileEntity } from '../../model/thing.ts'
 import type { Encryption } from '../../syntax/encrypted-file.ts'
 import { defineRule } from '../rule.ts'
 
-/** What keeps a file from being read, and how to read it. */
+/** For each format, a description of the file and instructions for making it readable. */
 const encryptionMessages: Readonly<Record<Encryption, readonly [description: string, instructions: string]>> = {
   'ansible-vault': ['encrypted with Ansible Vault', 'decrypt it with `ansible-vault decrypt`'],
   'git-crypt': ['encrypted with git-crypt', 'unlock the repository with `git-crypt unlock`'],

@@ -1,4 +1,8 @@
-/** foretell.yaml holds what no schema of it accepts: a promise that is not read is not kept. */
+/**
+ * Reports content of foretell.yaml that its schema does not accept.
+ *
+ * An assertion that cannot be read is not checked, so it cannot count as passed.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { ProjectConfigProblem } from '../../model/project-config/declared.ts'
@@ -9,7 +13,7 @@ import { getSpanText } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { describeYamlProblem } from './yaml-problem-words.ts'
 
-/** What is meant instead of the text at the place, it seems. */
+/** Finds the likely replacement for the text at the problem's span. */
 function findSuggestion(problem: ProjectConfigProblem): string | undefined {
   if (problem.kind.startsWith('unknown-key:')) return problem.kind.slice('unknown-key:'.length)
   return 'replacement' in problem ? problem.replacement : undefined
@@ -53,7 +57,7 @@ network:
   *check({ parsed, unreadableFiles = [] }) {
     if (parsed.kind !== 'foretell-yaml') return
     for (const { purpose, reason, span } of unreadableFiles) {
-      // It is written by the first `--update-baseline`.
+      // The first `--update-baseline` creates the baseline file.
       if (purpose === 'baseline' && reason === fileNotFoundError) continue
       yield {
         span,

@@ -1,4 +1,4 @@
-/** Conflict marks of a version control system. */
+/** Reports unresolved merge conflict markers. */
 
 import { fileEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'

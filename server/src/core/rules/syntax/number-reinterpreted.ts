@@ -1,4 +1,4 @@
-/** Numbers that YAML 1.1 reads as others: a leading zero, `_`, `:`. */
+/** Reports an integer that YAML 1.1 may read as a different number because of a leading zero, `_` or `:`. */
 
 import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
 import { settingEntity } from '../../model/thing.ts'

@@ -1,4 +1,4 @@
-/** A comment behind a value of a properties file is part of the value. */
+/** Reports a trailing comment in a properties file, which Java reads as part of the value. */
 
 import { joinSentences } from '../../format/say.ts'
 import {
@@ -80,13 +80,13 @@ rack=r3
 
 const keyLabels: { readonly [key: string]: string | undefined } = { dc: 'datacenter', rack: 'rack' }
 
-/** The datacenter or rack that a line of a rackdc file names. */
+/** Returns the entity of the datacenter or rack that a key of a rackdc file sets. */
 function getLocationEntities(file: FileEntity, key: string): readonly LocationEntity[] {
   if (key === 'dc') return [datacenterLocationEntity(file)]
   return key === 'rack' ? [rackLocationEntity(file)] : []
 }
 
-/** Where blanks and the sign of a comment begin behind a value. Looks at each blank once. */
+/** Finds the whitespace and comment marker after a value. Visits each whitespace character only once. */
 function findTrailingComment(value: string): { readonly start: number; readonly marker: string } | undefined {
   const match = /[ \t][#!]/.exec(value)
   if (!match) return undefined

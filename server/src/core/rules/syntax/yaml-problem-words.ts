@@ -1,4 +1,4 @@
-/** What is wrong with a YAML text, in words that end a sentence. */
+/** Messages for YAML syntax errors, worded to complete a sentence. */
 import type { SimpleYamlProblemKind, YamlErrorDetail } from '../../syntax/yaml/yaml-problem.ts'
 
 const simpleMessages: Readonly<Record<SimpleYamlProblemKind, string>> = {
@@ -36,7 +36,7 @@ const simpleMessages: Readonly<Record<SimpleYamlProblemKind, string>> = {
   'not-a-mapping': 'no `key: value` at the top',
 }
 
-/** What stands there, as the end of "Cassandra cannot read this file: …". */
+/** Describes a YAML error as the end of the sentence "Cassandra cannot read this file: …". */
 export function describeYamlProblem(detail: YamlErrorDetail): string {
   switch (detail.kind) {
     case 'cannot-start-value':
@@ -58,7 +58,7 @@ export function describeYamlProblem(detail: YamlErrorDetail): string {
   }
 }
 
-/** `U+0007`. */
+/** Formats a character's code point, such as `U+0007`. */
 function formatCodePoint(character: string): string {
   return `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`
 }

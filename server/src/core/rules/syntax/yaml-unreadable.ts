@@ -1,10 +1,10 @@
-/** YAML that SnakeYAML does not read: Cassandra does not start, and nothing else of the file can be judged. */
+/** Reports YAML that SnakeYAML cannot parse. Cassandra will not start, and the rest of the file cannot be checked. */
 
 import { fileEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 import { describeYamlProblem } from './yaml-problem-words.ts'
 
-/** Enough to see what is wrong; the rest follows from the first ones. */
+/** Enough to show what is wrong. Later errors follow from the first ones. */
 const maxReportedProblems = 20
 
 export default defineRule({

@@ -1,4 +1,4 @@
-/** cross_node_timeout counts on clocks that agree. */
+/** Reports `cross_node_timeout: true`, which depends on synchronized clocks. */
 import { listSeriesBefore } from '../../catalog/release.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { nodeSettingEntity } from '../../model/thing.ts'

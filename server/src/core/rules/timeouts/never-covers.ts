@@ -1,4 +1,4 @@
-/** A conditional update takes several round trips, and all of them have to fit into one timeout. */
+/** Reports lightweight transactions whose round trips cannot fit within the single timeout that covers them. */
 import { getMillisWithinTimeout } from '../../analysis/time/request-time.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences } from '../../format/say.ts'
@@ -79,7 +79,7 @@ workloads:
   },
 })
 
-/** Of the coordinators in a datacenter. */
+/** Finds the coordinator in a datacenter that has the shortest timeout. */
 function findShortestTimeout(cluster: Cluster, datacenter: string, name: string) {
   const nodes = cluster.datacenters.find(candidate => candidate.name === datacenter)?.nodes ?? []
   const timeouts = nodes.flatMap(node => {

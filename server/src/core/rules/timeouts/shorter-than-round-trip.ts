@@ -1,4 +1,4 @@
-/** Timeouts that a round trip to another datacenter uses up. */
+/** Reports a timeout of which a cross-datacenter round trip uses half or more. */
 
 import { computeQuorum, getLevelClauses } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-shape.ts'
@@ -15,7 +15,7 @@ import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { findLinkWithRoundTrip } from '../workload-words.ts'
 
-/** Settings that a request runs into, by what it is; all of them wait for the connection. */
+/** The timeout settings that apply to each operation. Every operation is also subject to the connection timeout. */
 const timeoutsByOperation: { readonly [K in WorkloadOperation]: readonly string[] } = {
   read: ['read_request_timeout', 'range_request_timeout'],
   write: ['write_request_timeout', 'counter_write_request_timeout'],
@@ -98,9 +98,9 @@ workloads:
   },
 })
 
-/** A request of a workload, and what it waits for. */
+/** A workload's request, with the remote datacenter that it waits for. */
 interface WorkloadWait extends RemoteWait {
-  /** `EACH_QUORUM on shop`. */
+  /** Such as `EACH_QUORUM on shop`. */
   readonly description: string
   readonly levelSpan: Span | undefined
   readonly settings: readonly string[]
@@ -121,8 +121,8 @@ function* listWorkloadWaits(cluster: Cluster): Generator<WorkloadWait> {
 }
 
 /**
- * The datacenter that a level has to wait for, and the smallest round trip within which enough copies lie. Undeclared
- * round trips count as none.
+ * Finds the datacenter that a consistency level has to wait for, and the shortest round trip that reaches enough
+ * replicas. Round trips that foretell.yaml does not give count as zero.
  */
 function findRemoteWait(
   cluster: Cluster,

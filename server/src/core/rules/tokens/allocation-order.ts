@@ -1,4 +1,6 @@
-/** New nodes for which token allocation needs more racks than are in the ring when they join in an unlucky order. */
+/**
+ * Reports new nodes that token allocation rejects if they join in the wrong order, while the ring has too few racks.
+ */
 
 import { listSeriesSince } from '../../catalog/release.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -93,10 +95,10 @@ nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
   },
 })
 
-/** All of them are to be started; a datacenter has seldom more racks. */
+/** The message should name every node to start first, and a datacenter rarely has more racks than this. */
 const maxListedNodes = 12
 
-/** Not in the ring yet, as foretell.yaml says. */
+/** Checks whether foretell.yaml says that the node has not joined the ring yet. */
 function isNew({ config }: Datacenter, node: Node): boolean {
   return node.config.state === 'new' || (config?.state !== undefined && node.config.state === undefined)
 }
@@ -104,8 +106,8 @@ function isNew({ config }: Datacenter, node: Node): boolean {
 const isInRing = (datacenter: Datacenter, rack: Rack) => rack.nodes.some(node => !isNew(datacenter, node))
 
 /**
- * Whether some order of joining leads to a ring that has the node's rack and others, but fewer than it needs. Where
- * there will never be enough, tokens/allocation-refused speaks.
+ * Checks whether some join order leads to a ring with the node's rack and at least one other, but fewer racks than
+ * token allocation needs. If there will never be enough racks, tokens/allocation-refused reports that instead.
  */
 function mayBeRejected(datacenter: Datacenter, node: Node): boolean {
   const rf = findTokenAllocationRf(node)
@@ -113,12 +115,14 @@ function mayBeRejected(datacenter: Datacenter, node: Node): boolean {
   if (rf === undefined || !rack || datacenter.racks.length < rf || !isNew(datacenter, node)) return false
   const racksInRing = datacenter.racks.filter(candidate => isInRing(datacenter, candidate))
   const isRackInRing = racksInRing.includes(rack)
-  // Into a new rack another node has to go first.
+  // A node can be rejected in a new rack only if another node joins that rack first.
   if (!isRackInRing && rack.nodes.length < 2) return false
   return Math.max(2, racksInRing.length + (isRackInRing ? 0 : 1)) < rf
 }
 
-/** One node of each rack that is not in the ring, seeds first: without a seed no ring begins. */
+/**
+ * Picks one node from each rack that is not in the ring yet. Seeds come first, because a ring cannot form without one.
+ */
 function pickFirstNodesOfNewRacks(datacenter: Datacenter): readonly Node[] {
   const seeds = collectSeedNodes(datacenter.cluster, datacenter.nodes)
   const picks = datacenter.racks

@@ -1,4 +1,8 @@
-/** Token allocation needs as many racks as the factor it is told, or one. */
+/**
+ * Reports token allocation for a replication factor above the number of racks.
+ *
+ * Allocation needs either a single rack or at least as many racks as the factor.
+ */
 
 import { listSeriesSince } from '../../catalog/release.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -107,7 +111,7 @@ allocate_tokens_for_local_replication_factor: 3
   },
 })
 
-/** Nodes that are refused in any order of joining; undefined when only a later one will be. */
+/** Finds the new nodes that are rejected whatever the join order. Returns undefined if only a future node will be. */
 function findRejectedNodes(nodes: readonly Node[], racks: readonly (readonly Node[])[]): readonly Node[] | undefined {
   const newNodes = nodes.filter(node => node.config.state === 'new')
   if (newNodes.length === 0) return undefined

@@ -1,4 +1,4 @@
-/** A node's number of tokens is its share of the data. */
+/** Reports nodes of one datacenter with different num_tokens, which gives them different shares of the data. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatDecimal } from '../../format/words.ts'

@@ -1,4 +1,4 @@
-/** A token that the partitioner cannot have. */
+/** Reports an initial token that is not valid for the partitioner. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { getNodeStartupErrors } from '../../model/node/settings-verdict.ts'

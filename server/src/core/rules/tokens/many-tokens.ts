@@ -1,4 +1,4 @@
-/** The more tokens a node has, the more nodes share ranges with it. */
+/** Reports nodes with many tokens, which makes each node share token ranges with many others. */
 
 import { listSeriesSince } from '../../catalog/release.ts'
 import { joinSentences, msg } from '../../format/say.ts'
@@ -60,7 +60,10 @@ cassandra: "4.1"
   },
 })
 
-/** Nodes that hold copies of a node's data: with three racks and more, the copies are in other racks. */
+/**
+ * Bounds the number of nodes that hold replicas of one node's data. With three or more racks, those replicas are in
+ * other racks.
+ */
 function countMaxNeighbors({ nodes, racks }: Datacenter, tokens: number): number {
   const minRackSize = Math.min(...racks.map(rack => rack.nodes.length))
   const candidateCount = racks.length >= 3 ? nodes.length - minRackSize : nodes.length - 1

@@ -1,4 +1,4 @@
-/** Few tokens drawn at random share the data unevenly. */
+/** Reports nodes that pick a small number of random tokens, which distributes data unevenly. */
 
 import { memoize } from '../../cache/memo.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
@@ -82,7 +82,10 @@ allocate_tokens_for_local_replication_factor: 3
   },
 })
 
-/** Before 4.0 a node can only follow a keyspace that exists. */
+/**
+ * Returns the token allocation setting of a version series. Before 4.0, tokens can be allocated only for an existing
+ * keyspace.
+ */
 function getAllocationSetting(series: VersionSeries): string {
   const name = 'allocate_tokens_for_local_replication_factor'
   return acceptsSetting(series, name) ? name : 'allocate_tokens_for_keyspace'
@@ -91,7 +94,7 @@ function getAllocationSetting(series: VersionSeries): string {
 const usesRandomTokens: (node: Node) => boolean = memoize(
   node =>
     node.yaml?.root !== undefined &&
-    // The ring was asked: what the draw gave is judged by the shares.
+    // If the actual tokens are known, their ownership is checked instead.
     node.tokens.kind !== 'known' &&
     ['initial_token', 'allocate_tokens_for_keyspace', 'allocate_tokens_for_local_replication_factor'].every(
       name => getSetting(node, name).kind === 'absent',

@@ -1,4 +1,4 @@
-/** A token belongs to one node of the whole cluster. */
+/** Reports a token that two nodes claim. Tokens must be unique across the whole cluster. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -60,7 +60,10 @@ initial_token: 1
   },
 })
 
-/** Enters a node's tokens, and says which other nodes have already. */
+/**
+ * Records a node's tokens in `owners`. Returns the first token that another node already owns, and the number of such
+ * tokens.
+ */
 function claimTokens(
   node: Node,
   owners: Map<bigint, Node>,

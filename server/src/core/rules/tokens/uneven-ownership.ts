@@ -1,4 +1,4 @@
-/** Tokens that are all written down, and share the ring unevenly. */
+/** Reports a datacenter whose tokens are all known and divide the ring unevenly. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatDecimal } from '../../format/words.ts'

@@ -1,4 +1,7 @@
-/** Datacenters that hold the same copies should have the same shape. */
+/**
+ * Reports datacenters that have the same replication factor but different numbers of racks or very different numbers of
+ * nodes.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { pluralize } from '../../format/words.ts'

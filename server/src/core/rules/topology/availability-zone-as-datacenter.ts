@@ -1,4 +1,6 @@
-/** Zones of one region are racks of one datacenter. */
+/**
+ * Reports availability zones of one region that are configured as datacenters instead of as racks of one datacenter.
+ */
 
 import { addToGroup } from '../../collections/groups.ts'
 import { joinSentences, msg } from '../../format/say.ts'

@@ -1,4 +1,8 @@
-/** Datacenter and rack names are compared letter by letter: a variant in spelling is another place. */
+/**
+ * Reports two spellings of one datacenter or rack name.
+ *
+ * Cassandra compares names exactly, so each spelling is a separate datacenter or rack.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
@@ -52,7 +56,7 @@ interface NameScope {
   readonly nodes: readonly Node[]
   readonly kind: 'datacenter' | 'rack'
   readonly entities: readonly (Datacenter | Rack)[]
-  /** The datacenter that the racks are of. */
+  /** The datacenter that contains the racks. */
   readonly parent?: Datacenter
 }
 
@@ -67,7 +71,7 @@ function* checkSpellings(scope: NameScope, getName: NameGetter): Generator<Viola
   }
 }
 
-/** Names that differ in their spelling alone, each with its nodes. */
+/** Groups the names that differ only in spelling. Each group maps a spelling to its nodes. */
 function groupSpellings(nodes: readonly Node[], getName: NameGetter): readonly ReadonlyMap<string, readonly Node[]>[] {
   const groups = new Map<string, Map<string, Node[]>>()
   const nodesByName = new Map<string, Node[]>()
@@ -119,7 +123,7 @@ function reportVariant(
   }
 }
 
-/** Without case, blanks, `-` and `_`, but numbers stay apart: `dc1-1` is not `dc11`. */
+/** Normalizes a name by removing case, spaces, `-` and `_`. Numbers stay separate: `dc1-1` is not `dc11`. */
 function normalizeName(name: string): string {
   return name
     .toLowerCase()

@@ -1,4 +1,4 @@
-/** With fewer racks than copies, some rack holds several copies. */
+/** Reports a datacenter with fewer racks than replicas, so that one rack holds several replicas of the same data. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { pluralize } from '../../format/words.ts'
@@ -45,7 +45,7 @@ CREATE KEYSPACE shop WITH replication =
   *check(keyspace) {
     const { cluster, replication } = keyspace
     const factors = getReplicationFactors(keyspace)
-    // The racks are said once, with the keyspaces that people made.
+    // Report the racks only for user keyspaces, to avoid repeating the finding.
     if (keyspace.isSystem) return
     if (!cluster || !factors || !isClusterComplete(cluster) || replication.kind !== 'network-topology') return
     for (const datacenter of cluster.datacenters) {

@@ -1,4 +1,4 @@
-/** A datacenter in one rack, as far as Cassandra knows. */
+/** Reports a datacenter whose nodes are all configured in one rack. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
@@ -39,7 +39,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   *check(datacenter) {
     const { cluster, name, nodes, racks, racksUnknown } = datacenter
     if (racksUnknown || racks.length !== 1 || nodes.length < 3 || !isClusterComplete(cluster)) return
-    // Under these the one rack is no choice but the default.
+    // With SimpleSnitch, the single rack is the default rather than a choice.
     if (nodes.every(node => node.location.source === 'simple-snitch')) return
     const maxRf = cluster.keyspaces.reduce(
       (max, keyspace) => Math.max(max, getReplicationFactors(keyspace)?.get(name)?.total ?? 0),

@@ -1,4 +1,4 @@
-/** Each rack gets a copy, however few nodes it has. */
+/** Reports racks with different numbers of nodes. Each rack gets a replica, however few nodes it has. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatDecimal, pluralize } from '../../format/words.ts'
@@ -59,7 +59,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     if (racksUnknown || racks.length < 2 || !isClusterComplete(cluster)) return
     if (datacenter.config?.state !== undefined || datacenter.nodes.some(node => node.config.state !== undefined)) return
     const factors = cluster.keyspaces.map(keyspace => getReplicationFactors(keyspace)?.get(name)?.total ?? 0)
-    // With as many copies as nodes every node holds everything.
+    // If the replication factor equals the number of nodes, every node stores all the data.
     if (!factors.some(rf => racks.length <= rf && rf < datacenter.nodes.length)) return
     const sorted = [...racks].sort((a, b) => a.nodes.length - b.nodes.length)
     const smallest = sorted[0]!

@@ -1,4 +1,4 @@
-/** Names that are not what the operator meant, or that other tools cannot write. */
+/** Reports a datacenter or rack name that is read differently than intended, or that other tools cannot express. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'

@@ -1,4 +1,4 @@
-/** Keys of zeros, which mean none. */
+/** Reports an all-zero key, which WireGuard treats as no key. */
 
 import { joinSentences } from '../../format/say.ts'
 import { settingEntity } from '../../model/thing.ts'

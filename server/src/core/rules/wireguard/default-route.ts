@@ -1,4 +1,4 @@
-/** All traffic of a database node into the tunnel. */
+/** Reports AllowedIPs that route all traffic of a Cassandra node into the tunnel. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpPrefix, toIpPrefix } from '../../ip/ip-network.ts'

@@ -1,4 +1,4 @@
-/** Lines that wg-quick passes over without a word. */
+/** Reports lines that wg-quick silently ignores. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { settingEntity } from '../../model/thing.ts'

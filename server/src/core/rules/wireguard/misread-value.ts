@@ -1,4 +1,4 @@
-/** Values that are accepted, but as something else than they look like. */
+/** Reports values that WireGuard accepts but interprets differently from how they look. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpAddress, formatIpPrefix, getAddressWidth, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
@@ -101,9 +101,9 @@ interface MisreadValue {
   readonly span: Span
   readonly value: string
   readonly interpretation: string
-  /** Another spelling of what is read: to write it changes nothing. */
+  /** An explicit spelling of the interpreted value. Using it does not change the behavior. */
   readonly equivalent?: string
-  /** What it looks like, and what is probably meant. */
+  /** The value that the text resembles, which is probably the intended one. */
   readonly intended?: string
   readonly isCosmetic?: boolean
 }
@@ -127,7 +127,10 @@ function createViolation(parsed: ParsedWireGuard, key: WireGuardKey, misread: Mi
   }
 }
 
-/** Of a host in the tunnel's own network the address is meant; of a network elsewhere the network. */
+/**
+ * Reports an AllowedIPs prefix with host bits. Inside the tunnel's own network the single address is probably intended;
+ * elsewhere the network is.
+ */
 function reportHostBits(parsed: ParsedWireGuard, prefix: WireGuardPrefix): Violation {
   const network = formatIpPrefix(toIpPrefix(prefix, prefix.length))
   const hostPrefix = `${formatIpAddress(prefix)}/${getAddressWidth(prefix.family)}`
@@ -151,7 +154,7 @@ function reportHostBits(parsed: ParsedWireGuard, prefix: WireGuardPrefix): Viola
     cause: 'host bits',
     relatedEntities: [prefixEntity(parsed, network)],
     fixes: () => {
-      // The only peer carries the others, too: with its own address alone they would be cut off.
+      // A sole peer also carries the traffic for other hosts, which a single address would cut off.
       if (isInTunnel && parsed.peers.length === 1) return [networkFix]
       return isInTunnel ? [createFix(hostPrefix, false), networkFix] : [networkFix, createFix(hostPrefix, false)]
     },
@@ -191,7 +194,7 @@ function findMisreadAddress(
       ...(intended === undefined ? {} : { intended: `${intended}/${length}` }),
     }
   }
-  // Generators for clients leave the mask out, and nothing comes of it.
+  // Generators of client configurations omit the mask, which is harmless there.
   if (!address.hasLength)
     return isCassandraNodes
       ? {
@@ -233,7 +236,7 @@ function* findEndpointMisreads(endpoint: WireGuardEndpoint): Generator<MisreadVa
     yield { span: portSpan, value: portText, interpretation: `port ${port}`, equivalent: String(port) }
 }
 
-/** `192.0.2.10` for `192.000.002.010`, which is read as octal numbers. */
+/** Returns `192.0.2.10` for `192.000.002.010`, which would be read as octal numbers. */
 function stripLeadingZeros(address: string): string | undefined {
   if (!/^\d{1,3}(?:\.\d{1,3}){3}$/.test(address)) return undefined
   return address.split('.').map(Number).join('.')

@@ -1,4 +1,4 @@
-/** An interface that never gets a private key. */
+/** Reports an interface that gets no private key from the file or from a hook. */
 
 import { joinSentences } from '../../format/say.ts'
 import { settingEntity } from '../../model/thing.ts'
@@ -68,7 +68,7 @@ PersistentKeepalive = 25
     )
       return
     const header = headers[0]
-    // Peers alone, in a file of another name, are a piece that something else puts together.
+    // A file with only peers and an unconventional name is a fragment that another tool assembles.
     if (!header && !/^wg\d+\.conf$/i.test(baseName(parsed.file.path))) return
     yield {
       span: header ?? parsed.peers[0]?.header ?? createSpan(parsed.file, 0, 0),

@@ -1,4 +1,4 @@
-/** Endpoints by name: resolved once, and all of the interface waits for it. */
+/** Reports an endpoint given as a host name, which wg resolves only once while the whole interface waits. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { settingEntity } from '../../model/thing.ts'
@@ -44,7 +44,7 @@ PersistentKeepalive = 25
 #- mesh: 2
 `,
   *check({ parsed, belongsToNode }) {
-    // A client of a VPN can be started again by hand.
+    // Only Cassandra nodes are checked, because a VPN client can simply be restarted manually.
     if (parsed.kind !== 'wireguard' || !belongsToNode) return
     const namedEndpoints = parsed.peers.flatMap(({ endpoint }) =>
       endpoint.kind === 'known' && endpoint.value.form === 'name' && !isExampleHost(endpoint.value.host)
@@ -65,7 +65,7 @@ PersistentKeepalive = 25
   },
 })
 
-/** `localhost`, names that nobody owns, and words that stand for a name. */
+/** Checks for `localhost`, reserved example names and placeholder words. */
 function isExampleHost(host: string): boolean {
   const reservedPattern = /(?:^|\.)(?:localhost|example(?:\.(?:com|net|org))?|invalid|test|tld)$/i
   return reservedPattern.test(host) || /^(?:your|my)|^hostname\b/i.test(host) || isUnfilledAddress(host)

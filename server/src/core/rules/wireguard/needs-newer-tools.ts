@@ -1,4 +1,4 @@
-/** What only newer wireguard-tools understand. */
+/** Reports lines that work only with newer versions of wireguard-tools. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { hasToolsVersion } from '../../model/mesh/wireguard-keys.ts'
@@ -108,7 +108,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
   },
 })
 
-/** A quote that is not closed: bash waits for its end. */
+/** Checks for an unterminated quote, which leaves bash waiting for the closing one. */
 function hasOpenQuote(command: string): boolean {
   let openQuote = ''
   for (let i = 0; i < command.length; i++) {

@@ -1,4 +1,4 @@
-/** DNS on a database node: one more program that must be there. */
+/** Reports a `DNS` server on a Cassandra node, which makes the interface depend on resolvconf being installed. */
 
 import { joinSentences } from '../../format/say.ts'
 import { settingEntity } from '../../model/thing.ts'

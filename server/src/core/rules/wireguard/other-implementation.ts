@@ -1,4 +1,4 @@
-/** A file for AmneziaWG, which plain WireGuard refuses. */
+/** Reports a file with AmneziaWG keys, which standard WireGuard rejects. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { fileEntity } from '../../model/thing.ts'

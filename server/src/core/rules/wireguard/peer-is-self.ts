@@ -1,4 +1,4 @@
-/** A block that is this host's own: by its key, or by the address in AllowedIPs. */
+/** Reports a peer that has the host's own public key, or the host's own address in AllowedIPs. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatIpAddress, getAddressWidth, isSamePrefix, toIpPrefix } from '../../ip/ip-network.ts'
@@ -24,7 +24,7 @@ export default defineRule({
     'wireguard-go: device/uapi.go',
     'Measured with wireguard-tools 1.0.20210914: own public key as a peer, own address as AllowedIPs',
   ],
-  // An address on two hosts makes the block of the other look like an own one.
+  // If two hosts share an address, the other host's section looks like this host's own.
   supersededBy: [{ rule: 'mesh/duplicate-address', sharing: 'peer' }],
   invalid: `
 #- wg0.conf

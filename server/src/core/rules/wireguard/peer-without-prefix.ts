@@ -1,4 +1,4 @@
-/** A peer that may send and get nothing. */
+/** Reports a peer without AllowedIPs, which can neither send nor receive traffic. */
 
 import { joinSentences } from '../../format/say.ts'
 import { settingEntity } from '../../model/thing.ts'
@@ -56,7 +56,7 @@ PersistentKeepalive = 25
         peer.settings.some(({ key }) => key === 'AllowedIPs')
       )
         continue
-      // A misspelt AllowedIPs is another rule's matter.
+      // Another rule reports a misspelled AllowedIPs.
       if ([...errorOffsets].some(start => start > peer.header.start && start < peer.block.end + 200)) continue
       yield {
         span: peer.header,

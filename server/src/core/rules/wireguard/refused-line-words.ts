@@ -1,4 +1,4 @@
-/** The words for lines that wg does not know, and the spelling that was probably meant. */
+/** Messages for lines that wg does not recognize, with spelling suggestions. */
 
 import { computeEditDistance } from '../../strings/nearest-name.ts'
 import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/file.ts'
@@ -19,12 +19,12 @@ const interfaceKeys = [
 ]
 const peerKeys = ['PublicKey', 'PresharedKey', 'AllowedIPs', 'Endpoint', 'PersistentKeepalive']
 
-/** Where a key belongs, as wg and wg-quick know it. */
+/** Returns the section in which wg and wg-quick expect a key. */
 function getKeySection(key: string): '[Interface]' | '[Peer]' {
   return peerKeys.includes(key) ? '[Peer]' : '[Interface]'
 }
 
-/** The known key that a word was meant for; two slips at most. */
+/** Suggests the WireGuard key that is closest to a word, within two edits. */
 export function suggestWireGuardKey(word: string): string | undefined {
   const normalized = word.toLowerCase().replace(/[\s_-]/g, '')
   const ranked = [...interfaceKeys, ...peerKeys]
@@ -40,7 +40,7 @@ type LineErrorFormatter = (word: string, parsed: ParsedWireGuard) => readonly [p
 
 const quoteOr = (word: string, fallback: string) => (word === '' ? fallback : `\`${word}\``)
 
-/** What is wrong with a line, and what to do. */
+/** For each error kind, the problem and its fix. */
 const formattersByKind: { readonly [K in WireGuardErrorKind]?: LineErrorFormatter } = {
   'unknown-section': word => [
     `There is no section ${quoteOr(word, 'of this name')}`,
@@ -81,7 +81,7 @@ const formattersByKind: { readonly [K in WireGuardErrorKind]?: LineErrorFormatte
   'peer-without-public-key': () => ['This [Peer] has no PublicKey', 'Add the key of the peer, or delete the block.'],
 }
 
-/** Undefined for kinds that are about a value. */
+/** Describes a line that wg rejects. Returns undefined for errors in a value. */
 export function describeRejectedLine({ kind, word }: WireGuardError, parsed: ParsedWireGuard): string | undefined {
   const parts = formattersByKind[kind]?.(word, parsed)
   return parts && `${parts[0]}: wg stops here and the interface is not configured. ${parts[1]}`

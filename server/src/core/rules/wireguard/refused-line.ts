@@ -1,4 +1,4 @@
-/** Lines that wg does not know: it stops there, and the interface is not configured. */
+/** Reports a line that wg does not recognize. wg stops at that line and leaves the interface unconfigured. */
 
 import { joinSentences } from '../../format/say.ts'
 import { fileEntity, settingEntity } from '../../model/thing.ts'
@@ -73,10 +73,10 @@ PersistentKeepalive = 25
   },
 })
 
-/** Kinds whose word is a key as it is written; of others it may be any text. */
+/** Error kinds whose `word` is a key as written in the file. For other kinds it may be any text. */
 const keyErrorKinds: ReadonlySet<string> = new Set(['unknown-key', 'other-section', 'spaced-key', 'empty-value'])
 
-/** The key alone, where it is the key that is wrong. */
+/** Returns the span of just the key if the key is what is wrong, or else the error's whole span. */
 function getErrorSpan({ kind, span }: WireGuardError) {
   if (kind !== 'unknown-key' && kind !== 'other-section' && kind !== 'spaced-key') return span
   const { file, start, end } = span

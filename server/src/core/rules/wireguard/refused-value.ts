@@ -1,4 +1,4 @@
-/** Values that wg, wg-quick or ip(8) refuse. */
+/** Reports values that wg, wg-quick or ip(8) reject. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { fileEntity, settingEntity } from '../../model/thing.ts'
@@ -134,7 +134,7 @@ function buildFixes({ kind, value = '', span }: WireGuardError): readonly Fix[] 
   }
 }
 
-/** What wg-quick hands to ip(8) when the interface comes up. */
+/** Checks the values that wg-quick passes to ip(8) when the interface comes up. */
 function* checkIpValues(parsed: ParsedWireGuard): Generator<Violation> {
   for (const error of findWgQuickUpErrors(parsed)) {
     const { kind, value, span, suggestion } = error
@@ -171,7 +171,7 @@ function describeUpError({ kind, value, suggestion }: WgQuickUpError): string {
   }
 }
 
-/** Only where wg-quick would load it from. */
+/** Checks the file name, but only in the directory that wg-quick loads files from. */
 function* checkFileName(parsed: ParsedWireGuard): Generator<Violation> {
   const { path } = parsed.file
   if (

@@ -1,4 +1,7 @@
-/** A key that is set twice in a section, where only the last one counts; and a second [Interface]. */
+/**
+ * Reports a single-valued key that is set twice in a section, where the last one wins, and a second [Interface]
+ * section.
+ */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { settingEntity } from '../../model/thing.ts'

@@ -1,4 +1,4 @@
-/** Two blocks for one public key: wg makes them one peer. */
+/** Reports two [Peer] sections with the same public key, which wg treats as one peer. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
@@ -79,7 +79,7 @@ PersistentKeepalive = 25
   },
 })
 
-/** The later block keeps what it says; the prefixes of the first are added to it. */
+/** Builds a fix that keeps the later section and adds the earlier section's prefixes to it. */
 function buildMergeFix(earlier: WireGuardPeer, later: WireGuardPeer) {
   const missing = earlier.allowedIps.filter(
     prefix => !later.allowedIps.some(other => getSpanText(other.span) === getSpanText(prefix.span)),

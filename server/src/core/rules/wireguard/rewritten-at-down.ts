@@ -1,4 +1,4 @@
-/** SaveConfig: the file is not the operator's any more. */
+/** Reports `SaveConfig = true`, with which wg-quick overwrites the file when the interface goes down. */
 
 import { joinSentences } from '../../format/say.ts'
 import { settingEntity } from '../../model/thing.ts'
@@ -56,7 +56,7 @@ SaveConfig = false
         'comments and edits made meanwhile are lost. Delete the line.',
       ),
       entities: [settingEntity(parsed, 'SaveConfig')],
-      // Every line of it: else the one before would count.
+      // Delete every SaveConfig line, or an earlier one would take effect.
       fixes: () => [{ title: 'Delete the line', safe: true, edits: lines.map(deleteLines) }],
     }
   },

@@ -1,4 +1,4 @@
-/** Lines that wg-quick chews on for seconds. */
+/** Reports lines so long that wg-quick can take seconds to parse them. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { hasToolsVersion } from '../../model/mesh/wireguard-keys.ts'
@@ -6,8 +6,8 @@ import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 
 /**
- * Measured: 14,600 characters take 6.9 s with the tools of 2021, and twice that since 1.0.20260223; the time grows with
- * the square.
+ * The parse time is quadratic in the line length. Measured: 14,600 characters take 6.9 s with the tools of 2021, and
+ * twice that since 1.0.20260223.
  */
 const secondsPerSquaredLength = 6.9 / 14_600 ** 2
 

@@ -1,4 +1,4 @@
-/** One prefix on several peers: the last one takes it. */
+/** Reports a prefix that several peers list, of which only the last one gets it. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import {
@@ -87,7 +87,10 @@ interface PrefixClaim {
   readonly prefix: WireGuardPrefix
 }
 
-/** By masked prefix the peers that list it, in file order, each once. Unfinished keys may turn out to be one. */
+/**
+ * Groups peers by masked prefix, in file order and with each peer once. Skips peers with unknown keys, which may turn
+ * out to be the same peer.
+ */
 function groupClaimsByPrefix({ peers }: ParsedWireGuard): Iterable<readonly PrefixClaim[]> {
   const claimsByPrefix = new Map<string | number, Map<string, PrefixClaim>>()
   for (const peer of peers) {

@@ -1,4 +1,4 @@
-/** Ports that do not fit 16 bits: what is over is cut off without a word. */
+/** Reports a port that does not fit in 16 bits, which wg silently truncates, and an endpoint with port 0. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { settingEntity } from '../../model/thing.ts'

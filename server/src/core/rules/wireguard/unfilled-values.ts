@@ -1,4 +1,4 @@
-/** A file that still waits for its keys and addresses. */
+/** Reports a file whose keys or addresses have not been filled in yet. */
 
 import { joinSentences, msg } from '../../format/say.ts'
 import { fileEntity } from '../../model/thing.ts'
@@ -78,7 +78,9 @@ PersistentKeepalive = 25
   },
 })
 
-/** Nothing but the private key is missing: it is kept out of the repository. */
+/**
+ * Checks whether only the private key is missing, which suggests that it is deliberately kept out of the repository.
+ */
 function lacksOnlyPrivateKey(values: readonly UnfilledValue[]): boolean {
   return values.length === 1 && values[0]!.key === 'PrivateKey'
 }

@@ -1,7 +1,7 @@
-/** How far datacenters are apart, as foretell.yaml declares it. */
+/** Looks up the round-trip times between datacenters that foretell.yaml declares. */
 import type { Cluster } from '../../model/cluster/cluster.ts'
 
-/** Milliseconds there and back; undefined where nobody declares them. */
+/** Returns the round-trip time in milliseconds, or undefined if foretell.yaml does not declare it. */
 export function findRoundTripMillis(cluster: Cluster, from: string, to: string): number | undefined {
   const { links, localRoundTripMillis } = cluster.config
   if (from === to) return localRoundTripMillis

@@ -1,4 +1,6 @@
-/** The writes that foretell.yaml declares, and from which datacenters they come once something is lost. */
+/**
+ * Computes the write rates that foretell.yaml declares, by the datacenter that coordinates the writes during a failure.
+ */
 import { getLiveCoordinators } from '../../analysis/failure/coordinators-after-loss.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-shape.ts'
@@ -11,20 +13,23 @@ import { resolveClientLocations } from '../workload-requests.ts'
 export interface KeyspaceWrites {
   readonly keyspace: string
   readonly replication: RingReplication
-  /** Serialized. */
+  /** The mean serialized size of a write. */
   readonly meanWriteBytes: number
-  /** Writes a second that the coordinators of each datacenter take. */
+  /** Writes per second, by the datacenter whose coordinators receive them. */
   readonly perSecond: ReadonlyMap<string, number>
 }
 
 export interface WriteRates {
   readonly writes: readonly KeyspaceWrites[]
   readonly assuming: readonly string[]
-  /** What some workload leaves out of the two numbers that belong together: `meanWriteSize of shop`. */
+  /** Keys that a workload omits although it declares the other one of the pair, such as `meanWriteSize of shop`. */
   readonly missing: readonly string[]
 }
 
-/** Clients of a lost datacenter go on from their failover, or stop. */
+/**
+ * Computes the write rates during a failure. Clients of a failed datacenter move to their failover datacenter, or stop
+ * writing.
+ */
 export function computeWriteRates(cluster: Cluster, failure: Failure): WriteRates {
   const writes: KeyspaceWrites[] = []
   const missing: string[] = []
@@ -46,7 +51,7 @@ export function computeWriteRates(cluster: Cluster, failure: Failure): WriteRate
   return { writes, missing, assuming: assumption ? [assumption] : [] }
 }
 
-/** Workloads that foretell.yaml declares, of keyspaces whose replication is known. */
+/** Lists the workloads that foretell.yaml declares for keyspaces whose replication is known. */
 export function listConfiguredWorkloads(cluster: Cluster): readonly WorkloadInCluster[] {
   return cluster.keyspaces.flatMap(keyspace => {
     const replication = getRingReplication(keyspace)
@@ -61,7 +66,7 @@ export interface WorkloadInCluster {
   readonly workload: Workload
 }
 
-/** Requests a second, by the datacenter whose coordinators take them; clients ask alike from each of theirs. */
+/** Returns requests per second by coordinating datacenter. Each client datacenter is assumed to send an equal share. */
 export function distributeRequests(
   { cluster, replication, workload }: WorkloadInCluster,
   failure: Failure,
@@ -79,7 +84,10 @@ export function distributeRequests(
   return perSecond
 }
 
-/** Nothing is lost and nothing divided: however clients are spread, the answer is the same. */
+/**
+ * Returns true if one datacenter receives all of the requests, or none receives any. The distribution of the clients
+ * then does not affect the result.
+ */
 function isUndivided(perSecond: ReadonlyMap<string, number>, total: number): boolean {
   return perSecond.size === 0 || (perSecond.size === 1 && Math.abs([...perSecond.values()][0]! - total) < total * 1e-6)
 }

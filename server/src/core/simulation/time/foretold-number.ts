@@ -1,21 +1,27 @@
-/** A number that is foretold of a cluster: what it is, how it holds, what limits it and what it rests on. */
+/**
+ * An estimate for a cluster: its value, its precision, the limiting factor, and the inputs and assumptions behind it.
+ */
 import { type Estimate, formatEstimate } from '../../format/told-number.ts'
 
-/** With all that a person needs to work it out again. */
+/** An estimate with everything that a reader needs to recompute it. */
 export interface DerivedEstimate extends Estimate {
   readonly title: string
-  /** With its relation: `at least 11 h`. */
+  /** The formatted value with its precision, such as `at least 11 h`. */
   readonly told: string
-  /** In the names of the inputs. */
+  /** The formula, in terms of the keys of `inputs`. */
   readonly formula: string
   readonly inputs: Readonly<Record<string, string>>
-  /** Classes and members of Cassandra. */
+  /** The Cassandra classes and members that the formula is based on. */
   readonly source: string
   readonly limitedBy: string
   readonly assuming: readonly string[]
 }
 
 export interface ClusterEstimate extends DerivedEstimate {
+  /**
+   * The kind of estimate. `latencyFloor` is a minimum latency, and `repairOwed` is the time after which a repair is
+   * needed.
+   */
   readonly what:
     | 'latencyFloor'
     | 'hintsStored'
@@ -26,7 +32,7 @@ export interface ClusterEstimate extends DerivedEstimate {
     | 'repairOwed'
   readonly keyspace?: string
   readonly datacenter?: string
-  /** Of extra load: who has it. */
+  /** For `extraLoad`, the nodes that receive the extra load. */
   readonly nodes?: readonly string[]
 }
 
@@ -34,7 +40,7 @@ export function createEstimate(value: number, unit: Estimate['unit'], relation: 
   return { value, unit, relation, told: formatEstimate({ value, unit, relation }) }
 }
 
-/** Where each formula is read; `npm run conformance:sources` looks them up. */
+/** The source of each formula in Cassandra's code. `npm run conformance:sources` looks them up. */
 export const formulaSources = {
   storedHints: 'Cassandra: StorageProxy.shouldHint, HintsBuffer.ENTRY_OVERHEAD_SIZE',
   deliveredHints: 'Cassandra: HintsDispatchExecutor.DispatchHintsTask, HintsReader.PAGE_SIZE',

@@ -1,4 +1,7 @@
-/** The hints that a loss leaves on the coordinators: how many bytes, how long their delivery takes, what would help. */
+/**
+ * Forecasts the hints that coordinators accumulate during an outage: their size, their delivery time, and the setting
+ * that would speed up delivery.
+ */
 
 import type { SimulatedCluster } from '../../analysis/failure/cluster-view.ts'
 import { getLiveCoordinators } from '../../analysis/failure/coordinators-after-loss.ts'
@@ -27,13 +30,13 @@ import { findRoundTripMillis } from './declared-distances.ts'
 import { computeWriteRates, type KeyspaceWrites } from './declared-writes.ts'
 
 export interface HintForecast {
-  /** Of the coordinators that have most to deliver. */
+  /** The datacenter of the coordinators whose delivery takes longest. */
   readonly datacenter: string
-  /** One of them. */
+  /** The name of one of those coordinators. */
   readonly coordinator: string
-  /** How many of them have the same. */
+  /** The number of coordinators that have this backlog. */
   readonly coordinatorCount: number
-  /** Lost nodes that they keep hints for. */
+  /** The number of unreachable nodes that they store hints for. */
   readonly targetCount: number
   readonly outage: HintedOutage
   readonly backlog: HintBacklog
@@ -80,7 +83,7 @@ export function forecastHints(
         targetRates,
         endpoints: simulated.topology.nodes.length,
         outageSeconds,
-        // Undeclared round trips limit nothing: the answer is a bound all the same.
+        // An undeclared round-trip time imposes no limit, so the result is still a lower bound.
         roundTripMillis: Math.min(
           ...[...targetDatacenters].map(target => findRoundTripMillis(cluster, datacenter, target) ?? 0),
         ),
@@ -102,7 +105,7 @@ export function forecastHints(
   return ok(worst)
 }
 
-/** Rings are long, and asked about for every loss. */
+/** Memoized, because rings are large and the shares are needed for every failure. */
 const getReplicaShares = memoize((simulated: SimulatedCluster) =>
   memoize((replication: RingReplication) => estimateEffectiveOwnership(simulated, replication)),
 )
@@ -111,7 +114,7 @@ export interface DatacenterHintForecast extends HintForecast {
   readonly failedDatacenter: string
 }
 
-/** What the loss of each datacenter leaves, the longest delivery first; none where no writes are declared. */
+/** Forecasts the hints for an outage of each datacenter, longest delivery first. Empty if no writes are declared. */
 export function forecastDatacenterOutages(cluster: Cluster, outageSeconds: number): readonly DatacenterHintForecast[] {
   if (cluster.config.workloads.every(({ writesPerSecond }) => writesPerSecond === undefined)) return []
   const { topology, network } = projectCluster(cluster)
@@ -124,17 +127,20 @@ export function forecastDatacenterOutages(cluster: Cluster, outageSeconds: numbe
   return forecasts.sort((a, b) => b.backlog.deliverySeconds - a.backlog.deliverySeconds)
 }
 
-/** When a second loss is not hinted; what is over in a moment is no plan's matter. */
+/**
+ * Finds the period in which a second outage gets no hints. A period of at most a tenth of the delivery time is too
+ * short to plan for and is ignored.
+ */
 export function findSignificantHintGap({ blackout, deliverySeconds }: HintBacklog): HintBlackout | undefined {
   return blackout && blackout.until - blackout.from > deliverySeconds / 10 ? blackout : undefined
 }
 
-/** An hour without the datacenter whose hints take longest. */
+/** Returns the forecast for a one-hour outage of the datacenter whose hints take longest to deliver. */
 export const findWorstHourlyHintForecast: (cluster: Cluster) => DatacenterHintForecast | undefined = memoize(cluster =>
   forecastDatacenterOutages(cluster, 3600).find(({ backlog }) => backlog.rate !== undefined),
 )
 
-/** Nodes that a coordinator reached before the loss, and no longer. */
+/** Lists the nodes that a coordinator could reach before the failure but cannot reach during it. */
 function listNewlyUnreachable(
   coordinator: number,
   before: readonly CoordinatorClass[],
@@ -150,13 +156,13 @@ function storesHintsFor(coordinators: readonly Node[], datacenter: string): bool
 
 interface WritingDatacenter {
   readonly datacenter: string
-  /** Its live coordinators, who share the writes of its clients. */
+  /** The number of live coordinators, which share the writes of the datacenter's clients. */
   readonly liveCount: number
-  /** Of all keys that each node has a copy of, for each entry of the writes. */
+  /** For each entry of the writes, the share of all keys that each node is a replica for. */
   readonly shares: readonly Float64Array[]
 }
 
-/** Bytes of hints a second on one coordinator, for each node that it cannot reach and that has copies. */
+/** Returns the bytes of hints per second that one coordinator stores for each unreachable node that has replicas. */
 function computeHintRates(
   unreachable: readonly number[],
   writes: readonly KeyspaceWrites[],
@@ -203,19 +209,20 @@ function combineHintSettings(nodes: readonly Node[]): Result<HintSettings> {
   return unknown[0] === undefined ? ok(settings) : err(unknown[0])
 }
 
-/** One setting with a value that shortens the delivery, and how long that takes then. */
+/** A setting change that speeds up hint delivery, with the resulting delivery time. */
 export interface HintTuning {
   readonly setting: 'throttle' | 'threads'
-  /** KiB, or threads. */
+  /** The throttle in KiB, or the number of threads. */
   readonly value: number
   readonly deliverySeconds: number
-  /** Bytes a second from all of these coordinators at one node, at the most. */
+  /** The maximum bytes per second that one node receives from all of these coordinators. */
   readonly arrivingPerSecond: number
 }
 
 /**
- * The one change that helps most: as many KiB for each node as the throttle says, not divided among all others; or a
- * thread for each lost node. None where it would not save a third.
+ * Suggests the single change that speeds up delivery most: either a throttle that gives each node the currently
+ * configured rate after it is divided among all other nodes, or one thread per unreachable node. Returns undefined
+ * unless the change saves more than a third of the time.
  */
 export function suggestHintTuning({
   outage,

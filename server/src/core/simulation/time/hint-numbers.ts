@@ -1,4 +1,4 @@
-/** The numbers of a forecast of hints, each with its formula and what went into it. */
+/** Converts a hint forecast into estimates, each with its formula and inputs. */
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimateAmount } from '../../format/told-number.ts'
 import { formatBytes } from '../../format/words.ts'

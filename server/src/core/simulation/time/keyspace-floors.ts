@@ -1,6 +1,6 @@
 /**
- * The floors of a keyspace as a table: what its requests wait for over the declared links, by level and from where.
- * Nothing where no round trip is declared.
+ * Builds the table of minimum latencies of a keyspace, by consistency level and client datacenter, from the links that
+ * foretell.yaml declares. The table is empty if no round-trip time is declared.
  */
 import type { TimedRequest } from '../../analysis/time/request-time.ts'
 import { memoize } from '../../cache/memo.ts'
@@ -15,14 +15,14 @@ import { type RequestFloor, requestFloor } from './request-floors.ts'
 import { toTimedRequest } from './slower-requests.ts'
 
 export interface LatencyRow {
-  /** `QUORUM reads and writes`. */
+  /** For example, `QUORUM reads and writes`. */
   readonly label: string
   readonly latencies: readonly { readonly client: string; readonly latency: RequestFloor }[]
 }
 
 type RequestKind = Pick<TimedRequest, 'operation' | 'level' | 'serial'>
 
-/** What is asked of each keyspace, from what waits least to what waits longest. */
+/** The requests in the table of every keyspace, from the fastest to the slowest. */
 const tableRequests: readonly (RequestKind & { readonly label: string })[] = [
   { label: 'LOCAL_QUORUM reads and writes', operation: 'write', level: 'LOCAL_QUORUM', serial: 'SERIAL' },
   { label: 'QUORUM reads and writes', operation: 'write', level: 'QUORUM', serial: 'SERIAL' },
@@ -58,7 +58,10 @@ export function formatMinLatency(latency: RequestFloor): string {
   return formatEstimate({ value: minMillis, unit: 'ms', relation: 'atLeast' })
 }
 
-/** The longest floor of the declared requests, else of those that are usual; undefined where all stay at home. */
+/**
+ * Finds the highest minimum latency among the declared requests, or else among the requests of the table. Returns
+ * undefined if no request waits for another datacenter.
+ */
 export function findHighestMinLatency(
   keyspace: Keyspace,
 ): { readonly label: string; readonly millis: number } | undefined {
@@ -80,7 +83,10 @@ export function findHighestMinLatency(
   return worst && worst.millis > 0 ? worst : undefined
 }
 
-/** Declared requests that would be quicker if the link took no time: `reads of shop at QUORUM from dc1`. */
+/**
+ * Lists the declared requests that would be faster if the link had no latency, as text such as `reads of shop at QUORUM
+ * from dc1`.
+ */
 export function listRequestsDelayedByLink(cluster: Cluster, link: LinkConfig): readonly string[] {
   const { paxos = 'v1' } = projectCluster(cluster).simulated
   const withInstantLink: Cluster = {

@@ -1,4 +1,4 @@
-/** What the declared writes put on the declared links, in each direction, with whatever is lost. */
+/** Estimates the write traffic on each link that foretell.yaml declares, in each direction, during a failure. */
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { computeWriteTraffic } from '../../analysis/time/streaming-time.ts'
 import { formatEstimateAmount } from '../../format/told-number.ts'
@@ -8,13 +8,16 @@ import { createEstimate, type DerivedEstimate, formulaSources } from './foretold
 import { isDatacenterUnreachable } from './request-floors.ts'
 import { findLinkPayloadRate } from './streaming-forecast.ts'
 
-/** A share of the link where its rate is declared, else bytes a second. */
+/** The traffic as a share of the link's capacity if its rate is declared, and in bytes per second otherwise. */
 export interface LinkUtilization extends DerivedEstimate {
   readonly from: string
   readonly to: string
 }
 
-/** None where a part of the writes cannot be told: half declared, or placed without regard to datacenters. */
+/**
+ * Estimates the traffic on each link. Empty if some of the writes cannot be estimated, because their workload is only
+ * partly declared or their keyspace uses SimpleStrategy.
+ */
 export function estimateLinkUtilization(cluster: Cluster, failure: Failure): readonly LinkUtilization[] {
   const { links } = cluster.config
   if (links.length === 0) return []

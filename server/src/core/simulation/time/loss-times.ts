@@ -1,6 +1,7 @@
 /**
- * How long a loss has to be paid for, and how dear it is meanwhile: the numbers of a simulation, and the sentences that
- * people read. Empty where foretell.yaml declares none of what they need.
+ * Estimates the cost of an outage: hint delivery afterward, and higher latency and extra load while it lasts. The
+ * result has both the estimates and sentences for the user. It is empty if foretell.yaml declares none of the required
+ * inputs.
  */
 import { summarizeFailure } from '../../analysis/failure/lost-things.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
@@ -28,13 +29,13 @@ import { estimateLatencies } from './slower-requests.ts'
 export interface FailureEstimates {
   readonly estimates: readonly ClusterEstimate[]
   readonly messages: readonly string[]
-  /** What was asked of foretell.yaml in half. */
+  /** Inputs that foretell.yaml declares only in part. */
   readonly unknown: readonly UnknownFact[]
 }
 
 const noEstimates: FailureEstimates = { estimates: [], messages: [], unknown: [] }
 
-/** Without `forSeconds`: what each hour of the loss costs. */
+/** Estimates the cost of an outage of `forSeconds`, or the cost per hour if `forSeconds` is undefined. */
 export function estimateFailureCost(
   cluster: Cluster,
   failure: Failure,

@@ -1,4 +1,7 @@
-/** How many more reads the nodes that are left answer, for the clients that foretell.yaml declares. */
+/**
+ * Estimates how many more reads the remaining nodes serve during a failure, for the workloads that foretell.yaml
+ * declares.
+ */
 import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
 import {
   type ConsistencyLevel,
@@ -18,21 +21,22 @@ export interface ReadGrowth {
   readonly keyspace: string
   readonly level: ConsistencyLevel
   readonly datacenter: string
-  /** More reads than before: 0.5 is half as many again. */
+  /** The relative increase in reads: 0.5 means 50% more. */
   readonly growth: number
-  /** Of all reads of the workload, those that such a node answers with nothing lost. */
+  /** The share of the workload's reads that such a node serves with all nodes up. */
   readonly shareBefore: number
-  /** Nodes that it is so for, each or in the mean. */
+  /** The nodes that have this increase, either individually or on average (`isMean`). */
   readonly nodes: readonly string[]
   readonly isMean: boolean
 }
 
-/** Under this much nobody notices. */
+/** Smaller increases are not worth reporting. */
 const minGrowth = 0.05
 
 /**
- * Reads a second that each node answers, by node index: of all workloads that say how many they ask, and whose reads
- * stay in one datacenter. Undefined where none does. What others ask comes on top.
+ * Returns the reads per second that each node serves, by node index. Only workloads that declare a read rate and whose
+ * reads stay in one datacenter are counted, so the reads of other workloads are additional. Returns undefined if there
+ * is no such workload.
  */
 export function computeReadsPerNode(cluster: Cluster, failure: Failure): Float64Array | undefined {
   let total: Float64Array | undefined
@@ -51,12 +55,18 @@ export function computeReadsPerNode(cluster: Cluster, failure: Failure): Float64
 const findReadUse = ({ uses }: Workload) =>
   uses.find(({ kinds, level }) => kinds.includes('read') && !isSerialLevel(level))
 
-/** Reads at other levels go to the nearest replicas first: they are not spread evenly over several datacenters. */
+/**
+ * Returns true if the reads stay in one datacenter. Reads at non-local levels go to the nearest replicas first, so they
+ * are not spread evenly over several datacenters.
+ */
 function staysInOneDatacenter({ cluster, replication }: WorkloadInCluster, level: ConsistencyLevel): boolean {
   return isLocalLevel(level) || listReplicaDatacenters(cluster, replication).length === 1
 }
 
-/** For each declared use and datacenter the nodes with most to add; none where nothing is added, or reads stop. */
+/**
+ * Finds the nodes with the largest increase, for each declared workload and datacenter. There is no entry if the reads
+ * do not increase, or if they fail.
+ */
 export function computeReadGrowth(cluster: Cluster, failure: Failure): readonly ReadGrowth[] {
   return listConfiguredWorkloads(cluster).flatMap(context => {
     const use = findReadUse(context.workload)
@@ -98,7 +108,7 @@ function computeWorkloadGrowth(context: WorkloadReads, failure: Failure): readon
         datacenter,
         growth,
         shareBefore: before.reads[remaining[growths.indexOf(growth)]!]!,
-        // Two digits are told: who is near enough is said in one breath.
+        // The increase is shown with two digits, so nodes that are close to the maximum are listed together.
         nodes: remaining
           .filter((_, i) => growths[i]! > growth * 0.95)
           .map(node => simulated.topology.nodes[node]!.name),
@@ -109,7 +119,7 @@ function computeWorkloadGrowth(context: WorkloadReads, failure: Failure): readon
 }
 
 interface ReadShares {
-  /** Share of all reads of the workload that each node answers. */
+  /** The share of the workload's reads that each node serves. */
   readonly reads: Float64Array
   readonly isMean: boolean
 }
@@ -129,8 +139,9 @@ function computeReadShares(context: WorkloadReads, failure: Failure): ReadShares
 }
 
 /**
- * Without tokens. With as many racks as copies the nodes of a rack share no data: where all that is lost lies in one
- * rack, its other nodes answer what they did.
+ * Estimates the mean read shares when the tokens are unknown. If the number of racks equals the replication factor, the
+ * nodes of a rack share no data. When all failed nodes are in one rack, the load on the other nodes of that rack
+ * therefore does not change.
  */
 function estimateMeanShares(
   { cluster, replication, level }: WorkloadReads,

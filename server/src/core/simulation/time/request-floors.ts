@@ -1,4 +1,4 @@
-/** The floors of a keyspace's requests over the declared links: how long each level waits at the very least. */
+/** Computes the minimum latency of a request from the round-trip times that foretell.yaml declares. */
 import { getLiveCoordinators } from '../../analysis/failure/coordinators-after-loss.ts'
 import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-shape.ts'
@@ -12,13 +12,19 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { projectCluster } from '../cluster-projection.ts'
 import { findRoundTripMillis } from './declared-distances.ts'
 
-/** `unavailable`: too few replicas can answer. `undeclared`: it hangs on a link whose round trip nobody declares. */
+/**
+ * `floor` is a known minimum latency. `unavailable` means that too few replicas can respond. `undeclared` means that
+ * the latency depends on a link without a declared round-trip time.
+ */
 export type RequestFloor =
   | { readonly kind: 'floor'; readonly time: MinLatency }
   | { readonly kind: 'unavailable' }
   | { readonly kind: 'undeclared'; readonly between: readonly [string, string] }
 
-/** SimpleStrategy puts copies anywhere: nothing is known of its floors, and the answer is undefined. */
+/**
+ * Computes the minimum latency of a request. Returns undefined for SimpleStrategy, whose replicas can be in any
+ * datacenter.
+ */
 export function requestFloor(
   cluster: Cluster,
   replication: RingReplication,
@@ -48,7 +54,10 @@ export function requestFloor(
   return { kind: 'undeclared', between: [from, missing ?? names[0]!] }
 }
 
-/** No coordinator of the one datacenter reaches a node of the other: of partial losses some keys notice nothing. */
+/**
+ * Returns true if no coordinator in `from` can reach any node in `to`. Partial failures do not count, because some keys
+ * are unaffected by them.
+ */
 export function isDatacenterUnreachable(cluster: Cluster, failure: Failure, from: string, to: string): boolean {
   if (failure.hosts.size === 0 && failure.tunnels.size === 0) return false
   const { simulated } = projectCluster(cluster)

@@ -1,4 +1,7 @@
-/** Declared requests that go on after a loss, and have farther to go: the near copies are gone. */
+/**
+ * Estimates the minimum latency of declared requests during a failure, and reports those that still succeed but become
+ * slower because the nearest replicas are down.
+ */
 
 import type { Failure } from '../../analysis/network/reachability.ts'
 import type { TimedRequest } from '../../analysis/time/request-time.ts'
@@ -15,7 +18,10 @@ import { findRoundTripMillis } from './declared-distances.ts'
 import { type ClusterEstimate, createEstimate, formulaSources } from './foretold-number.ts'
 import { requestFloor } from './request-floors.ts'
 
-/** A request of a client as the arithmetic takes it; undefined for what has no floor of its own. */
+/**
+ * Converts a client request to the input of the latency calculation. Returns undefined for operations that have no
+ * minimum latency of their own.
+ */
 export function toTimedRequest(
   { operation, level, commitLevel, client }: ClientRequest,
   paxos: 'v1' | 'v2',
@@ -86,7 +92,7 @@ export function estimateLatencies(
   readonly messages: readonly string[]
   readonly unknown: readonly []
 } {
-  // What waits for no link has no number that is worth telling.
+  // A request that waits for no link has no latency worth reporting.
   const changes = [...listLatencyChanges(cluster, failure)].filter(({ afterMillis }) => afterMillis > 0)
   const operationsByText = new Map<string, string[]>()
   for (const { keyspace, request, beforeMillis, afterMillis } of changes) {

@@ -1,4 +1,7 @@
-/** How long a datacenter is rebuilt, or a node replaced, at the very least: from the declared load and links. */
+/**
+ * Computes lower bounds for the time to rebuild a datacenter or replace a node, from the load and the links that
+ * foretell.yaml declares.
+ */
 import { getTunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
 import {
   computeTunnelEfficiency,
@@ -14,13 +17,16 @@ import { knownValue } from '../../source/fact.ts'
 
 export interface StreamingForecast extends StreamingTime {
   readonly senders: number
-  /** Of all receivers together. */
+  /** The total for all receivers. */
   readonly bytes: number
-  /** The datacenter that sends. */
+  /** The source datacenter. */
   readonly from: string
 }
 
-/** Every node of the datacenter anew, from the best of the others; undefined without a declared load. */
+/**
+ * Forecasts the rebuild of every node of a datacenter from the fastest other datacenter. Returns undefined if no load
+ * is declared.
+ */
 export function forecastRebuild(cluster: Cluster, datacenter: Datacenter): StreamingForecast | undefined {
   const load = datacenter.config?.loadBytes
   if (load === undefined) return undefined
@@ -42,14 +48,17 @@ export function forecastRebuild(cluster: Cluster, datacenter: Datacenter): Strea
     })
     return [{ ...time, senders, bytes: load * receivers, from: source.name }]
   })
-  // Any of them may be the source: only what holds for the quickest is certain.
+  // Any other datacenter may be the source, so only the bound for the fastest one is certain.
   return times.length < cluster.datacenters.length - 1 ? undefined : findFastest(times)
 }
 
 const findFastest = (times: readonly StreamingForecast[]) =>
   times.length === 0 ? undefined : times.reduce((a, b) => (b.minSeconds < a.minSeconds ? b : a))
 
-/** One node anew, from those that share its data; undefined without a declared load. */
+/**
+ * Forecasts the replacement of one node, streamed from the nodes that share its data. Returns undefined if no load is
+ * declared.
+ */
 export function forecastReplacement(cluster: Cluster, datacenter: Datacenter): StreamingForecast | undefined {
   const load = datacenter.config?.loadBytes
   const limits = findStreamLimits(datacenter.nodes)
@@ -70,13 +79,16 @@ export function forecastReplacement(cluster: Cluster, datacenter: Datacenter): S
   return { ...time, senders, bytes: load, from: datacenter.name }
 }
 
-/** With as many racks as copies the nodes of a rack share no data: the others of the smallest one are most. */
+/**
+ * Returns the maximum number of nodes that stream to a replacement. If the number of racks equals the replication
+ * factor, the nodes of a rack share no data, so the maximum is the number of nodes outside the smallest rack.
+ */
 function countReplacementSenders({ nodes, racks, racksUnknown }: Datacenter, rf: number): number {
   const excluded = racks.length === rf && !racksUnknown ? Math.min(...racks.map(rack => rack.nodes.length)) : 1
   return nodes.length - excluded
 }
 
-/** Of the keyspaces that are no system's; 3 where none is described. */
+/** Returns the highest replication factor of any user keyspace in a datacenter, or 3 if none is known. */
 export function getMaxReplicationFactor(cluster: Cluster, datacenter: string): number {
   const factors = cluster.keyspaces.flatMap(keyspace =>
     keyspace.isSystem
@@ -86,7 +98,10 @@ export function getMaxReplicationFactor(cluster: Cluster, datacenter: string): n
   return factors.length > 0 ? Math.max(...factors) : 3
 }
 
-/** The greatest of each limit: a bound holds for slower nodes all the same. Undefined where one is not known. */
+/**
+ * Returns the highest value of each streaming limit, so that the lower bound also holds for slower nodes. Returns
+ * undefined if any limit is unknown.
+ */
 function findStreamLimits(nodes: readonly Node[]): StreamLimits | undefined {
   const findHighest = (name: string) => {
     const values = nodes.map(node => knownValue(getNumberSetting(node, name, 0)))
@@ -102,7 +117,10 @@ function findStreamLimits(nodes: readonly Node[]): StreamLimits | undefined {
   return { outbound, betweenDatacenters, entireSSTable, entireSSTableBetweenDatacenters }
 }
 
-/** Bytes a second of payload on the declared link; through a tunnel less, where there are tunnels. */
+/**
+ * Returns the payload rate of a declared link in bytes per second. If the cluster uses WireGuard, the tunnel overhead
+ * is deducted.
+ */
 export function findLinkPayloadRate(cluster: Cluster, from: string, to: string): number | undefined {
   const link = cluster.config.links.find(({ between: [a, b] }) => (a === from && b === to) || (a === to && b === from))
   if (link?.rateBitsPerSecond === undefined) return undefined

@@ -1,22 +1,22 @@
 /**
- * Finds consistency clauses after statements, which CQL does not have: USING CONSISTENCY, WITH CONSISTENCY, WITH CL.
- * Outside quotes and comments.
+ * Finds consistency clauses, which CQL does not support: USING CONSISTENCY, WITH CONSISTENCY and WITH CL. Strings and
+ * comments are skipped.
  */
 import { isWord } from './cursor.ts'
 import { type CqlToken, tokenizeCql } from './lexer.ts'
 
 export interface ConsistencyClause {
-  /** From USING or WITH to the level. */
+  /** The offsets of the clause, from USING or WITH through the consistency level. */
   readonly start: number
   readonly end: number
-  /** Upper case; empty when none is written. */
+  /** The consistency level in uppercase, or empty if it is missing. */
   readonly level: string
 }
 
-/** Spellings that are searched as they are, so that a dump without any costs next to nothing. */
+/** Substrings for a fast case-sensitive search, so that a dump without such clauses costs almost nothing. */
 const spellings = ['CONSISTENCY', 'onsistency']
 
-/** Whether a text may hold such a clause. */
+/** Returns whether a text may contain a consistency clause, without tokenizing it. */
 export function mayContainConsistencyClause(text: string): boolean {
   if (spellings.some(spelling => text.includes(spelling))) return true
   for (let offset = text.indexOf('='); offset >= 0; offset = text.indexOf('=', offset + 1))
@@ -24,7 +24,7 @@ export function mayContainConsistencyClause(text: string): boolean {
   return false
 }
 
-/** Clauses between two offsets. */
+/** Returns the consistency clauses between two offsets. */
 export function findConsistencyClauses(text: string, start: number, end: number): readonly ConsistencyClause[] {
   if (!mayContainConsistencyClause(text.slice(start, end))) return []
   const tokens = tokenizeCql(text, start, end)
@@ -36,7 +36,7 @@ export function findConsistencyClauses(text: string, start: number, end: number)
   return clauses
 }
 
-/** The clause that a token begins. */
+/** Parses the clause that starts at a token index, if there is one. */
 function parseClause(tokens: readonly CqlToken[], index: number): ConsistencyClause | undefined {
   const keyword = tokens[index]!
   const name = tokens[index + 1]

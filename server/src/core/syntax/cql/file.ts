@@ -1,6 +1,6 @@
 /**
- * What a CQL file says as far as availability and durability go: keyspace statements, tables' options, levels; with
- * places.
+ * The syntax tree of a CQL file, limited to what affects availability and durability: keyspace statements, table
+ * options and consistency levels, each with its span.
  */
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
@@ -9,60 +9,67 @@ import type { CqlTokenTree } from './token-tree.ts'
 
 /** A keyspace, table or column named in a statement. */
 export interface CqlName {
-  /** As the server reads it: lower case unless quoted. */
+  /** The name as the server reads it: lowercase unless quoted. */
   readonly text: string
   readonly quoted: boolean
-  /** A template's placeholder: the name is unknown. */
+  /** The name contains a template placeholder, so it is unknown. */
   readonly placeholder: boolean
   readonly span: Span
 }
 
-/** One constant, as the server's property reader sees it: a string without quotes, anything else as written. */
+/**
+ * A constant as the server's property parser sees it: a string without its quotes, or the source text of anything else.
+ */
 export interface CqlConstant {
   readonly kind: 'constant'
   readonly text: string
   /** Written as a quoted string. */
   readonly isString: boolean
-  /** Holds a template's placeholder: the value is unknown. */
+  /** The constant contains a template placeholder, so its value is unknown. */
   readonly placeholder: boolean
   readonly span: Span
 }
 
 export interface CqlMapEntry {
   readonly key: CqlConstant
-  /** Missing where nothing readable follows the colon. */
+  /** Undefined if no valid value follows the colon. */
   readonly value: CqlConstant | undefined
-  /** Key and value. */
+  /** Covers the key and the value. */
   readonly span: Span
 }
 
 export interface CqlMap {
   readonly kind: 'map'
   readonly entries: readonly CqlMapEntry[]
-  /** With its braces, when they are there. */
+  /** Includes the braces, if present. */
   readonly span: Span
 }
 
 export interface CqlProperty {
-  /** Lower case unless quoted. */
+  /** Lowercase unless quoted. */
   readonly name: Located<string>
-  /** Missing where nothing readable follows the equals sign. */
+  /** Undefined if no valid value follows the equals sign. */
   readonly value: CqlConstant | CqlMap | undefined
   readonly span: Span
 }
 
 interface StatementBase {
-  /** First word to the end, `;` included. */
+  /** From the first word to the end of the statement, including the `;`. */
   readonly span: Span
-  /** After the previous statement's end: what the server would be sent with it (comments). */
+  /**
+   * The offset where the previous statement ends. The server also receives the text from here on, such as leading
+   * comments.
+   */
   readonly from: number
-  /** Ends with `;` (or is a cqlsh command). */
+  /** The statement ends with `;`, which a cqlsh command does not need. */
   readonly closed: boolean
-  /** A template's placeholder stands in it outside comments. */
+  /** The statement contains a template placeholder outside comments. */
   readonly placeholder: boolean
 }
 
-/** A statement whose tokens are kept for the grammar. Those that may hold a password are not. */
+/**
+ * A statement that keeps its tokens for grammar validation. Statements that may contain a password do not keep them.
+ */
 interface StatementWithTree extends StatementBase {
   readonly tree: CqlTokenTree
 }
@@ -70,7 +77,7 @@ interface StatementWithTree extends StatementBase {
 export interface CqlKeyspaceStatement extends StatementWithTree {
   readonly kind: 'create-keyspace' | 'alter-keyspace'
   readonly name: CqlName | undefined
-  /** IF NOT EXISTS, IF EXISTS. */
+  /** The statement has IF NOT EXISTS or IF EXISTS. */
   readonly conditional: boolean
   readonly properties: readonly CqlProperty[]
 }
@@ -83,7 +90,7 @@ export interface CqlDropOrUse extends StatementWithTree {
 
 export interface CqlColumn {
   readonly name: CqlName
-  /** The type as written. */
+  /** The span of the column's type. */
   readonly type: Span
   readonly isStatic: boolean
 }
@@ -94,11 +101,11 @@ export interface CqlTableStatement extends StatementWithTree {
   readonly keyspace: CqlName | undefined
   readonly name: CqlName | undefined
   readonly conditional: boolean
-  /** Of CREATE TABLE, in order. */
+  /** The columns of CREATE TABLE, in order. */
   readonly columns: readonly CqlColumn[]
   readonly partitionKey: readonly CqlName[]
   readonly clusteringKey: readonly CqlName[]
-  /** Of CLUSTERING ORDER BY, in order. */
+  /** The columns of CLUSTERING ORDER BY, in order. */
   readonly clusteringOrder: readonly CqlName[]
   readonly properties: readonly CqlProperty[]
 }
@@ -110,22 +117,24 @@ export function isTableStatement(statement: CqlStatement): statement is CqlTable
 export interface CqlRoleStatement extends StatementBase {
   readonly kind: 'create-role' | 'alter-role'
   readonly name: CqlName | undefined
-  /** ACCESS TO DATACENTERS {…}; undefined when not said, `all` when so. Role passwords are not kept. */
+  /**
+   * The datacenters of ACCESS TO DATACENTERS {…}, `all` for ALL DATACENTERS, or undefined without such a clause. Role
+   * passwords are not stored.
+   */
   readonly datacenters: readonly Located<string>[] | 'all' | undefined
 }
 
 export interface CqlShellCommand extends StatementBase {
   readonly kind: 'cqlsh'
-  /** The command in lower case: `consistency`, `serial consistency`, `source`, `copy` … */
+  /** The command in lowercase, such as `consistency`, `serial consistency`, `source` or `copy`. */
   readonly command: string
   /**
-   * The level of CONSISTENCY or SERIAL CONSISTENCY, upper case, when one is given: holds for the statements that
-   * follow.
+   * The argument of CONSISTENCY or SERIAL CONSISTENCY in uppercase, if given. It applies to the statements that follow.
    */
   readonly level: Located<string> | undefined
 }
 
-/** A statement that says nothing of keyspaces, or begins with no known word (`broken`). */
+/** A statement that does not concern keyspaces (`other`), or that does not start with a known keyword (`broken`). */
 export interface CqlOtherStatement extends StatementBase {
   readonly kind: 'other' | 'broken'
 }
@@ -141,13 +150,18 @@ export type CqlStatement =
 export interface ParsedCql {
   readonly kind: 'cql'
   readonly file: SourceFile
-  /** All but data statements (INSERT, UPDATE, DELETE, SELECT, TRUNCATE), in order. */
+  /** All statements except data statements (INSERT, UPDATE, DELETE, SELECT, TRUNCATE), in order. */
   readonly statements: readonly CqlStatement[]
-  /** Extents of the data statements as triples of offsets: from, first word, end. A dump holds tens of thousands. */
+  /**
+   * The offsets of the data statements as flat triples: end of the previous statement, first word, end. A dump has tens
+   * of thousands of them.
+   */
   readonly dataExtents: readonly number[]
   readonly template: boolean
-  /** Output of DESCRIBE FULL SCHEMA: it states what a cluster has, and nobody runs it. */
+  /** The file is the output of DESCRIBE FULL SCHEMA, which records a cluster's schema and is not meant to be run. */
   readonly isSchemaDump: boolean
-  /** Unresolved merge conflicts; whether a statement is refused is a release's matter (verdicts/cql/grammar). */
+  /**
+   * Unresolved merge conflicts. Syntax errors depend on the Cassandra version and are found in validation/cql/grammar.
+   */
   readonly problems: readonly MergeConflict[]
 }

@@ -1,16 +1,18 @@
 /**
- * Tokens of CQL with their places, as Cassandra's own lexer cuts them; a template's placeholder is a token that stands
- * for anything. Which words are keywords is a question to a release (catalog/cql-words.ts), not to the lexer.
+ * Lexer for CQL that splits text into the same tokens as Cassandra's lexer, and records their offsets.
+ *
+ * A template placeholder becomes a token that can stand for anything. The lexer does not distinguish keywords, because
+ * they depend on the Cassandra version (see catalog/cql-keywords.ts).
  */
 
 import { classifyCqlWord } from '../../catalog/cql-words.ts'
 import { latestSeries } from '../../catalog/releases/release-lines.ts'
 
 export type CqlTokenKind =
-  /** Letters, digits, `_`; first a letter. */
+  /** A letter followed by letters, digits and `_`. */
   | 'word'
   | 'quoted-name'
-  /** `""`, which names nothing. */
+  /** `""`, an empty quoted identifier. */
   | 'empty-quoted-name'
   | 'string'
   | 'integer'
@@ -22,7 +24,7 @@ export type CqlTokenKind =
   | 'hex'
   | 'symbol'
   | 'placeholder'
-  /** What the lexer refuses: a stray character, an unclosed string or comment. */
+  /** A lexical error: an unexpected character, or an unterminated string or comment. */
   | 'refused'
 
 export interface CqlToken {
@@ -30,7 +32,7 @@ export interface CqlToken {
   /** Offsets in the file. */
   readonly start: number
   readonly end: number
-  /** A word in lower case; a string or quoted name without its quotes; else as written. */
+  /** The lowercase text of a word, the content of a string or quoted name, or the source text of any other token. */
   readonly text: string
 }
 
@@ -39,24 +41,24 @@ export interface CqlComment {
   readonly end: number
 }
 
-/** What the lexer carries along. */
+/** The state of the lexer. */
 export interface CqlLexer {
-  /** Ends where the last token must end. */
+  /** The source text, truncated at the end of the range to scan. */
   readonly text: string
-  /** How far the text is read. */
+  /** The offset of the next character to scan. */
   offset: number
   readonly tokens: CqlToken[]
   readonly comments: CqlComment[]
-  /** Where a text stands next, remembered, so that hostile text costs linear time. */
+  /** Caches the next offset of each searched string, so that scanning takes linear time even on malicious input. */
   readonly searchCache: Map<string, number>
 }
 
-/** No statement that anybody wrote has more; what follows is one token of kind `refused`. */
+/** No real statement has more tokens. The remaining text becomes one token of kind `refused`. */
 const maxTokens = 1_000_000
 
 /**
- * All tokens between two offsets, without blanks and comments. Total: what cannot be a token is one of kind `refused`.
- * Linear in the length.
+ * Returns all tokens between two offsets, without whitespace and comments. Runs in linear time and never fails: invalid
+ * input becomes a token of kind `refused`.
  */
 export function tokenizeCql(source: string, start: number, end: number): readonly CqlToken[] {
   const lexer = createCqlLexer(source, start, end)
@@ -64,13 +66,13 @@ export function tokenizeCql(source: string, start: number, end: number): readonl
   return lexer.tokens
 }
 
-/** A lexer that stands at `start`. A word or number that goes on behind `end` is cut there. */
+/** Creates a lexer positioned at `start`. A word or number that continues past `end` is truncated there. */
 export function createCqlLexer(source: string, start: number, end: number): CqlLexer {
   const text = end < source.length ? source.slice(0, end) : source
   return { text, offset: start, tokens: [], comments: [], searchCache: new Map() }
 }
 
-/** Reads until an offset is reached, and the token to its end that begins before it. */
+/** Scans up to an offset. A token that starts before the offset is scanned in full. */
 export function scanTo(lexer: CqlLexer, end: number): void {
   while (lexer.offset < end) {
     if (lexer.tokens.length < maxTokens) scanNext(lexer)
@@ -78,13 +80,13 @@ export function scanTo(lexer: CqlLexer, end: number): void {
   }
 }
 
-/** A token from where the lexer stands to an offset. */
+/** Adds a token from the lexer's current offset to `end`, and advances past it. */
 function addToken(lexer: CqlLexer, kind: CqlTokenKind, end: number, text: string): void {
   lexer.tokens.push({ kind, start: lexer.offset, end, text })
   lexer.offset = end
 }
 
-/** Takes a blank, a comment or a token. */
+/** Scans one whitespace character, comment or token. */
 function scanNext(lexer: CqlLexer): void {
   const code = lexer.text.charCodeAt(lexer.offset)
   if (code === 32 || code === 9 || code === 10 || code === 13) {
@@ -104,7 +106,10 @@ function matchSticky(pattern: RegExp, { text, offset }: CqlLexer): string | unde
   return pattern.exec(text)?.[0]
 }
 
-/** After the comment that starts at `at`; behind the text's end when nothing closes it; undefined when none starts. */
+/**
+ * Returns the offset after the comment that starts at `offset`, or undefined if none starts there. For an unterminated
+ * comment, the result is greater than the length of the text.
+ */
 export function findCommentEnd(text: string, offset: number): number | undefined {
   const code = text.charCodeAt(offset)
   const next = text.charCodeAt(offset + 1)
@@ -116,7 +121,7 @@ export function findCommentEnd(text: string, offset: number): number | undefined
   return undefined
 }
 
-/** Where the line ends on which `at` lies. */
+/** Returns the end of the line that contains `offset`. */
 export function findLineEnd(text: string, offset: number): number {
   let i = offset
   while (i < text.length && text.charCodeAt(i) !== 10 && text.charCodeAt(i) !== 13) i++
@@ -136,7 +141,7 @@ function scanComment(lexer: CqlLexer, code: number): boolean {
   return true
 }
 
-/** The string, quoted name or `$$` string that starts at `at`: its end and whether it is closed. */
+/** Returns the end of the string, quoted name or `$$` string that starts at `offset`, and whether it is terminated. */
 export function findQuotedEnd(text: string, offset: number): { readonly end: number; readonly closed: boolean } {
   const quote = text[offset] === '$' ? '$$' : text[offset]!
   let from = offset + quote.length
@@ -173,7 +178,7 @@ const namedPlaceholderPatterns: readonly RegExp[] = [
   /@@\w{1,99}@@/y,
   /__[A-Za-z]\w{0,99}?__(?![A-Za-z0-9])/y,
 ]
-/** What opens a placeholder, what closes it, and whether it may go over lines. */
+/** The opening and closing delimiters of placeholders, and whether each kind can span lines. */
 const placeholderDelimiters: readonly (readonly [open: string, close: string, severalLines: boolean])[] = [
   ['{{', '}}', true],
   ['{%', '%}', true],
@@ -182,7 +187,6 @@ const placeholderDelimiters: readonly (readonly [open: string, close: string, se
   ['${', '}', false],
   ['$(', ')', false],
 ]
-/** No placeholder is longer. */
 const maxPlaceholderLength = 1000
 const collectionTypePattern = /^(?:map|list|set|tuple|frozen|vector)$/
 
@@ -196,7 +200,7 @@ function scanPlaceholder(lexer: CqlLexer, code: number): boolean {
   return true
 }
 
-/** After `<words>` that are neither a collection's types nor a type for which its `map` or `list` is misspelt. */
+/** Returns the end of a `<words>` placeholder. Type arguments do not count, even after a misspelled `map` or `list`. */
 function findAnglePlaceholderEnd(lexer: CqlLexer, code: number): number | undefined {
   const previous = lexer.tokens.at(-1)
   if (code !== 60 || (previous?.kind === 'word' && collectionTypePattern.test(previous.text))) return undefined
@@ -227,7 +231,7 @@ function findNamedPlaceholderEnd(lexer: CqlLexer): number | undefined {
   return undefined
 }
 
-/** Where a text stands at or after `from`; infinity when nowhere. */
+/** Returns the offset of a string at or after `from`, or infinity if it does not occur. */
 function cachedIndexOf({ text, searchCache }: CqlLexer, search: string, from: number): number {
   const cached = searchCache.get(search)
   if (cached !== undefined && cached >= from) return cached
@@ -237,7 +241,7 @@ function cachedIndexOf({ text, searchCache }: CqlLexer, search: string, from: nu
   return nextOffset
 }
 
-/** In the order in which they are tried. */
+/** Patterns of numeric literals, in the order in which they are tried. */
 const numberPatterns: readonly { readonly kind: CqlTokenKind; readonly pattern: RegExp }[] = [
   { kind: 'uuid', pattern: /[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-[0-9A-Fa-f]{4}-[0-9A-Fa-f]{4}-[0-9A-Fa-f]{12}/y },
   {
@@ -257,7 +261,7 @@ const isLetter = (code: number): boolean => (code >= 65 && code <= 90) || (code 
 function scanNumber(lexer: CqlLexer, code: number): boolean {
   const isDigit = code >= 48 && code <= 57
   const isHexLetter = isLetter(code) && (code | 32) <= 102
-  // Also `-` and the P of a duration.
+  // A literal can also start with `-` (45) or the `P` of a duration (80).
   if (!isDigit && code !== 45 && code !== 80 && !isHexLetter) return false
   for (const { kind, pattern } of numberPatterns) {
     const raw = matchSticky(pattern, lexer)
@@ -280,7 +284,10 @@ function scanWord(lexer: CqlLexer, code: number): boolean {
 const twoCharacterSymbols: ReadonlySet<string> = new Set(['<=', '>=', '!=', '+=', '-=', '..'])
 const symbols: ReadonlySet<string> = new Set([...'(){}[]<>=,;:.*+-/%?'])
 
-/** Anything else is refused: of a `#`, which was meant as a comment, the rest of its line. */
+/**
+ * Scans a symbol. Any other character is a lexical error. The error for a `#`, which was meant as a comment, covers the
+ * rest of the line.
+ */
 function scanSymbol(lexer: CqlLexer, code: number): void {
   const { text, offset } = lexer
   if (code === 35) {
@@ -289,7 +296,7 @@ function scanSymbol(lexer: CqlLexer, code: number): void {
   }
   const pair = text.slice(offset, offset + 2)
   const character = text.charAt(offset)
-  // No statement multiplies and divides at once: a comment ended before.
+  // A `*` followed by `/` is never valid arithmetic, so it must be the terminator of a comment that already ended.
   if (pair === '*/') addToken(lexer, 'refused', offset + 2, pair)
   else if (twoCharacterSymbols.has(pair)) addToken(lexer, 'symbol', offset + 2, pair)
   else addToken(lexer, symbols.has(character) ? 'symbol' : 'refused', offset + 1, character)

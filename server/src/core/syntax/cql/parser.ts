@@ -1,4 +1,4 @@
-/** Parses a CQL file: cut into statements, each of them read forgivingly. */
+/** Parser for CQL files. It splits a file into statements and parses each one with error recovery. */
 import { containsControlStructure, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
@@ -7,7 +7,10 @@ import { parseCqlStatement } from './reader.ts'
 import { isFullSchemaDump } from './schema-record.ts'
 import { splitCqlStatements } from './statements.ts'
 
-/** What opens and what closes a control structure; without a pair of them a dump is not searched for the rest. */
+/**
+ * The delimiters of template control structures. Checking for a pair of them first avoids a full search of a large
+ * dump.
+ */
 const controlDelimiters = [
   ['{%', '%}'],
   ['<%', '%>'],
@@ -23,7 +26,7 @@ function isTemplate({ path, text }: SourceFile): boolean {
   )
 }
 
-/** Parses a text that is CQL (looksLikeCql) or is declared to be. Always answers. */
+/** Parses a file that is recognized (`looksLikeCql`) or declared as CQL. Never fails. */
 export function parseCql(file: SourceFile): ParsedCql {
   const { statements, dataExtents } = splitCqlStatements(file.text)
   const conflict = findMergeConflict(file)

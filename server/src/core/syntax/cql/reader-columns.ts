@@ -1,4 +1,4 @@
-/** Columns and keys of CREATE TABLE as the forgiving reader takes them. */
+/** Error-tolerant parser for the columns and primary key of CREATE TABLE. */
 import { createSpan } from '../../source/span.ts'
 import { consumeSymbol, consumeWordPair, isSymbol, isWord, peek } from './cursor.ts'
 import type { CqlColumn, CqlName, CqlTableStatement } from './file.ts'
@@ -15,7 +15,7 @@ interface MutableColumns {
   readonly clusteringKey: CqlName[]
 }
 
-/** From the opening parenthesis to its closing one. */
+/** Parses the column list, from its opening parenthesis to the closing one. */
 export function parseColumns(parser: CqlParserState): CqlColumns {
   if (!consumeSymbol(parser, '(')) return noColumns
   const result: MutableColumns = { columns: [], partitionKey: [], clusteringKey: [] }
@@ -27,7 +27,7 @@ export function parseColumns(parser: CqlParserState): CqlColumns {
   return result
 }
 
-/** `(a, (b, c), d)` after PRIMARY KEY: the first part is the partition key. */
+/** Parses the list after PRIMARY KEY, such as `((a, b), c)`. The first element is the partition key. */
 function parsePrimaryKey(parser: CqlParserState, { partitionKey, clusteringKey }: MutableColumns): void {
   if (!consumeSymbol(parser, '(')) return
   let isFirst = true
@@ -46,7 +46,7 @@ function parsePrimaryKey(parser: CqlParserState, { partitionKey, clusteringKey }
   }
 }
 
-/** After an opening parenthesis: names to the closing one. */
+/** Parses names up to the closing parenthesis. The opening one has been consumed. */
 function parseNameList(parser: CqlParserState, names: CqlName[]): void {
   while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
     const name = parseCqlName(parser)
@@ -55,10 +55,12 @@ function parseNameList(parser: CqlParserState, names: CqlName[]): void {
   }
 }
 
-/** What ends a column's type. */
+/** The keywords that end a column's type. */
 const typeTerminators: ReadonlySet<string> = new Set(['static', 'primary', 'masked', 'check'])
 
-/** `name type`, STATIC or PRIMARY KEY and what else stands before the comma. Takes a token at least. */
+/**
+ * Parses `name type`, followed by STATIC, PRIMARY KEY or anything else before the comma. Consumes at least one token.
+ */
 function parseColumn(parser: CqlParserState, result: MutableColumns): void {
   const name = parseCqlName(parser)
   if (!name) {
@@ -84,7 +86,7 @@ function parseColumn(parser: CqlParserState, result: MutableColumns): void {
   result.columns.push({ name, type: createSpan(parser.file, start, end), isStatic })
 }
 
-/** How a token changes the depth; in a type, angles are brackets too. */
+/** Returns how a token changes the nesting depth. Angle brackets count too, because they occur in types. */
 function getDepthChange(token: CqlToken): -1 | 0 | 1 {
   if (token.kind !== 'symbol') return 0
   if ('(<{['.includes(token.text)) return 1

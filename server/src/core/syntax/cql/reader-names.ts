@@ -1,4 +1,4 @@
-/** Where the forgiving reader stands, and names of keyspaces, tables and columns as it takes them. */
+/** The state of the error-tolerant CQL parser, and parsing of keyspace, table and column names. */
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
@@ -24,7 +24,7 @@ const nameKinds: ReadonlySet<CqlTokenKind> = new Set([
   'duration',
 ])
 
-/** A name; tokens glued to each other (`my-ks`, `$KEYSPACE$_x`, `1ks`) are one name. */
+/** Parses a name. Adjacent tokens (`my-ks`, `$KEYSPACE$_x`, `1ks`) form a single name. */
 export function parseCqlName(parser: CqlParserState): CqlName | undefined {
   const first = peek(parser)
   if (!first || !nameKinds.has(first.kind)) return undefined
@@ -47,13 +47,13 @@ export function parseCqlName(parser: CqlParserState): CqlName | undefined {
   }
 }
 
-/** Whether a token goes on with the name that another one ends. */
+/** Returns whether `next` continues the name that ends with `last`. */
 function continuesName(last: CqlToken, next: CqlToken): boolean {
   if (next.start !== last.end || next.kind === 'string') return false
   return next.kind !== 'symbol' || next.text === '-'
 }
 
-/** `table` or `keyspace.table`. */
+/** Parses `table` or `keyspace.table`. */
 export function parseQualifiedName(parser: CqlParserState): {
   readonly keyspace: CqlName | undefined
   readonly name: CqlName | undefined
@@ -63,7 +63,7 @@ export function parseQualifiedName(parser: CqlParserState): {
   return { keyspace: undefined, name: first }
 }
 
-/** Steps over IF EXISTS or IF NOT EXISTS, also with EXIST; whether one stands here. */
+/** Consumes IF EXISTS or IF NOT EXISTS, also when misspelled with EXIST, and returns whether it did. */
 export function consumeIfExists(parser: CqlParserState): boolean {
   if (!isWord(peek(parser), 'if')) return false
   const negated = isWord(peek(parser, 1), 'not')

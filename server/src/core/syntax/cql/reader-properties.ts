@@ -1,4 +1,4 @@
-/** `WITH name = value AND …` as the forgiving reader takes it: constants, maps and the order of clustering columns. */
+/** Error-tolerant parser for `WITH name = value AND …` clauses: constants, maps and the clustering order. */
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { createSpan, located } from '../../source/span.ts'
 import { consumeSymbol, consumeWord, consumeWordPair, isSymbol, isWord, peek, skipGroup } from './cursor.ts'
@@ -19,7 +19,7 @@ function createConstant(parser: CqlParserState, token: CqlToken): CqlConstant {
   }
 }
 
-/** A constant; glued tokens with a placeholder among them (`{{a}}{{b}}`, `$RF$`) are one unknown. */
+/** Parses a constant. Adjacent tokens that include a placeholder (`{{a}}{{b}}`, `$RF$`) form a single unknown value. */
 function tryParseConstant(parser: CqlParserState): CqlConstant | undefined {
   const token = peek(parser)
   return token && token.kind !== 'symbol' ? parseConstant(parser, token) : undefined
@@ -47,7 +47,7 @@ function parseConstant(parser: CqlParserState, token: CqlToken): CqlConstant {
   return createConstant(parser, token)
 }
 
-/** From its opening bracket, which may be of any kind, to its closing one or to the next property. */
+/** Parses a map from its opening bracket, which may be of any kind, to the closing bracket or the next property. */
 function parseMap(parser: CqlParserState, open: CqlToken): CqlMap {
   parser.index++
   const entries: CqlMapEntry[] = []
@@ -67,7 +67,7 @@ function parseMap(parser: CqlParserState, open: CqlToken): CqlMap {
   return { kind: 'map', entries, span: createSpan(parser.file, open.start, end) }
 }
 
-/** `key: value`; a value in brackets is stepped over. */
+/** Parses `key: value`. A value in brackets is skipped. */
 function parseMapEntry(parser: CqlParserState, first: CqlToken): CqlMapEntry {
   const key = parseConstant(parser, first)
   let value: CqlConstant | undefined
@@ -79,7 +79,7 @@ function parseMapEntry(parser: CqlParserState, first: CqlToken): CqlMapEntry {
   return { key, value, span: createSpan(parser.file, key.span.start, (value ?? key).span.end) }
 }
 
-/** After CLUSTERING ORDER: `BY (a ASC, b DESC)`. */
+/** Parses `BY (a ASC, b DESC)` after CLUSTERING ORDER. */
 function parseClusteringOrder(parser: CqlParserState, order: CqlName[]): void {
   consumeWord(parser, 'by')
   if (!consumeSymbol(parser, '(')) return
@@ -92,7 +92,10 @@ function parseClusteringOrder(parser: CqlParserState, order: CqlName[]): void {
   }
 }
 
-/** To the end of the statement. Columns of CLUSTERING ORDER BY are put to `clusteringOrder`. */
+/**
+ * Parses properties up to the end of the statement. Appends the columns of CLUSTERING ORDER BY to
+ * `parseClusteringOrder`.
+ */
 export function parseCqlProperties(parser: CqlParserState, clusteringOrder: CqlName[] = []): readonly CqlProperty[] {
   const properties: CqlProperty[] = []
   for (;;) {
@@ -109,7 +112,9 @@ export function parseCqlProperties(parser: CqlParserState, clusteringOrder: CqlN
   }
 }
 
-/** `name = value`, also with `:` or with nothing before a map. Takes a token at least. */
+/**
+ * Parses `name = value`. Also accepts `:` as the separator, or no separator before a map. Consumes at least one token.
+ */
 function parseProperty(parser: CqlParserState, name: CqlToken): CqlProperty | undefined {
   parser.index++
   if (name.kind !== 'word' && name.kind !== 'quoted-name' && name.kind !== 'string') return undefined

@@ -1,7 +1,8 @@
 /**
- * Reads what a statement says from its tokens, forgivingly: missing commas, unquoted keys and placeholders still give
- * names, keys and values. Any tokens have an answer. Whether the server takes the statement is judged elsewhere
- * (verdicts/cql/grammar).
+ * Error-tolerant parser for a single CQL statement.
+ *
+ * It recovers names, keys and values despite missing commas, unquoted keys and placeholders, and returns a result for
+ * any sequence of tokens. Whether the server accepts the statement is checked in validation/cql/grammar.
  */
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -23,7 +24,7 @@ import { parseCqlProperties } from './reader-properties.ts'
 import type { CqlStatementRange } from './statements.ts'
 import { buildTokenTree, isClosingBracket, isOpeningBracket } from './token-tree.ts'
 
-/** What the statement of an extent says. */
+/** Parses the statement in a range of a file. */
 export function parseCqlStatement(file: SourceFile, range: CqlStatementRange): CqlStatement {
   const { kind, from, closed } = range
   const location = { span: createSpan(file, range.start, range.end), from, closed }
@@ -49,12 +50,12 @@ export function parseCqlStatement(file: SourceFile, range: CqlStatementRange): C
   }
 }
 
-/** Whether a template fills in the token or a part of it. */
+/** Returns whether a token is or contains a template placeholder. */
 function isTemplated({ kind, text }: CqlToken): boolean {
   return kind === 'placeholder' || ((kind === 'string' || kind === 'quoted-name') && containsPlaceholder(text))
 }
 
-/** What a kind of statement says beside what all of them do. */
+/** The fields that are specific to one kind of statement. */
 type StatementFields<S extends CqlStatement> = Omit<S, 'kind' | 'span' | 'from' | 'closed' | 'placeholder' | 'tree'>
 
 function parseKeyspaceStatement(parser: CqlParserState): StatementFields<CqlKeyspaceStatement> {
@@ -85,8 +86,8 @@ function parseTableStatement(
 }
 
 /**
- * To after the WITH before the properties; whether there is one. A stray closing bracket makes up for one that is
- * missing later.
+ * Advances past the WITH that introduces the properties, and returns whether there is one. A stray closing bracket
+ * compensates for one that is missing later.
  */
 function skipToProperties(parser: CqlParserState, kind: CqlTableStatement['kind']): boolean {
   if (kind.startsWith('drop')) return false
@@ -116,7 +117,7 @@ function parseDatacenters(parser: CqlParserState): CqlRoleStatement['datacenters
   return undefined
 }
 
-/** To the closing brace. */
+/** Collects the strings up to the closing brace. */
 function parseStringSet(parser: CqlParserState): readonly Located<string>[] {
   const strings: Located<string>[] = []
   for (let token = peek(parser); token && !isSymbol(token, '}'); token = peek(parser)) {
@@ -126,7 +127,10 @@ function parseStringSet(parser: CqlParserState): readonly Located<string>[] {
   return strings
 }
 
-/** CONSISTENCY and SERIAL CONSISTENCY with their level, any other command by its first word. */
+/**
+ * Parses a cqlsh command: CONSISTENCY and SERIAL CONSISTENCY with their level, and only the first word of any other
+ * command.
+ */
 function parseShellCommand(parser: CqlParserState): StatementFields<CqlShellCommand> {
   const first = peek(parser)
   const serial = isWord(first, 'serial')

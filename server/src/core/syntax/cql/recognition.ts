@@ -1,11 +1,14 @@
-/** Whether a text is CQL: by its statements, and where they prove nothing, by what no CQL has. */
+/**
+ * Detects whether a text is CQL. If its statements are inconclusive, the text must also be free of constructs that CQL
+ * does not have.
+ */
 
 import { substringBefore } from '../../strings/text-ends.ts'
 import { mayContainConsistencyClause } from './consistency.ts'
 import { findCommentEnd, tokenizeCql } from './lexer.ts'
 import { splitCqlStatements } from './statements.ts'
 
-/** A pattern of words and phrases between commas, of which one must stand; a blank stands for any blanks. */
+/** Builds a regex alternation from comma-separated phrases. A space matches any whitespace. */
 const oneOf = (phrases: string): string => `(?:${phrases.split(', ').join('|').replaceAll(' ', '\\s+')})`
 
 const typesWithLength = oneOf('varchar, varchar2, number, char, nchar, decimal, numeric, datetime')
@@ -20,7 +23,7 @@ const vendorKeywords = oneOf('delimiter, plpgsql, periodic commit, load csv')
 const defaultValues = oneOf("now\\b, true\\b, false\\b, null\\b, [\\d'], current_, nextval, getdate, sysdate")
 const leadingKeywords = oneOf('match, merge, library, context, using fhir, using qdm, using quick, define')
 
-/** Constructs of SQL dialects, of Cypher and of Clinical Quality Language that no CQL has. */
+/** Constructs of SQL dialects, Cypher and Clinical Quality Language that CQL does not have. */
 const otherLanguagePattern = new RegExp(
   [
     `\\b${typesWithLength}\\s*\\(\\s*\\d`,
@@ -36,10 +39,10 @@ const otherLanguagePattern = new RegExp(
   'im',
 )
 
-/** As much of a text as tells its language. */
+/** The length of the prefix that is used to detect the language. */
 const detectionPrefixLength = 200_000
 
-/** Its tokens, without comments and without what is in quotes; line breaks stay. */
+/** Returns the start of a text without its comments and the contents of its strings. Line breaks are preserved. */
 export function stripCommentsAndStrings(text: string): string {
   let stripped = ''
   let previousEnd = 0
@@ -51,17 +54,17 @@ export function stripCommentsAndStrings(text: string): string {
   return stripped
 }
 
-/** What a gap between two tokens comes to: nothing, a blank or a line break. */
+/** Reduces the gap between two tokens to nothing, a space or a line break. */
 function collapseWhitespace(gap: string): string {
   if (gap === '') return ''
   return gap.includes('\n') ? '\n' : ' '
 }
 
-/** What CQL 1 and 2 had after a statement; no other language writes so. */
+/** The consistency clause of CQL 1 and 2, which no other language has. */
 const legacyConsistencyPattern =
   /\b(?:using|with)\s+consistency\s+(?:level\s+)?(?:any|one|two|three|all|(?:local_|each_)?quorum|local_one)\b/i
 
-/** `USE keyspace`, to the end of the statement or before a SELECT for want of a `;`. */
+/** Returns whether a text is `USE keyspace`, either alone or followed by a SELECT because the `;` is missing. */
 function isUseStatement(text: string): boolean {
   const match = /^use\s+(?:\w+|"[^"\n]*"|'[^'\n]*')/i.exec(text)
   const rest = match && substringBefore(text.slice(match[0].length), ';')
@@ -77,7 +80,7 @@ function isUseStatement(text: string): boolean {
   )
 }
 
-/** What stands behind the first word and the comments after it. */
+/** Returns the text after the first word and any comments that follow it. */
 function dropFirstWord(text: string): string {
   let offset = /^\w*/.exec(text)![0].length
   for (let next = offset; ; offset = next) {
@@ -88,8 +91,10 @@ function dropFirstWord(text: string): string {
 }
 
 /**
- * Whether a text holds statements of Cassandra: CREATE, ALTER or DROP of a KEYSPACE or COLUMNFAMILY; of a SCHEMA or
- * TABLE, or USE, where nothing speaks for another language. The suffix `.cql` proves nothing.
+ * Returns whether a text contains Cassandra statements. The `.cql` extension alone proves nothing.
+ *
+ * CREATE, ALTER or DROP of a KEYSPACE or COLUMNFAMILY is conclusive. The same statements for a SCHEMA or TABLE, and
+ * USE, count only if nothing indicates another language.
  */
 export function looksLikeCql(text: string): boolean {
   let isCertain = false

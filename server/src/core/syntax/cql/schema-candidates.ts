@@ -21,7 +21,7 @@ const schemaKeywordPattern = /keyspace|gc_grace_seconds|clustering\s{1,99}order|
 const tableOptionPattern =
   /\b(?:with|and)\s{1,99}(?:(?:gc_grace_seconds|default_time_to_live)\s{0,99}=|compaction\s{0,99}=\s{0,99}\{|clustering\s{1,99}order\s{1,99}by\b)/i
 
-/** Whether a text sets a table option that no SQL dialect has. */
+/** Returns whether a text sets a table option that no SQL dialect has. */
 export function hasCqlTableOption(text: string): boolean {
   return tableOptionPattern.test(text)
 }
@@ -30,7 +30,7 @@ export function mentionsKeyspaceStatement(text: string): boolean {
   return keyspaceStatementPattern.test(text)
 }
 
-/** Whether a candidate is worth parsing. */
+/** Returns whether a candidate is worth parsing. */
 export function mentionsSchema(path: string, text: string): boolean {
   const prefix = text.slice(0, candidatePrefixLength)
   if (!isSqlOrText(path)) return keyspaceStatementPattern.test(prefix)

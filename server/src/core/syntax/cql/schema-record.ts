@@ -1,6 +1,6 @@
 /**
- * Recognizes the output of DESCRIBE FULL SCHEMA by the keyspaces of the server that it lists. Plain DESCRIBE SCHEMA
- * omits them, and its output is a script like any other.
+ * Recognizes the output of DESCRIBE FULL SCHEMA by the internal keyspaces that it lists. Plain DESCRIBE SCHEMA omits
+ * them, so its output is treated like any other script.
  */
 import { systemKeyspaces } from '../../catalog/cql-replication.ts'
 import { type CqlKeyspaceStatement, type CqlStatement, isTableStatement } from './file.ts'
@@ -8,7 +8,7 @@ import { type CqlKeyspaceStatement, type CqlStatement, isTableStatement } from '
 const otherInternalKeyspacePattern =
   /^(?:system_(?:distributed_everywhere|replicated_keys|backups|accord\w*)|dse_\w+|dsefs|cfs|cfs_archive|solr_admin|OpsCenter|HiveMetaStore)$/
 
-/** Whether Cassandra, DataStax Enterprise or ScyllaDB creates the keyspace itself. */
+/** Returns whether Cassandra, DataStax Enterprise or ScyllaDB creates the keyspace itself. */
 export function isInternalKeyspace(name: string): boolean {
   return Object.hasOwn(systemKeyspaces, name) || otherInternalKeyspacePattern.test(name)
 }

@@ -1,7 +1,8 @@
 /**
- * Whether a `.sql` or `.txt` file is a CQL script. The test is stricter than for `.cql` files, because most of these
- * files hold another SQL dialect or prose: some statement must be possible only in CQL, and everything must look like a
- * statement.
+ * Detects whether a `.sql` or `.txt` file is a CQL script.
+ *
+ * The test is stricter than for `.cql` files, because most of these files contain another SQL dialect or prose. At
+ * least one statement must be possible only in CQL, and everything must look like a statement.
  */
 import { stripCommentsAndStrings } from './recognition.ts'
 import { hasCqlTableOption } from './schema-candidates.ts'
@@ -27,14 +28,18 @@ export function isForOtherProduct(keyspaceStatement: string): boolean {
   return otherProductOptionPattern.test(keyspaceStatement)
 }
 
-/** A statement inside another one means prose or a missing semicolon; so does a prompt or a heading. */
+/**
+ * Matches signs of prose inside a statement: a heading, a prompt, or another statement (which can also mean a missing
+ * semicolon).
+ */
 const proseLinePattern = /^[ \t]*(?:#|cqlsh\b|```|(?:create|alter)[ \t]+(?:keyspace|table)\b)/im
 
 export function isCqlScript(text: string): boolean {
   const { statements, dataExtents } = splitCqlStatements(text)
   const isProvenCql = statements.some(range => provesCql(text, range))
   if (!isProvenCql || !statements.every(range => looksLikeStatement(text, range))) return false
-  // Prose that starts with "Update" or "Select" is cut as a data statement and hides the statement that follows it.
+  // Prose that starts with "Update" or "Select" is split off as a data statement and hides the statement that follows
+  // it.
   for (let i = 0; i < dataExtents.length; i += 3)
     if (/^[ \t]*create[ \t]+keyspace\b/im.test(text.slice(dataExtents[i + 1], dataExtents[i + 2]))) return false
   return !otherDialectPattern.test(stripCommentsAndStrings(text))

@@ -1,10 +1,15 @@
 /**
- * A CQL file cut into statements and cqlsh commands: linear, and quick through what does not matter to keyspaces (a
- * dump is mostly INSERTs). Only extents and kinds are found here.
+ * Splits a CQL file into statements and cqlsh commands, finding only their ranges and kinds.
+ *
+ * It runs in linear time and has a fast path for statements that do not affect keyspaces, because a dump consists
+ * mostly of INSERTs.
  */
 import { findCommentEnd, findLineEnd, findQuotedEnd } from './lexer.ts'
 
-/** By the first words. `broken` begins with no word of CQL or cqlsh. */
+/**
+ * The kind of a statement, determined by its first words. A `broken` statement does not start with a CQL keyword or
+ * cqlsh command.
+ */
 export type CqlStatementKind =
   | 'create-keyspace'
   | 'alter-keyspace'
@@ -26,26 +31,28 @@ export type CqlStatementKind =
 export interface CqlStatementRange {
   readonly kind: CqlStatementKind
   /**
-   * After the previous statement's end: comments and blanks before the statement belong to it, as the server sees them.
+   * The offset where the previous statement ends. Leading comments and whitespace belong to this statement, as they do
+   * for the server.
    */
   readonly from: number
-  /** First character of the first word. */
+  /** The offset of the first word. */
   readonly start: number
-  /** After the `;`, or after the last line of a cqlsh command. */
+  /** The offset after the `;`, or after the last line of a cqlsh command. */
   readonly end: number
-  /** Ends with `;`. */
+  /** The statement ends with `;`. */
   readonly closed: boolean
 }
 
 /**
- * All extents of a file, in order; those of data statements are only counted and held as numbers (from, start, end).
+ * The ranges of all statements of a file, in order. Data statements are stored only as flat triples of offsets (from,
+ * start, end).
  */
 export interface CqlStatementRanges {
   readonly statements: readonly CqlStatementRange[]
   readonly dataExtents: readonly number[]
 }
 
-/** Of a template; at most a thousand characters, so that hostile text costs linear time. */
+/** Matches a template control structure. The limit of 1,000 characters keeps scanning linear on malicious input. */
 const controlStructurePattern = /\{%[\s\S]{0,999}?%\}|\{#[\s\S]{0,999}?#\}/y
 const wordPattern = /[A-Za-z_]+/y
 const cqlshCommands: ReadonlySet<string> = new Set(
@@ -68,25 +75,22 @@ const otherKeywords: ReadonlySet<string> = new Set([
   'apply',
 ])
 
-/** 1: a character at which a quoted text, a comment or the end of a statement may start. */
+/** Lookup table with a 1 for each character that can start quoted text or a comment, or end a statement. */
 const specialCharacters = new Uint8Array(128)
 for (const character of `'"$-/;`) specialCharacters[character.charCodeAt(0)] = 1
 
-/**
- * Where the statement in which `at` lies outside quotes ends: after its `;`, or at the end of the text. `closed` tells
- * which.
- */
+/** The end of a statement: the offset after its `;` if `closed` is true, or else the end of the text. */
 interface StatementEnd {
   end: number
   closed: boolean
 }
 
-/** How far a closing quote is looked for one by one, before the search is left to the engine. */
+/** The number of characters to scan in a loop for a closing quote before falling back to `indexOf`. */
 const shortScanLength = 48
 
 /**
- * After the quote that closes the text opened before `at`; the length when nothing closes it. A doubled quote closes
- * and opens again.
+ * Returns the offset after the next closing quote from `offset` on, or the length of the text if there is none. A
+ * doubled quote is treated as closing the text and opening it again.
  */
 function skipQuoted(text: string, offset: number, quote: number): number {
   const scanEnd = Math.min(text.length, offset + shortScanLength)
@@ -107,7 +111,7 @@ function findStatementEnd(text: string, offset: number): StatementEnd {
   return { end: length, closed: false }
 }
 
-/** After the quoted text or comment that starts at `at`, else after the character. */
+/** Returns the offset after the quoted text or comment that starts at `offset`, or else after the single character. */
 function skipSpecial(text: string, offset: number, code: number): number {
   const next = text.charCodeAt(offset + 1)
   if (code === 39 || code === 34) return skipQuoted(text, offset + 1, code)
@@ -116,7 +120,10 @@ function skipSpecial(text: string, offset: number, code: number): number {
   return comment === undefined ? offset + 1 : Math.min(comment, text.length)
 }
 
-/** Blanks and line ends of other scripts, and signs without width: they look alike, and the server refuses them. */
+/**
+ * Returns whether a character is a non-ASCII space, line separator or zero-width character. These look like whitespace,
+ * but the server rejects them.
+ */
 function isUnicodeSpace(code: number): boolean {
   if (code === 0x85 || code === 0xa0) return true
   if (code < 0x1680) return false
@@ -131,8 +138,8 @@ function isUnicodeSpace(code: number): boolean {
 }
 
 /**
- * The first character at or after `at` that is neither blank, comment, the end of a comment that another one in it had
- * closed, a line that begins with `#`, nor a template's control structure.
+ * Returns the first offset at or after `offset` that is not trivia. Trivia is whitespace, a comment, the leftover
+ * terminator of a nested comment, a line that starts with `#`, or a template control structure.
  */
 function skipTrivia(text: string, offset: number): number {
   let i = offset
@@ -147,7 +154,10 @@ function skipTrivia(text: string, offset: number): number {
   }
 }
 
-/** After the comment, the line or the control structure that starts at `at`; `at` when none does. */
+/**
+ * Returns the offset after the comment, `#` line or control structure that starts at `offset`, or `offset` itself if
+ * none starts there.
+ */
 function skipIgnored(text: string, offset: number, code: number): number {
   switch (code) {
     case 45: // -
@@ -171,13 +181,13 @@ function readNextWord(text: string, offset: number): { readonly word: string; re
   return { word, end: start + word.length }
 }
 
-/** The word that starts at an offset, in lower case; empty when none does. */
+/** Returns the word that starts at an offset in lowercase, or an empty string if there is none. */
 function readWord(text: string, start: number): string {
   wordPattern.lastIndex = start
   return wordPattern.exec(text)?.[0].toLowerCase() ?? ''
 }
 
-/** By the word after CREATE, ALTER or DROP. */
+/** Keyed by the word after CREATE, ALTER or DROP. */
 const objectKinds: ReadonlyMap<string, 'keyspace' | 'table' | 'role'> = new Map([
   ['keyspace', 'keyspace'],
   ['schema', 'keyspace'],
@@ -190,7 +200,10 @@ const objectKinds: ReadonlyMap<string, 'keyspace' | 'table' | 'role'> = new Map(
   ['user', 'role'],
 ])
 
-/** What is defined; a plural, which no grammar has, counts as its singular. */
+/**
+ * Classifies a CREATE, ALTER or DROP statement by its object. A plural, which no grammar accepts, is treated as its
+ * singular.
+ */
 function classifyDdl(text: string, verb: DdlVerb, afterVerb: number): CqlStatementKind {
   const object = readNextWord(text, afterVerb)
   const objectKind = objectKinds.get(object.word)
@@ -200,7 +213,7 @@ function classifyDdl(text: string, verb: DdlVerb, afterVerb: number): CqlStateme
   return isView ? `${verb}-view` : 'other'
 }
 
-/** The end of a BEGIN … APPLY BATCH or BEGIN … COMMIT TRANSACTION, whose inner statements end with `;` too. */
+/** Finds the end of BEGIN … APPLY BATCH or BEGIN … COMMIT TRANSACTION, whose inner statements also end with `;`. */
 function findBatchEnd(text: string, offset: number): StatementEnd {
   let inner = findStatementEnd(text, offset)
   for (;;) {
@@ -214,12 +227,12 @@ function findBatchEnd(text: string, offset: number): StatementEnd {
 }
 
 /**
- * To the `;` of a statement without comments, names in quotes or `$$`, and with few texts: what a dump holds. Anything
- * else is cut step by step.
+ * Fast path for the statements of a dump: matches up to the `;` of a statement that has few strings and no comments,
+ * quoted names or `$$`. Other statements are scanned character by character.
  */
 const simpleStatementPattern = /[^'";$/-]*(?:(?:'[^']*'|-(?!-)|\/(?![*/]))[^'";$/-]*){0,400};/y
 
-/** Whether INSERT and a blank stand here, in any case: dumps are made of them. */
+/** Returns whether INSERT and a space start at an offset, ignoring case. Dumps consist mostly of these statements. */
 function startsInsert(text: string, offset: number): boolean {
   return (
     (text.charCodeAt(offset) | 32) === 105 &&
@@ -232,7 +245,10 @@ function startsInsert(text: string, offset: number): boolean {
   )
 }
 
-/** Cuts a text into statements. Total and linear. `visit` may stop the cutting by returning false. */
+/**
+ * Splits a text into statements. Runs in linear time and never fails. `visit` can stop the splitting by returning
+ * false.
+ */
 export function splitCqlStatements(text: string, visit?: (range: CqlStatementRange) => boolean): CqlStatementRanges {
   const statements: CqlStatementRange[] = []
   const dataExtents: number[] = []
@@ -264,13 +280,13 @@ function findInsertEnd(text: string, start: number): number {
   return simpleStatementPattern.test(text) ? simpleStatementPattern.lastIndex : findStatementEnd(text, start + 6).end
 }
 
-/** The end of the data statement that starts at `start`; -1 when another one does. */
+/** Returns the end of the data statement that starts at `start`, or -1 if it is another kind of statement. */
 function findDataStatementEnd(text: string, start: number): number {
   const word = readWord(text, start)
   return dataKeywords.has(word) ? findStatementEnd(text, start + word.length).end : -1
 }
 
-/** Any other statement, by its first word. */
+/** Scans a statement that is not a data statement, classifying it by its first word. */
 function scanStatement(text: string, from: number, start: number): CqlStatementRange {
   const word = readWord(text, start)
   const afterWord = start + word.length
@@ -285,7 +301,10 @@ function scanStatement(text: string, from: number, start: number): CqlStatementR
   return { kind: otherKeywords.has(word) ? 'other' : 'broken', from, start, ...findStatementEnd(text, afterWord) }
 }
 
-/** A definition goes on behind a `;` that is followed by AND or WITH: it stands there by mistake. */
+/**
+ * Finds the end of a DDL statement. A `;` that is followed by AND or WITH is a mistake, so the statement continues
+ * after it.
+ */
 function findDdlEnd(text: string, offset: number): StatementEnd {
   let result = findStatementEnd(text, offset)
   while (result.closed && /^(?:and|with)$/.test(readNextWord(text, result.end).word))
@@ -293,7 +312,7 @@ function findDdlEnd(text: string, offset: number): StatementEnd {
   return result
 }
 
-/** A cqlsh command ends with its line, or with a `;` in it. */
+/** Finds the end of a cqlsh command, which is the end of its line or a `;` on that line. */
 function findCommandEnd(text: string, offset: number): StatementEnd {
   for (let i = offset; i < text.length; i++) {
     const code = text.charCodeAt(i)

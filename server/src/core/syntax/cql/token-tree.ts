@@ -1,7 +1,10 @@
 /**
- * The tokens of a statement, nested by their brackets. Lossless: what stands between two tokens is blanks and comments.
- * The nesting is kept beside a flat list, an opening bracket knowing where its group ends, so that a million brackets
- * inside each other cost no stack and no objects; and it is made when somebody asks, as most statements nest nothing.
+ * The tokens of a CQL statement, nested by their brackets. The tree is lossless: only whitespace and comments lie
+ * between tokens.
+ *
+ * Tokens are stored in a flat list, and a separate array maps each opening bracket to the end of its group, so a
+ * million nested brackets need no recursion and no extra objects. That array is built on demand, because most
+ * statements have no nesting.
  */
 import { memoize } from '../../cache/memo.ts'
 import { type CqlComment, type CqlToken, createCqlLexer, scanTo } from './lexer.ts'
@@ -9,23 +12,29 @@ import { type CqlComment, type CqlToken, createCqlLexer, scanTo } from './lexer.
 export interface CqlTokenTree {
   readonly tokens: readonly CqlToken[]
   readonly comments: readonly CqlComment[]
-  /** The index of the statement's first word: a token before it is refused by the server or steers a template. */
+  /**
+   * The index of the statement's first word. Any earlier token is either rejected by the server or a template control
+   * structure.
+   */
   readonly firstIndex: number
   /** The offset after the statement. */
   readonly end: number
 }
 
-/** Where a statement stands, as offsets. */
+/** The offsets of a statement. */
 export interface StatementOffsets {
-  /** Where the statement before it ends. */
+  /** The end of the previous statement. */
   readonly from: number
-  /** Its first word. */
+  /** The start of the first word. */
   readonly start: number
-  /** After its `;`, or the end of the text. */
+  /** The offset after the `;`, or the end of the text. */
   readonly end: number
 }
 
-/** The tokens of a statement and of what stands before it, since the server is sent both. Total and linear. */
+/**
+ * Tokenizes a statement and the text that precedes it, since the server receives both. Runs in linear time and never
+ * fails.
+ */
 export function buildTokenTree(text: string, { from, start, end }: StatementOffsets): CqlTokenTree {
   const lexer = createCqlLexer(text, from, end)
   scanTo(lexer, start)
@@ -43,14 +52,14 @@ export function isClosingBracket(token: CqlToken): boolean {
   return token.kind === 'symbol' && (token.text === '}' || token.text === ')' || token.text === ']')
 }
 
-/** The index after the group that the token at `index`, an opening bracket, opens. */
+/** Returns the index after the group that the opening bracket at `index` starts. */
 export function getGroupEnd(tokens: readonly CqlToken[], index: number): number {
   return computeGroupEnds(tokens)[index]!
 }
 
 /**
- * By the index of an opening bracket; 0 for any other token. A closing bracket of any kind closes the innermost group,
- * a `;` all of them, the end of the statement what is left.
+ * Computes the end of each group, indexed by its opening bracket (0 for other tokens). A closing bracket of any kind
+ * closes the innermost group. A `;` or the end of the statement closes all open groups.
  */
 const computeGroupEnds = memoize((tokens: readonly CqlToken[]) => {
   const ends = new Array<number>(tokens.length).fill(0)

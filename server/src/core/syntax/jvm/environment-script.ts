@@ -1,6 +1,6 @@
 /**
- * cassandra-env.sh, read without running it: variables set to literals, flags added to JVM_OPTS, and under which
- * conditions.
+ * Parser for cassandra-env.sh. Without running the script, it finds the variables that are set to literals, the flags
+ * that are added to JVM_OPTS, and whether each of them is conditional.
  */
 import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -12,42 +12,43 @@ import type { ShellWord } from '../shell/shell-words.ts'
 import { advanceTemplateDepth } from '../yaml/template-depth.ts'
 import type { JvmOptionLine, ParsedEnvironmentScript, ScriptAssignment } from './jvm-options.ts'
 
-/** What is known of whether a part of the script runs. */
+/** Whether a part of the script runs, in three-valued logic. */
 type Execution = 'always' | 'maybe' | 'never'
 
 type ExpandableText = Pick<ShellWord, 'text' | 'expands'>
 
 interface Block {
   readonly kind: 'if' | 'other' | 'parenthesis'
-  /** Whether this part runs, seen from the whole script. */
+  /** Whether this block runs, taking all enclosing blocks into account. */
   runs: Execution
   readonly outer: Execution
   /** Whether an earlier branch of the same `if` is taken. */
   branchTaken: Execution
 }
 
-/** What the reading of a script carries along. */
+/** The state of the script parser. */
 interface ScriptState {
   readonly file: SourceFile
   readonly assignments: ScriptAssignment[]
   readonly flags: JvmOptionLine[]
   readonly calls: ParsedEnvironmentScript['calls'][number][]
-  /** Variables that the script has set; undefined where the value is not known. */
+  /** The variables that the script has set so far. An unknown value is undefined. */
   readonly variables: Map<string, string | undefined>
-  /** The open blocks, the innermost last. */
+  /** The stack of open blocks, innermost last. */
   readonly blocks: Block[]
-  /** Whether an offset lies under a template's control structure. */
+  /** Returns whether an offset is inside a template control structure. */
   readonly isTemplated: (offset: number) => boolean
-  /** The words after `if` or `elif`, until `then`. */
+  /** The words between `if` or `elif` and `then`. */
   condition: ExpandableText[] | undefined
-  /** The words of the command so far. */
+  /** The words of the current command so far. */
   command: ShellWord[]
-  /** What the command before it does decides whether this one runs. */
+  /** The current command depends on the result of the previous one. */
   chained: boolean
 }
 
 /**
- * Follows `if` with comparisons of variables that the script itself has set; loops, functions and `case` are "maybe".
+ * Parses cassandra-env.sh. An `if` is evaluated when it compares variables that the script itself has set. Loops,
+ * functions and `case` are treated as code that may or may not run.
  */
 export function parseEnvironmentScript(file: SourceFile): ParsedEnvironmentScript {
   const conflict = findMergeConflict(file)
@@ -79,7 +80,7 @@ function createScriptState(file: SourceFile): ScriptState {
   }
 }
 
-/** Whether a template steers what is no comment. */
+/** Returns whether a script has template control structures outside comments. */
 function hasTemplateControl(text: string): boolean {
   return containsControlStructure(text.replace(/^[ \t]*#(?!\}).*$/gm, ''))
 }
@@ -98,7 +99,7 @@ function handleOperator(script: ScriptState, token: ShellOperator): void {
     script.condition.push({ text: token.text, expands: false })
     return
   }
-  // `name (`: a function's definition, or an array; neither is a call.
+  // `name (` starts a function definition or an array, not a call.
   if (token.text === '(') script.command = []
   endCommand(script)
   script.chained = isLogical || token.text === '|'
@@ -113,7 +114,7 @@ function handleWord(script: ScriptState, token: ShellWord): void {
   else handleFirstWord(script, token, keyword)
 }
 
-/** A word where a keyword may stand. */
+/** Handles the first word of a command, which may be a keyword. */
 function handleFirstWord(script: ScriptState, token: ShellWord, keyword: string): void {
   switch (keyword) {
     case 'if':
@@ -159,7 +160,7 @@ function getExecution(script: ScriptState): Execution {
   return script.blocks.at(-1)?.runs ?? 'always'
 }
 
-/** A block that may run, if what is around it does. */
+/** Opens a block that may or may not run if the enclosing block does. */
 function openConditional(script: ScriptState, kind: Block['kind']): void {
   const outer = getExecution(script)
   script.blocks.push({ kind, runs: and(outer, 'maybe'), outer, branchTaken: 'never' })
@@ -201,7 +202,7 @@ function endCommand(script: ScriptState): void {
   script.command = []
 }
 
-/** Assignments up to the first word that is none: that one, when it is the command's first, is a call. */
+/** Records the assignments at the start of a command. If the first word is not an assignment, records it as a call. */
 function recordCommand(script: ScriptState, unconditional: boolean): void {
   for (const [index, word] of script.command.entries()) {
     if (index === 0 && /^(?:export|local|readonly|declare)$/.test(word.text)) continue
@@ -220,7 +221,7 @@ function recordCommand(script: ScriptState, unconditional: boolean): void {
   }
 }
 
-/** `NAME=value` or `NAME+=value`; `assigned` is what stands before the value. */
+/** Parses `NAME=value` or `NAME+=value`. `match` covers the text before the value. */
 function parseAssignment(
   { file, isTemplated }: ScriptState,
   word: ShellWord,
@@ -235,13 +236,16 @@ function parseAssignment(
     value,
     span: createSpan(file, word.start, word.end),
     valueSpan: createSpan(file, start + quote, Math.max(start + quote, word.end - quote)),
-    // Without quotes a template's placeholder is cut at its first blank.
+    // An unquoted template placeholder is split at its first space, so only its opening delimiter is in this word.
     placeholder: word.expands || containsPlaceholder(value) || value.includes('{{') || value.includes('<%'),
     unconditional: unconditional && !isTemplated(word.start),
   }
 }
 
-/** `[ "$A" = "b" ]`, `[ "x$A" != "x" ]` with variables that the script has set; anything else is "maybe". */
+/**
+ * Evaluates conditions such as `[ "$A" = "b" ]` and `[ "x$A" != "x" ]` over variables that the script has set. Any
+ * other condition is `maybe`.
+ */
 function evaluateCondition(
   words: readonly ExpandableText[],
   variables: ReadonlyMap<string, string | undefined>,
@@ -263,8 +267,8 @@ function evaluateCondition(
 }
 
 /**
- * A word with its variables filled in; a variable that the script never sets is taken as unset when it is one that only
- * operators set.
+ * Expands the variables in a word, or returns undefined if a value is unknown. A variable that only operators set
+ * (`LOCAL_JMX`) is treated as empty if the script never sets it.
  */
 function expandVariables(word: ExpandableText, variables: ReadonlyMap<string, string | undefined>): string | undefined {
   if (!word.expands) return word.text
@@ -282,7 +286,10 @@ function expandVariables(word: ExpandableText, variables: ReadonlyMap<string, st
   return isKnown ? text : undefined
 }
 
-/** What Java gets as one word each: quoted blanks and those of a template's placeholder do not end it. */
+/**
+ * Splits text into the arguments that Java receives. Spaces inside quotes or a template placeholder do not split an
+ * argument.
+ */
 function* splitArguments(text: string): Generator<{ readonly start: number; readonly raw: string }> {
   for (let start = 0; start < text.length; ) {
     let end = start
@@ -294,7 +301,10 @@ function* splitArguments(text: string): Generator<{ readonly start: number; read
 
 const maxPlaceholderLength = 1000
 
-/** After the placeholder, the quoted text or the character that stands there; the same place where a word ends. */
+/**
+ * Returns the offset after the placeholder, quoted text or character at `offset`, or `offset` itself at the end of a
+ * word.
+ */
 function skipWordPart(text: string, offset: number): number {
   const character = text[offset]
   if (character === undefined || /\s/.test(character)) return offset
@@ -307,7 +317,7 @@ function skipWordPart(text: string, offset: number): number {
   return close < 0 ? offset + 1 : offset + 2 + close + 2
 }
 
-/** The flags that an assignment adds. */
+/** Records the flags that an assignment adds. */
 function recordFlags({ file, variables, flags }: ScriptState, assignment: ScriptAssignment): void {
   const source = file.text.slice(assignment.valueSpan.start, assignment.valueSpan.end)
   for (const word of splitArguments(source)) {

@@ -1,4 +1,7 @@
-/** jvm*.options: the lines that become flags of Java, with places. What each flag means is jvm-facts' matter. */
+/**
+ * Parser for jvm*.options files, which finds the lines that become JVM flags. The flags are interpreted in
+ * model/node/jvm-facts.ts.
+ */
 import {
   containsControlStructure,
   containsPlaceholder,
@@ -12,40 +15,46 @@ import { advanceTemplateDepth } from '../yaml/template-depth.ts'
 import { isCassandraJvmOptions } from './recognition.ts'
 
 export interface JvmOptionLine {
-  /** Trimmed text of the line, without comment lines. */
+  /** The trimmed text of the line. Comment lines are omitted. */
   readonly text: string
   readonly span: Span
   readonly placeholder: boolean
-  /** Begins with `-` in its first column: `grep "^-"` in the start scripts takes no other. */
+  /** The line has `-` in its first column. The startup scripts select lines with `grep "^-"` and ignore all others. */
   readonly passedToJvm: boolean
-  /** Not inside a condition that cannot be read. */
+  /** The line is not inside a condition that cannot be evaluated. */
   readonly unconditional: boolean
 }
 
 export interface ParsedJvmOptions {
   readonly kind: 'jvm-options'
   readonly file: SourceFile
-  /** From the name: `jvm.options` → undefined; `jvm11-server.options` → 11; `jvm-server.options` → undefined. */
+  /**
+   * The Java version in the file name: 11 for `jvm11-server.options`, undefined for `jvm.options` and
+   * `jvm-server.options`.
+   */
   readonly java: number | undefined
-  /** `clients` files are for the tools, not the server. */
+  /** `clients` files configure the tools, not the server. */
   readonly audience: 'server' | 'clients'
   readonly lines: readonly JvmOptionLine[]
-  /** Its name, its folder or a word in it says that it is Cassandra's; else only a node beside it does. */
+  /**
+   * The file's name, directory or text shows that it belongs to Cassandra. Otherwise only a node next to it can show
+   * that.
+   */
   readonly belongsToCassandra: boolean
   readonly template: boolean
   readonly problems: readonly MergeConflict[]
 }
 
-/** A variable that the script sets, uncommented: `MAX_HEAP_SIZE="4G"`. */
+/** A variable assignment that is not commented out, such as `MAX_HEAP_SIZE="4G"`. */
 export interface ScriptAssignment {
   readonly name: string
   readonly value: string
   readonly span: Span
-  /** Of the value, without quotes. */
+  /** The span of the value, without quotes. */
   readonly valueSpan: Span
-  /** Holds a variable, a command or a template's placeholder: the value is unknown. */
+  /** The value contains a variable, a command substitution or a template placeholder, so it is unknown. */
   readonly placeholder: boolean
-  /** Not inside a condition or function that cannot be decided. */
+  /** The assignment is not inside a function, or a condition that cannot be evaluated. */
   readonly unconditional: boolean
 }
 
@@ -54,17 +63,17 @@ export interface ParsedEnvironmentScript {
   readonly file: SourceFile
   readonly assignments: readonly ScriptAssignment[]
   /**
-   * Flags added by `JVM_OPTS="$JVM_OPTS -X…"`, uncommented, one each; those under a condition that is surely false are
-   * left out.
+   * The flags added by `JVM_OPTS="$JVM_OPTS -X…"`, one entry per flag. Flags in comments or under a condition that is
+   * certainly false are omitted.
    */
   readonly flags: readonly JvmOptionLine[]
-  /** Names of the commands and functions that the script calls (`configure_jmx`), where they stand. */
+  /** The commands and functions that the script calls, such as `configure_jmx`. */
   readonly calls: readonly { readonly name: string; readonly span: Span }[]
   readonly template: boolean
   readonly problems: readonly MergeConflict[]
 }
 
-/** Every line that is neither blank nor a comment, taken by the start script or not. */
+/** Parses every line that is neither empty nor a comment, whether or not the startup script passes it to the JVM. */
 export function parseJvmOptions(file: SourceFile): ParsedJvmOptions {
   const name = baseName(stripTemplateSuffix(file.path))
   const version = /^jvm(\d+)/.exec(name)?.[1]

@@ -1,4 +1,7 @@
-/** cassandra-rackdc.properties and cassandra-topology.properties as java.util.Properties reads them, with places. */
+/**
+ * Parser for cassandra-rackdc.properties and cassandra-topology.properties that matches java.util.Properties and
+ * records spans.
+ */
 
 import { isInUnresolvedBranch } from '../../source/open-branches.ts'
 import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
@@ -7,21 +10,22 @@ import type { Span } from '../../source/span.ts'
 import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
 
 export interface PropertyEntry {
-  /** After unescaping. */
+  /** The key after unescaping. */
   readonly key: string
   /**
-   * As Java's ISO-8859-1 reader sees it: trailing blanks are kept, a letter outside ASCII falls apart into its bytes.
+   * The value as Java reads it in ISO-8859-1: trailing spaces are kept, and a non-ASCII character becomes one character
+   * per byte.
    */
   readonly value: string
   readonly keySpan: Span
-  /** Empty span after the separator when there is no value. */
+  /** An empty span after the separator if there is no value. */
   readonly valueSpan: Span
   /** The whole logical line. */
   readonly span: Span
   readonly placeholder: boolean
 }
 
-/** A `\u` without four hexadecimal digits: Java refuses the file there. */
+/** A `\u` escape without four hexadecimal digits, which makes Java reject the file. */
 export interface PropertiesProblem {
   readonly kind: 'properties-escape'
   readonly span: Span
@@ -30,22 +34,22 @@ export interface PropertiesProblem {
 export interface ParsedProperties {
   readonly kind: 'rackdc' | 'topology'
   readonly file: SourceFile
-  /** In order, duplicates included; the last of a key counts (`entryFor`). */
+  /** All entries in order, including duplicates. The last entry of a key wins (see `findPropertyEntry`). */
   readonly entries: readonly PropertyEntry[]
-  /** A whole-line expression, a loop or a condition: a key that is not here may still come. */
+  /** The file has a whole-line expression, a loop or a condition, so a missing key may still be set. */
   readonly keysMayBeElsewhere: boolean
   readonly template: boolean
   readonly problems: readonly (PropertiesProblem | MergeConflict)[]
 }
 
-/** The entry that counts for a key: the last one. Keys are case-sensitive. */
+/** Returns the effective entry for a key, which is the last one. Keys are case-sensitive. */
 export function findPropertyEntry(parsed: ParsedProperties | undefined, key: string): PropertyEntry | undefined {
   return parsed?.entries.findLast(entry => entry.key === key)
 }
 
 /**
- * Reads as java.util.Properties does (JDK 17). A malformed `\u` ends the reading there, as it does in Java; a problem
- * says so.
+ * Parses a file like java.util.Properties (JDK 17). As in Java, a malformed `\u` escape stops parsing, and it is
+ * reported as a problem.
  */
 export function parseProperties(file: SourceFile, kind: 'rackdc' | 'topology'): ParsedProperties {
   const conflict = findMergeConflict(file)
@@ -94,13 +98,13 @@ export function parseProperties(file: SourceFile, kind: 'rackdc' | 'topology'): 
 }
 
 interface LogicalLine {
-  /** The characters that count, continuation marks and the blanks after them left out. */
+  /** The text of the line, without continuation backslashes and the whitespace that follows them. */
   readonly text: string
   readonly start: number
   readonly end: number
-  /** Offset in the file of the character at an index of `text`. */
+  /** Returns the file offset of the character at an index of `text`. */
   toSourceOffset(index: number): number
-  /** Offset in the file after the character before an index of `text`. */
+  /** Returns the file offset after the character that precedes an index of `text`. */
   toSourceEnd(index: number): number
 }
 
@@ -118,13 +122,16 @@ function* readLogicalLines(text: string): Generator<LogicalLine> {
   }
 }
 
-/** What one natural line gives to a logical one. */
+/** The part of a logical line that comes from one natural line. */
 interface LineSegment {
   readonly from: number
   readonly to: number
 }
 
-/** The logical line that starts at an offset, and where the text after it starts; no pieces when nothing counts. */
+/**
+ * Returns the segments of the logical line that starts at an offset, and the offset after that line. An empty line has
+ * no segments.
+ */
 function readSegments(
   text: string,
   start: number,
@@ -140,7 +147,7 @@ function readSegments(
     length += to - offset
     if (!continued) return { segments, end: lineEnd }
     offset = skipSpaces(text, skipLineBreak(text, lineEnd))
-    // Nothing counted so far: the next line is a fresh one, and may be a comment.
+    // The logical line is still empty, so the next natural line starts a new one and may be a comment.
     if (length === 0) return { segments: [], end: offset }
     if (offset >= text.length) return { segments, end: offset }
   }
@@ -206,7 +213,7 @@ function splitKeyAndValue(line: string): { readonly keyEnd: number; readonly val
   return { keyEnd, valueStart }
 }
 
-/** Undefined on a malformed `\u`. */
+/** Decodes escape sequences. Returns undefined for a malformed `\u` escape. */
 function decodeEscapes(raw: string): string | undefined {
   const text = decodeAsLatin1(raw)
   if (!text.includes('\\')) return text
@@ -230,7 +237,7 @@ function decodeEscapes(raw: string): string | undefined {
 
 const namedEscapes: Readonly<Record<string, string>> = { t: '\t', r: '\r', n: '\n', f: '\f' }
 
-/** What a reader of ISO-8859-1 makes of a text stored in UTF-8. */
+/** Returns the result of decoding UTF-8 text as ISO-8859-1. */
 function decodeAsLatin1(text: string): string {
   if (!/[^\0-\x7f]/.test(text)) return text
   const parts: string[] = []
@@ -246,7 +253,7 @@ function decodeAsLatin1(text: string): string {
   return parts.join('')
 }
 
-/** The bytes of a code point above ASCII, as characters. */
+/** Encodes a non-ASCII code point in UTF-8, with one character per byte. */
 function encodeUtf8(code: number): string {
   const last = 0x80 | (code & 63)
   if (code < 0x800) return String.fromCharCode(0xc0 | (code >> 6), last)

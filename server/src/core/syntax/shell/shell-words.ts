@@ -134,7 +134,7 @@ function scanDoubleQuoted(scanner: WordScanner): void {
   scanner.offset = end + 1
 }
 
-/** The parts of a range that remain when the backslashes of escapes and all line continuations are removed. */
+/** Returns the parts of a range that remain when the backslashes of escapes and all line continuations are removed. */
 function splitAtEscapes(source: string, range: Segment, escapes: RegExp): readonly Segment[] {
   const segments: Segment[] = []
   let start = range.start
@@ -147,7 +147,9 @@ function splitAtEscapes(source: string, range: Segment, escapes: RegExp): readon
   return [...segments, { start, end: range.end }]
 }
 
-/** The offset after `$(…)`, or the end of the source. A parenthesis in quotes or in a comment does not close it. */
+/**
+ * Returns the offset after `$(…)`, or the end of the source. A parenthesis in quotes or in a comment does not close it.
+ */
 function findCommandSubstitutionEnd(source: string, start: number): number {
   const closers = [')']
   for (let offset = start + 2; offset < source.length; offset++) {
@@ -166,14 +168,16 @@ function findCommandSubstitutionEnd(source: string, start: number): number {
   return source.length
 }
 
-/** The last offset of the single-quoted string or comment that starts at `offset`, or `offset` if there is none. */
+/**
+ * Returns the last offset of the single-quoted string or comment that starts at `offset`, or `offset` if there is none.
+ */
 function skipLiteralOrComment(source: string, offset: number): number {
   if (source[offset] === "'") return indexOrEnd(source, "'", offset + 1)
   const isComment = source[offset] === '#' && ' \t\n'.includes(source[offset - 1]!)
   return isComment ? indexOrEnd(source, '\n', offset) : offset
 }
 
-/** The offset after `${…}`, or the end of the source. */
+/** Returns the offset after `${…}`, or the end of the source. */
 function findParameterExpansionEnd(source: string, start: number): number {
   let depth = 0
   for (let offset = start + 1; offset < source.length; offset++) {

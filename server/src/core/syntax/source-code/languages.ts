@@ -29,13 +29,16 @@ export interface StringSyntax {
    * `r"…"`). `doubled-quote`: `""` is a quote (C#'s `@"…"`).
    */
   readonly escapes: 'backslash' | 'raw-backslash' | 'doubled-quote' | 'none'
-  /** What starts an interpolated expression: `{`, `{{` (C#'s `$$"""`), `${`, or `$` for both `$name` and `${…}`. */
+  /**
+   * The delimiter that starts an interpolated expression: `{`, `{{` (C#'s `$$"""`), `${`, or `$` for both `$name` and
+   * `${…}`.
+   */
   readonly interpolation: '{' | '{{' | '${' | '$' | undefined
 }
 
 /**
- * The syntax of the string literal whose opening quote is at `offset`, or undefined if none starts there. `prefix` is
- * the word directly before the quote, such as `f` or `$@`.
+ * Returns the syntax of the string literal whose opening quote is at `offset`, or undefined if none starts there.
+ * `prefix` is the word directly before the quote, such as `f` or `$@`.
  */
 export function detectStringSyntax(
   language: Language,

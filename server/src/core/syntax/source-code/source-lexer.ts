@@ -107,7 +107,10 @@ function skipBlockComment(lexer: Lexer): void {
 
 const maxRegexLength = 300
 
-/** The length of the JavaScript regular expression that starts here, or 0. Its quotes do not open a string. */
+/**
+ * Returns the length of the JavaScript regular expression at the current offset, or 0. Quotes inside it do not open a
+ * string.
+ */
 function measureRegexLiteral({ text, offset, language }: Lexer, previous: SourceToken | undefined): number {
   if (language !== 'javascript' || text[offset] !== '/') return 0
   if (previous && !/^(?:[(,=:[!&|?{;>]|return)$/.test(previous.text)) return 0

@@ -1,4 +1,7 @@
-/** Test, third-party and generated code, by the conventions of each language. Its schema is not the cluster's. */
+/**
+ * Classifies source files as application, test, third-party or generated code, by the conventions of each language. A
+ * schema outside application code is not the cluster's schema.
+ */
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 
 export type SourceRole = 'application' | 'test' | 'vendored' | 'generated'
@@ -26,7 +29,9 @@ const headerLength = 2000
 /** Minifiers write few, very long lines. */
 const minMinifiedLineLength = 1000
 
-/** `base` is the folder of the governing foretell.yaml. Folders above it say nothing about the file. */
+/**
+ * Classifies a source file. `base` is the folder of the governing foretell.yaml, and the folders above it are ignored.
+ */
 export function classifySource({ path, text }: SourceFile, base: string): SourceRole {
   const name = baseName(path)
   const folders = listLayoutFolders(base === '' ? path : path.slice(base.length + 1))
@@ -50,7 +55,10 @@ export function isVendored(path: string): boolean {
   return listLayoutFolders(path).some(folder => vendorFolderPattern.test(folder))
 }
 
-/** Folders below `src/main` are Java packages, which may have any name. */
+/**
+ * Returns the folders that describe the project layout. Folders below `src/main` are Java packages, which may have any
+ * name.
+ */
 function listLayoutFolders(path: string): readonly string[] {
   const folders = path.split('/').slice(0, -1)
   const main = folders.findIndex((folder, i) => folder === 'main' && folders[i - 1] === 'src')

@@ -1,13 +1,16 @@
 /**
- * String expressions in source code: literals together with what is concatenated or appended to them. Only code that
- * directly follows a literal is considered. Variables are not resolved, and control flow ends an expression.
+ * Parser for string expressions in source code: literals, together with the text that is concatenated or appended to
+ * them.
+ *
+ * Only code that directly follows a literal is considered. Variables are not resolved, and control flow ends an
+ * expression.
  */
 import type { Language } from './languages.ts'
 import { type SourceRange, type SourceToken, type StringPart, tokenizeSource } from './source-lexer.ts'
 
 export interface StringExpression extends SourceRange {
   readonly parts: readonly StringPart[]
-  /** The function that receives the string, such as `logger.info`. Formatting functions are looked through. */
+  /** The function that receives the string, such as `logger.info`. Formatting functions are skipped. */
   readonly callee: string | undefined
   readonly isDocstring: boolean
 }
@@ -73,7 +76,7 @@ function parseExpression(parser: Parser, first: number): StringExpression {
   }
 }
 
-/** `a + b + …`, and Python's adjacent literals. */
+/** Parses `a + b + …` and Python's adjacent literals. */
 function parseConcatenation(parser: Parser): void {
   const { tokens, language, enclosing } = parser
   parseOperand(parser)
@@ -110,7 +113,7 @@ function skipTokenOrGroup(parser: Parser): void {
   parser.index = (parser.closing.get(parser.index) ?? parser.index) + 1
 }
 
-/** Member access, calls and subscripts. */
+/** Skips member accesses, calls and subscripts. */
 function skipPostfix(parser: Parser): void {
   const { tokens } = parser
   for (let token = tokens[parser.index]; token; token = tokens[parser.index]) {
@@ -122,7 +125,10 @@ function skipPostfix(parser: Parser): void {
   }
 }
 
-/** `[a, b].join(' ')`, `' '.join([a, b])` and `String.join(" ", a, b)`. */
+/**
+ * Returns whether a string is an item of a joined list: `[a, b].join(' ')`, `' '.join([a, b])` or `String.join(" ", a,
+ * b)`.
+ */
 function isJoinedList(parser: Parser, first: number): boolean {
   const open = parser.enclosing[first]!
   const close = parser.closing.get(open)
@@ -132,7 +138,10 @@ function isJoinedList(parser: Parser, first: number): boolean {
   return isArgumentList || neighbors.some(word => /^(?:join|mkString|joinToString)$/.test(word))
 }
 
-/** The separator is taken to be whitespace. An item that starts another statement starts another expression. */
+/**
+ * Parses the remaining items of a joined list, assuming that the separator is whitespace. An item that starts a new
+ * statement starts a new expression.
+ */
 function parseListItems(parser: Parser): void {
   for (let comma = parser.tokens[parser.index]; comma?.text === ','; comma = parser.tokens[parser.index]) {
     const start = parser.tokens[parser.index + 1]?.parts[0]?.start ?? comma.end
@@ -145,7 +154,7 @@ function parseListItems(parser: Parser): void {
 
 const maxNameTokens = 12
 
-/** The dotted name that ends at a token, such as `this.logger.info`. */
+/** Returns the dotted name that ends at a token, such as `this.logger.info`. */
 function readNameBefore(parser: Parser, last: number): string | undefined {
   const { tokens } = parser
   if (tokens[last]?.kind !== 'word') return undefined
@@ -174,7 +183,7 @@ function findCallee(parser: Parser, first: number): string | undefined {
 
 const appendMethodPattern = /^(?:append|appendLine|appendFormat|concat|WriteString)$/i
 
-/** The variable that holds the string: `query` in `query = "…"`, `query += "…"` and `query.append("…")`. */
+/** Returns the variable that holds the string: `query` in `query = "…"`, `query += "…"` and `query.append("…")`. */
 function findTarget(parser: Parser, first: number): string | undefined {
   for (let i = first - 1; i > first - maxNameTokens && i > 0; i--) {
     const text = getTokenText(parser, i)
@@ -186,7 +195,7 @@ function findTarget(parser: Parser, first: number): string | undefined {
   return undefined
 }
 
-/** `.append(x)` calls chained to the string, and following statements that append to its variable. */
+/** Parses `.append(x)` calls chained to the string, and subsequent statements that append to its variable. */
 function parseAppends(parser: Parser, target: string | undefined, firstCallee: string | undefined): void {
   let callee = firstCallee ?? ''
   for (;;) {

@@ -1,4 +1,7 @@
-/** What a WireGuard file's sections gather while its lines are read: last one wins for single values, lists grow. */
+/**
+ * Builders that collect the settings of WireGuard sections during parsing. For a single value the last setting wins,
+ * and lists accumulate.
+ */
 
 import { hasHostBits } from '../../ip/ip-network.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
@@ -66,7 +69,7 @@ export interface PeerBuilder {
   readonly settings: WireGuardSetting[]
 }
 
-/** Where a setting's refusals and warnings go. */
+/** Collects the validation errors and warnings of settings. */
 export interface WireGuardDiagnostics {
   readonly errors: WireGuardError[]
   readonly warnings: WireGuardWarning[]
@@ -120,13 +123,15 @@ export function finishInterface(builder: InterfaceBuilder): WireGuardInterface {
   return { ...rest, insertAt: createSpan(file, end, end) }
 }
 
-/** The draft itself, with its block closed. */
+/** Extends the peer's block to its last line, and returns the builder itself as the finished peer. */
 export function finishPeer(builder: PeerBuilder): WireGuardPeer {
   builder.block = createSpan(builder.header.file, builder.header.start, builder.end)
   return builder
 }
 
-/** Puts a setting that its tool takes into its section, and notes what the tool says of the value. */
+/**
+ * Adds a setting that wg or wg-quick recognizes to its section, and records any errors and warnings about its value.
+ */
 export function applySetting(
   setting: WireGuardSetting,
   builder: InterfaceBuilder | PeerBuilder,
@@ -200,7 +205,10 @@ function applyInterfaceSetting(
   }
 }
 
-/** wg-quick stops at a bad one before wg sees any line. */
+/**
+ * Applies SaveConfig. wg-quick rejects an invalid value before wg sees any line, so that error is listed before those
+ * of wg.
+ */
 function applySaveConfig(
   setting: WireGuardSetting,
   builder: InterfaceBuilder,
@@ -275,7 +283,7 @@ function parseEndpointFact(setting: WireGuardSetting, diagnostics: WireGuardDiag
 
 function applyAllowedIps(setting: WireGuardSetting, peer: PeerBuilder, diagnostics: WireGuardDiagnostics): void {
   const { file, start, end } = setting.valueSpan
-  // Searched in the value alone: to search the whole file for a comma that does not come would cost lines × length.
+  // Search only the value: searching the rest of the file for a comma on every line would take quadratic time.
   const value = file.text.slice(start, end)
   for (let from = start; from <= end; ) {
     const comma = value.indexOf(',', from - start)
@@ -285,7 +293,7 @@ function applyAllowedIps(setting: WireGuardSetting, peer: PeerBuilder, diagnosti
   }
 }
 
-/** The place of an entry without the white space around it. */
+/** Returns the span of a list entry without surrounding whitespace. */
 function trimSpan(file: SourceFile, from: number, to: number): Span {
   const { text } = file
   let start = from
@@ -349,7 +357,7 @@ function splitList(setting: WireGuardSetting, pattern: RegExp): { readonly text:
   return items
 }
 
-/** As ip(8) reads a number: decimal, octal or hexadecimal. */
+/** Parses an integer as ip(8) does: decimal, octal or hexadecimal. */
 function parseInteger(text: string): number | undefined {
   if (!/^(?:0x[0-9a-f]{1,12}|0[0-7]{0,14}|-?[1-9][0-9]{0,14})$/i.test(text)) return undefined
   return /^0[0-7]/.test(text) ? Number.parseInt(text, 8) : Number(text)

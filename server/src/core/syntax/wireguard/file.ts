@@ -1,5 +1,6 @@
 /**
- * A WireGuard .conf as wg-quick and wg read it, with places. Key material never leaves the parser: only a place stays.
+ * Types for a parsed WireGuard configuration file, as wg-quick and wg interpret it. Secret keys never leave the parser:
+ * only their spans are stored.
  */
 
 import type { IpAddress } from '../../ip/ip-network.ts'
@@ -8,7 +9,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { MergeConflict } from '../merge-conflict.ts'
 
-/** Keys that wg reads itself. */
+/** The keys that wg reads. */
 export type WgKey =
   | 'PrivateKey'
   | 'ListenPort'
@@ -18,7 +19,7 @@ export type WgKey =
   | 'AllowedIPs'
   | 'Endpoint'
   | 'PersistentKeepalive'
-/** Keys that wg-quick takes out of [Interface] before wg sees the rest. */
+/** The keys that wg-quick removes from [Interface] before it passes the rest to wg. */
 export type WgQuickKey =
   | 'Address'
   | 'DNS'
@@ -31,37 +32,37 @@ export type WgQuickKey =
   | 'SaveConfig'
 export type WireGuardKey = WgKey | WgQuickKey
 
-/** Where a line stands, as wg sees it. */
+/** The section that contains a line, as wg sees it. */
 export type WireGuardSection = 'none' | 'interface' | 'peer' | 'other'
 
-/** A line that sets one of the known keys, whether its value is good or not. */
+/** A line that sets a known key, whether or not its value is valid. */
 export interface WireGuardSetting {
   readonly key: WireGuardKey
   readonly section: WireGuardSection
   readonly keySpan: Span
-  /** Empty, behind the equals sign, when there is no value. */
+  /** An empty span after the equals sign if there is no value. */
   readonly valueSpan: Span
-  /** From the key to the end of the value, without indent and comment. */
+  /** From the key to the end of the value, without indentation or comment. */
   readonly lineSpan: Span
   /**
-   * As the tool reads it: wg without any white space, wg-quick trimmed. Always empty for a PrivateKey or a
+   * The value as the tool reads it: wg removes all whitespace, and wg-quick trims it. Always empty for PrivateKey and
    * PresharedKey.
    */
   readonly value: string
-  /** No value at all, also for secrets. */
+  /** The line has no value. Unlike `value`, this is also reliable for secrets. */
   readonly empty: boolean
-  /** The value holds a placeholder. */
+  /** The value contains a placeholder. */
   readonly placeholder: boolean
 }
 
-/** A prefix: the address as written (host bits kept) and its length. */
+/** A network prefix in the file: the address as written, including host bits, and the prefix length. */
 export interface WireGuardPrefix extends IpAddress {
   readonly length: number
-  /** As written, without white space. */
+  /** The source text, without whitespace. */
   readonly text: string
-  /** A mask was written; without one wg takes /32 or /128. */
+  /** The prefix length is explicit. Without one, wg uses /32 or /128. */
   readonly hasLength: boolean
-  /** `+` or `-` before it: only from tools 1.0.20250521 on. */
+  /** A leading `+` or `-`, which wireguard-tools accepts since 1.0.20250521. */
   readonly sign: '+' | '-' | undefined
   readonly span: Span
 }
@@ -69,14 +70,14 @@ export interface WireGuardPrefix extends IpAddress {
 export interface WireGuardEndpoint {
   /** The host as written, without brackets. */
   readonly host: string
-  /** The literal address that wg reads; undefined for a name. */
+  /** The IP address that wg parses, or undefined for a host name. */
   readonly address: IpAddress | undefined
   /**
-   * What stands there: `short-ipv4` are inet_aton forms such as `192.0.2`, `010` or `0x7f.1`; `any` is `*`, read as
-   * loopback.
+   * The form of the host. `short-ipv4` is an inet_aton form such as `192.0.2`, `010` or `0x7f.1`. `any` is `*`, which
+   * resolves to the loopback address.
    */
   readonly form: 'ipv4' | 'short-ipv4' | 'ipv6' | 'bare-ipv6' | 'name' | 'any'
-  /** What wg uses: truncated to 16 bits. */
+  /** The port that wg uses, truncated to 16 bits. */
   readonly port: number
   readonly portText: string
   readonly portKind: 'number' | 'service' | 'any'
@@ -85,70 +86,73 @@ export interface WireGuardEndpoint {
   readonly portSpan: Span
 }
 
-/** A key whose text stays in the file. */
+/** The location of a secret key, whose text is not copied out of the file. */
 export interface SecretLocation {
   readonly span: Span
-  /** All zero: wg takes it for "none". */
+  /** The key is all zeros, which wg treats as no key. */
   readonly isZero: boolean
 }
 
 export interface WireGuardPeer {
-  /** The header `[Peer]`. */
+  /** The `[Peer]` header. */
   readonly header: Span
-  /** From the header to the end of the last line that belongs to it. */
+  /** From the header to the end of the peer's last line. */
   readonly block: Span
-  /** Base64; the last one counts. */
+  /** The key in base64. If it is set more than once, the last value wins. */
   readonly publicKey: Fact<string>
   readonly publicKeySpan: Span | undefined
   readonly presharedKey: Fact<SecretLocation>
-  /** Those that wg can read, in order. */
+  /** The entries that wg can parse, in order. */
   readonly allowedIps: readonly WireGuardPrefix[]
-  /** A placeholder or an unreadable entry stands among them: "is not covered" is unknown. */
+  /**
+   * AllowedIPs contains a placeholder or an invalid entry, so an address that no listed prefix covers may still be
+   * allowed.
+   */
   readonly allowedIpsUnknown: boolean
   readonly endpoint: Fact<WireGuardEndpoint>
-  /** Seconds; 0 is off. */
+  /** The interval in seconds, or 0 for off. */
   readonly keepalive: Fact<number>
-  /** From a comment before the header, on it or just below it. */
+  /** The name from a comment above the header, on its line or directly below it. */
   readonly name: string | undefined
   readonly settings: readonly WireGuardSetting[]
 }
 
 export interface WireGuardHook {
   readonly key: 'PreUp' | 'PostUp' | 'PreDown' | 'PostDown'
-  /** As tools before 1.0.20260223 run it: cut at the first `#`. */
+  /** The command as wireguard-tools before 1.0.20260223 runs it, truncated at the first `#`. */
   readonly command: string
-  /** As newer tools run it. */
+  /** The command as newer versions run it. */
   readonly fullCommand: string
   readonly setting: WireGuardSetting
 }
 
-/** All [Interface] sections together, as the tools merge them. */
+/** All [Interface] sections of a file, merged as the tools merge them. */
 export interface WireGuardInterface {
-  /** The headers, in order; a second one merges into the first. */
+  /** The section headers, in order. Later sections are merged into the first. */
   readonly headers: readonly Span[]
-  /** End of the last line of the first section: where a new line goes. */
+  /** The end of the first section's last line, where a new line is inserted. */
   readonly insertAt: Span
   readonly privateKey: Fact<SecretLocation>
-  /** What wg uses, truncated to 16 bits; 0 is random. */
+  /** The port that wg uses, truncated to 16 bits. 0 means a random port. */
   readonly listenPort: Fact<number>
   readonly fwMark: Fact<number>
-  /** Addresses with their prefixes, as ip(8) reads them. */
+  /** The addresses with their prefix lengths, as ip(8) parses them. */
   readonly addresses: readonly WireGuardPrefix[]
-  /** A placeholder or an unreadable entry stands among them. */
+  /** Address contains a placeholder or an invalid entry. */
   readonly addressesUnknown: boolean
-  /** Entries that ip(8) refuses when the interface comes up. */
+  /** The entries that ip(8) rejects when the interface comes up. */
   readonly invalidAddresses: readonly { readonly text: string; readonly span: Span }[]
   readonly dns: readonly { readonly value: string; readonly isAddress: boolean; readonly span: Span }[]
-  /** Absent when not set or set to nothing; unknown when no number or a placeholder. */
+  /** Absent if not set or empty. Unknown if the value is a placeholder or not a number. */
   readonly mtu: Fact<number>
-  /** `off`, `auto`, a number or a name; absent when not set or empty. */
+  /** `off`, `auto`, a number or a name. Absent if not set or empty. */
   readonly table: Fact<string>
   readonly saveConfig: Fact<boolean>
   readonly hooks: readonly WireGuardHook[]
   readonly settings: readonly WireGuardSetting[]
 }
 
-/** Why the tools refuse a line or a value. What it means and what to do are the rules' matter. */
+/** The reason why wg or wg-quick rejects a line or value. The rules provide the explanation and the fix. */
 export type WireGuardErrorKind =
   | 'unknown-section'
   | 'no-section'
@@ -178,17 +182,17 @@ export type WireGuardErrorKind =
 export interface WireGuardError {
   readonly kind: WireGuardErrorKind
   readonly span: Span
-  /** Of `wg-quick strip` (a bad SaveConfig), else of `wg setconf`. */
+  /** The tool that reports the error: `wg-quick strip` for an invalid SaveConfig, and `wg setconf` otherwise. */
   readonly tool: 'wg-quick' | 'wg'
-  /** The key of the line as the tools read it, or the section's or line's own word; never a secret. */
+  /** The line's key as the tools read it, or else its section header or first word. Never a secret. */
   readonly word: string
-  /** The value as read; missing for secrets. */
+  /** The value as the tool reads it. Omitted for secrets. */
   readonly value?: string
-  /** Accepted from these tools on. */
+  /** The first version of wireguard-tools that accepts the line. */
   readonly acceptedFrom?: string
 }
 
-/** What wg says and goes on: so far only host bits in AllowedIPs. */
+/** A warning that does not stop wg. Currently only for host bits in AllowedIPs. */
 export interface WireGuardWarning {
   readonly kind: 'host-bits'
   readonly prefix: WireGuardPrefix
@@ -197,18 +201,23 @@ export interface WireGuardWarning {
 export interface ParsedWireGuard {
   readonly kind: 'wireguard'
   readonly file: SourceFile
-  /** By suffix, control structures or a placeholder in Address: stands for an unknown number of nodes. */
+  /**
+   * The file is a template and stands for an unknown number of nodes. It has a template suffix, control structures, or
+   * a placeholder in Address.
+   */
   readonly template: boolean
-  /** Loops, includes or whole-line expressions: "is absent" and "stands twice" are unknown. */
+  /**
+   * The file has loops, includes or whole-line expressions, so it is unknown whether a line is missing or duplicated.
+   */
   readonly linesMayBeElsewhere: boolean
   /**
-   * Blocks of [Peer] and no [Interface]: a part for `wg addconf`, or to be appended to another host's file. It is no
-   * host of its own.
+   * The file has [Peer] sections but no [Interface]. It is a fragment for `wg addconf` or for appending to another
+   * host's file, not a host itself.
    */
   readonly isPeersOnly: boolean
   /**
-   * Keys that only AmneziaWG has, in file order: the file is for `awg`, which takes them. They are not among the
-   * refusals.
+   * The keys that only AmneziaWG has, in file order. Such a file is meant for `awg`, which accepts them, so they are
+   * not listed in `errors`.
    */
   readonly amneziaKeys: readonly Located<string>[]
   readonly interface: WireGuardInterface
@@ -221,7 +230,7 @@ export interface ParsedWireGuard {
     readonly span: Span
     readonly readByWgQuick: boolean
   }[]
-  /** In the order in which the tools meet them; they stop at the first. */
+  /** The validation errors, in the order in which the tools encounter them. The tools stop at the first one. */
   readonly errors: readonly WireGuardError[]
   readonly warnings: readonly WireGuardWarning[]
   /** Lines of more than 4,096 characters. */

@@ -1,6 +1,6 @@
 /**
- * Keys in memory only: the public half of a private key (X25519), and whether two preshared keys are the same. No key
- * is handed out but public ones.
+ * In-memory operations on WireGuard keys: deriving a public key from a private key (X25519), and comparing preshared
+ * keys. Only public keys are ever returned.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { lazy, memoize } from '../../cache/memo.ts'
@@ -11,8 +11,8 @@ import { removeWhitespace } from './lines.ts'
 const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
 /**
- * The public half of a file's PrivateKey in base64; undefined when it has none that is known. Computed once per parsed
- * file.
+ * Returns the base64 public key for a file's PrivateKey, or undefined if the file has no known private key. Memoized
+ * per parsed file.
  */
 export const findPublicKey: (parsed: ParsedWireGuard) => string | undefined = memoize(parsed => {
   const secret = parsed.interface.privateKey
@@ -21,12 +21,12 @@ export const findPublicKey: (parsed: ParsedWireGuard) => string | undefined = me
 })
 
 /**
- * With tables of 4 bits. The library's usual ones of 8 take longer to make than the keys of a hundred hosts, and save a
- * fifth where there are a thousand.
+ * The base point, precomputed with a 4-bit window. The library's default 8-bit tables take longer to build than the
+ * keys of a hundred hosts take to derive, and save only a fifth of the time for a thousand hosts.
  */
 const getBasePoint = lazy(() => ed25519.Point.BASE.precompute(4))
 
-/** The public half of a private key in base64, or undefined when it is none. */
+/** Derives the base64 public key from a private key. Returns undefined if the text is not a key. */
 export function derivePublicKey(privateKey: string): string | undefined {
   const bytes = decodeKey(privateKey)
   if (!bytes) return undefined
@@ -37,15 +37,18 @@ export function derivePublicKey(privateKey: string): string | undefined {
   const { Point } = ed25519
   const point = getBasePoint().multiply(scalar % Point.Fn.ORDER)
   const { y } = point.toAffine()
-  // The same point on Curve25519: u = (1 + y) / (1 - y); faster than the ladder, as the base point's multiples are
-  // tabled.
+  // Map the point to Curve25519: u = (1 + y) / (1 - y). This is faster than the Montgomery ladder, because multiples of
+  // the base point are precomputed.
   let u = Point.Fp.div(Point.Fp.add(1n, y), Point.Fp.sub(1n, y))
   const key = new Uint8Array(32)
   for (let i = 0; i < 32; i++, u >>= 8n) key[i] = Number(u & 255n)
   return encodeKey(key)
 }
 
-/** Whether two peers have the same PresharedKey; undefined when that is not known. An all-zero key is none. */
+/**
+ * Returns whether two peers have the same PresharedKey, or undefined if that is unknown. An all-zero key counts as no
+ * key.
+ */
 export function haveSamePresharedKey(a: WireGuardPeer, b: WireGuardPeer): boolean | undefined {
   const keyA = readPresharedKey(a)
   const keyB = readPresharedKey(b)
@@ -59,7 +62,10 @@ function readPresharedKey(peer: WireGuardPeer): string | undefined {
   return removeWhitespace(getSpanText(presharedKey.value.span))
 }
 
-/** Answers whose PrivateKey a text is, for blocks into which the wrong half was pasted. The keys stay inside. */
+/**
+ * Creates a lookup from a private key to the file that owns it, to detect a private key pasted in place of a public
+ * key. The lookup does not expose the keys.
+ */
 export function createPrivateKeyLookup(
   files: readonly ParsedWireGuard[],
 ): (key: string) => ParsedWireGuard | undefined {
@@ -71,7 +77,7 @@ export function createPrivateKeyLookup(
   return key => owners.get(key)
 }
 
-/** A public key as messages show it: enough to find it, not enough to fill a line. */
+/** Abbreviates a public key for messages, keeping enough of it to search for. */
 export function abbreviateKey(publicKey: string): string {
   return `${publicKey.slice(0, 8)}…`
 }

@@ -1,4 +1,7 @@
-/** The lines of a WireGuard file: which tool takes each one, which key it sets, and why nobody does. */
+/**
+ * Parser for a single line of a WireGuard file. It determines which tool reads the line and which key it sets, or why
+ * the tools reject it.
+ */
 
 import { isInUnresolvedBranch } from '../../source/open-branches.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
@@ -22,9 +25,9 @@ const wgQuickKeys: readonly WgQuickKey[] = [
 
 interface KnownKey {
   readonly key: WireGuardKey
-  /** The section in which it counts. */
+  /** The section in which the key is valid. */
   readonly section: 'interface' | 'peer'
-  /** wg-quick reads it. */
+  /** The key is read by wg-quick rather than wg. */
   readonly wgQuick: boolean
 }
 
@@ -34,12 +37,12 @@ const knownKeys = new Map<string, KnownKey>([
   ...wgQuickKeys.map(key => [key.toLowerCase(), { key, section: 'interface', wgQuick: true }] as const),
 ])
 
-/** Almost every line is spelled like this. */
+/** Fast path: almost every line spells its key in the canonical way. */
 const canonicalKeys = new Map([...knownKeys.values()].map(knownKey => [knownKey.key as string, knownKey]))
 
 export interface HeaderLine {
   readonly kind: 'header'
-  /** As wg sees it, white space removed. */
+  /** The section as wg sees it, after removing whitespace. */
   readonly section: 'interface' | 'peer'
   readonly span: Span
 }
@@ -53,21 +56,23 @@ export interface RejectedLine {
   readonly reason: WireGuardErrorKind
   readonly span: Span
   readonly word: string
-  /** The setting that it would be, in its place and with its spelling. */
+  /** The setting that the line would define if it were in the right section and spelled correctly. */
   readonly setting: WireGuardSetting | undefined
 }
 export type WireGuardLine = HeaderLine | SettingLine | RejectedLine
 
 export interface LineState {
-  /** The section as wg sees it. */
+  /** The current section as wg sees it. */
   section: WireGuardSection
-  /** wg-quick looks for its own keys: it saw `[Interface]` spelled without inner blanks. */
+  /** wg-quick is extracting its own keys, because it saw `[Interface]` spelled without inner spaces. */
   readonly wgQuickActive: boolean
 }
 
 const whitespacePattern = /[\t-\r \0]/
 const whitespaceRunPattern = /[\t-\r \0]+/g
-/** What getline, bash's `read` and wg's isspace pass over; bash drops NUL bytes altogether. */
+/**
+ * Removes the characters that getline, bash's `read` and wg's isspace skip. This includes NUL bytes, which bash drops.
+ */
 export function removeWhitespace(text: string): string {
   return whitespacePattern.test(text) ? text.replace(whitespaceRunPattern, '') : text
 }
@@ -75,7 +80,7 @@ export function isWhitespace(code: number): boolean {
   return code === 32 || (code >= 9 && code <= 13) || code === 0
 }
 
-/** Lower case of ASCII letters alone, as the C locale does it. */
+/** Lowercases a text if it is all ASCII, since the C locale folds only ASCII letters. */
 const toAsciiLower = (text: string) => (/^[\0-\x7f]*$/.test(text) ? text.toLowerCase() : text)
 
 const placeholderHintPattern = /[{$<@%[]|__|\.\.|xxx|x\.x|your|change|replace|insert|example_/i
@@ -83,8 +88,8 @@ const placeholderPattern =
   /<[^<>\n]*>|^\[[A-Za-z]\w*(?: [\w.-]+){1,8}\]|^\.{2,}$|(?:^|[:.,\s])x{3,}(?:[:.,/\s]|$)|(?:^|\b)x\.x\.x\.x\b|^\(?(?:YOUR|REPLACE|CHANGE|INSERT)[_ -]?[A-Z_ -]*\)?(?:$|[:/])/i
 
 /**
- * Whether a value waits for a person or a template to fill it in. Addresses, ports and keys are told apart first, as
- * they are many.
+ * Returns whether a value is a placeholder that a person or template still has to fill in. Addresses, ports and keys
+ * are ruled out first, because they are so common.
  */
 export function isPlaceholderValue(value: string): boolean {
   if (value.length === 44 && value.endsWith('=')) return false
@@ -92,24 +97,24 @@ export function isPlaceholderValue(value: string): boolean {
   return placeholderHintPattern.test(value) && (containsPlaceholder(value) || placeholderPattern.test(value))
 }
 
-/** Where one line of the file has its parts. */
+/** The offsets of the parts of one line. */
 export interface LineOffsets {
-  /** The first character that is no white space. */
+  /** The first non-whitespace character. */
   readonly start: number
-  /** Behind the last character before the comment. */
+  /** The offset after the last character before the comment. */
   readonly end: number
-  /** The `#` of its comment; without one the end of the line. */
+  /** The `#` that starts the comment, or the end of the line if there is none. */
   readonly comment: number
-  /** Its line break, or the end of the file. */
+  /** The line break, or the end of the file. */
   readonly lineEnd: number
 }
 
-/** The part of a line before its comment, cut at the first equals sign. */
+/** The part of a line before its comment, split at the first equals sign. */
 interface SplitLine {
   readonly file: SourceFile
   readonly start: number
   readonly keyEnd: number
-  /** -1 when there is none. */
+  /** The offset of the equals sign, or -1 if there is none. */
   readonly equals: number
   readonly end: number
 }
@@ -123,7 +128,7 @@ function splitLine(file: SourceFile, { start, end }: LineOffsets): SplitLine {
   return { file, start, keyEnd, equals: equals < end ? equals : -1, end }
 }
 
-/** Reads one line that is neither empty nor a comment. */
+/** Parses one line that is neither empty nor a comment. */
 export function parseWireGuardLine(file: SourceFile, offsets: LineOffsets, state: LineState): WireGuardLine {
   const line = splitLine(file, offsets)
   const hasEquals = line.equals >= 0
@@ -148,7 +153,7 @@ export function parseWireGuardLine(file: SourceFile, offsets: LineOffsets, state
   }
 }
 
-/** The section that a line opens, as wg sees it: without any white space. */
+/** Returns the section that a header line opens. Like wg, it ignores all whitespace. */
 function parseSectionHeader(keyText: string): HeaderLine['section'] | undefined {
   if (keyText.charCodeAt(0) !== 91) return undefined
   const header = toAsciiLower(removeWhitespace(keyText))
@@ -156,7 +161,7 @@ function parseSectionHeader(keyText: string): HeaderLine['section'] | undefined 
   return header === '[peer]' ? 'peer' : undefined
 }
 
-/** A line with a known key that wg-quick leaves to wg. */
+/** Parses a line with a known key that wg-quick passes on to wg. */
 function parseWgLine(line: SplitLine, knownKey: KnownKey, state: LineState): SettingLine | RejectedLine {
   const setting = new LazySetting(line, knownKey.key, state.section)
   const reason = findRejectionReason(setting, knownKey, state)
@@ -175,7 +180,7 @@ function findRejectionReason(
   return setting.empty ? 'empty-value' : undefined
 }
 
-/** A setting whose places are made when somebody asks: a mesh of 200 hosts has 200,000 of them. */
+/** A setting that creates its spans on demand, because a mesh of 200 hosts has 200,000 of them. */
 class LazySetting implements WireGuardSetting {
   readonly key: WireGuardKey
   readonly section: WireGuardSection
@@ -187,7 +192,7 @@ class LazySetting implements WireGuardSetting {
 
   constructor(line: SplitLine, key: WireGuardKey, section: WireGuardSection) {
     const { file, equals, end } = line
-    // wg-quick takes a line without an equals sign as a whole.
+    // Without an equals sign, wg-quick uses the whole line as the value.
     let valueStart = equals < 0 ? line.start : equals + 1
     while (valueStart < end && isWhitespace(file.text.charCodeAt(valueStart))) valueStart++
     const raw = file.text.slice(valueStart, end)
@@ -211,7 +216,10 @@ class LazySetting implements WireGuardSetting {
   }
 }
 
-/** A secret is not kept; wg-quick keeps blanks inside of a value, wg none at all. */
+/**
+ * Returns a value as its tool reads it: wg-quick keeps inner spaces, and wg removes all whitespace. Secrets are not
+ * stored.
+ */
 function normalizeValue(key: WireGuardKey, raw: string): string {
   if (key === 'PrivateKey' || key === 'PresharedKey') return ''
   return wgQuickKeys.includes(key as WgQuickKey) ? raw.replaceAll('\0', '') : removeWhitespace(raw)
@@ -224,7 +232,10 @@ function classifyUnknownLine(line: string, hasEquals: boolean): WireGuardErrorKi
   return hasEquals ? 'unknown-key' : 'no-equals'
 }
 
-/** What an operator would call the line: its first word or its header; nothing that might be a key. */
+/**
+ * Returns the first word or section header of a line, to identify it in messages. Returns an empty string if the word
+ * might be a secret key.
+ */
 function getLineLabel(keyText: string): string {
   const word = /^\[[^\]=]{0,30}\]|^\S+/.exec(keyText)?.[0] ?? ''
   return word.length > 32 || /[A-Za-z0-9+/]{22}/.test(word) ? '' : word

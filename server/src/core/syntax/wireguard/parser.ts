@@ -1,7 +1,9 @@
 /**
- * Reads a WireGuard file as `wg-quick strip FILE | wg setconf` does: wg-quick takes its own keys out of `[Interface]`,
- * wg removes every white space from what is left, matches keys without case, and stops at the first line it does not
- * know. This parser goes on and lists them all.
+ * Parser for WireGuard configuration files, modeled on `wg-quick strip FILE | wg setconf`.
+ *
+ * wg-quick removes its own keys from `[Interface]`. wg then removes all whitespace from the remaining lines, matches
+ * keys case-insensitively, and stops at the first line that it does not recognize. This parser recovers from errors and
+ * reports all such lines.
  */
 import { containsControlStructure, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -34,14 +36,14 @@ import {
 } from './lines.ts'
 import { extractPeerName } from './peer-name.ts'
 
-/** A secret that was only commented out. */
+/** Together with the next pattern, matches a secret key that was commented out instead of removed. */
 const secretNamePattern = /(?:private|pre-?shared) ?key/gi
 const secretValuePattern = /[ \t]{0,20}[:=][ \t]{0,20}[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=/iy
 
-/** What AmneziaWG adds to [Interface]: junk packets, padding, headers and imitated packets. */
+/** The keys that AmneziaWG adds to [Interface], for junk packets, padding, headers and imitated packets. */
 const amneziaKeyPattern = /^(?:Jc|Jmin|Jmax|S[1-4]|H[1-4]|I[1-5]|J[1-3]|Itime)$/i
 
-/** From here on wg-quick's own parsing is felt. */
+/** Above this line length, wg-quick's parsing becomes noticeably slow. */
 const longLineThreshold = 4096
 
 interface ParserState {
@@ -56,11 +58,11 @@ interface ParserState {
   readonly longLines: ParsedWireGuard['longLines'][number][]
   readonly commentedKeys: Span[]
   readonly amneziaKeys: Located<string>[]
-  /** The last comment of those that stand directly above. */
+  /** The name from the last comment directly above the current line. */
   pendingName: string | undefined
 }
 
-/** Total: any text gives a result; what the tools refuse stands in `refusals`. */
+/** Parses a WireGuard file. Accepts any text, and lists what the tools would reject in `errors`. */
 export function parseWireGuard(file: SourceFile): ParsedWireGuard {
   const parser: ParserState = {
     file,
@@ -106,12 +108,15 @@ export function parseWireGuard(file: SourceFile): ParsedWireGuard {
   }
 }
 
-/** Control structures of a template language, also lines that begin with `%% `. */
+/** Returns whether a text has template control structures, including lines that start with `%% `. */
 function hasTemplateControl(text: string): boolean {
   return containsControlStructure(text) || /^%%[ \t]+[a-z]/m.test(text)
 }
 
-/** wg asks at the end; a refused PublicKey has stopped it before. */
+/**
+ * Returns whether a peer has no PublicKey line. wg checks this at the end, so an invalid PublicKey would have stopped
+ * it earlier.
+ */
 function lacksPublicKey(peer: WireGuardPeer): boolean {
   return peer.publicKey.kind === 'absent' && !peer.settings.some(setting => setting.key === 'PublicKey')
 }
@@ -145,7 +150,7 @@ function scanLine(text: string, lineStart: number): LineOffsets {
   return { start, end, comment, lineEnd }
 }
 
-/** A line that a template language takes away or replaces as a whole. */
+/** Returns whether a template engine removes or replaces the whole line. */
 function isTemplateLine(line: string): boolean {
   return /^(?:\{[%#{]|<%|%%?(?:\s|[a-z]))/.test(line) && !/^\{\{.*\}\}\s*=/.test(line)
 }
@@ -160,7 +165,7 @@ function findMissingDelimiter(line: string): string | undefined {
   return undefined
 }
 
-/** As much of a comment as is looked at. */
+/** Returns the first 200 characters of a line's comment. */
 function getCommentText({ file }: ParserState, line: LineOffsets): string {
   return file.text.slice(line.comment, Math.min(line.lineEnd, line.comment + 200))
 }
@@ -208,7 +213,7 @@ function handleHeader(parser: ParserState, { section, span }: HeaderLine, line: 
   parser.pendingName = undefined
 }
 
-/** What the section that is being read gathers. */
+/** Returns the builder of the current section. */
 function getCurrentBuilder(parser: ParserState): InterfaceBuilder | PeerBuilder {
   const peer = parser.state.section === 'peer' ? parser.peers[parser.peers.length - 1] : undefined
   return peer ?? parser.interface

@@ -1,4 +1,4 @@
-/** The name of a peer as generators and people write it: in a comment above or below `[Peer]`. */
+/** Extracts the name of a peer from a comment above or below `[Peer]`, where generators and people usually write it. */
 import { trimEndChars } from '../../strings/text-ends.ts'
 
 const labelPattern =
@@ -7,7 +7,7 @@ const hostNamePattern = /^[A-Za-z0-9](?:[A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/
 const stopWordPattern =
   /^(?:privatekey|publickey|presharedkey|allowedips?|endpoint|address|listenport|dns|mtu|table|persistentkeepalive|saveconfig|pre-?up|post-?up|pre-?down|post-?down|peers?|interface|begin|end|todo|note|the|this|for|from|to|see|clients?|servers?|nodes?|default|end-of-file|foretell:?)$/i
 
-/** A host name in a comment (with its `#`), or undefined. Never anything that might be a key. */
+/** Returns the host name in a comment (given with its `#`), or undefined. Never returns text that might be a key. */
 export function extractPeerName(comment: string): string | undefined {
   const content = trimEndChars(comment.replace(/^[#\s>*=-]+/, ''), ' \t\r\n#*=<-')
   const labeledName = labelPattern.exec(content)?.[1]

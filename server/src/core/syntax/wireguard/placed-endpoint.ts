@@ -1,10 +1,12 @@
-/** The value of an Endpoint with the places of its parts: a mesh of 200 hosts has 40,000 of them, and few are asked. */
+/**
+ * An Endpoint value that computes the spans of its parts on demand. A mesh of 200 hosts has 40,000 endpoints, and few
+ * of their spans are needed.
+ */
 import { createSpan, type Span } from '../../source/span.ts'
 import type { WireGuardEndpoint, WireGuardSetting } from './file.ts'
 import { isWhitespace } from './lines.ts'
 import type { HostAndPort } from './values.ts'
 
-/** An endpoint whose places are made when somebody asks. */
 export class LazyEndpoint implements WireGuardEndpoint {
   readonly host: string
   readonly address: WireGuardEndpoint['address']
@@ -39,7 +41,7 @@ export class LazyEndpoint implements WireGuardEndpoint {
   }
 }
 
-/** The place of a part of the value, counted without white space. */
+/** Returns the span of a part of the value. `from` and `length` do not count whitespace. */
 function getPartSpan(setting: WireGuardSetting, from: number, length: number): Span {
   const { file, start, end } = setting.valueSpan
   if (end - start === setting.value.length) return createSpan(file, start + from, start + from + length)

@@ -1,4 +1,4 @@
-/** Whether a .conf file is WireGuard's: by name `wg` + digits + `.conf`, else by content. */
+/** Detects whether a .conf file is a WireGuard configuration, by a name such as `wg0.conf` or else by its content. */
 import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName } from '../../source/source-file.ts'
 
@@ -6,16 +6,19 @@ const wireGuardNamePattern = /^wg\d+\.conf$/i
 const interfaceKeyPattern =
   /^\s*(?:PrivateKey|ListenPort|FwMark|Address|MTU|Table|PreUp|PostUp|PreDown|PostDown|SaveConfig)\s*=/i
 const peerKeyPattern = /^\s*(?:PublicKey|PresharedKey|AllowedIPs|PersistentKeepalive)\s*=/i
-/** By header, the keys that its section has. */
+/** The keys of each section, by section header. */
 const keyPatternsByHeader: ReadonlyMap<string, RegExp> = new Map([
   ['[interface]', interfaceKeyPattern],
   ['[peer]', peerKeyPattern],
 ])
 
-/** How much of a file is looked at. */
+/** Only this prefix of a file is searched. */
 const maxScanLength = 200_000
 
-/** `path` may end in a template's suffix. Total; looks at the beginning of the text only. */
+/**
+ * Returns whether a file is a WireGuard configuration. `path` may have a template suffix. Accepts any text and examines
+ * only its start.
+ */
 export function looksLikeWireGuard(path: string, text: string): boolean {
   const name = baseName(stripTemplateSuffix(path))
   if (wireGuardNamePattern.test(name)) return true

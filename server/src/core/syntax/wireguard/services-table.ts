@@ -1,6 +1,4 @@
-/**
- * Names of /etc/services that stand for a UDP port (Debian 12, netbase): getaddrinfo takes them where wg wants a port.
- */
+/** The UDP service names of /etc/services (Debian 12, netbase). getaddrinfo accepts them wherever wg expects a port. */
 
 const servicesText = `
 7 echo
@@ -100,7 +98,7 @@ const servicesText = `
 27374 asp
 `
 
-/** Service name or alias → port; names are compared exactly. */
+/** Ports by service name or alias. Names are case-sensitive. */
 export const udpServices: ReadonlyMap<string, number> = new Map(
   servicesText
     .trim()

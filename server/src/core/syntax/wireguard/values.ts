@@ -1,6 +1,8 @@
 /**
- * Values as wg reads them: ports and hosts through glibc's getaddrinfo, addresses through inet_pton and inet_aton,
- * keys, marks and intervals through its own checks. Every reader is total: a value or the reason for refusing it.
+ * Parsers for the values in a WireGuard file that match the behavior of wg.
+ *
+ * wg parses ports and hosts with glibc's getaddrinfo, addresses with inet_pton and inet_aton, and keys, marks and
+ * intervals with its own checks. No parser throws: each returns either a value or a rejection.
  */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
@@ -12,7 +14,10 @@ import { udpServices } from './services-table.ts'
 
 const digitsPattern = /^[0-9]+$/
 
-/** inet_aton: one to four parts, decimal, octal (`010`) or hexadecimal (`0x0a`); the last part fills what is left. */
+/**
+ * Parses an address like inet_aton: one to four parts, each decimal, octal (`010`) or hexadecimal (`0x0a`). The last
+ * part fills the remaining bytes.
+ */
 function parseInetAton(text: string): bigint | undefined {
   const parts = text.split('.')
   if (parts.length > 4) return undefined
@@ -32,21 +37,24 @@ function parseInetAton(text: string): bigint | undefined {
   return (bits << BigInt(32 - 8 * values.length)) + BigInt(last)
 }
 
-/** An address of an AllowedIPs entry: a colon decides the family. */
+/** Parses the address of an AllowedIPs entry. An address with a colon is IPv6. */
 function parseIpLiteral(text: string): IpAddress | undefined {
   const family = text.includes(':') ? 6 : 4
   const bits = family === 6 ? parseIpv6(text, 'inet_pton') : parseIpv4(text, 'inet_pton')
   return bits === undefined ? undefined : { family, bits }
 }
 
-/** The canonical spelling of a key is 43 characters of base64 and `=`, its last two bits zero. */
+/**
+ * Returns whether a text is a key in canonical form: 43 base64 characters whose last two bits are zero, followed by
+ * `=`.
+ */
 export function isWireGuardKey(text: string): boolean {
   return text.length === 44 && wireguardKeyPattern.test(text)
 }
 
 /**
- * A service as getaddrinfo reads it: strtoul into an int, which is cut to 16 bits; else a name of /etc/services for
- * UDP.
+ * Parses a port like getaddrinfo. A number is read with strtoul into an int and truncated to 16 bits. Anything else
+ * must be a UDP service name in /etc/services.
  */
 export function parseServicePort(
   text: string,
@@ -93,8 +101,8 @@ export interface HostAndPort {
 }
 
 /**
- * An Endpoint without white space, or why wg refuses it. A name that may exist is accepted: whether it resolves is
- * known only on the machine.
+ * Parses an Endpoint value without whitespace, or returns the reason why wg rejects it. Any host name that could exist
+ * is accepted, because only the machine can tell whether it resolves.
  */
 export function parseEndpoint(text: string): Result<HostAndPort, WireGuardErrorKind> {
   let host: string
@@ -146,7 +154,7 @@ function parseHost(host: string, bracketed: boolean): Pick<HostAndPort, 'address
   return isPossibleHostName(host) ? { address: undefined, form: 'name' } : undefined
 }
 
-/** A zone is a number, or, for link-local addresses, an interface of the machine. */
+/** Returns whether an IPv6 zone may be valid: a number or, for a link-local address, an interface name. */
 function isPossibleZone(zone: string, bits: bigint): boolean {
   if (digitsPattern.test(zone)) return Number(zone) <= 0xffffffff
   const linkLocal = bits >> 118n === 0x3fan || (bits >> 120n === 0xffn && [1n, 2n].includes((bits >> 112n) & 0xfn))
@@ -154,8 +162,8 @@ function isPossibleZone(zone: string, bits: bigint): boolean {
 }
 
 /**
- * Whether the resolver would ask for this name at all, and whether anybody can own it: no name ends in a label of
- * digits, and what has two labels of digits and no alphabetic end was meant as an IPv4 address.
+ * Returns whether the resolver would look up a name, and whether the name can be registered. No name ends in a numeric
+ * label, and a name with two numeric labels and no alphabetic last label was meant as an IPv4 address.
  */
 function isPossibleHostName(name: string): boolean {
   if (name.length > 253 || !/^[A-Za-z0-9_.][A-Za-z0-9_.-]*$/.test(name)) return false
@@ -172,7 +180,7 @@ export interface ParsedPrefix extends IpAddress {
   readonly sign: '+' | '-' | undefined
 }
 
-/** One entry of AllowedIPs, or why wg refuses it. The address keeps its host bits. */
+/** Parses one AllowedIPs entry, or returns the reason why wg rejects it. The address keeps its host bits. */
 export function parseAllowedIp(text: string): Result<ParsedPrefix, WireGuardErrorKind> {
   const sign = text[0] === '+' || text[0] === '-' ? text[0] : undefined
   const entry = sign ? text.slice(1) : text
@@ -188,8 +196,8 @@ export function parseAllowedIp(text: string): Result<ParsedPrefix, WireGuardErro
 }
 
 /**
- * One Address as ip(8) reads it: fewer than four octets are filled with zeros, a mask may be dotted; undefined when it
- * refuses.
+ * Parses one Address entry like ip(8): missing octets are filled with zeros, and the mask may be dotted. Returns
+ * undefined if ip(8) rejects it.
  */
 export function parseInterfaceAddress(text: string): ParsedPrefix | undefined {
   const slash = text.indexOf('/')
@@ -206,7 +214,7 @@ export function parseInterfaceAddress(text: string): ParsedPrefix | undefined {
     : { family, bits, length, hasLength: true, sign: undefined }
 }
 
-/** A mask as a number of bits, for IPv4 also as a dotted address. */
+/** Parses a prefix length, which for IPv4 may also be a dotted netmask. */
 function parseMaskLength(mask: string, family: 4 | 6): number | undefined {
   if (digitsPattern.test(mask)) return Number(mask)
   return family === 4 ? parseDottedMask(mask) : undefined

@@ -1,19 +1,22 @@
 /**
- * How much an alias stands for. Two aliases of the line before, line after line, make millions of values of a few
- * hundred bytes: SnakeYAML takes that, and whoever walks the tree would not come back.
+ * Limits the expansion of YAML aliases (the "billion laughs" attack).
+ *
+ * If each line has two aliases of the previous line, a few hundred bytes expand to millions of values. SnakeYAML
+ * accepts such a document, but a traversal of its tree would not finish.
  */
 import { memoize } from '../../cache/memo.ts'
 import type { YamlNode } from './yaml-tree.ts'
 
 interface Expansion {
-  /** In values, with all aliases written out; a long text counts as several. */
+  /** The number of values with all aliases expanded. A long scalar counts as several values. */
   readonly size: number
   readonly depth: number
 }
 
-/** The size that all aliases of a document of so many characters may stand for together. */
+/** Returns the maximum total size that the aliases of a document with this many characters may expand to. */
 export const computeAliasBudget = (characters: number): number => 50_000 + 3 * characters
 
+/** Returns the size and depth of a node with all aliases expanded. */
 export const measureExpansion = memoize((node: YamlNode): Expansion => {
   if (node.kind === 'scalar') return { size: 1 + (node.text.length >> 6), depth: 0 }
   let [size, depth] = [1, 0]

@@ -1,6 +1,8 @@
 /**
- * Words in capitals that name the very setting they stand at, such as `SEED_PROVIDER`: a script will replace them, so
- * that they are placeholders. Where a name is due they may be meant.
+ * Detects uppercase values that repeat the name of their own setting, such as `SEED_PROVIDER`.
+ *
+ * A script will replace such a value, so it is a placeholder. In a setting that takes an arbitrary name, the value may
+ * be intended.
  */
 import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
 import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
@@ -12,17 +14,17 @@ const uppercaseValuePattern = /[\s"'][A-Z][A-Z0-9]*_[A-Z0-9_]+["']?[ \t]*(?:#.*)
 const addressOrClassPattern =
   /(?:_address|_interface)$|^(?:class_name|seeds|endpoint_snitch|partitioner|authenticator|authorizer|role_manager)$/
 const numericTypePattern = /^(?:int|long|double|Integer|Long|Double|Float)$|(?:Duration|DataStorage|DataRate)Spec/
-/** Parts of such words that say nothing of which setting is meant. */
+/** Parts of such values that do not identify a setting. */
 const fillerText = `cassandra my your node nodes pod host hosts ip ips addr address addresses class name value list here
   default private public placeholder port size in mb ms`
 const fillerWords = new Set(fillerText.split(/\s+/))
 
-/** The same mapping where no such word stands. */
+/** Marks the uppercase placeholders in a mapping. Returns the same mapping if the file has no uppercase value. */
 export function markUppercasePlaceholders(root: YamlMapping, file: SourceFile): YamlMapping {
   return uppercaseValuePattern.test(file.text) ? markMapping(root, []) : root
 }
 
-/** `path`: the keys that lead to what is looked at. */
+/** `path` holds the keys that lead to the mapping. */
 function markMapping(mapping: YamlMapping, path: readonly string[]): YamlMapping {
   return { ...mapping, entries: mapping.entries.map(entry => markEntry(entry, path)) }
 }
@@ -47,7 +49,10 @@ function markNode(node: YamlNode, path: readonly string[]): YamlNode {
   return { ...node, items: node.items.map(item => item && markNode(item, path)) }
 }
 
-/** Every part of the word is one of the setting's name, or says nothing: `LOCAL_QUORUM` is a mistake. */
+/**
+ * Returns whether every part of a word is either part of the setting's name or a filler word. For example,
+ * `LOCAL_QUORUM` is a mistake, not a placeholder.
+ */
 function matchesSettingName(word: string, path: readonly string[]): boolean {
   const nameParts = new Set(path.flatMap(key => key.toLowerCase().split('_')))
   return word

@@ -1,6 +1,6 @@
 /**
- * Whether a YAML text is a cassandra.yaml. Other programs have files of that name, too: Kubernetes, Ansible, compose,
- * CloudFormation.
+ * Detects whether a YAML file is a cassandra.yaml. Kubernetes, Ansible, Compose and CloudFormation projects also have
+ * files with that name.
  */
 import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
 import { listSeriesWithSetting, listTopLevelSettings } from '../../catalog/settings-catalogue.ts'
@@ -9,7 +9,7 @@ import { computeEditDistance } from '../../strings/nearest-name.ts'
 
 const splitWords = (text: string): readonly string[] => text.trim().split(/\s+/)
 
-/** How names of settings begin that no other program has; `_` and more follow. */
+/** Prefixes of setting names that no other program uses. In a setting name, `_` and more text follow. */
 const distinctivePrefixes = splitWords(`
   back_pressure batch_size batchlog cdc column_index commitlog compaction concurrent counter_cache credentials
   dynamic_snitch hints index_summary internode key_cache memtable native_transport permissions prepared_statements
@@ -17,7 +17,7 @@ const distinctivePrefixes = splitWords(`
   transparent_data_encryption user_defined_function
 `)
 
-/** Whole names of settings that no other program has. */
+/** Complete setting names that no other program uses. */
 const distinctiveNames = splitWords(`
   cluster_name num_tokens initial_token partitioner endpoint_snitch initial_location_provider seed_provider
   listen_address listen_interface broadcast_address rpc_address rpc_interface broadcast_rpc_address
@@ -30,7 +30,7 @@ const distinctiveNames = splitWords(`
   auto_bootstrap auto_snapshot incremental_backups snapshot_before_compaction
 `)
 
-/** A key at the beginning of a line, or a class of Cassandra's. */
+/** Matches a key at the start of a line, or a Cassandra class name. */
 const keyOrClassPattern = /\bclass_name:[ \t]*["']?org\.apache\.cassandra\.|^([a-z_]+)[ \t]*:/gm
 
 const isDistinctiveKey = (key: string) =>
@@ -38,14 +38,14 @@ const isDistinctiveKey = (key: string) =>
   distinctivePrefixes.some(prefix => key.startsWith(`${prefix}_`) && key.length > prefix.length + 1)
 
 /**
- * At least two signs that only Cassandra has; of a file of exactly that name also what can be no other program's.
- * Linear in the text.
+ * Returns whether a file has at least two markers that are unique to Cassandra. A file named exactly cassandra.yaml
+ * also qualifies if it cannot belong to any other program. Runs in linear time.
  */
 export function looksLikeCassandraYaml(file: SourceFile): boolean {
   const text = dedent(file.text)
   if (countMarkers(text) > 1) return findOtherOwner(file) === undefined
   if (!/^cassandra\.ya?ml$/.test(baseName(file.path))) return false
-  // A diff's signs, left behind in front of a setting.
+  // Remove diff markers that were left in front of a setting.
   const cleaned = `\n${text}`.replaceAll('\n- ', '\n').slice(1)
   return isCassandraByElimination(cleaned, countMarkers(cleaned))
 }
@@ -71,21 +71,27 @@ function findOtherOwner(file: SourceFile): 'ansible' | 'jmx-exporter' | undefine
   return isJmxExporterConfiguration(file) ? 'jmx-exporter' : undefined
 }
 
-/** The program that reads a file which has the name and some settings of a cassandra.yaml, if that is not Cassandra. */
+/**
+ * Returns the program that owns a file with the name and some settings of a cassandra.yaml, if that program is not
+ * Cassandra.
+ */
 export function findOwnerOfLookalike(file: SourceFile): ReturnType<typeof findOtherOwner> {
   return countMarkers(dedent(file.text)) > 1 ? findOtherOwner(file) : undefined
 }
 
-/** As it reads without the indentation of its first line, which all of it may have: cut out of a manifest. */
+/**
+ * Removes the indentation of the first line from all lines. A file that was copied out of a manifest may be indented
+ * throughout.
+ */
 function dedent(text: string): string {
-  // What SnakeYAML, too, takes for ends of lines.
+  // SnakeYAML also treats NEL (U+0085) as a line break.
   const normalized = text.includes('\x85') ? text.replaceAll('\x85', '\n') : text
   const [first] = readContentLines(normalized)
   const indentation = first === undefined ? '' : first.slice(0, first.search(/[^ \t]/))
   return indentation === '' ? normalized : `\n${normalized}`.replaceAll(`\n${indentation}`, '\n').slice(1)
 }
 
-/** Different signs, counted to two. */
+/** Counts the distinct Cassandra markers, up to two. */
 function countMarkers(text: string): number {
   const seen = new Set<string>()
   for (const [marker, key] of text.matchAll(keyOrClassPattern))
@@ -93,17 +99,23 @@ function countMarkers(text: string): number {
   return seen.size
 }
 
-/** What no YAML may hold: bytes that are no text. */
+/** Matches binary data, which YAML does not allow. */
 const controlCharacterPattern = /[\0-\x08\x0b\x0c\x0e-\x1f]/
-/** A manifest of another program that is commented out. */
+/** Matches another program's manifest that is commented out. */
 const commentedManifestPattern =
   /^[ \t]*#[# \t-]*(?:apiVersion|kind|services|hosts|Resources|AWSTemplateFormatVersion|openapi|swagger)[ \t]*:/m
-/** Begins a list, a flow, a text, a tag, a placeholder: whose it is, the line does not say. */
+/**
+ * Matches the start of a sequence, flow collection, scalar, tag or placeholder. Such a line does not show which program
+ * owns the file.
+ */
 const indicatorPattern = /^[-[\]{}$%!&*?|>@`<"'_]/
 
 /**
- * Cassandra would be handed this although it shows no two of its settings: comments only, bytes, words without `key:`,
- * or a torso whose keys are all its own. What other programs call so is a readable mapping or list, or a template.
+ * Returns whether a file with fewer than two Cassandra markers is still meant for Cassandra.
+ *
+ * That is the case for a file with only comments, binary data or words without `key:`, and for an incomplete file whose
+ * keys are all Cassandra settings. Files of other programs with this name are valid mappings or sequences, or
+ * templates.
  */
 function isCassandraByElimination(text: string, markerCount: number): boolean {
   if (controlCharacterPattern.test(text)) return true
@@ -122,7 +134,7 @@ function isCassandraByElimination(text: string, markerCount: number): boolean {
   return markerCount > 0 && rootKeys.every((key, i) => (key === '' ? i === rootKeys.length - 1 : isSetting(key)))
 }
 
-/** A setting of some release, or one with a slip of the hand. */
+/** Returns whether a key is a setting of some Cassandra version, allowing for one typo. */
 function isSetting(key: string): boolean {
   if (listSeriesWithSetting(key).length > 0) return true
   if (key.length < 8 || key.length > 100) return false
@@ -130,7 +142,7 @@ function isSetting(key: string): boolean {
   return allVersionSeries.some(series => listTopLevelSettings(series).some(isOneEditAway))
 }
 
-/** Lines that are neither blank nor a comment nor a document's mark. */
+/** Yields the lines that are not empty, comments or document markers. */
 function* readContentLines(text: string): Generator<string> {
   let start = text.startsWith('\ufeff') ? 1 : 0
   while (start < text.length) {

@@ -1,4 +1,4 @@
-/** cassandra.yaml and foretell.yaml, parsed. Both are YAML; cassandra.yaml may also be a template. */
+/** Parsers for cassandra.yaml and foretell.yaml. A cassandra.yaml may also be a template. */
 import { memoize } from '../../cache/memo.ts'
 import { hasTemplateSuffix, stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
@@ -13,20 +13,20 @@ import type { YamlProblem } from './yaml-problem.ts'
 import { maskTemplate } from './yaml-template.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from './yaml-tree.ts'
 
-/** Settings whose placeholder makes the file stand for any number of nodes. */
+/** A placeholder in one of these settings makes the file a template for any number of nodes. */
 const identifyingSettings = ['cluster_name', 'listen_address', 'listen_interface', 'broadcast_address']
 
-/** Settings of which every whole file has one. */
+/** Every complete file has at least one of these settings. */
 const nodeDefiningSettings = ['cluster_name', 'seed_provider', 'data_file_directories', 'commitlog_sync', 'partitioner']
 
-/** Without a default in any release. */
+/** The settings that have no default in any version. */
 const requiredSettings = ['commitlog_sync', 'partitioner']
 
 const hasStandardName = ({ path }: SourceFile) => /^cassandra\.ya?ml$/i.test(baseName(stripTemplateSuffix(path)))
 
 /**
- * Reads a cassandra.yaml as SnakeYAML does, its template's placeholders as unknown values. Always answers. What is
- * `known` from other files is not read again.
+ * Parses a cassandra.yaml like SnakeYAML, treating template placeholders as unknown values. Never fails. Blocks that
+ * `blockCache` holds from other files are not parsed again.
  */
 export function parseCassandraYaml(file: SourceFile, blockCache?: BlockCache): ParsedCassandraYaml {
   const isCacheable = !hasTemplateSuffix(file.path) && file.invalidUtf8Offset === undefined
@@ -34,7 +34,7 @@ export function parseCassandraYaml(file: SourceFile, blockCache?: BlockCache): P
   return cachedRoot ? createPlainResult(file, cachedRoot) : parseUncached(file)
 }
 
-/** Of a file with nothing but settings and comments. */
+/** Creates the result for a file that has only settings and comments. */
 function createPlainResult(file: SourceFile, root: YamlMapping): ParsedCassandraYaml {
   const isFragment = isFragmentFile(file, root)
   return {
@@ -66,7 +66,7 @@ function parseUncached(file: SourceFile): ParsedCassandraYaml {
     : problems
   const rootProblems = checkRootIsMapping(file, root, problems)
   const isFragment = isFragmentFile(file, mapping)
-  // Filled in, it would still be refused for what every start needs: the rest stands somewhere else.
+  // Even when rendered, the template would lack required settings, so the rest of the configuration must be elsewhere.
   const isExcerpt = template && requiredSettings.some(key => !findYamlEntry(mapping, key))
   return {
     kind: 'cassandra-yaml',
@@ -91,7 +91,7 @@ function checkEncoding(file: SourceFile): readonly YamlProblem[] {
   return offset === undefined ? [] : [{ kind: 'byte-not-utf8', span: createSpan(file, offset, offset + 1) }]
 }
 
-/** foretell.yaml as a tree; what its keys mean is read by the model. */
+/** Parses foretell.yaml into a YAML tree. The model interprets its keys. */
 export const parseForetellYaml = memoize((file: SourceFile): ParsedForetellYaml => {
   const { root, problems } = parseYamlDocument(file)
   const conflict = findMergeConflict(file)
@@ -103,14 +103,14 @@ export const parseForetellYaml = memoize((file: SourceFile): ParsedForetellYaml 
   }
 })
 
-/** A placeholder that stands for many values; what is encrypted is one. */
+/** Returns whether a node is a placeholder that stands for many values. An encrypted scalar stands for only one. */
 function isTemplateValue(node: YamlNode | undefined): boolean {
   return node?.kind === 'scalar' && node.placeholder && !node.text.startsWith('ENC[')
 }
 
 /**
- * SOPS writes a block of its own, and takes it out again when it decrypts the file. What holds one is often merged with
- * a file that anybody may read, so that an absent key may stand there.
+ * Removes the metadata that SOPS adds to an encrypted file and removes on decryption. Such a file is often merged with
+ * an unencrypted one, so a missing key may be set there.
  */
 function removeSopsMetadata(root: YamlMapping): YamlMapping {
   const value = findYamlEntry(root, 'sops')?.value
@@ -121,7 +121,7 @@ function hasPlaceholderKey(mapping: YamlMapping | undefined): boolean {
   return mapping?.entries.some(entry => entry.key.placeholder) ?? false
 }
 
-/** The line of the problem, or the one before it, holds a placeholder or a control structure. */
+/** Returns whether the line of a problem, or the previous line, contains a placeholder or control structure. */
 function isOnTemplateLine(problem: YamlProblem, overlapsPlaceholder: (start: number, end: number) => boolean): boolean {
   const { text } = problem.span.file
   const lineStart = text.lastIndexOf('\n', problem.span.start - 1) + 1

@@ -25,7 +25,10 @@ import {
   type YamlNode,
 } from './yaml-tree.ts'
 
-/** The entry of a block by itself; `comments`: there is none. `whole`: only the whole file tells what it means. */
+/**
+ * The entry of a block that was parsed on its own, `comments` for a block without an entry, or `whole` if its meaning
+ * depends on the whole file.
+ */
 type CachedBlock = YamlEntry | 'comments' | 'whole'
 
 export interface BlockCache {
@@ -41,7 +44,7 @@ interface LocatedEntries {
   readonly allEntries: () => readonly YamlEntry[]
 }
 
-/** A file by the blocks that set something, and where each begins. */
+/** A file as a list of its setting blocks and their start offsets. */
 interface BlockFile {
   readonly file: SourceFile
   readonly blocks: readonly YamlEntry[]
@@ -61,13 +64,13 @@ export function createBlockCache(maxLocatedFiles: number): BlockCache {
   }
 }
 
-/** The settings of a file that has nothing but settings and comments; else undefined. */
+/** Parses a file through the cache. Returns undefined if the file contains anything but settings and comments. */
 export function parseWithBlockCache(file: SourceFile, cache: BlockCache): YamlMapping | undefined {
   const blocks: YamlEntry[] = []
   const starts: number[] = []
   let start = 0
   const segments = splitIntoPieces(file.text)
-  // Each entry with the comments before it.
+  // Each entry can have a comment segment before it.
   if (segments.length > 2 * maxCachedEntries) return undefined
   for (const { text: segmentText, value: block } of cache.parseBlocks(file.path, segments)) {
     if (block === 'whole') return undefined
@@ -113,7 +116,7 @@ function locateOnDemand(source: BlockFile): LocatedEntries {
   return { at, allEntries: lazy(() => source.blocks.map((_, index) => at(index))) }
 }
 
-/** What means something beyond its block, or may: anchors, tags, texts of several lines, marks of documents. */
+/** Matches syntax whose effect may extend beyond its block: anchors, tags, block scalars and document markers. */
 const nonLocalSyntaxPattern = /[&*!|>]|^(?:---|\.\.\.|\?)/m
 const otherLineBreakPattern = /[\r\x85\u2028\u2029\ufeff]/
 const commentPattern = /(?:^|[ \t])#.*/gm
@@ -130,7 +133,8 @@ function parseBlock(file: SourceFile): CachedBlock {
   const [entry] = root.entries
   const isTemplated = hasPlaceholder(markUppercasePlaceholders(root, file))
   if (entry!.key.text === 'sops' || isTemplated) return 'whole'
-  // As the name of a property a text is kept once by the engine, and found in maps without being read.
+  // Using the string as a property name makes the engine intern it, so that map lookups need not compare its
+  // characters.
   const [name] = Object.keys({ [entry!.key.text]: true })
   return { ...entry!, key: { ...entry!.key, text: name! } }
 }
@@ -150,7 +154,7 @@ function relocateBlock({ file, blocks, starts }: BlockFile, index: number): Yaml
   return relocateEntry(blocks[index]!, { file, offset: starts[index]! })
 }
 
-/** Where a block stands in a file. */
+/** The location of a block in a file. */
 interface BlockLocation {
   readonly file: SourceFile
   readonly offset: number

@@ -1,6 +1,7 @@
 /**
- * The text of a scalar with the place of each of its characters: quotes, escapes, folded lines and the indentation of
- * block texts are gone, and what is left still knows where it stands.
+ * Converts a YAML scalar to mapped text, which traces each character of its value back to the source.
+ *
+ * The value no longer contains quotes, escapes, folded line breaks or the indentation of a block scalar.
  */
 import { computedText, concatMapped, emptyMappedText, type MappedText, verbatimText } from '../../source/placed-text.ts'
 import { createSpan, type Span } from '../../source/span.ts'
@@ -18,7 +19,10 @@ export function toMappedScalar(scalar: YamlScalar): MappedText {
   return mapped.text === text ? mapped : computedText(text, span)
 }
 
-/** Each line of the text stands in the file behind the same indentation; between them are breaks, or a blank. */
+/**
+ * Maps a block scalar. Each line of the value appears in the file after the same indentation, and the lines are joined
+ * by line breaks or a space.
+ */
 function mapBlockScalar({ text, span }: YamlScalar): MappedText {
   const { file } = span
   let from = findNextLineStart(file.text, span.start)
@@ -42,7 +46,7 @@ function mapBlockScalar({ text, span }: YamlScalar): MappedText {
   return concatMapped(parts)
 }
 
-/** How far a line is indented whose rest comes next in the text; undefined for an empty one. */
+/** Returns the indentation of a source line whose content comes next in the value, or undefined for an empty line. */
 function findIndent(line: string, text: string, offset: number): number | undefined {
   const leadingSpaces = /^ */.exec(line)![0].length
   if (leadingSpaces === line.trimEnd().length) return undefined
@@ -61,7 +65,9 @@ function findNextLineStart(text: string, from: number): number {
   return end < 0 ? text.length + 1 : end + 1
 }
 
-/** Escapes, doubled quotes and folded breaks; all else is copied. */
+/**
+ * Matches escapes, doubled quotes and folded line breaks in each flow scalar style. All other text is copied verbatim.
+ */
 const transformPatterns = {
   'double-quoted': /\\(?:\r?\n[ \t]*|x..|u.{4}|U.{8}|[\s\S])|[ \t\r\n]+/g,
   'single-quoted': /''|[ \t\r\n]+/g,
@@ -73,7 +79,7 @@ function mapFlowScalar({ text, style }: YamlScalar, { file, start, end }: Span):
   const source = file.text.slice(start, end)
   let [from, offset] = [0, 0]
   for (const { 0: raw, index } of source.matchAll(transformPatterns[style as keyof typeof transformPatterns])) {
-    // Blanks within a line stay.
+    // Spaces within a line are preserved.
     if (!/[^ \t]/.test(raw)) continue
     parts.push(verbatimText(createSpan(file, start + from, start + index)))
     offset += index - from
@@ -87,7 +93,7 @@ function mapFlowScalar({ text, style }: YamlScalar, { file, start, end }: Span):
   return concatMapped([...parts, verbatimText(createSpan(file, start + from, end))])
 }
 
-/** How many characters of the text a changed part stands for. */
+/** Returns the number of characters in the value that an escape, doubled quote or folded line break produces. */
 function getDecodedLength(raw: string, text: string, offset: number): number {
   if (/^\\\r?\n/.test(raw)) return 0
   if (raw.startsWith('\\') || raw === "''") return text.codePointAt(offset)! > 0xffff ? 2 : 1

@@ -1,7 +1,9 @@
 /**
- * What plain scalars mean to SnakeYAML: its implicit types (YAML 1.1, not 1.2) and how its constructors read them. 1.26
- * serves Cassandra 3.11 to 4.1, 2.x serves 5.0 and later; the one difference that matters is which texts count as
- * numbers.
+ * SnakeYAML's interpretation of plain scalars: its implicit types (YAML 1.1, not 1.2) and how its constructors parse
+ * them.
+ *
+ * Cassandra 3.11 to 4.1 use SnakeYAML 1.26, and 5.0 and later use 2.x. The only relevant difference is which scalars
+ * count as numbers.
  */
 import { parseJavaDouble } from '../../strings/java-number.ts'
 
@@ -20,7 +22,10 @@ const floatPatternV2 =
 const timestampPattern =
   /^(?:[0-9]{4}-[0-9][0-9]-[0-9][0-9]|[0-9]{4}-[0-9][0-9]?-[0-9][0-9]?(?:[Tt]|[ \t]+)[0-9][0-9]?:[0-9][0-9]:[0-9][0-9](?:\.[0-9]*)?(?:[ \t]*(?:Z|[-+][0-9][0-9]?(?::[0-9][0-9])?))?)$/
 
-/** The implicit type of a plain scalar. Texts beyond 1024 characters are text (2.x), which keeps this linear. */
+/**
+ * Resolves the implicit type of a plain scalar. As in SnakeYAML 2.x, a scalar longer than 1,024 characters is a string,
+ * which keeps matching linear.
+ */
 export function resolveImplicitType(text: string, version: SnakeYamlVersion): ScalarType {
   if (text === '') return 'null'
   if (text.length > 1024) return 'str'
@@ -35,7 +40,10 @@ export function resolveImplicitType(text: string, version: SnakeYamlVersion): Sc
   return 'str'
 }
 
-/** `yes`, `no`, `true`, `false`, `on`, `off` in any case; null for anything else, as SnakeYAML's map answers. */
+/**
+ * Parses `yes`, `no`, `true`, `false`, `on` or `off`, ignoring case. Returns null for anything else, like SnakeYAML's
+ * lookup table.
+ */
 export function parseYamlBoolean(text: string): boolean | null {
   switch (text.toLowerCase()) {
     case 'yes':
@@ -51,8 +59,8 @@ export function parseYamlBoolean(text: string): boolean | null {
 }
 
 /**
- * A whole number as SnakeYAML's constructor reads it: `_` dropped, `0b`, `0x`, leading 0 octal, `:` base 60. Undefined
- * when Java refuses it.
+ * Parses an integer like SnakeYAML's constructor: `_` is dropped, `0b` is binary, `0x` is hexadecimal, a leading 0 is
+ * octal, and `:` is base 60. Returns undefined if Java rejects the text.
  */
 export function parseYamlInteger(text: string): bigint | undefined {
   let value = text.replaceAll('_', '')
@@ -87,7 +95,7 @@ function dropEmptyTail(parts: string[]): string[] {
   return parts
 }
 
-/** `Long.parseLong(text, radix)` without its bound: one sign, digits of the radix. */
+/** Parses like `Long.parseLong(text, radix)` without the range check: an optional sign, then digits of the radix. */
 function parseUnboundedLong(text: string, radix: 2 | 8 | 10 | 16): bigint | undefined {
   const match = /^([-+]?)([0-9a-zA-Z]+)$/.exec(text)
   if (!match) return undefined
@@ -98,7 +106,7 @@ function parseUnboundedLong(text: string, radix: 2 | 8 | 10 | 16): bigint | unde
   return match[1] === '-' ? -value : value
 }
 
-/** A number with a fraction as SnakeYAML's constructor reads it. Undefined when Java refuses it. */
+/** Parses a floating-point number like SnakeYAML's constructor. Returns undefined if Java rejects the text. */
 export function parseYamlFloat(text: string): number | undefined {
   let value = text.replaceAll('_', '')
   if (value === '') return undefined

@@ -1,7 +1,4 @@
-/**
- * What the building of a YAML tree carries along: the tokens and how far they are read, names of anchors, and the
- * problems so far.
- */
+/** The state of the YAML parser (tokens, current index, anchors and problems) and the basic operations on it. */
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { SimpleYamlProblemKind, YamlErrorDetail, YamlProblem } from './yaml-problem.ts'
@@ -10,29 +7,29 @@ import type { YamlNode, YamlScalar } from './yaml-tree.ts'
 
 export interface YamlParserState {
   readonly file: SourceFile
-  /** What is read: the file's text, or one of the same length with its placeholders masked. */
+  /** The text being parsed: the file's text, or a copy of the same length with placeholders masked. */
   readonly text: string
   readonly overlapsPlaceholder: ((start: number, end: number) => boolean) | undefined
   readonly tokens: readonly YamlToken[]
   readonly problems: YamlProblem[]
-  /** The token that comes next. */
+  /** The index of the next token. */
   index: number
-  /** Open lists and blocks. */
+  /** The number of open collections. */
   depth: number
-  /** Aliases of lists and blocks so far. */
+  /** The number of aliases of collections so far. */
   aliasCount: number
   readonly maxAliases: number
-  /** How many values further aliases may stand for; beyond that they are unknown. */
+  /** The number of values that further aliases may expand to. An alias that exceeds it becomes an unknown value. */
   aliasBudget: number
-  /** Column of the root's keys; -1 until the root is open. */
+  /** The column of the root mapping's keys, or -1 until that mapping is opened. */
   rootColumn: number
   readonly anchors: Map<string, YamlNode | undefined>
-  /** Lists and blocks that are still open: an alias of one would make the tree a circle. */
+  /** The collections that are still open. An alias of one of them would create a cycle. */
   readonly openCollections: Set<YamlNode>
   readonly tagHandles: Set<string>
 }
 
-/** A token that cannot stand where it stands. Caught at the root, which goes on with its next key. */
+/** Thrown for a token that is not allowed at its position. The root mapping catches it and recovers at its next key. */
 export class UnexpectedTokenError extends Error {
   readonly detail: YamlErrorDetail
   readonly token: YamlToken
@@ -62,7 +59,7 @@ export function fail(parser: YamlParserState, kind: SimpleYamlProblemKind): neve
   throw new UnexpectedTokenError({ kind }, peek(parser), parser.index)
 }
 
-/** The token that comes next; behind the last one that one again. */
+/** Returns the next token without consuming it. Past the end, returns the last token. */
 export function peek(parser: YamlParserState): YamlToken {
   return parser.tokens[parser.index] ?? parser.tokens.at(-1)!
 }
@@ -75,7 +72,10 @@ export function isNext(parser: YamlParserState, ...kinds: readonly YamlTokenKind
   return kinds.includes(peek(parser).kind)
 }
 
-/** Where the last written token ends. The end of a block is noticed at the next key, behind the comments of that. */
+/**
+ * Returns the end of the last consumed token that has source text. `block-end` tokens are skipped, because they are
+ * emitted at the next key, after its comments.
+ */
 export function getLastEnd({ tokens, index }: YamlParserState): number {
   let i = Math.max(0, index - 1)
   while (i > 0 && tokens[i]!.kind === 'block-end') i--
@@ -86,7 +86,7 @@ export function toSpan(parser: YamlParserState, start: number, end: number): Spa
   return createSpan(parser.file, start, Math.max(start, end))
 }
 
-/** A scalar without text: nothing is written, or nothing of it can be read. */
+/** Creates a scalar without text, for a value that is missing or cannot be parsed. */
 export function createEmptyScalar(span: Span, placeholder = false): YamlScalar {
   return { kind: 'scalar', text: '', style: 'plain', placeholder, span }
 }

@@ -1,9 +1,9 @@
-/** Characters that YAML does not allow anywhere; a byte order mark at the start is none of them. */
+/** Detects characters that YAML does not allow anywhere. A byte order mark at the start of the text is allowed. */
 import type { YamlLexerProblem } from './yaml-problem.ts'
 
 const nonPrintablePattern = /[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu
 
-/** The first one from an offset on. */
+/** Returns the first disallowed character at or after an offset. */
 export function findControlCharacter(text: string, from = 0): YamlLexerProblem | undefined {
   nonPrintablePattern.lastIndex = from
   const match = nonPrintablePattern.exec(text)

@@ -1,7 +1,9 @@
 /**
- * YAML text to a tree with places: aliases resolved, merge keys merged, the last document left out. Reads what
- * SnakeYAML reads and says where it would refuse; after a refusal the rest of the file keeps its meaning. What a plain
- * scalar means is not decided here.
+ * Parser for one YAML document that builds a tree with spans, resolving aliases and merge keys. Any further document is
+ * left out.
+ *
+ * It accepts what SnakeYAML accepts and reports what SnakeYAML would reject. Error recovery preserves the meaning of
+ * the rest of the file. The types of plain scalars are not resolved here.
  */
 
 import type { SourceFile } from '../../source/source-file.ts'
@@ -14,38 +16,44 @@ import { tokenizeYaml } from './yaml-scan.ts'
 import type { YamlNode } from './yaml-tree.ts'
 
 export interface YamlDocument {
-  /** Missing when the document is empty. */
+  /** Undefined if the document is empty. */
   readonly root: YamlNode | undefined
   readonly problems: readonly YamlProblem[]
 }
 
 export interface YamlDocumentOptions {
-  /** The text to read in the file's stead, of the same length: placeholders masked. */
+  /** The text to parse instead of the file's text. It has the same length, with placeholders masked. */
   readonly text?: string
-  /** Whether something unknown lies in these offsets: scalars there are placeholders. */
+  /** Returns whether a range overlaps a placeholder. Scalars in such a range are marked as placeholders. */
   readonly overlapsPlaceholder?: (start: number, end: number) => boolean
-  /** The document to read where the file has several; without it the first one. */
+  /** The document to parse in a file with several documents. Defaults to the first one. */
   readonly range?: YamlDocumentRange
-  /** Aliases of lists and blocks beyond this are refused; without it SnakeYAML's own limit. */
+  /** The maximum number of aliases of collections. Defaults to SnakeYAML's limit. */
   readonly maxAliases?: number
 }
 
 const snakeYamlMaxAliases = 50
 
-/** Where one document of a text lies, the mark that begins it included. */
+/** The range of one document in a YAML stream, including its start marker. */
 export interface YamlDocumentRange {
   readonly start: number
   readonly end: number
 }
 
-/** The documents of a text, read or not: a mark at the start of a line ends one, wherever it stands. */
+/**
+ * Splits a YAML stream into documents without parsing them. Every `---` marker at the start of a line ends a document,
+ * in any context.
+ */
 export function splitYamlDocuments(text: string): readonly YamlDocumentRange[] {
   const starts = [0]
   for (const { index } of text.matchAll(/^---(?=[ \t\r\n]|$)/gm)) if (index > 0) starts.push(index)
   return starts.map((start, i) => ({ start, end: starts[i + 1] ?? text.length }))
 }
 
-/** The tree of one document of a file, and what SnakeYAML would refuse. Never throws; linear in the text's length. */
+/**
+ * Parses one document of a file, and returns its tree and the errors that SnakeYAML would report. Never throws, and
+ * runs in linear time.
+ */
 export function parseYamlDocument(file: SourceFile, options: YamlDocumentOptions = {}): YamlDocument {
   const source = options.text ?? file.text
   const from = options.range?.start ?? 0
@@ -102,7 +110,7 @@ function parseEpilogue(parser: YamlParserState): void {
   else if (!isNext(parser, 'stream-end')) addProblem(parser, { kind: 'text-after-document' }, toNonEmptyRange(token))
 }
 
-/** The place of a token, one character wide when it has no width. */
+/** Returns the range of a token, widened to one character if it is empty. */
 function toNonEmptyRange({ start, end }: { readonly start: number; readonly end: number }) {
   return { start, end: Math.max(end, start + 1) }
 }

@@ -1,11 +1,12 @@
-/** Merge keys: `<<: *name` and `<<: [*a, *b]` put the keys of other blocks in the place of their own. */
+/** Support for YAML merge keys: `<<: *name` and `<<: [*a, *b]` insert the entries of other mappings. */
 import type { YamlEntry } from './yaml-tree.ts'
 
 const isMergeEntry = (entry: YamlEntry): boolean => entry.key.text === '<<' && entry.key.style === 'plain'
 
 /**
- * Entries with the merged ones first: own keys stand over merged ones, an earlier merged one over a later. `report`
- * hears of each that merges no block.
+ * Resolves the merge keys of a mapping, and returns the merged entries followed by the explicit ones. An explicit key
+ * overrides a merged one, and an earlier merge overrides a later one. Calls `report` for each merge source that is not
+ * a mapping.
  */
 export function resolveMergeKeys(
   entries: readonly YamlEntry[],
@@ -19,7 +20,7 @@ export function resolveMergeKeys(
     const sources = entry.value?.kind === 'sequence' ? entry.value.items : [entry.value]
     for (const source of sources) {
       if (source?.kind !== 'mapping') {
-        // What is not known may hold any key.
+        // A placeholder may contain any key.
         if (source?.kind === 'scalar' && source.placeholder) merged.push({ ...entry, key: source, value: source })
         else report(entry)
         continue

@@ -1,6 +1,6 @@
 /**
- * From tokens to nodes, as SnakeYAML's parser and composer go: anchors and tags, lists and blocks in both styles,
- * aliases, merge keys.
+ * Recursive descent parser from YAML tokens to nodes, modeled on SnakeYAML's parser and composer. It handles anchors,
+ * tags, block and flow collections, aliases and merge keys.
  */
 import { measureExpansion } from './alias-extent.ts'
 import {
@@ -29,12 +29,12 @@ import type { YamlEntry, YamlMapping, YamlNode, YamlScalar, YamlSequence } from 
 
 const maxDepth = 100
 
-/** Where a node stands: which styles may start there. */
+/** The context of a node, which determines the styles that can start there. */
 export type NodeContext =
-  /** Inside of brackets: no blocks. */
+  /** Inside a flow collection, where block collections are not allowed. */
   | 'flow'
   | 'block'
-  /** Behind a key: a list may stand at the key's own column. */
+  /** After a key, where a sequence may start in the key's column. */
   | 'value-of-key'
 
 interface NodeProperties {
@@ -45,7 +45,7 @@ interface NodeProperties {
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
-/** The node that comes next. Throws UnexpectedToken where none can start. */
+/** Parses the next node. Throws `UnexpectedTokenError` if no node can start here. */
 export function parseYamlNode(parser: YamlParserState, context: NodeContext): YamlNode | undefined {
   if (++parser.depth > maxDepth) {
     parser.depth = 0
@@ -82,7 +82,7 @@ function parseContent(parser: YamlParserState, context: NodeContext): YamlNode {
   return registerAnchor(parser, properties, tag !== undefined && tag !== '!' ? { ...empty, tag } : empty)
 }
 
-/** Whether what comes behind a tag is not what the tag is for. */
+/** Returns the error if the next node is not of the kind that its tag requires. */
 function findTagMismatch(parser: YamlParserState, tag: string): SimpleYamlProblemKind | undefined {
   if (isNext(parser, '-', '[', '{', 'block-sequence', 'block-mapping'))
     return isTagAllowedOnCollection(tag, isNext(parser, '{', 'block-mapping')) ? undefined : 'tag-on-collection'
@@ -140,7 +140,7 @@ function resolveAlias(parser: YamlParserState, token: YamlToken): YamlNode | und
   return target
 }
 
-/** A list or block that is known by its anchor while it is still being read. */
+/** Registers a collection under its anchor while it is still being parsed. */
 function openCollection<T extends YamlSequence | YamlMapping>(
   parser: YamlParserState,
   properties: NodeProperties,
@@ -186,7 +186,7 @@ function closeMapping(parser: YamlParserState, node: Mutable<YamlMapping>): Yaml
   return node
 }
 
-/** Entries with `-`; an indentless list stands at the column of its key and has no end of its own. */
+/** Parses a block sequence. An indentless one is in the column of its key and has no end token. */
 function parseBlockSequence(parser: YamlParserState, properties: NodeProperties, indentless: boolean): YamlSequence {
   const { start } = peek(parser)
   const { items, node } = openSequence(parser, properties, start, false)
@@ -218,7 +218,7 @@ function parseBlockMapping(parser: YamlParserState, properties: NodeProperties):
   return closeMapping(parser, node)
 }
 
-/** The outermost block: what is wrong with one of its entries leaves the others their meaning. */
+/** Parses the root mapping with error recovery, so an invalid entry does not affect the others. */
 function parseRootMapping(parser: YamlParserState, properties: NodeProperties): YamlMapping {
   consume(parser)
   const { start, column } = peek(parser)
@@ -251,7 +251,7 @@ function getEntriesSpan(parser: YamlParserState, start: number, entries: readonl
   return toSpan(parser, start, Math.max(start, entries.at(-1)?.span.end ?? getLastEnd(parser)))
 }
 
-/** The key at a token whose value cannot be read. */
+/** Creates an entry with an unknown value for the key at a token index. */
 function recoverEntry(parser: YamlParserState, index: number): YamlEntry | undefined {
   const key = parser.tokens[index + 1]
   if (parser.tokens[index]?.kind !== 'key' || key?.kind !== 'scalar') return undefined
@@ -259,7 +259,7 @@ function recoverEntry(parser: YamlParserState, index: number): YamlEntry | undef
   return { key: createScalar(parser, key, undefined), value, span: toSpan(parser, key.start, key.end) }
 }
 
-/** Skips to the next key at the root. The scanner has already said what is wrong where it left a gap. */
+/** Recovers by skipping to the next root key. At a gap, the lexer has already reported the error. */
 function recover(parser: YamlParserState, { token: rejected, index, detail }: UnexpectedTokenError): void {
   parser.index = Math.max(parser.index, index)
   let level = 0
@@ -288,7 +288,7 @@ function parseBlockEntry(parser: YamlParserState): YamlEntry | undefined {
   return createEntry(parser, { key, start, value, end: value ? Math.max(end, getLastEnd(parser)) : end })
 }
 
-/** A colon without a key. */
+/** Parses a colon without a key. */
 function parseKeylessEntry(parser: YamlParserState): YamlEntry | undefined {
   const colon = consume(parser)
   const value = isNext(parser, 'key', ':', 'block-end') ? undefined : parseYamlNode(parser, 'value-of-key')
@@ -300,7 +300,7 @@ function parseKeylessEntry(parser: YamlParserState): YamlEntry | undefined {
   })
 }
 
-/** Something unknown in place of a value that a template generates on lines of its own. */
+/** Returns a placeholder for a value that a template generates on separate lines. */
 function findGeneratedValue(parser: YamlParserState, from: number): YamlScalar | undefined {
   const { file, text } = parser
   const to = peek(parser).start
@@ -310,7 +310,7 @@ function findGeneratedValue(parser: YamlParserState, from: number): YamlScalar |
 
 interface EntryParts {
   readonly key: YamlNode | undefined
-  /** Where the entry starts: a missing key has its place here. */
+  /** The start of the entry, which is also the span of a missing key. */
   readonly start: number
   readonly value: YamlNode | undefined
   readonly end: number
@@ -353,13 +353,13 @@ function parseFlowMapping(parser: YamlParserState, properties: NodeProperties): 
   return closeMapping(parser, node)
 }
 
-/** `{name}`: a key without its colon. */
+/** Parses a key without a colon, as in `{name}`. */
 function parseBareKey(parser: YamlParserState): YamlEntry | undefined {
   const key = parseYamlNode(parser, 'flow')
   return createEntry(parser, { key, start: peek(parser).start, value: undefined, end: getLastEnd(parser) })
 }
 
-/** Once before each item up to the closing bracket; takes the commas and the bracket. */
+/** Yields before each item of a flow collection. Consumes the commas and the closing bracket. */
 function* iterateFlowItems(
   parser: YamlParserState,
   close: ']' | '}',

@@ -1,27 +1,27 @@
 /**
- * What SnakeYAML refuses in a text, as kinds with the facts that a message needs. The sentences stand in
- * rules/syntax/yaml-problem-words.ts.
+ * The syntax errors that SnakeYAML reports, as kinds with the data that their messages need. The messages are in
+ * rules/syntax.
  */
 import type { Span } from '../../source/span.ts'
 
-/** Kinds whose name says everything. */
+/** Error kinds that need no further data. */
 export type SimpleYamlProblemKind =
   // Tokens
   | 'tab-as-blank'
   | 'unknown-directive'
   | 'byte-not-utf8'
-  /** More brackets inside each other than the loader takes. */
+  /** Flow collections are nested deeper than the loader allows. */
   | 'brackets-too-deep'
   | 'misplaced-list-entry'
-  /** A `?` where no key may stand. */
+  /** A `?` where no key is allowed. */
   | 'misplaced-key'
   | 'second-colon'
-  /** An anchor or an alias goes on with a character that no name holds. */
+  /** An anchor or alias name contains an invalid character. */
   | 'character-in-name'
   | 'unreadable-tag'
   | 'key-without-colon'
   | 'block-text-indented-by-zero'
-  /** Behind `|` or `>`. */
+  /** Invalid text after `|` or `>`. */
   | 'block-text-header'
   | 'quote-not-closed'
   | 'quote-open-at-document-end'
@@ -34,7 +34,7 @@ export type SimpleYamlProblemKind =
   | 'unknown-tag'
   | 'undefined-alias'
   | 'recursive-alias'
-  /** `<<` with something else than blocks. */
+  /** The value of `<<` is not a mapping or a sequence of mappings. */
   | 'merge-without-block'
   | 'list-entry-expected'
   | 'key-expected-in-block'
@@ -53,24 +53,24 @@ export type YamlErrorDetail =
       readonly kind:
         | 'cannot-start-value'
         | 'bracket-not-opened'
-        /** `*` or `&` alone. */
+        /** `*` or `&` without a name. */
         | 'name-missing'
-        /** What follows the backslash. */
+        /** `character` is the one after the backslash. */
         | 'unknown-escape'
         | 'control-character'
       readonly character: string
     }
-  /** `\x`, `\u`, `\U` with too few digits. */
+  /** A `\x`, `\u` or `\U` escape with too few digits. */
   | { readonly kind: 'escape-without-digits'; readonly letter: string; readonly digits: number }
-  /** More aliases of lists and blocks than the loader takes. */
+  /** More aliases of collections than the loader allows. */
   | { readonly kind: 'too-many-aliases'; readonly limit: number }
 
-/** A fault in a text, at its offsets. */
+/** An error that the lexer found, with its offsets in the text. */
 export interface YamlLexerProblem {
   readonly detail: YamlErrorDetail
   readonly start: number
   readonly end: number
 }
 
-/** A fault at its place in a file. */
+/** An error with its span in a file. */
 export type YamlProblem = YamlErrorDetail & { readonly span: Span }

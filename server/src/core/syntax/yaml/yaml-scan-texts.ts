@@ -1,11 +1,11 @@
 /**
- * Texts of YAML as the scanner meets them: plain, quoted and block, unescaped and folded; and the cursor that reads
- * them.
+ * Lexer for plain, quoted and block scalars in YAML, including unescaping and line folding. Also defines the cursor
+ * that the YAML lexer uses.
  */
 
 import type { YamlErrorDetail } from './yaml-problem.ts'
 
-/** Where the scanner stands. `keyAllowed`: a key may begin here. */
+/** The position of the lexer. `keyAllowed` is true if a key may start here. */
 export interface YamlCursor {
   readonly text: string
   offset: number
@@ -42,7 +42,7 @@ const escapes: { readonly [letter: string]: string } = {
 }
 const escapeLengths: { readonly [letter: string]: number } = { x: 2, u: 4, U: 8 }
 
-/** Thrown where SnakeYAML would refuse; the scanner goes on behind it. */
+/** Thrown for text that SnakeYAML rejects. The lexer catches it and recovers. */
 export class YamlLexerError extends Error {
   readonly detail: YamlErrorDetail
   readonly start: number
@@ -63,7 +63,10 @@ export function getColumn(cursor: YamlCursor): number {
   return cursor.offset - cursor.lineStart
 }
 
-/** A null character ends the text, as it does for SnakeYAML; that it stands there is refused elsewhere. */
+/**
+ * Returns whether the cursor is at the end of the text. As in SnakeYAML, a NUL character ends the text. The NUL itself
+ * is reported elsewhere.
+ */
 export function isAtEnd(cursor: YamlCursor): boolean {
   return cursor.offset >= cursor.text.length || cursor.text.charCodeAt(cursor.offset) === 0
 }
@@ -72,12 +75,14 @@ export function isLineBreak(code: number): boolean {
   return code === 10 || code === 13 || code === 0x85 || code === 0x2028 || code === 0x2029
 }
 
-/** End of text, blank, tab or line break; NaN is the end of text. */
+/** Returns whether a character code is a space, tab, line break or the end of the text (NaN). */
 export function isWhitespaceOrEnd(code: number): boolean {
   return code === 32 || code === 9 || code === 0 || Number.isNaN(code) || isLineBreak(code)
 }
 
-/** Takes one line break, if there is one; `\n` for all but the Unicode separators. */
+/**
+ * Consumes one line break, if present, and returns it. All breaks except the Unicode separators are normalized to `\n`.
+ */
 export function scanLineBreak(cursor: YamlCursor): string {
   const code = cursor.text.charCodeAt(cursor.offset)
   if (!isLineBreak(code)) return ''
@@ -95,17 +100,17 @@ function isSpaceOrTab(code: number): boolean {
   return code === 32 || code === 9
 }
 
-/** How a block text is indented, and what stands behind its last line so far. */
+/** The indentation of a block scalar, and the empty lines after the last line scanned so far. */
 interface BlockScalarState {
-  /** The column of its lines. */
+  /** The column of the content lines. */
   column: number
-  /** The empty lines. */
+  /** The line breaks of the empty lines. */
   breaks: string
-  /** Where they end. */
+  /** The offset after the empty lines. */
   end: number
 }
 
-/** A block text from its `|` or `>`; `indent` is that of the block around it. */
+/** Scans a block scalar from its `|` or `>`. `indent` is the indentation of the enclosing block collection. */
 export function scanBlockScalar(cursor: YamlCursor, style: 'literal' | 'folded', indent: number): ScannedScalar {
   const start = cursor.offset
   const { chomping, digit } = scanBlockHeader(cursor)
@@ -125,7 +130,7 @@ export function scanBlockScalar(cursor: YamlCursor, style: 'literal' | 'folded',
 
 const blockHeaderPattern = /([+-]?)(\d?)([+-]?)/y
 
-/** The line of the `|` or `>`: whether the last line breaks count, and the digit of the indentation. */
+/** Scans the header of a block scalar, and returns its chomping indicator and indentation indicator. */
 function scanBlockHeader(cursor: YamlCursor): { readonly chomping: string; readonly digit: string } {
   cursor.offset++
   blockHeaderPattern.lastIndex = cursor.offset
@@ -140,7 +145,7 @@ function scanBlockHeader(cursor: YamlCursor): { readonly chomping: string; reado
   return { chomping: before || after, digit }
 }
 
-/** Empty lines before the first line of text; answers with the widest indentation. */
+/** Scans the empty lines before the first content line, and returns the largest indentation. */
 function scanLeadingLines(cursor: YamlCursor, block: BlockScalarState): number {
   let maxIndent = 0
   for (;;) {
@@ -153,7 +158,7 @@ function scanLeadingLines(cursor: YamlCursor, block: BlockScalarState): number {
   }
 }
 
-/** Empty lines, and the indentation of the line after them. */
+/** Scans empty lines and the indentation of the line that follows them. */
 function scanEmptyLines(cursor: YamlCursor, block: BlockScalarState): void {
   block.breaks = ''
   block.end = cursor.offset
@@ -166,7 +171,7 @@ function scanEmptyLines(cursor: YamlCursor, block: BlockScalarState): void {
   }
 }
 
-/** The lines of text with the breaks between them; answers with the break of the last one. */
+/** Scans the content lines and the line breaks between them. Returns the line break after the last line. */
 function scanContentLines(
   cursor: YamlCursor,
   block: BlockScalarState,
@@ -194,7 +199,7 @@ function scanContentLines(
   return lastBreak
 }
 
-/** Line breaks and blanks inside a quoted text, folded. */
+/** Scans and folds the spaces and line breaks inside a quoted scalar. */
 function scanQuotedSpaces(cursor: YamlCursor, start: number): string {
   const from = cursor.offset
   while (isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))) cursor.offset++
@@ -225,7 +230,7 @@ function scanQuotedBreaks(cursor: YamlCursor, start: number): string {
 const doubleQuotedStop = /["\\ \t\n\r\0\x85\u2028\u2029]/g
 const singleQuotedStop = /[' \t\n\r\0\x85\u2028\u2029]/g
 
-/** A quoted text from its opening quote. */
+/** Scans a quoted scalar from its opening quote. */
 export function scanQuotedScalar(cursor: YamlCursor, double: boolean): ScannedScalar {
   const start = cursor.offset
   const stop = double ? doubleQuotedStop : singleQuotedStop
@@ -250,7 +255,9 @@ export function scanQuotedScalar(cursor: YamlCursor, double: boolean): ScannedSc
   return { start, end: cursor.offset, text: parts.join('') }
 }
 
-/** What a backslash between double quotes and the characters after it mean; `start` is the quote. */
+/**
+ * Scans an escape sequence in a double-quoted scalar and returns its value. `start` is the offset of the opening quote.
+ */
 function scanEscape(cursor: YamlCursor, start: number): string {
   const letter = cursor.text[cursor.offset + 1] ?? ''
   const replacement = escapes[letter]
@@ -276,7 +283,10 @@ function scanHexEscape(cursor: YamlCursor, letter: string, digits: number): stri
   return String.fromCodePoint(value)
 }
 
-/** Blanks after a piece of plain text: folded breaks, the blanks, or nothing when the document ends there. */
+/**
+ * Scans the whitespace after a word of a plain scalar. Returns the spaces, the folded line breaks, or an empty string
+ * if the document ends there.
+ */
 function scanPlainSpaces(cursor: YamlCursor): string {
   const from = cursor.offset
   while (isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))) cursor.offset++
@@ -301,8 +311,8 @@ function scanPlainSpaces(cursor: YamlCursor): string {
 }
 
 /**
- * A plain text; inside of brackets (`flow`) it ends at their signs too. It may go on over lines that are indented more
- * than `indent`.
+ * Scans a plain scalar. Inside a flow collection (`flow`), it also ends at flow indicators. It may continue on lines
+ * that are indented more than `indent`.
  */
 export function scanPlainScalar(cursor: YamlCursor, flow: boolean, indent: number): ScannedScalar {
   const start = cursor.offset

@@ -1,7 +1,9 @@
 /**
- * YAML 1.1 text to tokens, as strict as SnakeYAML, which reads cassandra.yaml: tabs, stray colons and the like are
- * refused at the same places. After a refusal it goes on at the next line that starts a key at the root, so that the
- * rest of a half-written file keeps its meaning.
+ * Lexer for YAML 1.1 that is as strict as SnakeYAML, which Cassandra uses. It rejects tabs, stray colons and the like
+ * at the same positions.
+ *
+ * After an error it recovers at the next line that starts a root key, so the rest of a half-written file keeps its
+ * meaning.
  */
 import type { YamlLexerProblem } from './yaml-problem.ts'
 import {
@@ -39,12 +41,12 @@ export interface YamlLexerResult {
 const anchorStop = /[ \t\n\r\0\x85\u2028\u2029:,[\]{}]|$/g
 const tagPattern =
   /!(?:<[\w\-;/?:@&=+$,.!~*'()[\]%]+>|[\w-]*![\w\-;/?:@&=+$,.!~*'()[\]%]+|[\w\-;/?:@&=+$,.!~*'()[\]%]*)/y
-/** More brackets inside each other than the loader ever takes. */
+/** No loader accepts flow collections nested deeper than this. */
 const maxFlowLevel = 500
-/** A text with more is no YAML, and going on behind each would cost its square. */
+/** A text with more errors is not YAML, and recovering from each would take quadratic time. */
 const maxProblems = 100
 
-/** Tokens of `text` from an offset on, and what was refused. Always answers; linear in the text's length. */
+/** Tokenizes a text from an offset, and returns the tokens and errors. Never fails, and runs in linear time. */
 export function tokenizeYaml(text: string, from = 0): YamlLexerResult {
   const lexer = createYamlLexer(text, from)
   const { tokens, problems } = lexer
@@ -60,7 +62,7 @@ export function tokenizeYaml(text: string, from = 0): YamlLexerResult {
         abort(lexer)
         return { tokens, problems }
       }
-      // A problem is found late when a key has no colon: the lines after the key may be sound.
+      // A key without a colon is detected late, and the lines after that key may be valid.
       const errorStart = lexer.flowLevel > 0 ? Math.min(error.start, lexer.flowStart) : error.start
       const recoveryStart = Math.max(errorStart, lastRecovery + 1)
       recover(lexer, recoveryStart)
@@ -69,7 +71,7 @@ export function tokenizeYaml(text: string, from = 0): YamlLexerResult {
   }
 }
 
-/** Takes at least one token; false at the end of the text. */
+/** Scans at least one token. Returns false at the end of the text. */
 function scanToken(lexer: YamlLexer): boolean {
   skipToToken(lexer)
   dropStaleKeys(lexer)
@@ -99,7 +101,7 @@ function skipToToken(lexer: YamlLexer): void {
   }
 }
 
-/** Takes a mark that gives the text its structure; false when none stands here. */
+/** Scans a structural indicator. Returns false if there is none here. */
 function scanIndicator(lexer: YamlLexer, code: number): boolean {
   const isBeforeSpace = isWhitespaceOrEnd(lexer.text.charCodeAt(lexer.offset + 1))
   switch (code) {
@@ -145,7 +147,7 @@ function scanIndicator(lexer: YamlLexer, code: number): boolean {
   return false
 }
 
-/** Takes an alias, an anchor, a tag or a scalar; false when none can start here. */
+/** Scans an alias, anchor, tag or scalar. Returns false if none can start here. */
 function scanContent(lexer: YamlLexer, code: number): boolean {
   switch (code) {
     case 42: // *
@@ -213,7 +215,7 @@ function isDirective(line: string): boolean {
 
 function scanFlowStart(lexer: YamlLexer, kind: '[' | '{'): void {
   savePossibleKey(lexer)
-  // Every token looks at one possible key per bracket: without a bound, brackets alone would cost their square.
+  // Each token checks one possible key per flow level, so unlimited nesting would take quadratic time.
   if (lexer.flowLevel === 0) lexer.flowStart = lexer.offset
   if (++lexer.flowLevel > maxFlowLevel) reject(lexer, { kind: 'brackets-too-deep' }, lexer.offset)
   lexer.keyAllowed = true
@@ -318,7 +320,7 @@ function canStartPlainScalar(lexer: YamlLexer, code: number): boolean {
   return character === '-' || (lexer.flowLevel === 0 && (character === '?' || character === ':'))
 }
 
-/** Moves to the next line after `from` that starts a key at the root; the open blocks below the root are closed. */
+/** Recovers at the next line after `from` that starts a root key, closing all nested blocks. */
 function recover(lexer: YamlLexer, from: number): void {
   const keyStart = findNextRootKey(lexer, from)
   lexer.flowLevel = 0
@@ -330,7 +332,7 @@ function recover(lexer: YamlLexer, from: number): void {
   addToken(lexer, 'gap', lexer.offset)
 }
 
-/** Where the next line starts that has a key in the column of the root. */
+/** Returns the start of the next line that has a key in the root column. */
 function findNextRootKey({ text, rootColumn }: YamlLexer, from: number): number | undefined {
   const lineBreak = /[\n\r\x85\u2028\u2029]/g
   lineBreak.lastIndex = from
@@ -343,7 +345,7 @@ function findNextRootKey({ text, rootColumn }: YamlLexer, from: number): number 
   return undefined
 }
 
-/** Closes everything: the rest of the text is not read. */
+/** Closes all open collections and skips the rest of the text. */
 function abort(lexer: YamlLexer): void {
   lexer.flowLevel = 0
   unwindIndent(lexer, -1)

@@ -1,5 +1,5 @@
 /**
- * What the scanning of YAML carries along: the open blocks and brackets, and the tokens that may turn out to be keys.
+ * The state of the YAML lexer: the open block and flow collections, and the tokens that may turn out to be simple keys.
  */
 import type { YamlLexerProblem } from './yaml-problem.ts'
 import { getColumn, reject, type YamlCursor } from './yaml-scan-texts.ts'
@@ -8,31 +8,31 @@ import type { YamlToken, YamlTokenKind } from './yaml-token.ts'
 export interface YamlLexer extends YamlCursor {
   readonly tokens: YamlToken[]
   readonly problems: YamlLexerProblem[]
-  /** Column of the innermost open block; -1 outside of all. */
+  /** The column of the innermost open block collection, or -1 outside all of them. */
   indent: number
-  /** Columns of the blocks around it. */
+  /** The columns of the enclosing block collections. */
   readonly indents: number[]
-  /** Column of the outermost block: where the scanner goes on after a refusal. */
+  /** The column of the outermost block collection, where the lexer recovers after an error. */
   rootColumn: number
-  /** Open brackets. */
+  /** The number of open flow collections. */
   flowLevel: number
-  /** Where the outermost open bracket stands. */
+  /** The offset of the outermost open flow collection. */
   flowStart: number
-  /** By number of open brackets, the token that is a key if a colon follows it on its line. */
+  /** For each flow level, the token that becomes a key if a colon follows it on the same line. */
   possibleKeys: (PossibleKey | undefined)[]
 }
 
 interface PossibleKey {
-  /** The number of its token. */
+  /** The index of the token. */
   readonly tokenIndex: number
-  /** It stands where only a key may stand. */
+  /** Only a key is allowed at this position. */
   readonly required: boolean
   readonly offset: number
   readonly lineStart: number
   readonly column: number
 }
 
-/** A simple key may be no longer than this (YAML 1.1). */
+/** The maximum length of a simple key in YAML 1.1. */
 const maxSimpleKeyLength = 1024
 
 export function createYamlLexer(text: string, from: number): YamlLexer {
@@ -53,18 +53,18 @@ export function createYamlLexer(text: string, from: number): YamlLexer {
   }
 }
 
-/** A token from `start` to where the scanner stands. */
+/** Adds a token from `start` to the current offset. */
 export function addToken(lexer: YamlLexer, kind: YamlTokenKind, start: number, text = ''): void {
   lexer.tokens.push({ kind, start, end: lexer.offset, column: -1, text, style: 'plain' })
 }
 
-/** A token of one character, which is taken. */
+/** Consumes one character and adds it as a token. */
 export function addIndicator(lexer: YamlLexer, kind: YamlTokenKind): void {
   const start = lexer.offset++
   addToken(lexer, kind, start)
 }
 
-/** What comes next may be a key. */
+/** Records that the next token may be a simple key. */
 export function savePossibleKey(lexer: YamlLexer): void {
   if (!lexer.keyAllowed) return
   dropPossibleKey(lexer)
@@ -77,14 +77,14 @@ export function savePossibleKey(lexer: YamlLexer): void {
   }
 }
 
-/** What may have been a key is none: refused where only a key may stand. */
+/** Discards the possible key of a flow level. Reports an error if a key was required there. */
 export function dropPossibleKey(lexer: YamlLexer, level = lexer.flowLevel): void {
   const key = lexer.possibleKeys[level]
   if (key?.required) reject(lexer, { kind: 'key-without-colon' }, key.offset, lexer.offset)
   lexer.possibleKeys[level] = undefined
 }
 
-/** Keys end with their line. */
+/** Discards possible keys from earlier lines, because a simple key cannot span lines. */
 export function dropStaleKeys(lexer: YamlLexer): void {
   for (let level = 0; level < lexer.possibleKeys.length; level++) {
     const key = lexer.possibleKeys[level]
@@ -93,7 +93,9 @@ export function dropStaleKeys(lexer: YamlLexer): void {
   }
 }
 
-/** Puts a key token before the token that a colon has made a key. False when there is none. */
+/**
+ * Inserts a key token before the token that a colon has turned into a key. Returns false if there is no possible key.
+ */
 export function confirmKey(lexer: YamlLexer): boolean {
   const key = lexer.possibleKeys[lexer.flowLevel]
   if (!key) return false
@@ -106,7 +108,7 @@ export function confirmKey(lexer: YamlLexer): boolean {
   return true
 }
 
-/** Opens a block at a column; false when one is open there already. */
+/** Opens a block collection at a column. Returns false if one is already open there. */
 export function pushIndent(lexer: YamlLexer, targetColumn: number): boolean {
   if (lexer.indent >= targetColumn) return false
   if (lexer.indents.length === 0) lexer.rootColumn = targetColumn
@@ -115,13 +117,13 @@ export function pushIndent(lexer: YamlLexer, targetColumn: number): boolean {
   return true
 }
 
-/** Closes the blocks that stand deeper than a column. */
+/** Closes the block collections that are indented more than a column. */
 export function unwindIndent(lexer: YamlLexer, targetColumn: number): void {
   if (lexer.flowLevel > 0) return
   while (lexer.indent > targetColumn) closeBlock(lexer)
 }
 
-/** Closes the innermost block. */
+/** Closes the innermost block collection. */
 export function closeBlock(lexer: YamlLexer): void {
   lexer.indent = lexer.indents.pop() ?? -1
   addToken(lexer, 'block-end', lexer.offset)

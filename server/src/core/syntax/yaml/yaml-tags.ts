@@ -1,5 +1,6 @@
 /**
- * Tags that Cassandra's configuration may carry: YAML's own. Any other names a Java class or nothing, and is refused.
+ * The YAML tags that Cassandra's configuration can use, which are the standard ones. Any other tag names a Java class
+ * or nothing at all, and is rejected.
  */
 import type { YamlProblem } from './yaml-problem.ts'
 import type { YamlEntry } from './yaml-tree.ts'
@@ -7,10 +8,10 @@ import type { YamlEntry } from './yaml-tree.ts'
 export const knownTagPattern =
   /^(?:!|!!(?:str|int|float|bool|null|seq|map|set|binary|timestamp|omap|pairs|merge)|!<tag:yaml\.org,2002:(?:str|int|float|bool|null|seq|map)>)$/
 
-/** Tags of lists and blocks: no text may carry them. */
+/** Matches collection tags, which are not allowed on scalars. */
 export const collectionTagPattern = /^!!(?:seq|map|set|omap|pairs)$/
 
-/** Tags that a list or a block may carry. */
+/** Returns whether a tag is compatible with a sequence or mapping. */
 export function isTagAllowedOnCollection(tag: string, isMapping: boolean): boolean {
   return (
     tag === '!' ||
@@ -20,8 +21,8 @@ export function isTagAllowedOnCollection(tag: string, isMapping: boolean): boole
 }
 
 /**
- * Of a key that stands twice SnakeYAML makes the last one alone: what the others would have been, nobody asks. The
- * problems of one block are the last ones.
+ * Removes the tag errors of entries that a later duplicate key overrides, because SnakeYAML constructs only the last
+ * entry of a key. The problems of the current mapping must be at the end of `problems`.
  */
 export function dropOverriddenTagErrors(problems: YamlProblem[], entries: readonly YamlEntry[]): void {
   const [first] = entries

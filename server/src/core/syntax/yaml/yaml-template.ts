@@ -1,6 +1,6 @@
 /**
- * Placeholders in YAML: found, and masked so that what is literal can be read. A placeholder in a comment does not
- * count.
+ * Finds template placeholders in YAML and masks them, so that the literal parts can be parsed. Placeholders in comments
+ * are ignored.
  */
 
 import { isInUnresolvedBranch } from '../../source/open-branches.ts'
@@ -8,19 +8,19 @@ import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 
 export interface MaskedYaml {
-  /** Of the same length as the file's text. */
+  /** The masked text, which has the same length as the file's text. */
   readonly text: string
   readonly overlapsPlaceholder: (start: number, end: number) => boolean
-  /** Conditions, loops, includes. */
+  /** The file has a template suffix, or contains conditions, loops or includes. */
   readonly isTemplate: boolean
-  /** A loop, an include or an expression on a line of its own: any key may come from there. */
+  /** The file has a loop, an include or a whole-line expression, which can generate any key. */
   readonly keysMayBeElsewhere: boolean
 }
 
 const templateHintPattern = /ENC\[|\{\{|\{%|\{#|<%|\$[A-Za-z_{(]|@@|__[A-Za-z]|<[A-Za-z]|^[ \t]*%/m
-/** Where a placeholder may begin: searched first, because it is quick. */
+/** Matches characters that can start a placeholder. This pattern is fast, so it is searched first. */
 const candidatePattern = /[{<$@%]|__|ENC\[/g
-/** Where a placeholder begins; those of brackets end at their closing signs, which `closings` finds. */
+/** Matches the start of a placeholder. A delimited placeholder ends at its entry in `closingDelimiters`. */
 const openingPattern =
   /\{\{|\{%|\{#|<%|ENC\[|\$\{|\$\(|\$[A-Za-z_]\w*|@@\w+@@|(?<![A-Za-z0-9])__[A-Za-z]\w{0,200}?__(?![A-Za-z0-9])|(?<=[:-][ \t]{1,100}["']?)<[A-Za-z][\w .-]{0,200}>(?=["']?[ \t]*(?:#.*)?$)|^[ \t]{0,200}%[ \t]*(?:if|elif|else|for|while|end\w*|include)\b.*$/my
 const closingDelimiters: { readonly [opening: string]: string } = {
@@ -34,7 +34,7 @@ const closingDelimiters: { readonly [opening: string]: string } = {
 }
 const controlPattern =
   /^(?:\{%|\{#|<%(?!=)|\{\{-?\s*(?:if|range|with|else|end|template|include|define|block)\b|[ \t]*%)/
-/** Whether a tag may bring keys of its own. */
+/** Returns whether a template tag can generate keys. */
 function canGenerateKeys(tag: string): boolean {
   const [line = ''] = tag.split('\n', 1)
   if (tag.startsWith('<%')) return /\.each|\bdo\b/.test(line) || /^<%-?\s*(?:for\b|include)/.test(tag)
@@ -42,28 +42,30 @@ function canGenerateKeys(tag: string): boolean {
   return /^\{\{-?\s*(?:range|template|include)\b/.test(tag) || /^[ \t]*%\s*for\b/.test(tag)
 }
 
-/** Placeholders further along a line do not stand alone on it. */
+/** A placeholder beyond this column is not considered to be alone on its line. */
 const maxStandaloneColumn = 4000
 
-/** What the masking of a text carries along. */
+/** The state of masking one text. */
 interface MaskState {
   readonly text: string
-  /** The masked text up to `from`; empty while nothing needs a mask. */
+  /** The masked text up to `from`. Empty until something needs masking. */
   readonly parts: string[]
   from: number
-  /** Where the placeholders stand that are part of a line. */
+  /** The start and end offsets of the placeholders that are part of a line. */
   readonly starts: number[]
   readonly ends: number[]
   isTemplate: boolean
   keysMayBeElsewhere: boolean
-  /** The line of the last opening. */
+  /** The line of the most recent placeholder. */
   line: { readonly start: number; readonly end: number }
   readonly comments: CommentSearch
-  /** By closing sign, where it stands next. */
+  /** Caches the next offset of each closing delimiter. */
   readonly nextClosing: { [sign: string]: number }
 }
 
-/** The text with placeholders replaced by letters, and control structures on their own lines by blanks. */
+/**
+ * Masks a template: replaces inline placeholders with letters, and control structures on their own lines with spaces.
+ */
 export function maskTemplate(file: SourceFile): MaskedYaml {
   const { text } = file
   const hasSuffix = hasTemplateSuffix(file.path)
@@ -94,12 +96,15 @@ export function maskTemplate(file: SourceFile): MaskedYaml {
   }
 }
 
-/** Keys of an open branch are known, their values are not. */
+/**
+ * Returns whether the scalar that ends at an offset is a key. In an undecided branch, keys are known but their values
+ * are not.
+ */
 function isKey(text: string, end: number): boolean {
   return /^[ \t]*:(?:\s|$)/.test(text.slice(end, end + 20))
 }
 
-/** Masks what opens here; answers where the search goes on. */
+/** Masks the placeholder at a match, and returns the offset where the search continues. */
 function maskPlaceholder(state: MaskState, { index: start, 0: delimiter }: RegExpExecArray): number {
   const { text } = state
   const end = findPlaceholderEnd(text, start, delimiter, state.nextClosing)
@@ -124,14 +129,17 @@ function maskPlaceholder(state: MaskState, { index: start, 0: delimiter }: RegEx
   return end
 }
 
-/** One placeholder at a time: a single expression for all of them would try every way to cut a line into them. */
+/**
+ * Matches one placeholder at a time, because a single pattern for all of them would backtrack through every way to
+ * split the line.
+ */
 function isBlankOrPlaceholders(text: string): boolean {
   const pattern = /\s+|\{%[^\n]*?%\}|<%[^\n]*?%>|\{\{[^\n]*?\}\}/y
   while (pattern.test(text)) if (pattern.lastIndex === text.length) return true
   return text === ''
 }
 
-/** Whether nothing else stands on the lines of a placeholder but others. */
+/** Returns whether the lines of a placeholder contain nothing but placeholders and whitespace. */
 function isStandalone({ text, parts, from, line }: MaskState, start: number, end: number): boolean {
   const lineEnd = end <= line.end ? line.end : findLineEnd(text, end)
   return (
@@ -141,7 +149,7 @@ function isStandalone({ text, parts, from, line }: MaskState, start: number, end
   )
 }
 
-/** Whether one of the extents, which stand in their order, reaches into the offsets. */
+/** Returns whether any of the sorted ranges overlaps the range from `start` to `end`, using binary search. */
 function overlapsAny(starts: readonly number[], ends: readonly number[], start: number, end: number): boolean {
   let low = 0
   let high = starts.length
@@ -153,7 +161,7 @@ function overlapsAny(starts: readonly number[], ends: readonly number[], start: 
   return low < starts.length && starts[low]! < end
 }
 
-/** The first opening at or after an offset. */
+/** Finds the first start of a placeholder at or after an offset. */
 function findOpening(text: string, from: number): RegExpExecArray | null {
   candidatePattern.lastIndex = from
   for (let candidate = candidatePattern.exec(text); candidate; candidate = candidatePattern.exec(text)) {
@@ -166,7 +174,7 @@ function findOpening(text: string, from: number): RegExpExecArray | null {
   return null
 }
 
-/** The line's start when only some blanks stand between, else -1. */
+/** Returns the start of the line if only indentation precedes the offset, or else -1. */
 function findIndentStart(text: string, offset: number): number {
   let start = offset
   while (start > 0 && offset - start < 200 && (text[start - 1] === ' ' || text[start - 1] === '\t')) start--
@@ -174,8 +182,8 @@ function findIndentStart(text: string, offset: number): number {
 }
 
 /**
- * The end of what opens at `start`: behind its closing sign for brackets. Undefined when it never closes. Each closing
- * sign is looked for once.
+ * Returns the end of the placeholder at `start`, including any closing delimiter, or undefined if it is never closed.
+ * The search for each delimiter is cached.
  */
 function findPlaceholderEnd(
   text: string,
@@ -194,7 +202,7 @@ function findPlaceholderEnd(
   }
   const closeOffset = findNext(closing)
   if (closeOffset >= text.length) return undefined
-  // Those of a shell stand on one line.
+  // Shell substitutions must end on the same line.
   return delimiter[0] === '$' && findNext('\n') < closeOffset ? undefined : closeOffset + closing.length
 }
 
@@ -203,12 +211,15 @@ function findLineEnd(text: string, from: number): number {
   return end < 0 ? text.length : end
 }
 
-/** Blanks of the same length; line breaks stay. */
+/** Replaces all characters except line breaks with spaces. */
 function toSpaces(text: string): string {
   return text.replace(/[^\n\r]/g, ' ')
 }
 
-/** What stands before on the line is blank, or was masked as standing alone. */
+/**
+ * Returns whether the preceding text on the line is whitespace, or a standalone placeholder that was masked with
+ * spaces.
+ */
 function isBlankOrMasked(before: string, parts: readonly string[], lineStart: number, from: number): boolean {
   if (before.trim() === '') return true
   if (from <= lineStart) return false
@@ -216,19 +227,19 @@ function isBlankOrMasked(before: string, parts: readonly string[], lineStart: nu
   return masked.trim() === '' && before.slice(from - lineStart).trim() === ''
 }
 
-/** How far a line has been searched for a comment. */
+/** The progress of the search for a comment on one line. */
 interface CommentSearch {
   readonly text: string
   lineStart: number
   offset: number
-  /** The quote that is open at `at`. */
+  /** The quote that is open at `offset`. */
   quote: string
   isComment: boolean
 }
 
 /**
- * Whether a comment begins on the line before an offset, outside of quotes. Asked in order, it looks at each character
- * once.
+ * Returns whether a comment starts outside quotes on the line before an offset. When called with increasing offsets, it
+ * examines each character once.
  */
 function isInComment(search: CommentSearch, lineStart: number, offset: number): boolean {
   if (lineStart !== search.lineStart || offset < search.offset) {
@@ -250,7 +261,7 @@ function scanCharacter(search: CommentSearch): void {
     search.quote = character
 }
 
-/** Whether the `#` that comes next is the first on its line, or stands behind a blank. */
+/** Returns whether the `#` at the current offset starts its line or follows whitespace. */
 function beginsComment({ text, lineStart, offset }: CommentSearch): boolean {
   const previous = text[offset - 1]
   return previous !== '{' && (offset === lineStart || /\s/.test(previous!))

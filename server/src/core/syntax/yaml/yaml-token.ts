@@ -1,4 +1,4 @@
-/** Tokens of YAML 1.1, as SnakeYAML's scanner makes them. */
+/** The tokens of YAML 1.1, matching those of SnakeYAML's scanner. */
 import type { YamlScalarStyle } from './yaml-tree.ts'
 
 export type YamlTokenKind =
@@ -21,14 +21,14 @@ export type YamlTokenKind =
   | 'anchor'
   | 'tag'
   | 'scalar'
-  /** Something was refused here and skipped; the next token starts a key at the root. */
+  /** Marks invalid text that error recovery skipped. The next token starts a root key. */
   | 'gap'
 
 export interface YamlToken {
   readonly kind: YamlTokenKind
   readonly start: number
   readonly end: number
-  /** Column of a key in block style; -1 in flow style and for other tokens. */
+  /** The column of a key in a block mapping. It is -1 in a flow mapping and for other tokens. */
   readonly column: number
   readonly text: string
   readonly style: YamlScalarStyle

@@ -1,6 +1,7 @@
 /**
- * The shape of a parsed YAML document: nodes with their places, scalars as written. What a plain scalar means is
- * decided by its reader, not here.
+ * The syntax tree of a YAML document, with a span for every node, and key lookups in its mappings.
+ *
+ * Scalars are stored as text. The code that reads a plain scalar decides its type.
  */
 import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memo.ts'
@@ -10,9 +11,9 @@ export type YamlNode = YamlMapping | YamlSequence | YamlScalar
 
 export interface YamlEntry {
   readonly key: YamlScalar
-  /** Missing when nothing is written after the colon. */
+  /** Undefined if nothing follows the colon. */
   readonly value: YamlNode | undefined
-  /** Key and value. */
+  /** Covers the key and the value. */
   readonly span: Span
 }
 
@@ -23,7 +24,7 @@ export interface YamlMapping {
   /** An explicit tag, as written. */
   readonly tag?: string
   readonly span: Span
-  /** Set where the mapping consists of blocks that other files share (known-blocks.ts). */
+  /** Set where the mapping consists of blocks that other files share (block-cache.ts). */
   readonly blockTable?: EntryTable
 }
 
@@ -45,21 +46,21 @@ export interface YamlScalar {
   readonly style: YamlScalarStyle
   /** An explicit tag, as written (`!!str`). */
   readonly tag?: string
-  /** Holds a template's placeholder: its value is unknown. */
+  /** The scalar contains a template placeholder, so its value is unknown. */
   readonly placeholder: boolean
   readonly span: Span
 }
 
-/** The keys of a mapping without its values and places. */
+/** An index of a mapping's keys, without values or spans. */
 export interface MappingKeys {
   readonly texts: readonly string[]
   /** The index of the last entry with each key. */
   readonly lastIndexByKey: ReadonlyMap<string, number>
-  /** Indexes of keys that hold a placeholder. */
+  /** The indexes of the keys that contain a placeholder. */
   readonly placeholderIndexes: readonly number[]
 }
 
-/** Fewer are searched sooner than they are indexed. */
+/** With fewer keys, a linear search is faster than building an index. */
 const minKeysToIndex = 16
 const memoizedIndex = memoize(indexKeys)
 
@@ -68,13 +69,19 @@ export function getMappingKeys(entries: readonly YamlEntry[]): MappingKeys {
 }
 
 /**
- * The entries of a mapping for whoever needs the places of few. Files of many hosts have the same keys and nearly the
- * same entries: what is worked out from these is then known for all.
+ * A view of a mapping's entries for callers that need the spans of only a few.
+ *
+ * The files of many hosts have the same keys and nearly the same entries, so results computed from the shared entries
+ * apply to all of them.
  */
 export interface EntryTable {
   readonly keys: MappingKeys
-  /** Their places are not those of the file. Where two files have the same object, they write the same. */
+  /**
+   * Entries whose spans need not refer to this file. If two files share an entry object, they have the same text for
+   * that entry.
+   */
   readonly sharedEntries: readonly YamlEntry[]
+  /** Returns the entry at an index, with spans that refer to this file. */
   getEntry(index: number): YamlEntry
 }
 
@@ -101,7 +108,7 @@ function indexKeys(entries: readonly YamlEntry[]): MappingKeys {
   return { texts, lastIndexByKey, placeholderIndexes }
 }
 
-/** The last entry with this key, as SnakeYAML counts. */
+/** Returns the last entry with a key, which is the one that SnakeYAML uses. */
 export function findYamlEntry(mapping: YamlMapping | undefined, key: string): YamlEntry | undefined {
   const table = mapping?.blockTable
   if (table) {
@@ -118,7 +125,7 @@ export function findYamlEntry(mapping: YamlMapping | undefined, key: string): Ya
 export const maxCachedEntries = 1000
 
 /**
- * Creates a filter for the entries of a mapping that locates only the matching ones. `isWanted` must not depend on
+ * Creates a filter for the entries of a mapping that locates only the matching ones. `predicate` must not depend on
  * spans, because its result for a shared block is memoized. `variant` is one of a few strings, such as a version.
  */
 export function createEntrySearch<Variant extends [] | [string] = []>(

@@ -1,6 +1,8 @@
 /**
- * Which releases a cassandra.yaml may be for: a marker comment, else the lines that take every key, narrowed by the
- * names of JVM files and folders.
+ * Infers the Cassandra version that a cassandra.yaml is written for.
+ *
+ * A marker comment takes precedence. Otherwise the candidates are the version series that accept every key, narrowed by
+ * the names of JVM options files and directories.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -26,7 +28,8 @@ import { getEntryTable, type MappingKeys } from '../../syntax/yaml/yaml-tree.ts'
 const versionMarkerPattern = /^[ \t]*#[ \t]*foretell:[ \t]*cassandra[ \t]+([\w.-]+)[ \t]*\r?$/m
 
 /**
- * A comment `# foretell: cassandra 4.1` in the file; undefined when there is none or it names no line that is judged.
+ * Returns the version from a comment such as `# foretell: cassandra 4.1`. Returns undefined if there is no such comment
+ * or the version is not supported.
  */
 export const findVersionMarker: (yaml: ParsedCassandraYaml) => CassandraVersion | undefined = memoize(yaml => {
   const match = yaml.file.text.includes('foretell:') ? versionMarkerPattern.exec(yaml.file.text) : null
@@ -38,7 +41,7 @@ interface UnknownKeyCount {
   readonly unknownKeys: number
 }
 
-/** How many top-level keys each line does not know. */
+/** Counts, for each version series, the top-level keys that it rejects and that another series accepts. */
 export const countUnknownKeysBySeries = (yaml: ParsedCassandraYaml): readonly UnknownKeyCount[] =>
   countUnknownKeys(getEntryTable(yaml.root).keys)
 
@@ -53,7 +56,8 @@ const countUnknownKeys = memoize(({ lastIndexByKey }: MappingKeys) => {
 })
 
 /**
- * Lines that a file name speaks for: `jvm.options` 3.x, `jvm8-…` 4.x, `jvm11-…` 4.0 and later, `jvm17-…` 5.0 and later.
+ * Returns the version series that the name of a JVM options file implies: 3.x for `jvm.options`, 4.x for `jvm8-…`, 4.0
+ * and later for `jvm11-…`, and 5.0 and later for `jvm17-…`.
  */
 function inferSeriesFromFileName(path: string): readonly VersionSeries[] | undefined {
   const name = baseName(path).toLowerCase()
@@ -69,8 +73,8 @@ function inferSeriesFromFileName(path: string): readonly VersionSeries[] | undef
 }
 
 /**
- * The release that a file's own words and keys speak for. Total: without any evidence every line is possible and the
- * newest stable is shown.
+ * Infers the version from the marker comment, keys and path of a file. Always returns a version: without evidence,
+ * every series is a candidate and the newest stable series is displayed.
  */
 export function inferVersion(
   yaml: ParsedCassandraYaml | undefined,
@@ -89,7 +93,7 @@ export function inferVersion(
     const narrowed = implied ? candidates.filter(series => implied.includes(series)) : candidates
     if (narrowed.length > 0) candidates = narrowed
   }
-  // What the keys rule out, a name does not bring back.
+  // The path cannot select a series that the keys have ruled out.
   const fromPath = yaml ? findVersionInPath(yaml.file.path) : undefined
   if (fromPath && candidates.length > 1 && candidates.includes(fromPath.series))
     return createInferredVersion([fromPath.series], fromPath.segment)
@@ -100,7 +104,7 @@ const versionNamePattern =
   /^(?:(?:apache[-_])?cassandra[-_@]?)?v?(\d{1,2}\.\d{1,2})(?:\.(?:\d{1,3}|x))?(?:[-_][\w.]{0,40})?$/i
 
 /**
- * The line that a folder (the nearest first) or the file's own name speaks of: `5.0`, `4.1.10`, `v4.0`,
+ * Finds a version series in the file name or in a directory name, nearest first: `5.0`, `4.1.10`, `v4.0`,
  * `apache-cassandra-3.11.17`, `cassandra-4.1.yaml`.
  */
 export function findVersionInPath(
@@ -129,8 +133,8 @@ function createInferredVersion(candidates: readonly VersionSeries[], pathSegment
 }
 
 /**
- * The release of nodes that share one: the lines possible for all of them, else for most. Undefined when nothing is
- * given.
+ * Combines the versions of nodes that run the same version. The candidates are the series that are possible for all
+ * nodes or, failing that, for the most nodes. Returns undefined for an empty list.
  */
 export function narrowVersions(versions: readonly CassandraVersion[]): CassandraVersion | undefined {
   if (versions.length === 0) return undefined
@@ -151,8 +155,10 @@ export function narrowVersions(versions: readonly CassandraVersion[]): Cassandra
 }
 
 /**
- * What holds whichever candidate the release is: `judge` answers for each line with things that have a key; kept are
- * those of the shown line that every other candidate gives too. Of a stated release simply the answers of its line.
+ * Returns the results that hold for every candidate series of the version.
+ *
+ * Runs `check` for the displayed series, and keeps the results whose key every other candidate also produces. For an
+ * explicitly stated version, returns the results of its series.
  */
 export function checkAcrossCandidates<T>(
   version: CassandraVersion,

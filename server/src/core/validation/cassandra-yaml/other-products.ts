@@ -1,6 +1,6 @@
 /**
- * Configurations that look like Cassandra's and belong to something else: DataStax Enterprise, Scylla, Cassandra before
- * 3.0.
+ * Detects configuration files that resemble cassandra.yaml but belong to an unsupported product: DataStax Enterprise,
+ * ScyllaDB, or Cassandra before 3.0.
  */
 
 import { memoize } from '../../cache/memo.ts'
@@ -15,7 +15,7 @@ import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
 
 export interface OtherProduct {
   readonly name: 'DataStax Enterprise' | 'ScyllaDB' | 'Cassandra 2 or older'
-  /** A key that shows it. */
+  /** The span of a key that identifies the product. */
   readonly span: Span
   readonly keys: readonly string[]
 }
@@ -129,7 +129,7 @@ const products = [
   { name: 'Cassandra 2 or older', keys: cassandra2Keys, minEntries: 2 },
 ] as const
 
-/** The product that a key belongs to which no judged release of Cassandra has. */
+/** Finds the product that a key belongs to. Use it for keys that no supported Cassandra version has. */
 export function findProductByKey(key: string): OtherProduct['name'] | undefined {
   return products.find(({ keys }) => keys.has(key))?.name
 }
@@ -142,7 +142,7 @@ function indicatesProduct(product: (typeof products)[number], { key, value }: Ya
 
 const findForeignEntries = createEntrySearch(entry => products.some(product => indicatesProduct(product, entry)))
 
-/** Another product's file, when enough keys or classes say so that no judged release knows. */
+/** Detects another product's file, by its name or by enough keys or classes that no supported Cassandra version has. */
 export const detectOtherProduct: (yaml: ParsedCassandraYaml) => OtherProduct | undefined = memoize(yaml => {
   if (/^scylla[\w.-]*\.ya?ml/i.test(baseName(yaml.file.path)))
     return {
@@ -160,7 +160,10 @@ export const detectOtherProduct: (yaml: ParsedCassandraYaml) => OtherProduct | u
   return undefined
 })
 
-/** It has settings of 4.1 or later, which no other product took over: one strange key is a mistake in it. */
+/**
+ * Checks for settings from 4.1 or later, which no other product has adopted. A single foreign key in such a file is a
+ * mistake.
+ */
 function hasRecentSettings(entries: readonly YamlEntry[]): boolean {
   return entries.some(({ key }) => {
     const [firstSeries] = listSeriesWithSetting(key.text)

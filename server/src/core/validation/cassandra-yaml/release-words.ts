@@ -1,7 +1,7 @@
-/** How a message says that its release was inferred, and from what. */
+/** The note in a message that says that the Cassandra version was inferred, and from what evidence. */
 import { type CassandraVersion, isVersionSeries } from '../../catalog/release.ts'
 
-/** Said at the end of a message whose release was inferred; empty when it is stated. */
+/** Returns the note to append to a message if the version was inferred, or an empty string if it was stated. */
 export function formatInferredVersionNote(version: CassandraVersion): string {
   if (version.stated || !isVersionSeries(version.series)) return ''
   const evidence = version.pathHint === undefined ? 'the keys present' : `the name ${version.pathHint}`

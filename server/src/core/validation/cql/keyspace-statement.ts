@@ -1,6 +1,6 @@
 /**
- * What the server answers to CREATE and ALTER KEYSPACE, as far as facts reach: every reason to refuse, every warning.
- * Unknown facts refuse nothing.
+ * Reproduces the server's validation of CREATE and ALTER KEYSPACE, with all errors and warnings. An unknown fact never
+ * causes an error.
  */
 import {
   cqlFalseValues,
@@ -30,7 +30,7 @@ import {
 } from './replication-map.ts'
 import { createUnknownServerState, type ServerState } from './server-state.ts'
 
-/** Whether a statement changes anything: syntax and meaning, as far as the statement alone proves. */
+/** Checks that a statement has no syntax or semantic error that can be proven from the statement alone. */
 export function isKeyspaceStatementValid(statement: CqlKeyspaceStatement, series: VersionSeries): boolean {
   return (
     validateCqlSyntax(statement, series).accepted !== false &&
@@ -38,7 +38,7 @@ export function isKeyspaceStatementValid(statement: CqlKeyspaceStatement, series
   )
 }
 
-/** The server's answer to a statement whose syntax it takes. */
+/** Validates a syntactically valid statement against the state of the server. */
 export function validateKeyspaceStatement(statement: CqlKeyspaceStatement, server: ServerState): KeyspaceResult {
   if (isNoOp(statement, server)) return { errors: [], warnings: [], replication: undefined }
   const statedErrors = [
@@ -58,7 +58,7 @@ export function validateKeyspaceStatement(statement: CqlKeyspaceStatement, serve
   return { errors, warnings, replication }
 }
 
-/** CREATE … IF NOT EXISTS of what is there, ALTER … IF EXISTS of what is not. */
+/** Checks for CREATE … IF NOT EXISTS of an existing keyspace, or ALTER … IF EXISTS of a missing one. */
 function isNoOp({ kind, conditional }: CqlKeyspaceStatement, { previous }: ServerState): boolean {
   return conditional && (kind === 'create-keyspace' ? typeof previous === 'object' : previous === 'none')
 }
@@ -117,7 +117,7 @@ function isValidDurableWrites(value: CqlConstant | CqlMap, series: VersionSeries
   )
 }
 
-/** What the property `replication` states, before anything is settled. */
+/** Validates the `replication` property as written, before defaults and earlier replication are applied. */
 function validateReplication(statement: CqlKeyspaceStatement, server: ServerState): readonly KeyspaceError[] {
   const { name, span } = statement
   const isCreate = statement.kind === 'create-keyspace'
@@ -199,11 +199,11 @@ function listDatacenterEntries({ entries }: CqlMap): CqlMap['entries'] {
   return entries.filter(({ key }) => key.text !== 'class' && key.text !== 'replication_factor')
 }
 
-/** The option `replication_factor`, which expands to the datacenters that the statement does not name. */
+/** The `replication_factor` option, which expands to the datacenters that the statement does not name. */
 interface Expansion {
   readonly span: Span
   readonly text: string
-  /** A malformed factor is swallowed: nothing expands, and nothing of 0 is dropped either. */
+  /** Cassandra ignores a malformed value. It then expands nothing, and does not drop datacenters with RF 0 either. */
   readonly rf: ReplicationFactor | 'malformed' | 'unknown'
 }
 
@@ -220,7 +220,7 @@ function findExpansion({ entries }: CqlMap, series: VersionSeries): Expansion | 
   }
 }
 
-/** Whether datacenters may come from elsewhere, where a map keeps none of its own. */
+/** Checks whether a keyspace may still get datacenters when none remain in its replication map. */
 function mayHaveDatacenters(
   statement: CqlKeyspaceStatement,
   map: CqlMap,
@@ -240,7 +240,7 @@ function mayHaveDatacenters(
   return !datacenters || [...datacenters.keys()].some(name => !zeroed.has(name))
 }
 
-/** What the settled factors break: transient replication, guardrails, system_auth's datacenters. */
+/** Validates the resolved replication: transient replication, guardrails, and the datacenters of system_auth. */
 function validateResolved(
   statement: CqlKeyspaceStatement,
   replication: Replication,
@@ -258,7 +258,7 @@ function validateResolved(
 }
 
 interface LocatedFactor {
-  /** The datacenter or option that it is the factor of. */
+  /** The datacenter or option that has this replication factor. */
   readonly option: string
   readonly rf: ReplicationFactor
   readonly span: Span

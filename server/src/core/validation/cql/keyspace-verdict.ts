@@ -1,6 +1,4 @@
-/**
- * The server's answer to CREATE and ALTER KEYSPACE: reasons to refuse, warnings, and the replication that it leaves.
- */
+/** The result of validating CREATE or ALTER KEYSPACE: errors, warnings and the resulting replication. */
 
 import type { Span } from '../../source/span.ts'
 import type { Replication } from './replication.ts'
@@ -33,9 +31,9 @@ export type KeyspaceErrorKind =
 export interface KeyspaceError {
   readonly kind: KeyspaceErrorKind
   readonly span: Span
-  /** The name or value that is refused, as written. */
+  /** The rejected name or value, as written. */
   readonly text: string
-  /** The datacenter or option it belongs to; the bound that it breaks. */
+  /** The datacenter or option that the value belongs to, or the bound that the value violates. */
   readonly detail?: string
 }
 
@@ -49,9 +47,9 @@ export type KeyspaceWarning =
   | { readonly kind: 'full-repair-needed' }
 
 export interface KeyspaceResult {
-  /** Why the server refuses; it stops at its first reason, all are listed. Empty: accepted, as far as is known. */
+  /** All errors, although the server stops at the first. Empty if the statement is accepted as far as is known. */
   readonly errors: readonly KeyspaceError[]
   readonly warnings: readonly KeyspaceWarning[]
-  /** What it leaves when it is accepted and states a replication. */
+  /** The resulting replication, if the statement is accepted and specifies one. */
   readonly replication: Replication | undefined
 }

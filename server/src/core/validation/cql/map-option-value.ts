@@ -1,4 +1,4 @@
-/** Whether a text is taken as the value of an option inside of a table's map, as the validators read it. */
+/** Validates the value of an option in a table's map, such as `compaction`, as Cassandra's validators parse it. */
 import type { MapOptionType } from '../../catalog/cql-table-maps.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { parseJavaDouble, parseJavaInteger } from '../../strings/java-number.ts'
@@ -44,7 +44,7 @@ function isValidInteger(text: string, spec: MapOptionType & { readonly kind: 'in
   return number !== undefined && number >= spec.min && number <= (spec.max ?? Number.POSITIVE_INFINITY)
 }
 
-/** As Java compares: what is no number lies within any bounds, a text that is not read in none. */
+/** Checks bounds as Java does, so NaN is within any bounds. A value that could not be parsed is never within bounds. */
 function isInRange(
   number: number | undefined,
   { min, max }: { readonly min?: number; readonly max?: number },
@@ -71,7 +71,7 @@ export function parseCompactionSize(text: string): number | undefined {
   return Number.isNaN(bytes) ? 0 : Math.trunc(bytes)
 }
 
-/** `0.1` and `10%`. */
+/** Parses a fraction such as `0.1` or `10%`. */
 function parseFraction(text: string): number | undefined {
   const trimmed = text.trim()
   if (!trimmed.endsWith('%')) return parseJavaDouble(trimmed)
@@ -79,10 +79,10 @@ function parseFraction(text: string): number | undefined {
   return percentage === undefined ? undefined : percentage / 100
 }
 
-/** `T4, L10, N, -2`: tiers and levels have a fan factor of 2 or more. */
+/** Validates scaling parameters such as `T4, L10, N, -2`. The fan factor after `T` or `L` must be at least 2. */
 function isValidScaling(text: string): boolean {
   const parameters = text.split(',')
-  // As Java splits: what is empty at the end is dropped.
+  // Java's `split` drops trailing empty strings.
   while (text !== '' && parameters.at(-1) === '') parameters.pop()
   return parameters.every(parameter => {
     const match = /^(?:N|[LT](\d+)|([+-]?\d+))$/.exec(parameter.trim())
@@ -93,7 +93,7 @@ function isValidScaling(text: string): boolean {
   })
 }
 
-/** Each once, and all of them with a weight or none. */
+/** Validates a datacenter list. Names must be unique, and either all or none of them have a weight. */
 function isValidDatacenterList(text: string): boolean {
   if (text === '') return true
   const parts = text.split(',').map(part => part.trim().split(':'))

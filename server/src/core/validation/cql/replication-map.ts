@@ -1,6 +1,6 @@
 /**
- * Replication maps as a release reads them: factors from their text, ALTER over what was there, expansion over
- * datacenters.
+ * Interprets replication maps as each Cassandra version does: parses replication factors, applies ALTER to the existing
+ * replication, and expands `replication_factor` to datacenters.
  */
 
 import { getSimpleStrategyName, hasReplicationBehavior, maxReplicationFactor } from '../../catalog/cql-replication.ts'
@@ -12,7 +12,7 @@ import { located } from '../../source/span.ts'
 import type { CqlConstant, CqlMap, CqlProperty } from '../../syntax/cql/file.ts'
 import type { Replication, ReplicationFactor } from './replication.ts'
 
-/** Why a factor's text is refused. */
+/** The reason why the text of a replication factor is rejected. */
 export type ReplicationFactorError =
   | 'not-a-number'
   | 'negative'
@@ -28,7 +28,7 @@ function parseInt32(text: string): number | undefined {
   return value >= -maxReplicationFactor - 1 && value <= maxReplicationFactor ? value : undefined
 }
 
-/** A factor from its text as a release reads it: `3`, and from 4.0 `3/1` (total/transient). */
+/** Parses a replication factor: `3`, or from 4.0 also `3/1` (total/transient). */
 export function parseReplicationFactor(
   text: string,
   series: VersionSeries,
@@ -55,19 +55,19 @@ function readFactorFact(value: CqlConstant | undefined, series: VersionSeries): 
   return factor.ok ? known(factor.value, value.span) : unknown(`"${value.text}" is no replication factor`, value.span)
 }
 
-/** The last value of a map's key; keys compare exactly. */
+/** Finds the last value for a key of a map. Keys must match exactly. */
 export function findCqlMapValue(map: CqlMap, key: string): CqlConstant | undefined {
   return map.entries.findLast(entry => entry.key.text === key)?.value
 }
 
-/** The statement's property of that name, the last one. */
+/** Finds the last property of a statement that has the given name. */
 export function findCqlProperty(properties: readonly CqlProperty[], name: string): CqlProperty | undefined {
   return properties.findLast(property => property.name.value === name)
 }
 
 /**
- * Replication as a map states it. Undefined for an empty map and for a value that is no map: the statement changes
- * nothing, or is refused.
+ * Reads the replication that a map specifies. Returns undefined for an empty map or a value that is not a map, in which
+ * case the statement changes nothing or is rejected.
  */
 export function readReplication(property: CqlProperty | undefined, series: VersionSeries): Replication | undefined {
   const map = property?.value
@@ -101,8 +101,9 @@ export function readReplication(property: CqlProperty | undefined, series: Versi
 }
 
 /**
- * What an ALTER leaves, or a CREATE makes (`before` undefined). From 4.0, NetworkTopologyStrategy with
- * `replication_factor`, or without any datacenter, keeps the datacenters that were there and fills in the rest.
+ * Returns the replication that results from an ALTER, or from a CREATE if `previous` is undefined. From 4.0,
+ * NetworkTopologyStrategy with `replication_factor` or without any datacenter keeps the existing datacenters and fills
+ * in the rest.
  */
 export function resolveReplication(
   previous: Replication | undefined,
@@ -140,9 +141,10 @@ function toFactorFact(count: Fact<number>): Fact<ReplicationFactor> {
 }
 
 /**
- * Copies by datacenter, in the order written, the expanded ones after. Undefined when some factor is unknown or the
- * strategy does not place by datacenter. From 4.0 entries of 0 are dropped; in 3.x they stay, and EACH_QUORUM counts
- * them.
+ * Returns the replication factor of each datacenter, in source order and followed by the expanded datacenters.
+ *
+ * Returns undefined if a factor is unknown or the strategy does not place replicas by datacenter. From 4.0, entries
+ * with RF 0 are dropped. In 3.x they remain, and EACH_QUORUM counts them.
  */
 export function getEffectiveFactors(
   replication: Replication,

@@ -1,4 +1,4 @@
-/** What a replication map says, as the CQL server takes it. */
+/** Types for the replication settings of a keyspace, as the CQL server interprets them. */
 import type { Fact } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
 
@@ -8,13 +8,14 @@ export interface ReplicationFactor {
 }
 
 /**
- * Replication as the statement states it; expansion over datacenters is a question to a cluster (keyspace/factors.ts).
+ * The replication that a statement specifies. Expanding it to datacenters requires a cluster (see
+ * `getEffectiveFactors`).
  */
 export type Replication =
   | { readonly kind: 'simple'; readonly rf: Fact<ReplicationFactor>; readonly span: Span }
   | {
       readonly kind: 'network-topology'
-      /** In the order written. */
+      /** In source order. */
       readonly factors: readonly { readonly datacenter: Located<string>; readonly rf: Fact<ReplicationFactor> }[]
       /** The `replication_factor` option: expands to the datacenters known when the statement runs (4.0+). */
       readonly otherDatacenters: Fact<ReplicationFactor>

@@ -1,17 +1,16 @@
 /**
- * What is known of the server when a statement runs: its release, its datacenters, what was there before, its
+ * The known state of the server when a CQL statement runs: its version, datacenters, existing replication and
  * guardrails.
  */
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import type { Replication } from './replication.ts'
 
-/** What is known when the statement runs. */
 export interface ServerState {
   readonly series: VersionSeries
-  /** Nodes by datacenter; undefined: unknown, or there may be more. */
+  /** The number of nodes in each datacenter. Undefined if the datacenters are unknown or there may be more. */
   readonly datacenters: ReadonlyMap<string, number> | undefined
-  /** Replication before: `none` when the keyspace does not exist, undefined when unknown. */
+  /** The replication before the statement: `none` if the keyspace does not exist, undefined if unknown. */
   readonly previous: Replication | 'none' | undefined
   readonly defaultRf: Fact<number>
   readonly transientReplication: Fact<boolean>
@@ -21,7 +20,7 @@ export interface ServerState {
   readonly simpleStrategyEnabled: Fact<boolean>
 }
 
-/** Nothing is known but the release. */
+/** Creates a state in which only the version is known. */
 export function createUnknownServerState(series: VersionSeries): ServerState {
   const unknownFact = unknown('judged by the statement alone')
   return {
@@ -37,7 +36,7 @@ export function createUnknownServerState(series: VersionSeries): ServerState {
   }
 }
 
-/** A server with stock settings. */
+/** Creates the state of a server with default settings. */
 export function createDefaultServerState(
   series: VersionSeries,
   datacenters: ReadonlyMap<string, number>,

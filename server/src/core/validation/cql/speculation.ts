@@ -1,4 +1,4 @@
-/** What speculative_retry and additional_write_policy take. */
+/** Validates the values of the table options `speculative_retry` and `additional_write_policy`. */
 import { isSince } from '../../catalog/release.ts'
 import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { parseJavaDouble } from '../../strings/java-number.ts'
@@ -6,7 +6,7 @@ import { parseJavaDouble } from '../../strings/java-number.ts'
 const percentilePattern = /^([0-9.]+)p(?:ercentile)?$/i
 const millisPattern = /^([0-9.]+)ms$/i
 
-/** Whether speculative_retry or additional_write_policy takes a value. */
+/** Checks whether a value is valid for `speculative_retry` or `additional_write_policy`. */
 export function isValidSpeculativeRetry(text: string, series: VersionSeries): boolean {
   if (!isSince(series, '4.0')) {
     const upper = text.toUpperCase()

@@ -1,13 +1,13 @@
 /**
- * Statements that work only while a switch of cassandra.yaml is on: which switch, as the server asks for it when the
- * statement runs.
+ * Detects CQL statements that use a feature that must be enabled in cassandra.yaml. The server checks the setting when
+ * the statement runs.
  */
 
 import { createSpan, type Span } from '../../source/span.ts'
 import type { CqlStatement } from '../../syntax/cql/file.ts'
 import { findCqlProperty } from './replication-map.ts'
 
-/** By the newest name of its switch. */
+/** A feature, identified by the newest name of the setting that enables it. */
 export type GatedFeature =
   | 'materialized_views_enabled'
   | 'user_defined_functions_enabled'
@@ -18,9 +18,9 @@ export type GatedFeature =
 export interface GatedFeatureUse {
   readonly feature: GatedFeature
   readonly span: Span
-  /** Undefined where USE decides. */
+  /** Undefined if the keyspace comes from a USE statement. */
   readonly keyspace: string | undefined
-  /** Of a function, in small letters. */
+  /** The language of a function, in lowercase. */
   readonly language?: string
 }
 
@@ -80,7 +80,7 @@ function findFeatureInText(text: string, { file, start }: Span): GatedFeatureUse
   )
 }
 
-/** Lower case unless quoted. */
+/** Converts an identifier to lowercase unless it is quoted. */
 function normalizeIdentifier(identifier: string | undefined): string | undefined {
   return identifier?.startsWith('"') ? identifier.slice(1, -1) : identifier?.toLowerCase()
 }

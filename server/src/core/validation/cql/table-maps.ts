@@ -1,4 +1,6 @@
-/** What the server answers to the maps among a table's options: compaction, compression, caching and auto_repair. */
+/**
+ * Reproduces the server's validation of table options that are maps: compaction, compression, caching and auto_repair.
+ */
 import {
   compressorPackage,
   defaultChunkLengthKb,
@@ -27,32 +29,32 @@ import type { CqlMap, CqlMapEntry } from '../../syntax/cql/file.ts'
 import { isValidMapOption, parseCompactionSize } from './map-option-value.ts'
 import { findCqlMapValue } from './replication-map.ts'
 
-/** What is taken in place of what a map holds. */
+/** What the server would accept instead of the rejected content of a map. */
 export type ExpectedMapValue =
   | { readonly kind: 'map-with'; readonly key: string }
   | { readonly kind: 'compaction-strategy' | 'compressor'; readonly names: readonly string[] }
   | { readonly kind: 'map-option'; readonly spec: MapOptionType }
-  /** Another option of the same map or table, written or not, sets a bound. */
+  /** Another option of the same map or table sets a bound, explicitly or by its default. */
   | {
       readonly kind: 'compared'
       readonly relation: 'from' | 'to' | 'above' | 'below' | 'below-70-percent-of'
       readonly option: string
       readonly value: number | string
     }
-  /** The option has another name in this release. */
+  /** The option has a different name in this version. */
   | { readonly kind: 'renamed'; readonly to: string }
-  /** The option may not stand beside another one. */
+  /** The option cannot be combined with another option. */
   | { readonly kind: 'not-beside'; readonly other: string }
 
 export interface TableMapError {
   readonly span: Span
-  /** The option inside of the map; missing where the map or its class is refused. */
+  /** The option within the map. Omitted if the map itself or its class is rejected. */
   readonly key?: string
   readonly keySpan?: Span
   readonly value: string
-  /** Missing where there is no such option. */
+  /** Omitted if the option does not exist. */
   readonly expected?: ExpectedMapValue
-  /** Options that there are, in place of one that is not, and the class that has them. */
+  /** For an unknown option, the valid options and the class that defines them. */
   readonly knownOptions?: KnownMapOptions
 }
 
@@ -66,7 +68,7 @@ export function validateTableMap(option: string, map: CqlMap, series: VersionSer
       return validateEntries(map, { options: getCachingOptions(series) })
     case 'auto_repair': {
       const options = getAutoRepairOptions(series)
-      // Names in other letters are taken, and their values are not looked at.
+      // The server accepts these names in another letter case, and then does not check their values.
       const checkedEntries = map.entries.filter(
         ({ key }) => key.text === key.text.toLowerCase() || !options.has(key.text.toLowerCase()),
       )
@@ -81,11 +83,11 @@ export function validateTableMap(option: string, map: CqlMap, series: VersionSer
 
 export interface KnownMapOptions {
   readonly options: ReadonlyMap<string, MapOptionType>
-  /** The class that has them. */
+  /** The class that defines the options. */
   readonly owner?: string
 }
 
-/** Options that are not known, and values that are not taken. `class` is judged elsewhere. */
+/** Reports unknown options and invalid values. `class` is validated elsewhere. */
 function validateEntries({ entries }: CqlMap, knownOptions: KnownMapOptions): readonly TableMapError[] {
   const errors: TableMapError[] = []
   for (const entry of entries) {
@@ -105,7 +107,9 @@ function findEntry(map: CqlMap, name: string): CqlMapEntry | undefined {
   return map.entries.findLast(({ key }) => key.text === name)
 }
 
-/** The name of a class of Cassandra's own; undefined for one of another package, which may be installed. */
+/**
+ * Returns the simple name of a bundled class, or undefined for a class from another package, which may be installed.
+ */
 function toBundledClassName(text: string, bundledPackage: string): string | undefined {
   const name = text.startsWith(bundledPackage) ? text.slice(bundledPackage.length) : text
   return name.includes('.') ? undefined : name
@@ -130,7 +134,7 @@ function validateCompaction(map: CqlMap, series: VersionSeries): readonly TableM
   ]
 }
 
-/** Bounds that options set each other; each is taken by itself. */
+/** Validates the bounds that compaction options set for each other. Each option is already valid by itself. */
 function validateCompactionBounds(map: CqlMap, strategy: string): readonly TableMapError[] {
   if (strategy === 'UnifiedCompactionStrategy') return validateUnifiedSizes(map)
   const { bucketLow, bucketHigh, minThreshold, maxThreshold } = sizeTieredDefaults
@@ -154,7 +158,7 @@ function validateCompactionBounds(map: CqlMap, strategy: string): readonly Table
 
 type Comparison = readonly [option: string, relation: 'from' | 'to' | 'above' | 'below', other: string, value: number]
 
-/** Refuses the first of two options that is written. */
+/** Reports the first of two conflicting options that the map sets. */
 function reportConflict(map: CqlMap, ...pair: readonly Comparison[]): readonly TableMapError[] {
   for (const [option, relation, otherOption, value] of pair) {
     const entry = findEntry(map, option)
@@ -171,7 +175,9 @@ const createEntryError = ({ span, key, value }: CqlMapEntry, expected: ExpectedM
   expected,
 })
 
-/** A number of the map, or what stands for it; undefined where a template fills it in. */
+/**
+ * Returns the number that the map sets, or the fallback if the option is unset. Returns undefined for a placeholder.
+ */
 function readNumber(map: CqlMap, name: string, fallback: number): number | undefined {
   const entry = findEntry(map, name)
   if (!entry) return fallback
@@ -189,7 +195,7 @@ function validateUnifiedSizes(map: CqlMap): readonly TableMapError[] {
   return [createEntryError(minSize, expected)]
 }
 
-/** The last level must be countable in bytes. */
+/** Checks that the size of the last level in bytes fits in a long. */
 function validateLastLevelSize(map: CqlMap, series: VersionSeries): readonly TableMapError[] {
   if (!isSince(series, levelSizeCheckSince)) return []
   const fanout = readNumber(map, 'fanout_size', 10)
@@ -239,14 +245,17 @@ function validateCompressor(map: CqlMap, { value }: CqlMapEntry, series: Version
   return errors.length > 0 ? errors : validateCompressRatio(map)
 }
 
-/** An empty `sstable_compression` turned it off; the options of every compressor but one may stand beside it. */
+/**
+ * Validates a map in which an empty `sstable_compression` disables compression. The options common to all compressors
+ * are still allowed, except `crc_check_chance`.
+ */
 function validateUncompressed(map: CqlMap, knownOptions: ReadonlyMap<string, MapOptionType>): readonly TableMapError[] {
   const options = new Map(knownOptions)
   options.delete('crc_check_chance')
   return validateEntries(map, { options })
 }
 
-/** 0, or what leaves a chunk no longer than it was. */
+/** Checks that `min_compress_ratio` is 0, or does not allow a compressed chunk to be larger than the original. */
 function validateCompressRatio(map: CqlMap): readonly TableMapError[] {
   const entry = findEntry(map, 'min_compress_ratio')
   if (!entry?.value || entry.value.placeholder) return []
@@ -257,7 +266,7 @@ function validateCompressRatio(map: CqlMap): readonly TableMapError[] {
   return [createEntryError(entry, { kind: 'map-option', spec: { kind: 'compress-ratio' } })]
 }
 
-/** Of Accord, from 6.0 on. */
+/** Validates the `fast_path` option of Accord, which exists from 6.0. */
 function validateFastPath(map: CqlMap, series: VersionSeries): readonly TableMapError[] {
   const kind = findEntry(map, 'kind')
   const kindName = kind?.value?.text.toLowerCase() ?? ''

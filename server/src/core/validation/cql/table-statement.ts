@@ -1,6 +1,6 @@
 /**
- * What the server answers to the options of CREATE and ALTER TABLE and MATERIALIZED VIEW: those it refuses, with the
- * reason.
+ * Reproduces the server's validation of CREATE and ALTER for tables and materialized views. Returns the rejected
+ * options with the reasons.
  */
 import { cqlFalseValues, cqlTrueValues, maxKeyspaceNameLength } from '../../catalog/cql-replication.ts'
 import {
@@ -19,7 +19,7 @@ import { findCqlProperty } from './replication-map.ts'
 import { isValidSpeculativeRetry } from './speculation.ts'
 import { type ExpectedMapValue, type KnownMapOptions, validateTableMap } from './table-maps.ts'
 
-/** Options that 3.11 takes with a warning: deprecated ones that are not 0. */
+/** Finds the deprecated options that are not 0, which 3.11 accepts with a warning. */
 export function findDeprecatedTableOptions(
   { properties }: CqlTableStatement,
   series: VersionSeries,
@@ -42,11 +42,11 @@ export type TableErrorKind =
   | 'static-without-clustering'
   | 'long-name'
 
-/** What an option takes in place of the value that is refused. */
+/** The values that an option would accept instead of the rejected one. */
 export type ExpectedOptionValue =
   | { readonly kind: 'map' | 'single-value' | 'boolean' }
   | { readonly kind: 'integer'; readonly min: number; readonly max: number }
-  /** `above`: not the least itself. */
+  /** If `above` is true, the minimum is exclusive. */
   | { readonly kind: 'number'; readonly min: number; readonly max: number; readonly above: boolean }
   | { readonly kind: 'words'; readonly words: readonly string[] }
   | { readonly kind: 'speculation'; readonly series: VersionSeries }
@@ -55,23 +55,23 @@ export type ExpectedOptionValue =
 export interface TableError {
   readonly kind: TableErrorKind
   readonly span: Span
-  /** The option or name. */
+  /** The option or name that the error is about. */
   readonly option: string
-  /** The option inside of its map that is refused. */
+  /** The rejected key within the option's map. */
   readonly key?: string
   readonly keySpan?: Span
-  /** The value that is refused. */
+  /** The rejected value. */
   readonly value?: string
-  /** What would be taken, of a bad value. */
+  /** For an invalid value, what would be accepted. */
   readonly expected?: ExpectedOptionValue
-  /** The name that stands or should stand in its place: a removed option's successor, a clustering column. */
+  /** The name to use instead: the successor of a removed option, or the expected clustering column. */
   readonly replacement?: string
   readonly property?: CqlProperty
-  /** What there is in place of an unknown option of a map. */
+  /** For an unknown key of a map, the valid keys. */
   readonly knownOptions?: KnownMapOptions
 }
 
-/** Options of a table statement that the release refuses; only what the statement alone proves. */
+/** Returns the errors that the version raises for a table statement, as far as the statement alone proves them. */
 export function validateTableStatement(statement: CqlTableStatement, series: VersionSeries): readonly TableError[] {
   return [
     ...validateNameAndKey(statement, series),
@@ -117,7 +117,7 @@ function validateOption(
 
 const acceptsMap = ({ kind }: TableOptionType): boolean => kind === 'map' || kind === 'words-or-map'
 
-/** A table's own crc_check_chance holds, not the old one in its compression. */
+/** Checks whether the table's own `crc_check_chance` overrides the legacy option in its compression map. */
 function isOverriddenCrcChance(key: string | undefined, value: string, properties: readonly CqlProperty[]): boolean {
   return (
     key === 'crc_check_chance' &&
@@ -134,7 +134,7 @@ function classifyUnsupportedOption(option: string, series: VersionSeries): Table
     : 'option-from-another-release'
 }
 
-/** ALTER is held to it, too, with the defaults for what it does not say. */
+/** Checks that the index intervals are in order. This also applies to ALTER, with the defaults for omitted options. */
 function validateIndexIntervals({ properties }: CqlTableStatement): readonly TableError[] {
   const [minProperty, maxProperty] = ['min_index_interval', 'max_index_interval'].map(name =>
     findCqlProperty(properties, name),
@@ -156,7 +156,9 @@ function validateIndexIntervals({ properties }: CqlTableStatement): readonly Tab
   ]
 }
 
-/** Columns that the keys and CLUSTERING ORDER BY name: the same in every release. */
+/**
+ * Validates the columns named by the primary key and CLUSTERING ORDER BY. These checks are the same in every version.
+ */
 function validateKeyColumns(statement: CqlTableStatement): readonly TableError[] {
   const { kind, columns, partitionKey, clusteringKey, placeholder } = statement
   if (kind !== 'create-table' || placeholder || columns.length === 0 || partitionKey.length === 0) return []
@@ -180,7 +182,7 @@ function readInteger({ value }: CqlProperty): number | undefined {
   return value?.kind === 'constant' && !value.placeholder ? parseJavaInteger(value.text, 32) : undefined
 }
 
-/** What an option takes, when it does not take its value; undefined when it does or nobody can tell. */
+/** Returns what an option expects if its value is invalid. Returns undefined if the value is valid or unknown. */
 function validateValue(
   value: CqlConstant | CqlMap,
   spec: TableOptionType,
@@ -217,7 +219,7 @@ function validateInteger(text: string, min: number, max: number): ExpectedOption
   return number !== undefined && number >= min && number <= max ? undefined : { kind: 'integer', min, max }
 }
 
-/** Compared as Java does: what is no number (NaN) lies within any bounds. */
+/** Validates a number. Bounds are compared as in Java, so NaN is within any bounds. */
 function validateNumber(
   text: string,
   { min, max, exclusiveMin = false, unset }: TableOptionType & { readonly kind: 'number' },

@@ -1,4 +1,4 @@
-/** What a table's option takes, as messages say it. The checks beside it give facts alone. */
+/** Message text for the values that a table option accepts. The checks in this directory return only data. */
 import type { MapOptionType } from '../../catalog/cql-table-maps.ts'
 import { findQuantityType, listAcceptedUnits } from '../../catalog/quantity.ts'
 import { isSince } from '../../catalog/release.ts'

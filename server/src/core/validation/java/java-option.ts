@@ -1,5 +1,6 @@
 /**
- * What `java` says to one option before it runs anything: facts, no words. It stops at the first that it does not take.
+ * Reproduces how `java` validates a command-line option before it runs anything. Java exits at the first invalid
+ * option. The errors are plain data, without message text.
  */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
@@ -17,15 +18,15 @@ import { computeEditDistance } from '../../strings/nearest-name.ts'
 import { type LauncherOptionError, validateLauncherOption } from './plain-option.ts'
 
 export type JavaOptionError =
-  /** No Java has it; another name is near. */
+  /** No Java version has the option, but one has a similar name. */
   | { readonly kind: 'misspelt'; readonly name: string; readonly nearest: string }
-  /** An older Java had it. */
+  /** An older Java version had the option. */
   | { readonly kind: 'gone'; readonly name: string }
   | { readonly kind: 'too-new'; readonly name: string; readonly since: number }
   | { readonly kind: 'locked'; readonly name: string; readonly lock: NonNullable<JavaFlag['lock']> }
-  /** A switch without its + or -. */
+  /** A boolean flag lacks its `+` or `-`. */
   | { readonly kind: 'without-sign'; readonly name: string }
-  /** A switch with a value behind it, or a value with a sign before it. */
+  /** A boolean flag has a value, or a flag that takes a value has a `+` or `-`. */
   | { readonly kind: 'sign-and-value'; readonly name: string; readonly isBoolean: boolean }
   | { readonly kind: 'malformed'; readonly name: string; readonly value: string; readonly type: JavaFlag['type'] }
   | ({ readonly kind: 'out-of-range'; readonly name: string; readonly value: string } & Pick<JavaFlag, 'min' | 'max'>)
@@ -33,15 +34,15 @@ export type JavaOptionError =
   | { readonly kind: 'too-small'; readonly name: string; readonly value: string; readonly min: string }
   | LauncherOptionError
 
-/** What stands before an option on the same command line. */
+/** The effect of the options that come earlier on the same command line. */
 export interface PrecedingJavaOptions {
   readonly ignoresUnknown: boolean
   readonly unlocked: ReadonlySet<NonNullable<JavaFlag['lock']>>
 }
 
 /**
- * The refusal that all of the Javas which may read the option agree on. `text` is one word, or two where the second is
- * what the first one wants.
+ * Returns the error that all of the given Java versions raise for an option, or undefined if the option is valid in any
+ * of them or they disagree. `text` is one argument, or two if the second is the value of the first.
  */
 export function validateJavaOption(
   text: string,
@@ -66,7 +67,7 @@ function validateForVersion(
   preceding: PrecedingJavaOptions,
 ): JavaOptionError | undefined {
   const match = /^-XX:([+-]?)([A-Za-z]\w*)(?:=(.*))?$/s.exec(text)
-  // No flag has such a letter in its name.
+  // The name contains a character that no flag has.
   if (!match && text.startsWith('-XX:')) return { kind: 'unknown-option', name: text }
   if (!match) return validateNonFlagOption(javaVersion, text)
   const [, sign = '', name = '', value] = match
@@ -77,11 +78,11 @@ function validateForVersion(
   if (flag.lock && !preceding.unlocked.has(flag.lock)) return { kind: 'locked', name, lock: flag.lock }
   if (value === undefined && optionalValueFlags.has(name)) return undefined
   const error = validateFlagSyntax(name, sign, value, flag)
-  // Java 8 reads `300ms` as 300m and checks bounds flag by flag.
+  // Java 8 reads `300ms` as `300m` and has separate range checks for each flag, so its values are not validated.
   return error ?? (value === undefined || javaVersion < 11 ? undefined : validateFlagValue(name, value, flag))
 }
 
-/** Switches have a sign and no value, all others a value and no sign. */
+/** Checks that a boolean flag has a `+` or `-` and no value, and that any other flag has a value and no `+` or `-`. */
 function validateFlagSyntax(
   name: string,
   sign: string,
@@ -94,7 +95,7 @@ function validateFlagSyntax(
   return isInvalid ? { kind: 'sign-and-value', name, isBoolean } : undefined
 }
 
-/** No switches, and yet taken without a value. */
+/** Flags that are not boolean but are accepted without a value. */
 const optionalValueFlags: ReadonlySet<string> = new Set(['StartFlightRecording'])
 
 function createMissingFlagError(javaVersion: number, name: string): JavaOptionError {
@@ -102,13 +103,18 @@ function createMissingFlagError(javaVersion: number, name: string): JavaOptionEr
   return since !== undefined && since > javaVersion ? { kind: 'too-new', name, since } : { kind: 'gone', name }
 }
 
-/** A name that no Java has is judged only where another one is near: builds of some makers have flags of their own. */
+/**
+ * Reports a flag that no Java version has, but only if a similar name exists, because some vendors' builds have their
+ * own flags.
+ */
 function findMisspelling(name: string): JavaOptionError | undefined {
   const nearest = name.length > 60 ? '' : findClosestFlag(name)
   return nearest === '' ? undefined : { kind: 'misspelt', name, nearest }
 }
 
-/** Empty where none is near. Each Java asks the same. */
+/**
+ * Finds the closest flag name, or returns an empty string. Cached, because the query is the same for each Java version.
+ */
 const findClosestFlag = memoizeByText(10_000, name => {
   const lower = name.toLowerCase()
   const candidates = [-1, 0, 1]
@@ -118,7 +124,10 @@ const findClosestFlag = memoizeByText(10_000, name => {
   return caseVariant ?? candidates.find(flag => name.length >= 8 && computeEditDistance(flag, name, 2) < 2) ?? ''
 })
 
-/** One slip leaves the first letters of a name or its last ones as they are. With the length that is looked for. */
+/**
+ * Returns two index keys: the first and the last characters of a name, each with the length to search for. A single
+ * typo leaves one of the two ends intact.
+ */
 const getIndexKeys = (name: string, lengthDelta = 0) => [
   `${name.slice(0, 3)} ${name.length + lengthDelta}`.toLowerCase(),
   `${name.length + lengthDelta} ${name.slice(-4)}`,
@@ -130,12 +139,12 @@ const getFlagIndex = lazy(() => {
   return flags
 })
 
-/** Of flags that take a few words only. */
+/** The valid values of flags that accept only a few keywords. */
 const keywordsByFlag: { readonly [name: string]: readonly string[] } = {
   NativeMemoryTracking: ['off', 'summary', 'detail'],
 }
 
-/** Of the widest type, without a sign. */
+/** The limit of the widest unsigned type. */
 const uint64Limit = 2 ** 64
 
 const integerPattern = /^-?(?:0[xX][\da-fA-F]+|\d+)([kKmMgGtT]?)$/
@@ -161,7 +170,7 @@ function parseSize(text: string): number {
   return Number(unit === '' ? text : text.slice(0, -1)) * 1024 ** unitExponents[unit.toLowerCase()]!
 }
 
-/** The least that no Java on no machine goes below. */
+/** Minimum sizes. No Java version accepts less on any platform. */
 const minSizes: { readonly [name: string]: readonly [number, string] } = {
   '-Xmx': [2 ** 21, '2m'],
   '-Xss': [136 * 1024, '136k'],
@@ -173,16 +182,19 @@ function validateSize(name: string, value: string): JavaOptionError | undefined 
   return min && parseSize(value) < min[0] ? { kind: 'too-small', name, value, min: min[1] } : undefined
 }
 
-/** Whether java takes the next word for the value of this one. */
+/** Checks whether `java` treats the next argument as the value of this option. */
 export function takesSeparateArgument(option: string): boolean {
   return /^-(?:cp|classpath|p|m|jar)$|^--(?:add-|limit-|patch-|upgrade-|module|class-path|enable-native|source)[\w-]*$/.test(
     option,
   )
 }
 
-/** Options that are no `-XX` flags: those that came and went, and sizes in another case. */
+/**
+ * Validates an option that is not an `-XX` flag, including options that were added or removed and size options in the
+ * wrong letter case.
+ */
 function validateNonFlagOption(javaVersion: number, text: string): JavaOptionError | undefined {
-  // The class that java runs instead of Cassandra's.
+  // Java would run this argument as the main class instead of Cassandra's.
   if (!text.startsWith('-')) return { kind: 'unknown-option', name: text }
   const name = /^-{1,2}[A-Za-z][\w-]*/.exec(text)?.[0] ?? text
   const size = /^-x(m[xsn]|ss)(?=\d)/i.exec(text)

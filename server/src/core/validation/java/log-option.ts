@@ -1,10 +1,10 @@
-/** `-Xlog:what:output:decorators:options`, as Java from 9 on reads it. */
+/** Validates `-Xlog:what:output:decorators:options` as Java 9 and later parse it. */
 import { xlogDecorators, xlogTags } from '../../catalog/java-flags.ts'
 
 const levelPattern = /^(?:off|trace|debug|info|warning|error)$/i
 const commandPattern = /^(?:help|disable|async)$/i
 
-/** What Java does not understand in the text behind `-Xlog:`; undefined when it takes all. */
+/** Finds the part of the text after `-Xlog:` that Java rejects. Returns undefined if the text is valid. */
 export function findInvalidXlogPart(text: string): string | undefined {
   if (commandPattern.test(text)) return undefined
   const [selections = '', output = '', decorators = '', options = ''] = splitAtColons(text)
@@ -16,7 +16,7 @@ export function findInvalidXlogPart(text: string): string | undefined {
   )
 }
 
-/** Colons in quotes belong to a file's name. */
+/** Splits the text at colons, except inside quotes, where a colon is part of a file name. */
 function splitAtColons(text: string): readonly string[] {
   const parts = ['']
   let isQuoted = false
@@ -30,7 +30,7 @@ function splitAtColons(text: string): readonly string[] {
 
 const splitList = (text: string): readonly string[] => (text === '' ? [] : text.split(','))
 
-/** `gc+heap*=debug` */
+/** Validates a selection such as `gc+heap*=debug`. */
 function isValidSelection(text: string): boolean {
   const [tags = '', level] = text.split('=')
   if (level !== undefined && !levelPattern.test(level)) return false

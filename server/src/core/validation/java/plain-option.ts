@@ -1,18 +1,18 @@
 /**
- * Options of `java` from 9 on that are no `-XX` flags. One that is neither OpenJDK's nor another virtual machine's is
- * refused by all; some take a few words only.
+ * Validates the options of Java 9 and later that are not `-XX` flags. An option that belongs neither to OpenJDK nor to
+ * another JVM is rejected by all of them. Some options accept only a few keywords.
  */
 import { findInvalidXlogPart } from './log-option.ts'
 
 export type LauncherOptionError =
   | { readonly kind: 'unknown-option'; readonly name: string }
-  /** `words` is empty where there are too many to name. */
+  /** `words` lists the valid values, and is empty if there are too many to list. */
   | { readonly kind: 'unknown-word'; readonly name: string; readonly value: string; readonly words: readonly string[] }
   | { readonly kind: 'without-modules'; readonly name: string }
 
 const splitWords = (text: string): readonly string[] => text.trim().split(/\s+/)
 
-/** How options behind `-X` begin: those of OpenJDK, then those of OpenJ9 and JRockit. */
+/** The prefixes that may follow `-X`: first those of OpenJDK, then those of OpenJ9 and JRockit. */
 const extraOptionPrefixes = splitWords(`
   batch bootclasspath/a: check: comp concurrentio debug diag dock future int loggc maxf maxjitcodesize minf mixed
   noagent noclassgc prof rs run share: showSettings verify
@@ -20,7 +20,7 @@ const extraOptionPrefixes = splitWords(`
   linenumbers lockword lp m no numa phealth quickstart realtime s t xgc zero management nativevmflags strictfloat
 `)
 
-/** Whole names, with one or two dashes. */
+/** Complete option names, with one or two dashes. */
 const optionNames: ReadonlySet<string> = new Set(
   splitWords(`
     -server -client -zero -cp -classpath -p -m -d -jar -h -help -? -X -J -version -showversion
@@ -33,7 +33,7 @@ const optionNames: ReadonlySet<string> = new Set(
   `),
 )
 
-/** The words behind the colon or equals sign. */
+/** The valid values after the colon or equals sign, by option. */
 const valuesByOption: { readonly [option: string]: readonly string[] } = {
   '-Xshare': ['auto', 'on', 'off', 'dump'],
   '-Xverify': ['all', 'remote', 'none'],
@@ -55,7 +55,7 @@ export function validateLauncherOption(text: string): LauncherOptionError | unde
   return isKnownOption(name, text) ? undefined : { kind: 'unknown-option', name }
 }
 
-/** At the first colon, equals sign or blank. */
+/** Splits an option at the first colon, equals sign or whitespace. */
 function splitNameAndValue(text: string): readonly [string, string?] {
   const index = text.search(/[:=\s]/)
   return index < 0 ? [text] : [text.slice(0, index), text.slice(index + 1).trim()]

@@ -1,4 +1,7 @@
-/** What ip(8) refuses when wg-quick brings an interface up: wg-quick then takes the whole interface away again. */
+/**
+ * Finds the values that ip(8) rejects when wg-quick brings up an interface. After such an error, wg-quick deletes the
+ * whole interface.
+ */
 
 import { memoize } from '../../cache/memo.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
@@ -9,7 +12,7 @@ export interface WgQuickUpError {
   readonly kind: 'address' | 'repeated-address' | 'mtu' | 'table'
   readonly span: Span
   readonly value: string
-  /** The name of the table in its right case. */
+  /** The name of the routing table in the correct letter case. */
   readonly suggestion?: string
 }
 
@@ -38,7 +41,7 @@ function validateMtu({ value, valueSpan: span }: WireGuardSetting): readonly WgQ
 const builtInTables = new Set(['off', 'auto', 'main', 'default', 'local'])
 const invalidTables = new Set(['none', 'no', 'false', 'true', 'yes', 'on'])
 
-/** Names of tables are case-sensitive; a name of its own may stand in rt_tables. */
+/** Validates `Table`. Table names are case-sensitive, and a custom name may be defined in rt_tables. */
 function validateTable({ value, valueSpan: span }: WireGuardSetting): readonly WgQuickUpError[] {
   const lower = value.toLowerCase()
   if (value !== lower && builtInTables.has(lower)) return [{ kind: 'table', span, value, suggestion: lower }]

@@ -1,4 +1,7 @@
-/** Values that an example or a cleaned file leaves to its reader: `SERVER_KEY`, `x.x.x.x`, `hostname:port`, nothing. */
+/**
+ * Detects values in an example or sanitized WireGuard file that the user still has to fill in: `SERVER_KEY`, `x.x.x.x`,
+ * `hostname:port`, or an empty value.
+ */
 
 import { getSpanText, type Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardError, WireGuardKey } from '../../syntax/wireguard/file.ts'
@@ -9,7 +12,7 @@ export interface UnfilledValue {
   readonly empty: boolean
 }
 
-/** Whoever copies a file fills these in; other empty values are mistakes of their own. */
+/** Keys that users fill in after copying an example. An empty value for any other key is an ordinary mistake. */
 const userSuppliedKeys: ReadonlySet<string> = new Set<WireGuardKey>([
   'PrivateKey',
   'PublicKey',
@@ -22,7 +25,10 @@ const uppercaseNamePattern = /^[A-Z][A-Z0-9]*(?:[_-][A-Z0-9]*)+$|^[A-Z]{2,}$/
 const maskedAddressPattern = /(?:^|[.:])x{1,4}(?:[.:/]|$)/i
 const genericNamePattern = /^(?:your|my|the)[\w.-]*$|^(?:ip|port|host|hostname|address|server|client|peer)$/i
 
-/** In file order. All of them are refused: what wg takes is no such value. */
+/**
+ * Finds the unfilled values, in file order. Only rejected values are considered, because a value that wg accepts is
+ * never unfilled.
+ */
 export function findUnfilledValues(parsed: ParsedWireGuard): readonly UnfilledValue[] {
   const rejected = parsed.errors
     .filter(isUnfilledValue)
@@ -33,12 +39,12 @@ export function findUnfilledValues(parsed: ParsedWireGuard): readonly UnfilledVa
   return [...rejected, ...addresses].sort((a, b) => a.span.start - b.span.start)
 }
 
-/** Whether wg refuses a line only because nobody has filled it in yet. */
+/** Checks whether wg rejects a line only because its value has not been filled in. */
 export function isUnfilledValue({ kind, word, span }: WireGuardError): boolean {
   switch (kind) {
     case 'empty-value':
       return userSuppliedKeys.has(word)
-    // A key that was cut short or mistyped is longer.
+    // A truncated or mistyped key is longer than this.
     case 'key-format':
       return getSpanText(span).trim().length <= 30
     case 'listen-port':
@@ -52,9 +58,9 @@ export function isUnfilledValue({ kind, word, span }: WireGuardError): boolean {
   }
 }
 
-/** An address, an endpoint or a port of which some part is a word that stands for it. */
+/** Checks whether any part of an address, endpoint or port is a stand-in such as `SERVER_IP` or `x.x.x.x`. */
 export function isUnfilledAddress(value: string): boolean {
-  // No address is longer; a list of nothing but commas is looked at for each of them.
+  // No address is this long. The limit also bounds the cost of a list of only commas, which is checked once per comma.
   if (value.length > 300) return false
   const text = value.trim()
   if (maskedAddressPattern.test(text)) return true

@@ -1,17 +1,20 @@
-/** The verdict of `wg-quick strip FILE | wg setconf` for given tools, from what the parser noted. */
+/**
+ * Predicts the result of `wg-quick strip FILE | wg setconf` for a version of wireguard-tools, from the errors that the
+ * parser recorded.
+ */
 import type { ParsedWireGuard, WireGuardError, WireGuardWarning } from '../../syntax/wireguard/file.ts'
 
-/** What is assumed when nobody says: Debian 12 and OpenWrt 24.10 ship it. */
+/** The version of wireguard-tools that is assumed if none is specified. Debian 12 and OpenWrt 24.10 ship it. */
 export const defaultWgToolsVersion = '1.0.20210914'
 
 export interface WgSetconfResult {
   readonly accepted: boolean
-  /** In the order in which the tools would meet them, had they not stopped at the first. */
+  /** All errors, in the order in which the tools would find them if they did not stop at the first. */
   readonly errors: readonly WireGuardError[]
   readonly warnings: readonly WireGuardWarning[]
 }
 
-/** `tools` is a version as wireguard-tools names its releases; undefined means the old ones. */
+/** Validates a file for a wireguard-tools version such as `1.0.20210914`. Undefined means `defaultWgToolsVersion`. */
 export function validateWgSetconf(parsed: ParsedWireGuard, toolsVersion: string | undefined): WgSetconfResult {
   const errors = parsed.errors.filter(
     ({ acceptedFrom }) => acceptedFrom === undefined || !isWgToolsAtLeast(toolsVersion, acceptedFrom),
@@ -20,7 +23,10 @@ export function validateWgSetconf(parsed: ParsedWireGuard, toolsVersion: string 
   return { accepted, errors, warnings: parsed.warnings }
 }
 
-/** Versions are `1.0.` and a date, so their numbers are compared in turn; unknown tools are the old ones. */
+/**
+ * Checks for a minimum version of wireguard-tools. Versions are `1.0.` plus a date, and are compared number by number.
+ * An unknown version counts as `defaultWgToolsVersion`.
+ */
 export function isWgToolsAtLeast(toolsVersion: string | undefined, minVersion: string): boolean {
   const actualParts = (toolsVersion ?? defaultWgToolsVersion).replace(/^v/, '').split('.')
   for (const [index, part] of minVersion.split('.').entries()) {

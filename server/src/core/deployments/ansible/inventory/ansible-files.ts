@@ -1,6 +1,6 @@
 /**
- * Which files of a workspace are Ansible's, by their paths: looked at once, and only where a template of Cassandra's or
- * WireGuard's files lies.
+ * Finds the Ansible files of a workspace and classifies them by path. Each file is classified once, and only if the
+ * workspace has a template for a Cassandra or WireGuard file.
  */
 
 import { memoize } from '../../../cache/memo.ts'
@@ -12,35 +12,38 @@ import { parsePlaybook } from '../plays/playbooks.ts'
 import { isInventoryFile } from './inventory-sources.ts'
 
 export interface AnsibleFiles {
-  /** All of them: as long as they are the same, so is everything that is made from them. */
+  /** All Ansible files. While these are unchanged, so is everything derived from them. */
   readonly all: readonly SourceFile[]
-  /** Of groups and hosts, by the folder above, kind and name: `inventory/group_vars/all`. */
+  /** Group and host variable files, keyed by parent folder, kind and name: `inventory/group_vars/all`. */
   readonly variables: ReadonlyMap<string, readonly SourceFile[]>
   readonly variableFiles: readonly SourceFile[]
-  /** Files of roles by the role's folder. */
+  /** The files of each role, keyed by the role's folder. */
   readonly roles: ReadonlyMap<string, readonly SourceFile[]>
-  /** Everything in a folder `templates`, or with a template's ending. */
+  /** Files that are in a `templates` folder or have a template extension. */
   readonly templates: readonly SourceFile[]
-  /** What may be an inventory. */
+  /** Candidate inventory files. */
   readonly inventories: readonly SourceFile[]
-  /** YAML that may be a playbook. */
+  /** YAML files that may be playbooks. */
   readonly playbooks: readonly SourceFile[]
 }
 
 const rolePathPattern = /^((?:.*\/)?roles\/[^/]+)\/(?:tasks|defaults|vars|templates|files|meta|handlers)\//
 const yamlFilePattern = /\.ya?ml$/
-/** What no inventory folder is read from. */
+/** File name suffixes that are never read as part of an inventory folder. */
 const ignoredSuffixPattern =
   /(?:~|\.(?:orig|cfg|retry|bak|swp|md|txt|rst|pyc|pyo|rpm|j2|sh|py|json|toml|cql|conf|properties|options))$/
 
-/** `hosts.ini`, `prod_inventory`, `staging`. */
+/** Matches names such as `hosts.ini`, `prod_inventory` and `staging`. */
 function isInventoryName(name: string): boolean {
   const words = name.toLowerCase().split(/[._-]/)
   if (words.some(word => /^(?:hosts?|inventor(?:y|ies))$/.test(word))) return true
   return words.at(-1) === 'ini' || /^(?:prod|stag|dev|test|qa|uat|lab)\w*$/i.test(name)
 }
 
-/** Whose variables a file of `group_vars` or `host_vars` has, with the folder that it lies in. */
+/**
+ * Returns the key of a `group_vars` or `host_vars` file: its parent folder, its kind, and the name of its group or
+ * host.
+ */
 function getVariablesKey(path: string): string | undefined {
   const parts = path.split('/')
   const index = parts.findLastIndex((part, i) => /^(?:group|host)_vars$/.test(part) && i + 1 < parts.length)
@@ -49,7 +52,7 @@ function getVariablesKey(path: string): string | undefined {
   return `${parts.slice(0, index).join('/')}/${parts[index]}/${name}`
 }
 
-/** Whether a template's name tells that it makes a file of a node. */
+/** Checks whether a template's name shows that it renders a configuration file of a node. */
 export function isNodeTemplate({ path }: SourceFile): boolean {
   const name = baseName(stripTemplateSuffix(path))
   if (/\.ya?ml$/.test(name)) return name.includes('cassandra')
@@ -66,7 +69,7 @@ type FileCategory =
 
 const classifyFile = memoize((file: SourceFile): FileCategory => {
   const { path } = file
-  // Trials of roles.
+  // Ignore role tests.
   if (/(?:^|\/)(?:molecule\/|roles\/[^/]+\/tests\/)/.test(path)) return { kind: 'nothing' }
   const variablesKey = getVariablesKey(path)
   if (variablesKey !== undefined) return { kind: 'variables', key: variablesKey }
@@ -78,8 +81,8 @@ const classifyFile = memoize((file: SourceFile): FileCategory => {
 })
 
 /**
- * Hidden folders are those of tools: what Vagrant writes down for itself, downloaded collections. The way to a
- * workspace outside of the working directory is none, whatever it leads through.
+ * Drops files in hidden folders, which belong to tools: Vagrant's own state, downloaded collections. For a workspace
+ * outside the working directory, hidden folders on the path that leads to the workspace do not count.
  */
 function excludeHiddenFiles(files: readonly SourceFile[]): readonly SourceFile[] {
   const isOutside = (path: string) => path.startsWith('../')
@@ -116,17 +119,20 @@ export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'
   }
 }
 
-/** The folder that holds `templates`, or the template's own. */
+/** Returns the folder that contains a template's `templates` folder, or else the template's own folder. */
 export const getTemplateRoot = (path: string): string =>
   /^(?:(.*)\/)?templates\//.exec(path)?.[1] ?? (/^templates\//.test(path) ? '' : dirName(path))
 
-/** A repository may be a role itself. */
+/** Lists the `main.yml` files of a role in any folder, because a repository may itself be a role. */
 function listRoleMainFiles(folder: string, byPath: ReadonlyMap<string, SourceFile>): SourceFile[] {
   const names = ['defaults', 'vars', 'tasks', 'meta'].map(part => joinPath(folder, `${part}/main.yml`))
   return names.flatMap(name => byPath.get(name) ?? [])
 }
 
-/** A folder `name/` or a file `name` is taken before `name.yml`; only the first of these counts. */
+/**
+ * Selects the variable files that Ansible loads for a group or host. A folder `name/` or a file `name` takes precedence
+ * over `name.yml`, and only the first match is used.
+ */
 function selectVariableFiles(name: string, files: readonly SourceFile[]): readonly SourceFile[] {
   const kindAndName = name.slice(1 + name.lastIndexOf('/', name.lastIndexOf('/') - 1))
   const getSuffix = (file: SourceFile) => file.path.slice(file.path.lastIndexOf(kindAndName) + kindAndName.length)

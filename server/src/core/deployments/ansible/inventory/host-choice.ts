@@ -1,4 +1,7 @@
-/** The hosts that a play names: groups, hosts, wildcards, `&` for both, `!` for all but. */
+/**
+ * Matches Ansible host patterns against an inventory: groups, hosts, wildcards, `&` for intersection and `!` for
+ * exclusion.
+ */
 
 import { matchesWildcards } from '../../../strings/wildcards.ts'
 import { compilePythonRegex, matchesRegex } from '../python-regex.ts'
@@ -6,7 +9,7 @@ import type { Inventory, InventoryHost } from './inventory.ts'
 
 export function matchHostPattern(pattern: string, inventory: Inventory): readonly InventoryHost[] {
   const terms = splitPattern(pattern)
-  // Whatever order they stand in: first those that add, then both, then all but.
+  // Regardless of their order in the pattern, unions are applied first, then intersections, then exclusions.
   const ordered = [
     ...terms.filter(term => !/^[&!]/.test(term)),
     ...terms.filter(term => term.startsWith('&')),
@@ -23,7 +26,7 @@ export function matchHostPattern(pattern: string, inventory: Inventory): readonl
   return [...hosts]
 }
 
-/** Colons and commas part them, but not those of brackets and IPv6 addresses. */
+/** Splits a pattern at commas or colons, except for the colons in brackets and in IPv6 addresses. */
 function splitPattern(pattern: string): readonly string[] {
   if (pattern.includes(','))
     return pattern

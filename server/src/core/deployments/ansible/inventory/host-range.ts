@@ -1,11 +1,11 @@
-/** Hosts as an inventory writes them: `db[01:10].example:2222`. */
+/** Parser for host entries of an inventory, which may have ranges and a port: `db[01:10].example:2222`. */
 
 export interface HostRange {
   readonly names: readonly string[]
   readonly port: number | undefined
 }
 
-/** More hosts than that are nobody's cluster. */
+/** The maximum number of hosts. No real cluster is larger. */
 export const maxInventoryHosts = 5000
 
 const bracketedHostPortPattern = /^\[(.+)\]:(\d+)$/
@@ -15,7 +15,7 @@ export function parseHostRange(text: string): HostRange {
   return { names: expandHostRanges(name), port: port === undefined ? undefined : Number(port) }
 }
 
-/** The only colon outside of brackets parts the port. */
+/** Splits off the port, which follows the only colon outside brackets. */
 function splitPort(text: string): readonly [string, string, string] | undefined {
   const colon = text.lastIndexOf(':')
   const [name, port] = [text.slice(0, Math.max(0, colon)), text.slice(colon + 1)]
@@ -24,7 +24,10 @@ function splitPort(text: string): readonly [string, string, string] | undefined 
     : undefined
 }
 
-/** Every range by each other, the first one slowest. What is no range stays as it is. */
+/**
+ * Expands ranges to their Cartesian product, with the first range varying slowest. Text that is not a valid range is
+ * returned unchanged.
+ */
 export function expandHostRanges(text: string): readonly string[] {
   let names = ['']
   let offset = 0

@@ -1,6 +1,7 @@
 /**
- * The variables that a host has, by Ansible's precedence, and what templates see beside them: groups, other hosts.
- * Facts are unknown; what no file sets is undefined, unless a file that cannot be read may set it.
+ * Variable lookup for one host, following Ansible's variable precedence and including magic variables such as `groups`
+ * and `hostvars`. Ansible facts are unknown. A variable that no file sets is undefined, unless an unreadable file may
+ * set it.
  */
 import { renderValue } from '../jinja/filling.ts'
 import type { EvaluationBudget, EvaluationContext } from '../jinja/filter.ts'
@@ -8,28 +9,31 @@ import { integerValue, type JinjaValue, listValue, stringValue, undefinedValue, 
 import type { InventoryHost } from './inventory.ts'
 import type { VariableStore } from './site.ts'
 
-/** What a host's texts were made from: they are made anew when one of these is another object. */
+/**
+ * The variables that were read to render a host's files. The files are rendered again when one of these is a different
+ * object.
+ */
 export interface VariableReads {
-  /** Of the host itself. */
+  /** Variables of the host itself. */
   readonly local: Map<string, JinjaValue | undefined>
-  /** Variables of any host. */
+  /** Variables read from any host through `hostvars` or `groups`, each with its change token. */
   readonly crossHost: Map<string, unknown>
 }
 
-/** Variables of a play: those of its roles, its own, and what only a run tells. */
+/** The variables of a play: those of its roles, its own, and those that are only known at run time. */
 export interface PlayVariables {
   readonly defaults: ReadonlyMap<string, JinjaValue>
   readonly overrides: ReadonlyMap<string, JinjaValue>
-  /** Something sets variables that cannot be read. */
+  /** A source that cannot be read may set any variable. */
   readonly hasUnknownVariables: boolean
 }
 
 export interface HostScope {
   readonly store: VariableStore
   readonly host: InventoryHost
-  /** Missing where another host is asked: `hostvars` knows no variables of roles and plays. */
+  /** Undefined for a lookup through `hostvars`, which does not include role and play variables. */
   readonly play: PlayVariables | undefined
-  /** All hosts of the play in order; none where that is not known. */
+  /** All hosts of the play, in order. Empty if they are unknown. */
   readonly playHosts: readonly InventoryHost[]
   readonly budget: EvaluationBudget
   readonly reads: VariableReads
@@ -37,7 +41,7 @@ export interface HostScope {
 
 const maxLookupDepth = 25
 
-/** How a host's templates look names up. */
+/** Creates the context in which a host's templates look up variables. */
 export function createHostContext(scope: HostScope): EvaluationContext {
   let depth = 0
   const context: EvaluationContext = {
@@ -51,7 +55,7 @@ export function createHostContext(scope: HostScope): EvaluationContext {
       depth++
       const rendered = renderValue(value, context)
       depth--
-      // Who writes a variable of facts counts on them.
+      // A variable defined from Ansible facts counts as defined, because its author relies on those facts.
       return rendered.kind === 'unknown' && rendered.maybeUndefined === 'fact'
         ? { ...unknownValue, span: value.span }
         : rendered
@@ -60,7 +64,7 @@ export function createHostContext(scope: HostScope): EvaluationContext {
   return context
 }
 
-/** A variable as it is written, remembered as one that was read. */
+/** Returns the unrendered value of a variable, and records the read. */
 function readRawVariable({ store, host, play, reads }: HostScope, name: string): JinjaValue | undefined {
   if (!play) {
     if (!reads.crossHost.has(name)) reads.crossHost.set(name, store.getChangeToken(name))
@@ -71,7 +75,7 @@ function readRawVariable({ store, host, play, reads }: HostScope, name: string):
   return value
 }
 
-/** Whether a host's variables are still the very same. */
+/** Checks whether all variables that were read for a host are still the same objects. */
 export function areReadsUnchanged(
   { local, crossHost }: VariableReads,
   { store, host, play }: Pick<HostScope, 'store' | 'host' | 'play'>,
@@ -85,7 +89,8 @@ export function areReadsUnchanged(
 
 function resolveUnsetVariable({ store, host, play }: HostScope, name: string): JinjaValue {
   if (name === 'ansible_host' && play) return stringValue(host.name, host.span)
-  // Facts, and what a run knows of itself. Of another host, `ansible_host` is what the inventory says, or nothing.
+  // Ansible facts and run-time variables are unknown. Through `hostvars`, `ansible_host` is only what the inventory
+  // sets.
   if ((name.startsWith('ansible_') && name !== 'ansible_host') || runtimeVariables.has(name))
     return { ...unknownValue, maybeUndefined: 'fact' }
   return play?.hasUnknownVariables || store.hasUnknownVariables(host)
@@ -147,7 +152,7 @@ const magicVariables: { readonly [name: string]: MagicVariable } = {
   }),
 }
 
-/** `hostvars[name].variable`, each filled in with that host's own variables. */
+/** Creates `hostvars`. Each `hostvars[name].variable` is rendered with the variables of the named host. */
 function createHostvars({ store, budget, reads }: HostScope): JinjaValue {
   const { hosts } = store.inventory
   return {

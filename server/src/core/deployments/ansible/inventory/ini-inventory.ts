@@ -1,6 +1,6 @@
 /**
- * Inventories in INI form. Each line is an excerpt: an edit of one leaves hosts and variables of the others the same
- * objects.
+ * Parser for INI inventories. Each line is an excerpt, so editing one line preserves the object identity of the hosts
+ * and variables on the other lines.
  */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
@@ -22,7 +22,10 @@ const lineValidators: { readonly [sectionKind: string]: (line: string) => boolea
   vars: line => line.includes('='),
 }
 
-/** Whether a text is an inventory of this form: hosts or groups, and no line of another kind of file. */
+/**
+ * Checks whether a text is an INI inventory: it lists hosts or groups, and has no line that belongs to another file
+ * format.
+ */
 export function looksLikeIniInventory(text: string): boolean {
   let sectionKind = 'hosts'
   let hostCount = 0
@@ -79,7 +82,9 @@ const parseVariableLine = memoize((line: SourceFile): ReadonlyMap<string, JinjaV
   ])
 })
 
-/** Each word is an excerpt, too: another rack leaves the address as it was. */
+/**
+ * Parses a host line. Each word is also an excerpt, so changing a host's rack preserves the identity of its address.
+ */
 function parseHostLine(line: SourceFile, cache: GenerationalCache): Omit<HostEntry, 'group'> | undefined {
   return cache.getOrCompute(`host of ${line.path}\n${line.text}`, [line], () => {
     const [first, ...assignments] = splitShellWords(line)
@@ -109,11 +114,14 @@ interface ShellWord {
   readonly text: string
   readonly start: number
   readonly end: number
-  /** The rest of the word from an offset of its text; exact where no quotes stand in between. */
+  /** Returns the span from an offset in `text` to the end of the word. The span is exact unless it contains quotes. */
   readonly getSpanFrom: (from: number) => Span
 }
 
-/** As Python's `shlex.split` with comments: quotes and backslashes taken out, `#` ends the line. */
+/**
+ * Splits a line like Python's `shlex.split` with comments enabled: quotes and backslashes are removed, and `#` ends the
+ * line.
+ */
 function splitShellWords(line: SourceFile): readonly ShellWord[] {
   const words: ShellWord[] = []
   const { text } = line

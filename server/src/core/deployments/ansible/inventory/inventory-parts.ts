@@ -1,4 +1,4 @@
-/** What one inventory file says, before files are put together. */
+/** The entries of a single inventory file, before the files of an inventory are merged. */
 import type { Span } from '../../../source/span.ts'
 import type { JinjaValue } from '../jinja/value.ts'
 
@@ -6,13 +6,13 @@ export interface HostEntry {
   readonly group: string
   readonly names: readonly string[]
   readonly variables: ReadonlyMap<string, JinjaValue>
-  /** The name or range as written. */
+  /** The span of the host name or range. */
   readonly span: Span
 }
 
-/** In the order in which Ansible meets them. */
+/** One declaration in an inventory file. Entries are listed in the order in which Ansible processes them. */
 export type InventoryEntry =
-  /** `[name:vars]` alone does not make a group that others named before. */
+  /** `isVarsOnly` marks a `[name:vars]` header, which alone does not declare a group that was referenced earlier. */
   | { readonly kind: 'group'; readonly name: string; readonly span: Span; readonly isVarsOnly?: boolean }
   | { readonly kind: 'child'; readonly group: string; readonly name: string }
   | { readonly kind: 'variables'; readonly group: string; readonly variables: ReadonlyMap<string, JinjaValue> }

@@ -1,6 +1,6 @@
 /**
- * Which files are one inventory: a file, or a folder whose files Ansible reads together. Those of several environments
- * are several inventories.
+ * Groups inventory files into inventories. An inventory is a single file, or a folder whose files Ansible reads
+ * together. Files for different environments are separate inventories.
  */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
@@ -11,7 +11,7 @@ import { assembleInventory, type Inventory } from './inventory.ts'
 import { findYamlInventoryRoot, parseYamlInventory } from './yaml-inventory.ts'
 
 export interface InventorySource {
-  /** Of the file, or of the folder. */
+  /** The path of the inventory file or folder. */
   readonly path: string
   readonly folder: string
   readonly files: readonly SourceFile[]

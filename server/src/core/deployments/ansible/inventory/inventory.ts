@@ -1,4 +1,4 @@
-/** Hosts and groups of an inventory, put together from its files in Ansible's order. */
+/** The hosts and groups of an Ansible inventory, assembled from its files in the order that Ansible uses. */
 
 import { addToGroup } from '../../../collections/groups.ts'
 import type { Span } from '../../../source/span.ts'
@@ -8,20 +8,20 @@ import type { HostEntry, InventoryEntry } from './inventory-parts.ts'
 
 export interface InventoryHost {
   readonly name: string
-  /** Where it is named first. */
+  /** The first mention of the host. */
   readonly span: Span
-  /** Variables beside its name, of each place in order. */
+  /** Inline variables, one map for each entry of the host, in order. */
   readonly variables: readonly ReadonlyMap<string, JinjaValue>[]
-  /** All groups that it is in, `all` left out, those whose variables count least first. */
+  /** All groups of the host except `all`, from lowest to highest variable precedence. */
   readonly groups: readonly InventoryGroup[]
 }
 
 export interface InventoryGroup {
   readonly name: string
-  /** Where its hosts or children are listed first; missing for one that is only spoken of. */
+  /** The first place that lists the group's hosts or children. Undefined for a group that is only referenced. */
   readonly span?: Span
   readonly variables: readonly ReadonlyMap<string, JinjaValue>[]
-  /** Its hosts and those of its children, in the order that templates see. */
+  /** The hosts of the group and of its children, in the order that templates see them. */
   readonly hosts: readonly InventoryHost[]
 }
 
@@ -49,7 +49,7 @@ interface Host extends InventoryHost {
 interface InventoryBuilder {
   readonly groups: Map<string, Group>
   readonly hosts: Map<string, Host>
-  /** Children that are named before they are groups, with their parents. */
+  /** Child groups that are referenced before they are declared, with their parents. */
   readonly pendingChildren: Map<string, string[]>
 }
 
@@ -111,7 +111,7 @@ function addHosts(builder: InventoryBuilder, { names, group, variables, span }: 
 
 const maxGroupDepth = 100
 
-/** A group is never below itself. */
+/** Adds a child group, unless that would create a cycle. */
 function addChild(parent: Group, child: Group): void {
   if (parent.depth >= maxGroupDepth || parent.children.includes(child) || listSubtree(child).includes(parent)) return
   parent.children.push(child)
@@ -125,7 +125,7 @@ function propagateDepth(group: Group, depth: number): void {
   for (const child of group.children) propagateDepth(child, depth + 1)
 }
 
-/** The group and all below it, level by level. */
+/** Lists a group and its descendants in breadth-first order. */
 function listSubtree(group: Group): readonly Group[] {
   const visited = new Set([group])
   for (const parent of visited) for (const child of parent.children) visited.add(child)
@@ -138,7 +138,7 @@ function collectHosts(group: Group): ReadonlySet<Host> {
   return hosts
 }
 
-/** By depth, priority and name: later groups win. */
+/** Fills in the groups of each host, sorted by depth, priority and name. Later groups take precedence. */
 function assignGroupsToHosts({ groups }: InventoryBuilder): void {
   const getPriority = ({ variables }: Group): number => {
     const value = variables.findLast(map => map.has('ansible_group_priority'))?.get('ansible_group_priority')

@@ -1,4 +1,4 @@
-/** Values in an INI inventory: Python literals where they are one, else texts. */
+/** Parser for values in an INI inventory. A value is a Python literal if it parses as one, and a string otherwise. */
 import type { Span } from '../../../source/span.ts'
 import { trimChars } from '../../../strings/text-ends.ts'
 import { parseJinjaExpression } from '../jinja/expression-parser.ts'
@@ -12,7 +12,7 @@ const floatPattern =
 const radixIntegerPattern = /^0(?:[xX](?:_?[0-9a-fA-F])+|[oO](?:_?[0-7])+|[bB](?:_?[01])+)$/
 
 export function parseIniValue(text: string, span: Span): JinjaValue {
-  // Python takes a comment out, where the rest is a value.
+  // Python strips a trailing comment if the rest is a valid literal.
   const commentStart = text.indexOf('#', Math.max(text.lastIndexOf("'"), text.lastIndexOf('"')) + 1)
   const literal = trimChars(commentStart < 0 ? text : text.slice(0, commentStart), ' \t')
   if (integerPattern.test(literal)) return integerValue(BigInt(literal.replaceAll('_', '').replace('+', '')), span)
@@ -34,7 +34,10 @@ function sliceSpan(text: string, span: Span, start: number, end: number): Span {
   return isExact ? { file: span.file, start: span.start + start, end: span.start + end } : span
 }
 
-/** Undefined where Python's `literal_eval` refuses: a name stands in it. */
+/**
+ * Evaluates a literal. Returns undefined if Python's `literal_eval` would reject the expression because it contains a
+ * name.
+ */
 function evaluateLiteral(expression: JinjaExpression, source: string): JinjaValue | undefined {
   switch (expression.kind) {
     case 'constant':
@@ -50,7 +53,7 @@ function evaluateLiteral(expression: JinjaExpression, source: string): JinjaValu
   }
 }
 
-/** Python writes True, Jinja also true. */
+/** Evaluates a constant. Python only accepts `True`, whereas the Jinja parser also accepts `true`. */
 function evaluateConstant(value: JinjaValue, source: string): JinjaValue | undefined {
   if (value.kind === 'text' && value.span) return toStringOrTemplate(value.text, value.span)
   const isKeyword = value.kind === 'truth' || value.kind === 'nothing'

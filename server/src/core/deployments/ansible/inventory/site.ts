@@ -1,6 +1,6 @@
 /**
- * An inventory with the files of variables beside it and beside its playbook: what every host of it has, whatever play
- * runs there.
+ * The variables that each host of an inventory has in every play: inline variables, and the `group_vars` and
+ * `host_vars` next to the inventory and next to its playbook.
  */
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
@@ -9,20 +9,22 @@ import type { Inventory, InventoryGroup, InventoryHost } from './inventory.ts'
 import { readVariablesFile, type VariableSet } from './variables-file.ts'
 
 export interface VariableStore {
-  /** Of the inventory. */
+  /** The path of the inventory. */
   readonly path: string
   readonly inventory: Inventory
-  /** As written, by precedence of hosts over groups; undefined where neither has it. */
+  /**
+   * Returns the unrendered value. Host variables take precedence over group variables. Undefined if neither sets it.
+   */
   readonly getVariable: (host: InventoryHost, name: string) => JinjaValue | undefined
-  /** Encrypted files set variables of this host. */
+  /** Checks whether encrypted files set variables of the host. */
   readonly hasUnknownVariables: (host: InventoryHost) => boolean
   /** The magic variable `groups`. */
   readonly groups: JinjaValue
-  /** The same object as long as no host's variable of that name is another one. */
+  /** Returns a token that stays the same object until the named variable changes for any host. */
   readonly getChangeToken: (name: string) => unknown
 }
 
-/** Files of variables of a group or a host, in the order in which they count. */
+/** Returns the variable files of a group or host, from lowest to highest precedence. */
 export type VariableFileLookup = (kind: 'group_vars' | 'host_vars', name: string) => readonly SourceFile[]
 
 interface Layer {
@@ -30,7 +32,10 @@ interface Layer {
   readonly hasUnknownVariables: boolean
 }
 
-/** `folders`: files beside the inventory first, then those beside the playbook, which win. */
+/**
+ * Creates the variable store of an inventory. In `folders`, the inventory's folder comes first, then the playbook's
+ * folder, which takes precedence.
+ */
 export function createVariableStore(
   path: string,
   inventory: Inventory,
@@ -91,7 +96,7 @@ export function createVariableStore(
 
 const toVariables = (values: ReadonlyMap<string, JinjaValue>): VariableSet => ({ values, hasUnknownVariables: false })
 
-/** Later ones win, each variable as a whole. */
+/** Merges layers of variables. A later layer replaces a variable as a whole. */
 function mergeLayers(key: string, cache: GenerationalCache, layers: readonly VariableSet[]): Layer {
   if (layers.length === 1) return layers[0]!
   return cache.getOrCompute(

@@ -1,6 +1,6 @@
 /**
- * Files of variables (group_vars, host_vars, defaults, vars) as Ansible loads them: YAML 1.1 with `!vault` and
- * `!unsafe`. Each variable is remembered by its own text, so that an edit of one leaves the others the same.
+ * Reads variable files (group_vars, host_vars, defaults, vars) as Ansible loads them: YAML 1.1 with `!vault` and
+ * `!unsafe`. Each variable is cached by its own text, so editing one variable preserves the identity of the others.
  */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
@@ -25,7 +25,7 @@ import {
 
 export interface VariableSet {
   readonly values: ReadonlyMap<string, JinjaValue>
-  /** Encrypted, or no mapping: any variable may be set there. */
+  /** The file is encrypted or is not a mapping, so it may set any variable. */
   readonly hasUnknownVariables: boolean
 }
 
@@ -42,14 +42,14 @@ export function readVariablesFile(file: SourceFile, cache: GenerationalCache): V
 
 const isNull = (node: YamlNode): boolean => node.kind === 'scalar' && node.text.trim() === ''
 
-/** Names and values of a mapping, the last of each name. */
+/** Reads the variables of a mapping. The last of several entries with the same name wins. */
 export function readVariableMapping(mapping: YamlMapping, excerpt: ExcerptFactory): ReadonlyMap<string, JinjaValue> {
   const values = new Map<string, JinjaValue>()
   for (const { key, value, span } of mapping.entries) {
     const { start, end } = span
     const startsAtKey = key.span.file === span.file && key.span.start === start
     const isSelfContained = startsAtKey && !/(?:^|[\s[{,:-])[*&][\w-]|<<\s*:/.test(span.file.text.slice(start, end))
-    // An alias needs what it names, which stands elsewhere.
+    // An alias depends on an anchor elsewhere in the file, so it cannot be parsed as an excerpt.
     values.set(key.text, isSelfContained ? parseExcerptValue(excerpt(start, end)) : toJinjaValue(value))
   }
   return values
@@ -60,13 +60,13 @@ const parseExcerptValue = memoize((excerpt: SourceFile): JinjaValue => {
   return root?.kind === 'mapping' ? toJinjaValue(root.entries[0]?.value) : noneValue
 })
 
-/** What a node of a file of variables means to Ansible. */
+/** Converts a YAML node to the value that Ansible loads. */
 export function toJinjaValue(node: YamlNode | undefined): JinjaValue {
   if (!node) return noneValue
   return node.kind === 'scalar' ? convertScalar(node) : convertCollection(node)
 }
 
-/** Once for each, however many aliases name it. */
+/** Memoized, so that a collection is converted once however many aliases refer to it. */
 const convertCollection = memoize((node: YamlMapping | YamlSequence): JinjaValue => {
   if (node.kind === 'sequence') return listValue(node.items.map(toJinjaValue), node.span)
   const entries = new Map<string, JinjaValue>()
@@ -101,14 +101,16 @@ function convertPlainScalar(scalar: YamlScalar): JinjaValue {
       return number === undefined ? { ...unknownValue, span } : integerValue(number, span)
     }
     case 'timestamp':
-      // A day is written as it was; a time is not.
+      // A date renders as it was written, but a time does not.
       return text.length === 10 ? convertString(scalar) : { ...unknownValue, span }
     default:
       return convertString(scalar)
   }
 }
 
-/** What Ansible fills in when it is read, or a text as it is. */
+/**
+ * Returns a template if the text contains Jinja syntax, which Ansible renders on access, and a plain string otherwise.
+ */
 export function toStringOrTemplate(text: string, span: Span): JinjaValue {
   if (!/\{[{%#]/.test(text)) return stringValue(text, span)
   const isExact = span.end - span.start === text.length && span.file.text.startsWith(text, span.start)
@@ -117,7 +119,7 @@ export function toStringOrTemplate(text: string, span: Span): JinjaValue {
 
 const convertString = (scalar: YamlScalar): JinjaValue => toStringOrTemplate(scalar.text, getContentSpan(scalar))
 
-/** The characters alone where they stand as they are, else the whole scalar. */
+/** Returns the span of a scalar's content if the content appears verbatim, and of the whole scalar otherwise. */
 function getContentSpan({ text, span, style }: YamlScalar): Span {
   if (style !== 'single-quoted' && style !== 'double-quoted') return span
   const inner = createSpan(span.file, span.start + 1, Math.max(span.start + 1, span.end - 1))

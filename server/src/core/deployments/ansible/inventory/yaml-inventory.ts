@@ -1,4 +1,4 @@
-/** Inventories in YAML form: groups with `hosts`, `children` and `vars`. */
+/** Parser for YAML inventories, which consist of groups with `hosts`, `children` and `vars`. */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import { memoize } from '../../../cache/memo.ts'
@@ -17,7 +17,7 @@ const inventoryKeyPattern = /^[ \t]*["']?(?:hosts|children)["']?[ \t]*:/m
 const isEmpty = (node: YamlNode | undefined): boolean =>
   !node || (node.kind === 'scalar' && /^(?:|~|null)$/.test(node.text))
 
-/** The groups of a YAML inventory; undefined for any other file. */
+/** Returns the top-level groups of a YAML inventory, or undefined for any other file. */
 export const findYamlInventoryRoot = memoize((file: SourceFile): YamlMapping | undefined => {
   if (!inventoryKeyPattern.test(file.text)) return undefined
   const { root } = parseYamlDocument(file)
@@ -49,7 +49,7 @@ function readGroup(reader: Reader, { key, value }: YamlEntry, depth: number): vo
   if (value?.kind !== 'mapping' || depth > maxGroupDepth) return
   for (const { key: sectionKey, value: body } of value.entries) {
     if (body?.kind === 'mapping') readGroupSection(reader, group, { name: sectionKey.text, body, depth })
-    // One host or group may stand there as a text.
+    // A single host or group may be given as a string.
     else if (body?.kind !== 'scalar' || isEmpty(body)) continue
     else if (sectionKey.text === 'hosts')
       reader.entries.push({ kind: 'hosts', group, ...expandHosts(body.text), span: body.span })
@@ -83,7 +83,7 @@ function expandHosts(text: string): Pick<HostEntry, 'names' | 'variables'> {
   }
 }
 
-/** A host is remembered by its text, each variable below it by its own. */
+/** Reads a host entry. The host is cached by its text, and each of its variables by the variable's own text. */
 function readHost(entry: YamlEntry, excerpt: ExcerptFactory, cache: GenerationalCache): Omit<HostEntry, 'group'> {
   const { file, start, end } = entry.span
   const isSelfContained = entry.key.span.start === start && !/[*&]\w|<<\s*:/.test(file.text.slice(start, end))

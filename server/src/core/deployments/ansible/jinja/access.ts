@@ -1,14 +1,17 @@
-/** What stands in a value: entries, items, characters, methods. */
+/** Attribute and subscript access on Jinja values: dictionary entries, list items, characters and methods. */
 import { findMethod } from './methods.ts'
 import { formatPythonStr } from './python-text.ts'
 import { isIndeterminate, type JinjaValue, stringValue, undefinedValue, unknownValue } from './value.ts'
 
-/** How a key is held: texts and numbers of equal writing are one, which files never tell apart. */
+/**
+ * Converts a value to a dictionary key. A string and a number that print the same are one key, because real files never
+ * rely on the difference.
+ */
 export function toDictKey(value: JinjaValue): string | undefined {
   return isIndeterminate(value) ? undefined : formatPythonStr(value)
 }
 
-/** `value.name`: an entry first for dictionaries, a method for texts and lists. */
+/** Evaluates `value.name`: a method of a string, list or dictionary, or else a dictionary entry. */
 export function getAttribute(value: JinjaValue, name: string): JinjaValue {
   switch (value.kind) {
     case 'unknown':
@@ -23,7 +26,7 @@ export function getAttribute(value: JinjaValue, name: string): JinjaValue {
   }
 }
 
-/** `value[key]` */
+/** Evaluates `value[key]`. */
 export function getItem(value: JinjaValue, key: JinjaValue): JinjaValue {
   if (isIndeterminate(value)) return value
   if (isIndeterminate(key)) return unknownValue

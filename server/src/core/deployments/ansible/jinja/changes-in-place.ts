@@ -1,19 +1,19 @@
-/** Calls that change a list or a dictionary where it lies: `{% set _ = seeds.append(host) %}`. */
+/** Finds calls that mutate a list or dictionary in place, as in `{% set _ = seeds.append(host) %}`. */
 import { memoize } from '../../../cache/memo.ts'
 import type { JinjaExpression } from './expression-tree.ts'
 import { mutatingMethods } from './methods.ts'
 
 export interface Mutation {
-  /** The variable that holds what is changed. */
+  /** The variable that holds the mutated value. */
   readonly name: string
-  /** What is added at the end of the list that the variable is; missing for all other changes. */
+  /** The item appended to the list that the variable holds directly. Undefined for any other mutation. */
   readonly appended: JinjaExpression | undefined
 }
 
-/** Without recursion: hostile expressions are deep. */
+/** Finds the mutating calls in an expression. Does not recurse, because a malicious expression can be deeply nested. */
 export const findMutations = memoize((expression: JinjaExpression): readonly Mutation[] => {
   const nodes = [expression]
-  // What is found is looked through in its turn.
+  // Breadth-first traversal: the loop also visits the nodes that it appends.
   for (const node of nodes) for (const child of getChildren(node)) nodes.push(child)
   return nodes.flatMap(node => toMutation(node) ?? [])
 })

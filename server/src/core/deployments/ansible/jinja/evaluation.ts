@@ -1,6 +1,7 @@
 /**
- * Expressions of Jinja in three values: what files tell is worked out as Ansible does, what depends on facts, secrets
- * or anything that is not followed here is unknown. Bounded in steps; never throws.
+ * Evaluates Jinja expressions with three-valued logic. Whatever the files determine is evaluated as Ansible does;
+ * anything that depends on facts, secrets or unsupported features is unknown. Evaluation has a step budget and never
+ * throws.
  */
 import { getAttribute, getItem, toDictKey } from './access.ts'
 import type { ArgumentNode, JinjaExpression } from './expression-tree.ts'
@@ -24,14 +25,17 @@ import {
   unknownValue,
 } from './value.ts'
 
-/** What is built up deeper than that is not followed. */
+/** Expressions that are nested more deeply evaluate to unknown. */
 const maxDepth = 400
 
 export function evaluateExpression(expression: JinjaExpression, context: EvaluationContext): JinjaValue {
   return chargeForSize(evaluateStep(expression, context), context.budget)
 }
 
-/** To take a member of a list or a dictionary costs the same whatever its size. */
+/**
+ * Evaluates the target of a member access. Reading a member of a list or dictionary costs the same regardless of its
+ * size.
+ */
 function evaluateTarget(expression: JinjaExpression, context: EvaluationContext): JinjaValue {
   const value = evaluateStep(expression, context)
   const isReference = value.kind !== 'text' && ['name', 'attribute', 'item'].includes(expression.kind)
@@ -79,7 +83,7 @@ function computeValue(expression: JinjaExpression, context: EvaluationContext): 
   }
 }
 
-/** Whether an expression holds; undefined where files do not tell. */
+/** Evaluates an expression as a condition. Returns undefined if the files do not determine the result. */
 export function evaluateCondition(expression: JinjaExpression, context: EvaluationContext): boolean | undefined {
   const { budget } = context
   if (--budget.steps < 0 || budget.depth > maxDepth) return undefined
@@ -100,7 +104,7 @@ function computeTruth(expression: JinjaExpression, context: EvaluationContext): 
       const { operator } = expression
       if (operator !== 'and' && operator !== 'or') break
       const left = evaluateCondition(expression.left, context)
-      // What decides alone ends it: `x is defined and x.y` asks no further.
+      // Short-circuit, so that `x is defined and x.y` does not evaluate `x.y` when `x` is undefined.
       if (left === (operator === 'or')) return left
       const right = evaluateCondition(expression.right, context)
       if (left !== undefined) return right
@@ -115,7 +119,7 @@ function computeTruth(expression: JinjaExpression, context: EvaluationContext): 
   return isTruthy(evaluateExpression(expression, context))
 }
 
-/** A variable that nobody sets ends the whole template, whatever comes behind it. */
+/** An undefined variable aborts the whole template, whatever the right operand is. */
 const isUndefined = (expression: JinjaExpression, context: EvaluationContext): boolean =>
   ['name', 'attribute', 'item'].includes(expression.kind) &&
   evaluateExpression(expression, context).kind === 'undefined'
@@ -183,7 +187,7 @@ function evaluateCall(callee: JinjaExpression, args: CallArguments, context: Eva
   return fn.kind === 'routine' ? fn.call(args) : unknownValue
 }
 
-/** Ansible's own may be called by their full names. */
+/** Strips the prefix of a fully qualified name, which Ansible's built-in filters and tests may be called by. */
 const stripBuiltinPrefix = (name: string): string => name.replace(/^ansible\.builtin\./, '')
 
 function applyFilter(
@@ -251,7 +255,7 @@ function evaluateConditional(
   return expression.otherwise ? evaluateExpression(expression.otherwise, context) : noneValue
 }
 
-/** A value as a template puts it into a text: as Python writes it, but nothing for None. */
+/** Converts a value to the text that a template outputs: Python's `str()`, except that None is empty. */
 export function toOutputString(value: JinjaValue): StringValue | undefined {
   return value.kind === 'nothing' ? stringValue('', value.span) : toStringValue(value)
 }

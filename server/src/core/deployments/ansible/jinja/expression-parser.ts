@@ -1,10 +1,13 @@
-/** Jinja's expressions, by its own order of operators. Whatever it would refuse, and what is too deep, has no tree. */
+/**
+ * Recursive-descent parser for Jinja expressions, with Jinja's operator precedence. An expression that Jinja would
+ * reject, or that is nested too deeply, produces no tree.
+ */
 import { createSpan, type Span } from '../../../source/span.ts'
 import { type JinjaSource, type JinjaToken, tokenizeJinjaExpression } from './expression-tokens.ts'
 import type { ArgumentNode, BinaryOperator, ComparisonOperator, JinjaExpression } from './expression-tree.ts'
 import { booleanValue, integerValue, type JinjaValue, noneValue, stringValue } from './value.ts'
 
-/** A tree without its place. */
+/** An expression node without its span. */
 type NodeWithoutSpan = JinjaExpression extends infer Variant
   ? Variant extends { span: Span }
     ? Omit<Variant, 'span'>
@@ -18,7 +21,7 @@ export interface TokenStream {
   depth: number
 }
 
-/** Caught where a whole expression or statement is read. */
+/** Thrown on a syntax error, and caught where a whole expression or statement is parsed. */
 export class JinjaSyntaxError extends Error {}
 
 const maxDepth = 60
@@ -28,13 +31,13 @@ export function createTokenStream(source: JinjaSource, from: number, to: number)
   return tokens && { source, tokens, index: 0, depth: 0 }
 }
 
-/** The expression that a part of a text is; undefined where it is none. */
+/** Parses a range of the source as an expression. Returns undefined if the range is not a valid expression. */
 export function parseJinjaExpression(source: JinjaSource, from: number, to: number): JinjaExpression | undefined {
   const stream = createTokenStream(source, from, to)
   return stream && tryParse(() => expectEnd(stream, parseTuple(stream)))
 }
 
-/** What a reading gives, or undefined where it cannot go on. */
+/** Runs a parse function and returns its result, or undefined on a syntax error. */
 export function tryParse<T>(parse: () => T): T | undefined {
   try {
     return parse()
@@ -59,7 +62,7 @@ export function takeToken(stream: TokenStream): JinjaToken {
   return token
 }
 
-/** Whether this sign or word comes next. */
+/** Checks whether the next token is one of the given operators or keywords. */
 export function isNextToken(stream: TokenStream, ...texts: readonly string[]): boolean {
   const { kind, text } = peekToken(stream)
   return (kind === 'operator' || kind === 'name') && texts.includes(text)
@@ -80,7 +83,7 @@ function finishNode(stream: TokenStream, start: number, node: NodeWithoutSpan): 
   return { ...node, span: stream.source.getSpan(start, Math.max(start, end)) } as JinjaExpression
 }
 
-/** Several expressions with commas between them are a list. */
+/** Parses one expression, or several comma-separated expressions as a list. */
 export function parseTuple(stream: TokenStream, isEnd: () => boolean = () => false): JinjaExpression {
   const { start } = peekToken(stream)
   const first = parseConditional(stream)
@@ -106,7 +109,10 @@ export function parseConditional(stream: TokenStream): JinjaExpression {
   return then
 }
 
-/** From the loosest to the tightest; `not` and comparisons stand between the first two and the others. */
+/**
+ * Binary operators from lowest to highest precedence. `not` and comparisons come between the first two levels and the
+ * rest.
+ */
 const parseOr = createBinaryParser(['or'], stream => parseAnd(stream))
 const parseAnd = createBinaryParser(['and'], stream => parseNot(stream))
 const parseSum = createBinaryParser(['+', '-'], stream => parseConcatenation(stream))
@@ -214,7 +220,7 @@ function parsePrimary(stream: TokenStream): JinjaExpression {
   return finishNode(stream, start, { kind: 'dictionary', entries })
 }
 
-/** Texts behind one another are one. */
+/** Parses a string literal. Adjacent literals are concatenated. */
 function parseString(stream: TokenStream, first: JinjaToken): JinjaValue {
   const parts = [first]
   while (peekToken(stream).kind === 'text') parts.push(takeToken(stream))
@@ -256,7 +262,7 @@ function parseItems<T>(stream: TokenStream, close: string, parse: (stream: Token
   return items
 }
 
-/** `.name`, `[key]`, `(…)` behind an expression. */
+/** Parses `.name`, `[key]` and `(…)` after an expression. */
 function parsePostfix(stream: TokenStream, first: JinjaExpression, start: number): JinjaExpression {
   let target = first
   for (;;) {
@@ -295,7 +301,7 @@ function parseSubscript(stream: TokenStream, target: JinjaExpression, start: num
 }
 
 function parseArgument(stream: TokenStream): ArgumentNode {
-  // `*list` and `**dictionary` are not followed.
+  // Unpacking with `*list` and `**dictionary` is not supported.
   if (isNextToken(stream, '*', '**')) throw new JinjaSyntaxError()
   if (
     peekToken(stream).kind === 'name' &&
@@ -309,7 +315,7 @@ function parseArgument(stream: TokenStream): ArgumentNode {
   return { value: parseConditional(stream) }
 }
 
-/** `| filter`, `is test` and calls behind an expression. */
+/** Parses `| filter`, `is test` and calls after an expression. */
 export function parseFilters(stream: TokenStream, first: JinjaExpression, start: number): JinjaExpression {
   let target = first
   for (;;) {
@@ -339,7 +345,7 @@ function parseTest(stream: TokenStream, target: JinjaExpression, start: number):
   return isNegated ? finishNode(stream, start, { kind: 'unary', operator: 'not', target: test }) : test
 }
 
-/** One argument needs no parentheses. */
+/** A single argument needs no parentheses. */
 function parseTestArguments(stream: TokenStream): readonly ArgumentNode[] {
   if (acceptToken(stream, '(')) return parseItems(stream, ')', parseArgument)
   const { kind } = peekToken(stream)
@@ -349,7 +355,7 @@ function parseTestArguments(stream: TokenStream): readonly ArgumentNode[] {
   return [{ value: parsePostfix(stream, parsePrimary(stream), start) }]
 }
 
-/** Offsets of a file as places of its own. */
+/** Creates a Jinja source for a whole file, so that source offsets are file offsets. */
 export function toJinjaSource(file: Span['file']): JinjaSource {
   return { text: file.text, getSpan: (start, end) => createSpan(file, start, end) }
 }

@@ -1,16 +1,16 @@
-/** Words of a Jinja expression, with their places. */
+/** Lexer for Jinja expressions. */
 import type { Span } from '../../../source/span.ts'
 
-/** A text with Jinja in it: a template, or a variable's value. */
+/** Text that contains Jinja syntax: a template or the value of a variable. */
 export interface JinjaSource {
   readonly text: string
-  /** Where offsets of the text are written. */
+  /** Maps a range of `text` to its span in a file. */
   readonly getSpan: (start: number, end: number) => Span
 }
 
 export interface JinjaToken {
   readonly kind: 'name' | 'text' | 'whole' | 'fraction' | 'operator' | 'end'
-  /** As written. */
+  /** The source text of the token. */
   readonly text: string
   readonly start: number
   readonly end: number
@@ -26,7 +26,10 @@ const tokenPatterns = [
 
 const whitespacePattern = /\s*/y
 
-/** Undefined where something stands that no expression holds. The last token is the end. */
+/**
+ * Tokenizes a range of the text. The last token has the kind `end`. Returns undefined if the range contains an invalid
+ * token.
+ */
 export function tokenizeJinjaExpression(text: string, from: number, to: number): readonly JinjaToken[] | undefined {
   const tokens: JinjaToken[] = []
   let offset = from

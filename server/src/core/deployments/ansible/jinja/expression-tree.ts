@@ -1,9 +1,9 @@
-/** The shape of a Jinja expression, each part with the place where a template or a variable has it. */
+/** Syntax tree for Jinja expressions. Each node has its span in the template or variable. */
 import type { Span } from '../../../source/span.ts'
 import type { JinjaValue } from './value.ts'
 
 export interface ArgumentNode {
-  /** Missing for one that is given by its position. */
+  /** Undefined for a positional argument. */
   readonly name?: string
   readonly value: JinjaExpression
 }
@@ -22,7 +22,7 @@ export type JinjaExpression = (
   | {
       readonly kind: 'slice'
       readonly target: JinjaExpression
-      /** From, to, step. */
+      /** Start, stop and step. */
       readonly bounds: readonly (JinjaExpression | undefined)[]
     }
   | { readonly kind: 'call'; readonly target: JinjaExpression; readonly arguments: readonly ArgumentNode[] }

@@ -1,4 +1,4 @@
-/** Values of variables with the templates in them filled in, as Ansible does whenever one is read. */
+/** Renders the templates inside a variable's value, as Ansible does each time the variable is read. */
 import { memoize } from '../../../cache/memo.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
 import { evaluateExpression } from './evaluation.ts'
@@ -17,7 +17,7 @@ import {
   unknownValue,
 } from './value.ts'
 
-/** Whether something in a value is to be filled in. */
+/** Checks whether a value contains a template at any depth. */
 const containsTemplate = memoize((value: JinjaValue): boolean => {
   if (value.kind === 'list') return value.items.some(containsTemplate)
   if (value.kind === 'dictionary') return [...value.entries.values()].some(containsTemplate)
@@ -48,7 +48,10 @@ const parseTemplateValue = memoize(({ text, span, isExact }: TemplateValue): Jin
   return { source, statements: parseJinjaTemplate(source) }
 })
 
-/** One expression alone keeps its kind: a list stays a list. */
+/**
+ * Renders a template string. A template that is a single expression keeps that expression's type, so a list stays a
+ * list.
+ */
 function renderTemplateValue(template: TemplateValue, context: EvaluationContext): JinjaValue {
   const { source, statements } = parseTemplateValue(template)
   const [first] = statements
@@ -62,7 +65,7 @@ function renderTemplateValue(template: TemplateValue, context: EvaluationContext
   )
   renderTemplate({ source, statements }, output, context)
   const rendered = getValue()
-  // Nothing at all is None, not an empty text.
+  // Empty output is None, not an empty string.
   return rendered.kind === 'text' && rendered.text === '' ? noneValue : restoreTrailingNewlines(rendered, template)
 }
 

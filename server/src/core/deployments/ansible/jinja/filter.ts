@@ -1,36 +1,39 @@
-/** What a filter of templates is, and what it is worked out with. */
+/** The context in which Jinja expressions are evaluated, and the building blocks for filters. */
 import { type CallArguments, isIndeterminate, type JinjaValue, maxStringLength, unknownValue } from './value.ts'
 
-/** What an expression is worked out with. */
+/** The variables and the budget that an expression is evaluated with. */
 export interface EvaluationContext {
-  /** A variable by its name, filled in; what nobody sets is undefined. */
+  /** Returns the rendered value of a variable. A variable that is not set is `undefinedValue`. */
   readonly lookup: (name: string) => JinjaValue
-  /** Steps that are left for everything of one host. */
+  /** The remaining steps, shared by all templates of one host. */
   readonly budget: EvaluationBudget
 }
 
 export interface EvaluationBudget {
   steps: number
-  /** How many are being worked out inside of each other. */
+  /** The current nesting depth of evaluation. */
   depth: number
 }
 
 export type JinjaFilter = (value: JinjaValue, args: CallArguments, context: EvaluationContext) => JinjaValue
 
-/** An argument by its position or its name. */
+/** Returns an argument by position or by name. */
 export const getArgument = (
   { positional, named }: CallArguments,
   index: number,
   name: string,
 ): JinjaValue | undefined => positional[index] ?? named.get(name)
 
-/** A filter of values that are known. */
+/** Wraps a filter so that it only runs on known values and returns unknown for any other. */
 export const defineFilter =
   (filter: JinjaFilter): JinjaFilter =>
   (value, args, context) =>
     isIndeterminate(value) ? unknownValue : filter(value, args, context)
 
-/** A large value costs steps by its size, as working with it takes that long; a text that is too long is unknown. */
+/**
+ * Charges the budget in proportion to a value's size, because processing the value takes that long. Returns the value,
+ * or unknown for a string that is too long.
+ */
 export function chargeForSize(value: JinjaValue, budget: EvaluationBudget): JinjaValue {
   if (value.kind === 'list' || value.kind === 'dictionary') budget.steps -= value.size >> 6
   if (value.kind !== 'text') return value

@@ -1,4 +1,4 @@
-/** Filters of dictionaries, and what writes values out as YAML or JSON. */
+/** Jinja filters for dictionaries, and filters that serialize values as YAML or JSON. */
 
 import { getAttribute } from './access.ts'
 import { defineFilter, getArgument, type JinjaFilter } from './filter.ts'
@@ -34,7 +34,7 @@ const fromPairs = (entries: readonly (readonly [JinjaValue, JinjaValue])[]): Jin
 const toPairs = ({ entries, keys }: DictValue): readonly (readonly [JinjaValue, JinjaValue])[] =>
   [...entries].map(([key, value]) => [keys?.get(key) ?? stringValue(key), value])
 
-/** Later ones over earlier ones; deep with `recursive=true`. */
+/** Merges dictionaries, with later ones taking precedence. The merge is deep with `recursive=true`. */
 function combineDicts(dictionaries: readonly JinjaValue[], isDeep: boolean): JinjaValue {
   const entries = new Map<string, readonly [JinjaValue, JinjaValue]>()
   for (const dict of dictionaries) {
@@ -80,7 +80,7 @@ const toYamlFilter: JinjaFilter = (value, { positional, named }, context) => {
   return createYamlFilter(2)(value, { positional, named: otherOptions }, context)
 }
 
-/** Only what needs no care of escapes. */
+/** Supports only values that need no special escaping. */
 const toJsonFilter = defineFilter((value, { positional, named }) => {
   if (named.size > 0 || positional.length > 0 || containsUnknown(value)) return unknownValue
   const json = formatJson(value)

@@ -1,4 +1,4 @@
-/** Filters of lists: order, choice, and what is done to each. */
+/** Jinja filters for lists: sorting, selection, set operations and aggregation. */
 import { getAttribute, getItem } from './access.ts'
 import { defineFilter, type EvaluationContext, getArgument, type JinjaFilter } from './filter.ts'
 import { joinValues } from './methods.ts'
@@ -20,7 +20,7 @@ import {
 
 export type ListFilter = (items: readonly JinjaValue[], args: CallArguments, context: EvaluationContext) => JinjaValue
 
-/** What Python goes through; undefined for what it does not, and for what is not known. */
+/** Returns the items that Python iterates over. Returns undefined if the value is unknown or not iterable. */
 export function getIterableItems(value: JinjaValue): readonly JinjaValue[] | undefined {
   if (isIndeterminate(value)) return undefined
   if (value.kind === 'list') return value.items
@@ -36,7 +36,7 @@ export const defineListFilter =
     return items ? filter(items, args, context) : unknownValue
   }
 
-/** `a.b` in `map(attribute='a.b')` */
+/** Resolves a dotted path, such as `a.b` in `map(attribute='a.b')`. */
 export function resolveAttributePath(value: JinjaValue, path: JinjaValue | undefined): JinjaValue {
   if (path?.kind === 'whole') return getItem(value, path)
   if (path?.kind !== 'text') return unknownValue
@@ -57,7 +57,9 @@ export const dropArguments = (args: CallArguments, count: number): CallArguments
   positional: args.positional.slice(count),
 })
 
-/** `select`, `reject`, `selectattr`, `rejectattr`: unknown when one item's answer is. */
+/**
+ * Creates `select`, `reject`, `selectattr` or `rejectattr`. The result is unknown if the test is unknown for any item.
+ */
 const createSelectFilter =
   (byAttribute: boolean, expected: boolean): ListFilter =>
   (items, args) => {
@@ -90,14 +92,14 @@ const sortItems: ListFilter = (items, args) => {
   return isKnown || items.length < 2 ? listValue(ordered.map(({ item }) => item)) : unknownValue
 }
 
-/** In the order of their first appearance. */
+/** Removes duplicates, keeping the first occurrence of each item. */
 function deduplicate(items: readonly JinjaValue[]): readonly JinjaValue[] | undefined {
   if (items.some(containsUnknown)) return undefined
   const seen = new Set<string>()
   return items.filter(item => seen.size < seen.add(toEqualityKey(item)).size)
 }
 
-/** Equal for known values that Python takes for equal. */
+/** Returns a key that is equal for known values that Python considers equal. */
 function toEqualityKey(value: JinjaValue): string {
   if (value.kind === 'text') return JSON.stringify(value.text)
   if (value.kind === 'list') return `[${value.items.map(toEqualityKey)}]`

@@ -1,4 +1,4 @@
-/** Filters that make texts of texts. */
+/** Jinja filters for strings. */
 
 import { replaceMatches } from '../python-regex.ts'
 import { defineFilter, getArgument, type JinjaFilter } from './filter.ts'
@@ -17,7 +17,7 @@ import {
   unknownValue,
 } from './value.ts'
 
-/** Of anything that can be written, as Jinja takes it. */
+/** Creates a filter that transforms a string. As in Jinja, any other value is converted to a string first. */
 const createStringFilter = (transform: (value: string) => string): JinjaFilter =>
   defineFilter(value => {
     const input = toStringValue(value)
@@ -32,7 +32,7 @@ const trimFilter = defineFilter((value, args) => {
   const input = toStringValue(value)
   if (!input || (characters && characters.kind !== 'nothing')) return unknownValue
   const trimmed = input.text.trim()
-  // What stays whole keeps the places of its parts.
+  // An unchanged string keeps the spans of its parts.
   return trimmed === input.text ? input : stringValue(trimmed, input.span)
 })
 
@@ -43,7 +43,7 @@ const replaceFilter = defineFilter((value, args) => {
   return replaceSubstring(input, old, replacement)
 })
 
-/** Blanks before all lines but the first and empty ones; also of texts with placeholders. */
+/** Indents all lines except the first line and empty lines. Also works on strings that contain placeholders. */
 const indentFilter: JinjaFilter = (value, args) => {
   const width = getArgument(args, 0, 'width')
   const [first, blank] = [getArgument(args, 1, 'first'), getArgument(args, 2, 'blank')]
@@ -65,7 +65,7 @@ const indentFilter: JinjaFilter = (value, args) => {
   return concatStrings(parts)
 }
 
-/** As a shell needs it. */
+/** Quotes a string for a shell. */
 const quoteFilter = createStringFilter(value => {
   if (value === '') return "''"
   return /[^\w@%+=:,./-]/.test(value) ? `'${value.replaceAll("'", `'"'"'`)}'` : value
@@ -93,7 +93,7 @@ const regexReplaceFilter = defineFilter((value, args) => {
   return stringValue(replaceMatches(regex, input.text, expandReplacement), input.span)
 })
 
-/** The part of an address before or behind its prefix length; other questions about addresses are not followed. */
+/** Extracts the address or the prefix length from CIDR notation. Other `ipaddr` queries are not supported. */
 const ipaddrFilter = defineFilter((value, args) => {
   const query = args.positional.length === 1 ? getKnownString(args.positional[0]) : ''
   if (value.kind !== 'text' || query === undefined) return unknownValue

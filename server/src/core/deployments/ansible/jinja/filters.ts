@@ -1,4 +1,4 @@
-/** Jinja's and Ansible's filters that templates of Cassandra and WireGuard use. Any other gives something unknown. */
+/** The Jinja and Ansible filters that Cassandra and WireGuard templates use. Any other filter evaluates to unknown. */
 import { chargeForSize, defineFilter, getArgument, type JinjaFilter } from './filter.ts'
 import { dictFilters } from './filters-of-dictionaries.ts'
 import {
@@ -22,7 +22,7 @@ import {
   unknownValue,
 } from './value.ts'
 
-/** `default(other)`, and `default(other, true)` for what is empty, too. */
+/** `default(other)` replaces an undefined value; `default(other, true)` also replaces a falsy one. */
 const defaultFilter: JinjaFilter = (value, args) => {
   const fallback = getArgument(args, 0, 'default_value') ?? stringValue('')
   if (value.kind === 'undefined') return fallback
@@ -61,7 +61,7 @@ const floatFilter = defineFilter((value, args) => {
   return { kind: 'fraction', value: Number(number ?? text), span: value.span }
 })
 
-/** To the even neighbour, as Python does. */
+/** Rounds half to even, as Python does. */
 const roundFilter = defineFilter((value, args) => {
   const number = toPythonNumber(value)
   const precision = getArgument(args, 0, 'precision')
@@ -101,7 +101,7 @@ const length = defineFilter(value => {
   return value.kind === 'thing' ? integerValue(value.names().length) : unknownValue
 })
 
-/** `%s` and `%d` with the values behind it. */
+/** Replaces `%s` and `%d` with the filter's arguments. */
 const formatFilter = defineFilter((value, { positional, named }) => {
   if (value.kind !== 'text' || named.size > 0) return unknownValue
   let argIndex = 0

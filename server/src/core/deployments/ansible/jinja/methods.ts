@@ -1,4 +1,4 @@
-/** Methods of Python's texts, lists and dictionaries that templates call. */
+/** The methods of Python strings, lists and dictionaries that templates call. */
 import { toStringValue } from './python-text.ts'
 import {
   booleanValue,
@@ -20,7 +20,7 @@ import {
 
 type Method<T> = (value: T, args: CallArguments) => JinjaValue
 
-/** The text of an argument, or undefined when it is none. */
+/** Returns a positional argument if it is a known string, and undefined otherwise. */
 const getStringArgument = (args: CallArguments, index: number): string | undefined => {
   const value = args.positional[index]
   return value?.kind === 'text' && !isIndeterminate(value) ? value.text : undefined
@@ -42,7 +42,7 @@ const createAffixMethod =
 
 const whitespace = ' \t\n\r\v\f'
 
-/** Python strips any of the characters given, by default blanks. */
+/** Strips any of the given characters, as Python does. The methods default to whitespace. */
 function strip(value: string, characters: string, sides: 'both' | 'left' | 'right'): string {
   let [start, end] = [0, value.length]
   if (sides !== 'right') while (start < end && characters.includes(value[start]!)) start++
@@ -55,7 +55,7 @@ const createStripMethod =
   (value, args) =>
     stringValue(strip(value.text, getStringArgument(args, 0) ?? whitespace, sides), value.span)
 
-/** `split()`: at blanks when nothing is given, else at each separator. */
+/** Implements `split()`: splits at each separator, or at whitespace if no separator is given. */
 export function splitString(value: StringValue, args: CallArguments): JinjaValue {
   const separator = getStringArgument(args, 0)
   if (args.positional.length > 1 || args.named.size > 0 || separator === '') return unknownValue
@@ -142,7 +142,7 @@ const listMethods: { readonly [name: string]: Method<ListValue> } = {
   },
 }
 
-/** A method bound to its value. Undefined where the value has none of that name. */
+/** Returns a method bound to its value, or undefined if the value has no method of that name. */
 export function findMethod(value: JinjaValue, name: string): JinjaValue | undefined {
   if (value.kind === 'text') return isIndeterminate(value) ? unknownValue : bindMethod(stringMethods, value, name)
   if (value.kind === 'dictionary') return bindMethod(dictMethods, value, name)
@@ -158,7 +158,7 @@ function bindMethod<T>(
   return method && { kind: 'routine', call: args => method(value, args) }
 }
 
-/** Methods that change a list or a dictionary in place, which is not followed. */
+/** The methods that mutate a list or dictionary in place. They are not evaluated here. */
 export const mutatingMethods: ReadonlySet<string> = new Set(
   'append extend insert remove pop clear sort reverse update setdefault popitem'.split(' '),
 )

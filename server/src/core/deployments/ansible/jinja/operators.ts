@@ -1,4 +1,6 @@
-/** Python's operators on values; unknown where a side is, and where Python would fail. */
+/**
+ * Python's operators on Jinja values. The result is unknown if an operand is unknown or Python would raise an error.
+ */
 import type { BinaryOperator, ComparisonOperator } from './expression-tree.ts'
 import {
   areValuesEqual,
@@ -13,7 +15,7 @@ import {
   unknownValue,
 } from './value.ts'
 
-/** Greater numbers are nobody's settings. */
+/** The size limit for integer operands, in bits. No real setting is larger. */
 const maxIntegerBits = 4000
 
 export function applyArithmetic(operator: BinaryOperator, left: JinjaValue, right: JinjaValue): JinjaValue {
@@ -80,7 +82,7 @@ function applyToIntegers(operator: BinaryOperator, a: bigint, b: bigint): JinjaV
 
 const isHuge = (value: bigint): boolean => BigInt.asIntN(maxIntegerBits, value) !== value
 
-/** With the sign of the divisor, as Python has it. */
+/** Returns the remainder with the sign of the divisor, as Python does. */
 function floorMod(a: bigint, b: bigint): bigint {
   const remainder = a % b
   return remainder !== 0n && remainder < 0n !== b < 0n ? remainder + b : remainder
@@ -107,7 +109,10 @@ export function applyComparison(operator: ComparisonOperator, a: JinjaValue, b: 
   }
 }
 
-/** Negative where `a` comes first; undefined for what Python does not compare. */
+/**
+ * Compares two values for sorting. Returns a negative number if `a` comes first, and undefined if Python cannot compare
+ * them.
+ */
 export function compareValues(a: JinjaValue, b: JinjaValue): number | undefined {
   const [x, y] = [toPythonNumber(a), toPythonNumber(b)]
   if (x !== undefined && y !== undefined) return x < y ? -1 : Number(x > y)
@@ -122,7 +127,7 @@ export function compareValues(a: JinjaValue, b: JinjaValue): number | undefined 
   return a.items.length - b.items.length
 }
 
-/** By code points, not by UTF-16 units. */
+/** Compares by code points, not by UTF-16 code units. */
 function compareStrings(a: string, b: string): number {
   if (a === b) return 0
   let index = 0
@@ -134,7 +139,7 @@ function compareStrings(a: string, b: string): number {
   return isSurrogate(x) === isSurrogate(y) ? x - y : Number(isSurrogate(x)) - Number(isSurrogate(y))
 }
 
-/** `part in whole` */
+/** Evaluates `part in container`. */
 export function containsValue(container: JinjaValue, part: JinjaValue): boolean | undefined {
   if (isIndeterminate(part)) return undefined
   switch (container.kind) {

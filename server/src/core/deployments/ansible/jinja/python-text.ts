@@ -1,20 +1,20 @@
-/** Values as Python writes them: `str()` and `repr()`. */
+/** Formats Jinja values like Python's `str()` and `repr()`. */
 import { type JinjaValue, type StringValue, stringValue } from './value.ts'
 
-/** As `str()`, which is what a template puts into a text; undefined where that is not known. */
+/** Formats a value like `str()`, which is what a template outputs. Returns undefined if the value is unknown. */
 export function formatPythonStr(value: JinjaValue): string | undefined {
   if (value.kind === 'text') return value.text
   return formatPythonRepr(value)
 }
 
-/** As `str()`, with the place that the value has. */
+/** Converts a value to a string value like `str()`, keeping its span. */
 export function toStringValue(value: JinjaValue): StringValue | undefined {
   if (value.kind === 'text') return value
   const repr = formatPythonRepr(value)
   return repr === undefined ? undefined : stringValue(repr, value.span)
 }
 
-/** As `repr()`: texts in quotes. */
+/** Formats a value like `repr()`, with strings in quotes. */
 export function formatPythonRepr(value: JinjaValue, depth = 0): string | undefined {
   if (depth > 50) return undefined
   switch (value.kind) {
@@ -64,7 +64,7 @@ function quoteString(value: string): string {
   return quote + escaped + quote
 }
 
-/** The shortest digits that mean the number, with an exponent from 1e16 on and below 0.0001. */
+/** Formats a float with the fewest digits that round-trip, using an exponent from 1e16 upward and below 0.0001. */
 export function formatPythonFloat(value: number): string {
   if (Number.isNaN(value)) return 'nan'
   if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf'

@@ -1,6 +1,6 @@
 /**
- * Templates filled in, statement by statement. What files decide is decided; a condition or a loop that they do not
- * tell stays in the text as it is, so that whoever reads it knows that it may or may not be there.
+ * Renders Jinja templates statement by statement. A condition or loop that the files do not determine stays in the
+ * output verbatim, so that parsers of the output know that its content may or may not be present.
  */
 import type { Span } from '../../../source/span.ts'
 import { findMutations } from './changes-in-place.ts'
@@ -25,13 +25,13 @@ import {
   unknownValue,
 } from './value.ts'
 
-/** Where the text goes. */
+/** Receives the output of a template. */
 export interface TemplateOutput {
-  /** Characters of the template as they are. */
+  /** Receives literal text of the template. */
   data(range: TemplateRange): void
-  /** What an expression comes to. */
+  /** Receives the value of an expression, with the span of that expression. */
   value(value: StringValue, expressionSpan: Span): void
-  /** A part of the template that files do not decide. */
+  /** Receives a part of the template that the files do not determine. */
   undecided(range: TemplateRange): void
 }
 
@@ -40,7 +40,7 @@ type Scope = Map<string, JinjaValue>
 interface RenderContext extends EvaluationContext {
   readonly source: JinjaSource
   readonly output: TemplateOutput
-  /** Names of the template itself, the innermost last. */
+  /** The template's local variables, with the innermost scope last. */
   readonly scopes: Scope[]
 }
 
@@ -49,7 +49,7 @@ export interface JinjaTemplate {
   readonly statements: readonly JinjaStatement[]
 }
 
-/** Fills a template in with variables. */
+/** Renders a template to `output` with the given variables. */
 export function renderTemplate(
   template: JinjaTemplate,
   output: TemplateOutput,
@@ -115,14 +115,17 @@ function renderStatement(statement: JinjaStatement, context: RenderContext): voi
 }
 
 function renderExpression(expression: JinjaExpression | undefined, range: TemplateRange, context: RenderContext): void {
-  // What they answer is nothing.
+  // A mutating call returns None, so it outputs nothing.
   if (expression && applyMutations(expression, context)) return
   const value = expression && toOutputString(evaluateExpression(expression, context))
   if (value) context.output.value(value, expression.span)
   else context.output.undecided(range)
 }
 
-/** Does what the calls of an expression change in place, and gives their answer; undefined where there are none. */
+/**
+ * Applies the mutating calls of an expression and returns their result, None. Returns undefined if there are no such
+ * calls.
+ */
 function applyMutations(expression: JinjaExpression, context: RenderContext): JinjaValue | undefined {
   const mutations = findMutations(expression)
   for (const { name, appended } of mutations) {
@@ -155,7 +158,7 @@ function renderIf(branches: readonly IfBranch[], close: TemplateRange, context: 
   const { output } = context
   const [first] = branches
   for (const [i, branch] of candidates.entries()) {
-    // What cannot be is left out; the first that can takes the place of the first.
+    // Impossible branches are omitted, so the first possible branch takes over the opening tag.
     output.undecided(i === 0 ? first!.tag : branch.tag)
     const savedScope = new Map(context.scopes.at(-1)!)
     renderStatements(branch.body, context)
@@ -168,7 +171,7 @@ function renderIf(branches: readonly IfBranch[], close: TemplateRange, context: 
   )
 }
 
-/** Their values depend on what is not decided. */
+/** Marks variables as unknown, because their values depend on an undecided statement. */
 function markUnknown(context: RenderContext, names: readonly string[]): void {
   for (const name of names) {
     const scope = context.scopes.findLast(scope => scope.has(name)) ?? context.scopes.at(-1)!
@@ -207,7 +210,7 @@ function renderLoop(loop: JinjaStatement & { readonly kind: 'for' }, context: Re
   }
 }
 
-/** Those that the loop's `if` takes; undefined where it does not tell. */
+/** Returns the items that pass the loop's `if` filter, or undefined if the filter is undecided for any item. */
 function filterLoopItems(
   { names, filter }: JinjaStatement & { readonly kind: 'for' },
   items: readonly JinjaValue[],
@@ -244,7 +247,7 @@ function createLoopObject(i: number, items: readonly JinjaValue[]): JinjaValue {
   }
 }
 
-/** `namespace(a=1)`: keeps what loops set. */
+/** `namespace(a=1)` creates an object whose attributes persist across loop iterations. */
 const namespaceFunction: JinjaValue = {
   kind: 'routine',
   call: ({ named }) => dictValue(new Map(named)),
@@ -258,7 +261,7 @@ function setAttribute(context: RenderContext, target: string, name: string, valu
   else markUnknown(context, [target])
 }
 
-/** The text that a body comes to; unknown where a part is. */
+/** Renders a body to a string. The result is unknown if any part is unknown. */
 function renderToString(body: readonly JinjaStatement[], context: RenderContext): JinjaValue {
   const { text: sourceText, getSpan } = context.source
   const collector = createStringCollector(({ start, end }) =>
@@ -273,7 +276,9 @@ export interface StringCollector {
   readonly getValue: () => JinjaValue
 }
 
-/** Gathers a text that is no file: `dataOf` gives characters of the template. */
+/**
+ * Creates an output that collects a string value instead of a file. `getLiteral` returns literal text of the template.
+ */
 export function createStringCollector(getLiteral: (range: TemplateRange) => JinjaValue): StringCollector {
   const parts: StringValue[] = []
   let isKnown = true

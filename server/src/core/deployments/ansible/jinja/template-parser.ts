@@ -1,6 +1,6 @@
 /**
- * Jinja templates as Ansible reads them: the line break behind a statement or a comment is taken out, the one at the
- * end stays. Never throws; what cannot be read stays as it is.
+ * Parser for Jinja templates with Ansible's settings: the newline after a statement or comment is removed, and the
+ * newline at the end of the template is kept. Never throws; text that cannot be parsed is left unchanged.
  */
 
 import { findMutations } from './changes-in-place.ts'
@@ -30,13 +30,13 @@ interface TemplateParser {
   readonly options: TemplateOptions
   offset: number
   depth: number
-  /** A statement that ends a body and belongs to who reads around it. */
+  /** The tag that ended the last body, for the caller that parses the enclosing statement. */
   closingTag: JinjaTag | undefined
 }
 
 const maxDepth = 50
 
-/** The statements of a template in order. */
+/** Parses a template into its statements, in order. */
 export function parseJinjaTemplate(source: JinjaSource): readonly JinjaStatement[] {
   const options = parseTemplateOptions(source.text)
   const parser: TemplateParser = { source, options, offset: options.start, depth: 0, closingTag: undefined }
@@ -51,7 +51,7 @@ export function parseJinjaTemplate(source: JinjaSource): readonly JinjaStatement
 
 const closingKeywordPattern = /^(?:end\w*|else|elif)$/
 
-/** Until a statement that closes; that one is left in `closing`. */
+/** Parses statements up to a closing tag, which is left in `closingTag`. */
 function parseBody(parser: TemplateParser): readonly JinjaStatement[] {
   const { text } = parser.source
   const statements: JinjaStatement[] = []
@@ -100,7 +100,7 @@ const statementParsers: { readonly [keyword: string]: (parser: TemplateParser, t
 const tokenizeTag = (parser: TemplateParser, tag: JinjaTag): TokenStream | undefined =>
   createTokenStream(parser.source, tag.contentStart, tag.contentEnd)
 
-/** The extent up to and with the closing statement, or to the end where none comes. */
+/** Returns the range up to and including the closing tag, or up to the end if there is no closing tag. */
 const getBlockRange = (parser: TemplateParser, tag: JinjaTag, close: JinjaTag | undefined): TemplateRange => ({
   start: tag.start,
   end: close ? close.nextStart : parser.offset,
@@ -121,7 +121,7 @@ function parseIf(parser: TemplateParser, first: JinjaTag): JinjaStatement {
   return { kind: 'if', branches, close: tag ? { start: tag.start, end: tag.nextStart } : range, ...range }
 }
 
-/** A block whose head cannot be read: all of it stays. */
+/** Skips a block whose opening tag cannot be parsed. The whole block is left unchanged. */
 function skipBlock(parser: TemplateParser, first: JinjaTag, current: JinjaTag): JinjaStatement {
   const endKeyword = `end${first.keyword}`
   const assignedNames: string[] = []
@@ -157,13 +157,13 @@ function parseLoopHead(stream: TokenStream): LoopHead {
   const names = parseNames(stream)
   expectToken(stream, 'in')
   const { start } = peekToken(stream)
-  // A condition would take the loop's own `if`.
+  // Parsing a conditional expression here would consume the loop's own `if`.
   const iterable = parseFilters(stream, parseTupleWithoutIf(stream), start)
   const filter = acceptToken(stream, 'if') ? parseConditional(stream) : undefined
   return expectEnd(stream, { names, iterable, filter })
 }
 
-/** The tokens before the loop's `if`, read as an expression of their own. */
+/** Parses the tokens before the loop's `if` as a separate expression. */
 function parseTupleWithoutIf(stream: TokenStream): JinjaExpression {
   let depth = 0
   let end = stream.index
@@ -232,7 +232,7 @@ function parseAssignment(stream: TokenStream): Assignment {
   return expectEnd(stream, { kind: 'set', names, value: parseTuple(stream) })
 }
 
-/** Statements that are not followed; those with a body reach to their end. */
+/** Parses an unsupported statement. A statement that has a body extends to its end tag. */
 function parseUnsupported(parser: TemplateParser, tag: JinjaTag): JinjaStatement {
   const hasBody = ['macro', 'call', 'filter', 'block', 'with', 'autoescape', 'trans'].includes(tag.keyword)
   return hasBody
@@ -243,7 +243,7 @@ function parseUnsupported(parser: TemplateParser, tag: JinjaTag): JinjaStatement
 const listMutatedNames = (expression: JinjaExpression | undefined): readonly string[] =>
   expression ? findMutations(expression).map(({ name }) => name) : []
 
-/** Names that statements may give another value, `namespace.name` among them. */
+/** Lists the variables that the statements may assign, including namespaces assigned through `namespace.name`. */
 export function listAssignedNames(statements: readonly JinjaStatement[]): readonly string[] {
   return statements.flatMap(statement => {
     switch (statement.kind) {
@@ -258,7 +258,7 @@ export function listAssignedNames(statements: readonly JinjaStatement[]): readon
       case 'if':
         return statement.branches.flatMap(({ test, body }) => [...listMutatedNames(test), ...listAssignedNames(body)])
       case 'for':
-        // What a loop sets is its own, but for attributes of a namespace.
+        // Assignments in a loop are local to it, except for attributes of a namespace.
         return listAssignedNames([...statement.body, ...statement.otherwise])
       case 'other':
         return statement.assignedNames

@@ -1,28 +1,31 @@
-/** Where the tags of a Jinja template begin and end, and what Ansible takes out around them. */
+/** Scanner for the tags of a Jinja template, including the whitespace that Ansible removes around them. */
 
 export interface JinjaTag {
   readonly kind: 'statement' | 'output' | 'comment' | 'raw'
-  /** `if`, `endif`, `set`; empty for what is no statement. */
+  /** The statement keyword, such as `if`, `endif` or `set`. Empty for other tags. */
   readonly keyword: string
-  /** Where the text before it ends: blanks may be taken out. */
+  /** The end of the text before the tag, after whitespace control. */
   readonly dataEnd: number
   readonly start: number
   readonly end: number
-  /** Where the text behind it goes on: a line break may be taken out. */
+  /** The start of the text after the tag, after whitespace control. */
   readonly nextStart: number
-  /** What stands inside, behind the word; the text itself for `raw`. */
+  /** The content of the tag after its keyword. For `raw`, the text of the block. */
   readonly contentStart: number
   readonly contentEnd: number
 }
 
 export interface TemplateOptions {
-  /** Behind the line that sets options. */
+  /** The offset after the line that sets the options. */
   readonly start: number
   readonly trimBlocks: boolean
   readonly lstripBlocks: boolean
 }
 
-/** `#jinja2: trim_blocks:False, lstrip_blocks: True` in the first line is for Ansible, and no part of the text. */
+/**
+ * Parses a first line such as `#jinja2: trim_blocks:False, lstrip_blocks: True`, which configures Ansible and is not
+ * part of the output.
+ */
 export function parseTemplateOptions(text: string): TemplateOptions {
   if (!text.startsWith('#jinja2:')) return { start: 0, trimBlocks: true, lstripBlocks: false }
   const end = text.indexOf('\n')
@@ -40,10 +43,10 @@ export function parseTemplateOptions(text: string): TemplateOptions {
 }
 
 const tagStartPattern = /\{[{%#]/g
-/** Texts in quotes, brackets, and what may close. */
+/** Matches quoted strings, brackets and possible closing delimiters. */
 const tagContentPattern = /'(?:[^'\\]|\\[\s\S]?)*'?|"(?:[^"\\]|\\[\s\S]?)*"?|[([{]|[-+]?[%}]\}|[)\]}]/g
 
-/** The first tag at or behind an offset. One that never closes is none. */
+/** Finds the first tag at or after an offset. Returns undefined if that tag is never closed. */
 export function findNextTag(text: string, from: number, options: TemplateOptions): JinjaTag | undefined {
   tagStartPattern.lastIndex = from
   const match = tagStartPattern.exec(text)
@@ -74,7 +77,7 @@ export function findNextTag(text: string, from: number, options: TemplateOptions
   return keyword === 'raw' ? readRawBlock(text, tag, options) : tag
 }
 
-/** Where the sign stands that closes a tag, a `-` before it included. */
+/** Returns the offset of the delimiter that closes a tag, including a `-` before it. */
 function findTagEnd(text: string, from: number, close: string): number | undefined {
   tagContentPattern.lastIndex = from
   let depth = 0
@@ -84,7 +87,7 @@ function findTagEnd(text: string, from: number, close: string): number | undefin
     if (/^[([{]$/.test(token)) depth++
     else if (/^[)\]}]$/.test(token)) depth--
     else if (/^[-+]?\}\}$/.test(token)) {
-      // One bracket closes, the other may close the tag.
+      // The first brace closes a bracket, and the second may start the closing delimiter.
       depth--
       tagContentPattern.lastIndex = match.index + token.length - 1
     }
@@ -113,7 +116,7 @@ function readRawBlock(text: string, tag: JinjaTag, options: TemplateOptions): Ji
   endRawPattern.lastIndex = tag.end
   const match = endRawPattern.exec(text)
   if (!match) return undefined
-  // Only a `-` takes anything out behind `raw` itself.
+  // Whitespace after the `raw` tag itself is only removed by `-`.
   const contentStart = text[tag.end - 3] === '-' ? tag.nextStart : tag.end
   const end = match.index + match[0].length
   return {

@@ -1,16 +1,16 @@
-/** The shape of a Jinja template: what is copied, what is filled in, what decides and repeats. */
+/** Syntax tree for Jinja templates: literal text, output expressions, conditions, loops and assignments. */
 import type { JinjaExpression } from './expression-tree.ts'
 
-/** Offsets in the template's text. */
+/** A range of offsets in the template's text. */
 export interface TemplateRange {
   readonly start: number
   readonly end: number
 }
 
 export interface IfBranch {
-  /** `{% if … %}` with the line break that Ansible takes out behind it. */
+  /** The `{% if … %}` tag, including the newline after it that Ansible removes. */
   readonly tag: TemplateRange
-  /** `else` has none. */
+  /** Undefined for `else`. */
   readonly test: JinjaExpression | undefined
   readonly body: readonly JinjaStatement[]
 }
@@ -18,7 +18,7 @@ export interface IfBranch {
 export type JinjaStatement = TemplateRange &
   (
     | { readonly kind: 'data' }
-    /** `{{ … }}`; without an expression where that cannot be read. */
+    /** `{{ … }}`. The expression is undefined if it cannot be parsed. */
     | { readonly kind: 'output'; readonly expression: JinjaExpression | undefined }
     | { readonly kind: 'if'; readonly branches: readonly IfBranch[]; readonly close: TemplateRange }
     | {
@@ -38,6 +38,6 @@ export type JinjaStatement = TemplateRange &
         readonly value: JinjaExpression
       }
     | { readonly kind: 'set-body'; readonly name: string; readonly body: readonly JinjaStatement[] }
-    /** Anything else stays as it is. */
+    /** Any other statement, which is left in the output unchanged. */
     | { readonly kind: 'other'; readonly assignedNames: readonly string[] }
   )

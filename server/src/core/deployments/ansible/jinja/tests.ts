@@ -1,4 +1,6 @@
-/** Jinja's and Ansible's tests (`is defined`, `is version(…)`); undefined where the answer is not known. */
+/**
+ * Jinja and Ansible tests, such as `is defined` and `is version(…)`. A test returns undefined if its result is unknown.
+ */
 import { applyComparison, containsValue } from './operators.ts'
 import { matchesPythonRegex } from './patterns.ts'
 import {
@@ -13,7 +15,7 @@ import { evaluateVersionTest } from './versions.ts'
 
 type JinjaTest = (value: JinjaValue, args: CallArguments) => boolean | undefined
 
-/** What holds for a value that is known. */
+/** Wraps a test so that it only runs on known values. */
 const defineTest =
   (predicate: (value: JinjaValue, args: CallArguments) => boolean | undefined): JinjaTest =>
   (value, args) =>
@@ -69,7 +71,7 @@ export const jinjaTests: { readonly [name: string]: JinjaTest } = {
   in: inTest,
   contains: defineTest((value, { positional: [part] }) => part && containsValue(value, part)),
   sameas: defineTest((value, { positional: [other] }) =>
-    // Equal texts need not be the same object; different ones never are.
+    // Equal strings need not be the same object, and different strings never are.
     other && areValuesEqual(value, other) === false ? false : isSameConstant(value, other),
   ),
   eq: createComparisonTest('=='),

@@ -1,27 +1,31 @@
 /**
- * What a variable or an expression of Ansible comes to. Values know where they are written, so that the texts made of
- * them do. `undefined` is what no file sets; `unknown` is what files cannot tell: facts, secrets, results of tasks.
+ * The values of Ansible variables and Jinja expressions. Each value records its span, so that rendered text can be
+ * mapped to its source. `undefined` means that no file sets the value; `unknown` means that the files cannot determine
+ * it, as for facts, secrets and task results.
  */
 import type { Span } from '../../../source/span.ts'
 
 interface BaseValue {
-  /** Where it is written: in a file of variables, an inventory, a template. Missing for what is computed. */
+  /** The location in a variables file, inventory or template. Undefined for a computed value. */
   readonly span?: Span | undefined
 }
 
 export interface StringValue extends BaseValue {
   readonly kind: 'text'
   readonly text: string
-  /** What it is put together from, in order; each has its own place. */
+  /** The strings that this one was concatenated from, in order. Each has its own span. */
   readonly parts?: readonly StringValue[] | undefined
-  /** Placeholders stand in it for what is not known: it may be written, but nothing may be concluded from it. */
+  /** The string contains placeholders for unknown parts. It may be output, but nothing may be concluded from it. */
   readonly isPartial?: boolean | undefined
 }
-/** A text of a variable that Ansible fills in when the variable is read. */
+/** A string with Jinja syntax, which Ansible renders when its variable is read. */
 export interface TemplateValue extends BaseValue {
   readonly kind: 'template'
   readonly text: string
-  /** The very characters: offsets in the text are offsets from here. */
+  /**
+   * If `isExact` is set, the span covers exactly the characters of `text`, so offsets in `text` are relative to its
+   * start.
+   */
   readonly span: Span
   readonly isExact: boolean
 }
@@ -40,7 +44,7 @@ export interface BooleanValue extends BaseValue {
 export interface NoneValue extends BaseValue {
   readonly kind: 'nothing'
 }
-/** How much a list or a dictionary holds, and how deep: one may stand in another many times over. */
+/** The total size and depth of a list or dictionary, which may contain the same value many times. */
 interface CollectionSize {
   readonly size: number
   readonly depth: number
@@ -53,10 +57,10 @@ export interface ListValue extends BaseValue, CollectionSize {
 export interface DictValue extends BaseValue, CollectionSize {
   readonly kind: 'dictionary'
   readonly entries: ReadonlyMap<string, JinjaValue>
-  /** Where the keys are written. */
+  /** The keys as values, with their spans. */
   readonly keys?: ReadonlyMap<string, JinjaValue> | undefined
 }
-/** Answers by name without being a dictionary: `hostvars`, a host, `loop`. */
+/** An object that has attributes but is not a dictionary: `hostvars`, a host or `loop`. */
 export interface ObjectValue extends BaseValue {
   readonly kind: 'thing'
   readonly get: (name: string) => JinjaValue
@@ -71,7 +75,7 @@ export interface UndefinedValue extends BaseValue {
 }
 export interface UnknownValue extends BaseValue {
   readonly kind: 'unknown'
-  /** Why it may not be there at all: a machine may lack the fact, a file that cannot be read may not set it. */
+  /** Why the value may be undefined: a machine may lack the fact, or an unreadable file may not set the variable. */
   readonly maybeUndefined?: 'fact' | 'file'
 }
 
@@ -89,7 +93,7 @@ export type JinjaValue =
   | UndefinedValue
   | UnknownValue
 
-/** What a filter, a test or a routine is called with. */
+/** The arguments of a filter, test or function. */
 export interface CallArguments {
   readonly positional: readonly JinjaValue[]
   readonly named: ReadonlyMap<string, JinjaValue>
@@ -109,7 +113,7 @@ export const booleanValue = (value: boolean, span?: Span): BooleanValue => ({ ki
 
 const limits = { size: 200_000, depth: 60, parts: 50_000 }
 
-/** Undefined for more than anybody means to write. */
+/** Measures a collection. Returns undefined if it is larger or deeper than any real configuration. */
 function measureCollection(values: Iterable<JinjaValue>): CollectionSize | undefined {
   let [size, depth] = [1, 0]
   for (const value of values) {
@@ -134,10 +138,10 @@ export function dictValue(
   return measured ? { kind: 'dictionary', entries, keys, span, ...measured } : unknownValue
 }
 
-/** Longer texts are not made: whoever asks for them means harm. */
+/** The maximum length of a computed string. Only malicious input exceeds it. */
 export const maxStringLength = 1_000_000
 
-/** A text of others behind one another. */
+/** Concatenates strings, keeping the span of each part. */
 export function concatStrings(parts: readonly StringValue[]): JinjaValue {
   if (parts.reduce((sum, part) => sum + (part.parts?.length ?? 1), 0) > limits.parts) return unknownValue
   const flatParts = parts.flatMap(part => part.parts ?? (part.text === '' ? [] : [part]))
@@ -149,7 +153,7 @@ export function concatStrings(parts: readonly StringValue[]): JinjaValue {
   return { kind: 'text', text: flatParts.map(part => part.text).join(''), parts: flatParts, isPartial }
 }
 
-/** As Python's `replace`. */
+/** Replaces all occurrences of a substring, like Python's `replace`. */
 export function replaceSubstring(value: StringValue, old: string, replacement: string): JinjaValue {
   if ((value.text.split(old).length - 1) * replacement.length > maxStringLength) return unknownValue
   return stringValue(
@@ -158,12 +162,12 @@ export function replaceSubstring(value: StringValue, old: string, replacement: s
   )
 }
 
-/** Neither known nor decidedly absent: nothing may be concluded from it. */
+/** Checks whether a value is unknown, undefined or only partly known, so that nothing may be concluded from it. */
 export function isIndeterminate(value: JinjaValue): boolean {
   return value.kind === 'unknown' || value.kind === 'undefined' || (value.kind === 'text' && value.isPartial === true)
 }
 
-/** Whether Python takes it for true; undefined where that is not known. */
+/** Returns Python's truth value, or undefined if it is unknown. */
 export function isTruthy(value: JinjaValue): boolean | undefined {
   switch (value.kind) {
     case 'text':
@@ -188,7 +192,7 @@ export function isTruthy(value: JinjaValue): boolean | undefined {
   }
 }
 
-/** Whether Python's `==` holds; undefined where that is not known. */
+/** Evaluates Python's `==`. Returns undefined if the result is unknown. */
 export function areValuesEqual(a: JinjaValue, b: JinjaValue): boolean | undefined {
   if (isIndeterminate(a) || isIndeterminate(b) || a.kind === 'template' || b.kind === 'template') return undefined
   const [x, y] = [toPythonNumber(a), toPythonNumber(b)]
@@ -219,13 +223,13 @@ function areItemsEqual(a: readonly JinjaValue[], b: readonly JinjaValue[]): bool
   return result
 }
 
-/** Numbers and truth values, as Python counts with them. */
+/** Returns the numeric value of a number or boolean, as Python uses it in arithmetic. */
 export function toPythonNumber(value: JinjaValue): bigint | number | undefined {
   if (value.kind === 'whole' || value.kind === 'fraction') return value.value
   return value.kind === 'truth' ? BigInt(value.value) : undefined
 }
 
-/** Whether something unknown stands anywhere in it. */
+/** Checks whether a value contains an unknown part at any depth. */
 export function containsUnknown(value: JinjaValue): boolean {
   if (value.kind === 'list') return value.items.some(containsUnknown)
   if (value.kind === 'dictionary') return [...value.entries.values()].some(containsUnknown)

@@ -1,4 +1,6 @@
-/** Releases compared as Ansible's `version` test does: numbers as numbers, words as words. */
+/**
+ * Compares versions like Ansible's `version` test: numeric components as numbers, and alphabetic components as strings.
+ */
 import { formatPythonStr } from './python-text.ts'
 import type { JinjaValue } from './value.ts'
 
@@ -30,7 +32,7 @@ export function evaluateVersionTest(value: JinjaValue, other: JinjaValue, operat
 const splitVersion = (version: string): readonly (number | string)[] =>
   (version.match(/\d+|[a-z]+/g) ?? []).map(part => (/\d/.test(part) ? Number(part) : part))
 
-/** Undefined where a number meets a word, which Python does not compare. */
+/** Returns undefined if a number is compared with a string, which Python does not allow. */
 function compareParts(a: readonly (number | string)[], b: readonly (number | string)[]): number | undefined {
   for (const [i, part] of a.entries()) {
     const other = b[i]

@@ -1,6 +1,6 @@
 /**
- * YAML as PyYAML writes it for Ansible's `to_nice_yaml`: blocks, quotes only where they are needed, long texts folded.
- * Each key and value keeps its place; what is unknown becomes a placeholder.
+ * Emits YAML like PyYAML does for Ansible's `to_nice_yaml`: block style, quotes only where needed, and long strings
+ * folded. Each key and value keeps its span, and an unknown value becomes a placeholder.
  */
 import { formatPythonFloat } from './python-text.ts'
 import { resolvePyYamlType } from './python-yaml.ts'
@@ -16,7 +16,7 @@ import {
 export interface YamlDumpOptions {
   readonly indent: number
   readonly width: number
-  /** Keys by the alphabet. */
+  /** Sort keys alphabetically. */
   readonly sortKeys: boolean
 }
 
@@ -28,7 +28,7 @@ interface Writer extends YamlDumpOptions {
 
 const maxDepth = 30
 
-/** Unknown where it would be written in a way that is not followed here. */
+/** Serializes a list or dictionary. Returns unknown if PyYAML would use a style that is not supported here. */
 export function dumpYaml(value: JinjaValue, options: YamlDumpOptions): JinjaValue {
   const writer: Writer = { ...options, parts: [], column: 0, isSupported: true }
   if (value.kind !== 'list' && value.kind !== 'dictionary') return unknownValue
@@ -51,7 +51,7 @@ function write(writer: Writer, part: StringValue): void {
 const padToColumn = (writer: Writer, column: number): void =>
   write(writer, stringValue(' '.repeat(Math.max(0, column - writer.column))))
 
-/** A block at its column; its first line may go on with the one that is begun. */
+/** Writes a block at the given column. Its first line may continue the current line. */
 function writeNode(writer: Writer, value: JinjaValue, column: number, depth: number): void {
   if (depth > maxDepth) writer.isSupported = false
   else if (value.kind === 'list') {
@@ -82,7 +82,7 @@ function writeEntry(writer: Writer, value: JinjaValue, column: number, depth: nu
     return
   }
   write(writer, stringValue('\n'))
-  // Lists stand at the column of their key.
+  // A list is not indented relative to its key.
   writeNode(writer, value, value.kind === 'list' ? column : column + writer.indent, depth + 1)
 }
 
@@ -101,7 +101,9 @@ function writeKey(writer: Writer, key: JinjaValue): void {
 
 const placeholder = '{{ unknown }}'
 
-/** `column` is where a folded text goes on; infinite where it must not be folded. */
+/**
+ * `column` is where the continuation lines of a folded string start. It is infinite if the string must not be folded.
+ */
 function writeScalar(writer: Writer, value: JinjaValue, column: number): void {
   if (isIndeterminate(value) || value.kind === 'thing' || value.kind === 'routine') {
     write(writer, { kind: 'text', text: placeholder, span: value.span, isPartial: true })
@@ -147,7 +149,7 @@ function formatPlainScalar(value: JinjaValue): string {
   }
 }
 
-/** A blank becomes a line break where the line is full already. */
+/** Folds a string by replacing a space with a line break once the line is full. */
 function fold(writer: Writer, value: string, column: number): string {
   if (column === Number.POSITIVE_INFINITY) return value
   let currentColumn = writer.column
@@ -165,7 +167,7 @@ function fold(writer: Writer, value: string, column: number): string {
 const leadingIndicatorPattern = /^[#,[\]{}&*!|>'"%@`]|^[-?:](?:\s|$)|^(?:---|\.\.\.)/
 const innerIndicatorPattern = /:(?:\s|$)|\s#/
 
-/** Undefined for texts that need escapes or line breaks. */
+/** Returns undefined for a string that needs escapes or contains line breaks. */
 function chooseScalarStyle(value: string): 'plain' | 'single' | undefined {
   if (/[^\x20-\x7e\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/.test(value)) return undefined
   if (value === '' || /^ | $/.test(value) || leadingIndicatorPattern.test(value) || innerIndicatorPattern.test(value))

@@ -1,5 +1,6 @@
 /**
- * Repositories without a playbook that can be read: templates by their names, hosts by the names of their groups.
+ * Heuristics for repositories without a readable playbook. Templates are identified by their file names, and nodes by
+ * the names of their groups.
  */
 
 import { addToGroup } from '../../../collections/groups.ts'
@@ -14,13 +15,16 @@ import { createFileTasks, type FileTask } from './written-files.ts'
 interface InferredTasks {
   readonly templates: readonly SourceFile[]
   readonly tasks: readonly FileTask[]
-  /** Where a playbook would stand. */
+  /** The folder where a playbook would be. */
   readonly projectFolder: string
 }
 
 const getTargetKind = ({ path }: SourceFile) => matchTargetFile(baseName(stripTemplateSuffix(path)))?.kind
 
-/** The templates beside the cassandra.yaml that is nearest, and WireGuard's; none where several are as near. */
+/**
+ * Infers file tasks from the templates next to the closest cassandra.yaml template, and from WireGuard templates.
+ * Returns undefined if several cassandra.yaml templates are equally close.
+ */
 export function inferFileTasks(
   repository: AnsibleRepository,
   getProximity: (folder: string) => number,
@@ -52,7 +56,7 @@ function createTasksForRoot(
 ): readonly FileTask[] {
   const role = repository.roles.has(root) ? readRole(root, repository) : undefined
   const names = files.map(({ path }) => baseName(path))
-  // One name in folders of several releases: nothing tells which is taken.
+  // Skip a name that occurs in the folders of several versions, because nothing shows which file is used.
   const unambiguous = files.filter(({ path }) => names.filter(name => name === baseName(path)).length === 1)
   return createFileTasks(unambiguous, role, repository)
 }
@@ -61,7 +65,7 @@ const nodeGroupPattern = /^(?:cassandra|cass|dse)(?:[_-]?(?:nodes?|servers?|clus
 const relatedGroupPattern = /cassandra|(?:^|_)cass(?:_|$)|(?:^|_)dse(?:_|$)/i
 const nonNodeGroupPattern = /export|client|reaper|backup|monitor|opscenter|stress|seed|agent|web|app|tool/i
 
-/** Hosts in groups that are called as nodes are, or that the template itself speaks of. */
+/** Returns the hosts of groups that are named like Cassandra nodes, or that the templates refer to. */
 export function guessNodeHosts({ groups }: Inventory, templates: readonly SourceFile[]): readonly InventoryHost[] {
   const nonEmptyGroups = [...groups.values()].filter(({ hosts }) => hosts.length > 0)
   const mentioned = new Set(

@@ -1,6 +1,6 @@
 /**
- * A template's text for one host, with its places. A mesh of 300 hosts has 90,000 peers: places that stand again and
- * again are made once.
+ * Renders a template for one host into a file with a source map. A mesh of 300 hosts has 90,000 peers, so origins that
+ * recur are created once and shared.
  */
 import { memoizeWithKey } from '../../../cache/memo.ts'
 import type { MappedSegment, RenderedFile } from '../../../source/rendered-file.ts'
@@ -15,7 +15,7 @@ import { maxStringLength, type StringValue } from '../jinja/value.ts'
 interface FileBuilder {
   readonly texts: string[]
   readonly segments: MappedSegment[]
-  /** Is used up by a text that is too long: the rest stays undecided. */
+  /** Set to zero when the output gets too long, which leaves the rest of the template undecided. */
   readonly budget: EvaluationBudget
 }
 
@@ -71,7 +71,7 @@ function createFileOutput(source: SourceFile, builder: FileBuilder): TemplateOut
   }
 }
 
-/** Line breaks come out as `\n`, whatever the template has. */
+/** Copies text with its line endings normalized to `\n`. */
 function copyLines(source: SourceFile, builder: FileBuilder, { start, end }: TemplateRange): void {
   for (const { 0: line, index } of source.text.slice(start, end).matchAll(/\r\n?|[^\r]+/g)) {
     const offset = start + index
@@ -80,7 +80,7 @@ function copyLines(source: SourceFile, builder: FileBuilder, { start, end }: Tem
   }
 }
 
-/** Chains from an expression to a value, by both. */
+/** Cached origin chains from an expression to a value, keyed by the spans of both. */
 const getOriginChain = memoizeWithKey(
   (expressionSpan: Span, valueSpan: Span): MappedSegment['origins'] => [expressionSpan, valueSpan],
   (expressionSpan, valueSpan) => [expressionSpan, valueSpan],

@@ -1,4 +1,4 @@
-/** One file that a task writes for one host: whether it does, where the template is, and the text that it becomes. */
+/** Runs a file task for one host: checks the task's conditions, finds its template, and renders the file. */
 
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { createRenderedFileBuilder, type RenderedFile } from '../../../source/rendered-file.ts'
@@ -16,19 +16,19 @@ import type { FileTask } from './written-files.ts'
 
 export interface HostFile {
   readonly target: TargetFile
-  /** Missing where it cannot be told what is written there. */
+  /** Undefined if the content cannot be determined. */
   readonly file?: RenderedFile
 }
 
 export interface TemplateSearch {
   readonly byPath: ReadonlyMap<string, SourceFile>
-  /** All templates, for a path of which only the end is known. */
+  /** All templates, for resolving a path of which only the file name is known. */
   readonly templates: readonly SourceFile[]
-  /** What was looked for: another file there makes another text. */
+  /** Records the paths that were looked up, because a different file at any of them changes the result. */
   readonly fileReads: Map<string, SourceFile | undefined>
 }
 
-/** The files that come of one task: one, or one for each of its items. */
+/** Renders the files of a task: a single file, or one for each loop item. */
 export function renderTaskFiles(task: FileTask, scope: HostScope, search: TemplateSearch): readonly HostFile[] {
   const context = createHostContext(scope)
   const items = task.items && renderValue(task.items, context)
@@ -69,7 +69,8 @@ function resolveTarget({ src, dest }: FileTask, context: EvaluationContext): Tar
   const name = renderFileName(dest, context)
   const target = name === undefined ? undefined : matchTargetFile(name)
   if (target) return target
-  // A name of another file; else a folder, or what only the machine knows: the template's own name is kept there.
+  // Skip a destination that names an unrelated file. For a folder, or a name only known at run time, use the template's
+  // own name.
   if (name !== undefined && /\.\w+$/.test(name) && !name.endsWith('.conf')) return undefined
   const sourceName = renderFileName(src, context)
   return sourceName === undefined ? undefined : matchTargetFile(stripTemplateSuffix(sourceName))
@@ -101,7 +102,7 @@ function findSourceFile(task: FileTask, context: EvaluationContext, search: Temp
   return candidates.length < 2 ? candidates[0] : selectByVersion(candidates, context)
 }
 
-/** Templates of one name in folders of releases: `4.1.x`, `5.0`. */
+/** Chooses among templates with the same name in version folders, such as `4.1.x` and `5.0`. */
 function selectByVersion(candidates: readonly SourceFile[], context: EvaluationContext): SourceFile | undefined {
   const version = findCassandraVersion(context)
   if (version === undefined) return undefined
@@ -113,7 +114,10 @@ function selectByVersion(candidates: readonly SourceFile[], context: EvaluationC
   )
 }
 
-/** As roles call it, and as packages do: `4.1.3`, `41x`. */
+/**
+ * Finds the Cassandra version in the variables that roles commonly use. Accepts both `4.1.3` and the package form
+ * `41x`.
+ */
 export function findCassandraVersion({ lookup }: EvaluationContext): StringValue | undefined {
   for (const name of ['cassandra_version', 'cassandra_release']) {
     const value = lookup(name)

@@ -1,4 +1,4 @@
-/** Plays of a repository: which hosts, which roles, which tasks, which variables. */
+/** Parser for playbooks: the hosts, roles, tasks and variables of each play. */
 
 import { memoize } from '../../../cache/memo.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
@@ -17,7 +17,7 @@ export interface Play {
   readonly tasks: readonly AnsibleTask[]
 }
 
-/** The plays of a file; none for any other YAML. */
+/** Parses the plays of a file. Returns none for YAML that is not a playbook. */
 export const parsePlaybook = memoize((file: SourceFile): readonly Play[] => {
   if (!/^(?:-[ \t]+|[ \t]+)["']?hosts["']?[ \t]*:/m.test(file.text)) return []
   const { root } = parseYamlDocument(file)
@@ -48,7 +48,7 @@ function readPlay(playbook: SourceFile, play: YamlMapping): Play {
   }
 }
 
-/** What somebody types in when the play starts. */
+/** Lists the `vars_prompt` variables. They are unknown because the user enters them when the play starts. */
 function listPromptedVariables(play: YamlMapping): readonly (readonly [string, JinjaValue])[] {
   const prompts = findYamlEntry(play, 'vars_prompt')?.value
   if (prompts?.kind !== 'sequence') return []

@@ -1,4 +1,7 @@
-/** Roles of a repository: defaults, variables, tasks and templates, with the roles that they depend on. */
+/**
+ * Reads the Ansible roles of a repository: their defaults, variables, tasks and templates, and the roles that they
+ * depend on.
+ */
 
 import { memoize } from '../../../cache/memo.ts'
 import { baseName, isInFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
@@ -19,9 +22,12 @@ export interface AnsibleRole {
 
 export type AnsibleRepository = AnsibleFiles & Pick<DeploymentSources, 'byPath' | 'cache'>
 
-/** The role of a name, the nearest to a folder; undefined where the repository has none. */
+/**
+ * Finds a role by name, preferring one in the `roles` folder of `playbookFolder`. Returns undefined if the repository
+ * has no such role.
+ */
 export function findRole(name: string, playbookFolder: string, repository: AnsibleRepository): AnsibleRole | undefined {
-  // Roles of collections carry the collection's name before theirs.
+  // A role from a collection is prefixed with the collection's name.
   const shortName = name.slice(name.lastIndexOf('.') + 1)
   const folders = [...repository.roles.keys()].filter(folder => baseName(folder) === shortName).sort()
   const folder = folders.find(candidate => isInFolder(candidate, joinPath(playbookFolder, 'roles'))) ?? folders[0]
@@ -41,7 +47,7 @@ export function readRole(folder: string, repository: AnsibleRepository): Ansible
   }
 }
 
-/** `main.yml` of a part, or every file of a folder `main`. */
+/** Returns `main.yml` in a subfolder of a role, or else every file in its `main` folder. */
 export function listMainFiles(folder: string, subfolder: string, { roles }: AnsibleRepository): readonly SourceFile[] {
   const files = roles.get(folder) ?? []
   for (const extension of ['.yml', '.yaml', '.json', '']) {

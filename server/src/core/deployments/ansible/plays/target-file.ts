@@ -1,4 +1,4 @@
-/** Which file of a node a task writes, by the name that it gets there. */
+/** Identifies which configuration file of a node a task writes, by the name of its destination. */
 
 import { toStringOrTemplate } from '../inventory/variables-file.ts'
 import { renderValue } from '../jinja/filling.ts'
@@ -9,7 +9,7 @@ export type TargetFileKind = 'yaml' | 'rackdc' | 'topology' | 'jvm-options' | 'e
 
 export interface TargetFile {
   readonly kind: TargetFileKind
-  /** As parsers know it. */
+  /** The canonical file name, which parsers recognize. */
   readonly name: string
 }
 
@@ -27,7 +27,7 @@ export function matchTargetFile(name: string): TargetFile | undefined {
   return match && { kind: match[1], name: match[2] ?? name }
 }
 
-/** Whether a task may write a file of a node, before anything is filled in. */
+/** Checks whether a task may write a configuration file of a node, without rendering its paths. */
 export function mayBeTargetFile(...names: readonly JinjaValue[]): boolean {
   return names.some(name => {
     if (name.kind !== 'text' && name.kind !== 'template') return name.kind !== 'nothing'
@@ -40,13 +40,13 @@ export function mayBeTargetFile(...names: readonly JinjaValue[]): boolean {
   })
 }
 
-/** Behind the last slash that stands in no expression. */
+/** Returns the part of a path after the last slash that is not inside an expression. */
 function getLastComponent(path: string): string {
   const masked = path.replace(/\{\{[^{}]*\}\}/g, match => 'x'.repeat(match.length))
   return path.slice(masked.lastIndexOf('/', masked.length - 2) + 1)
 }
 
-/** The last part of a path, filled in; undefined where files do not tell. */
+/** Renders the last component of a path. Returns undefined if the files do not determine it. */
 export function renderFileName(path: JinjaValue, context: EvaluationContext): string | undefined {
   if (path.kind !== 'text' && path.kind !== 'template') return undefined
   const fileName = getLastComponent(path.text)

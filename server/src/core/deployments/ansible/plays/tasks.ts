@@ -1,6 +1,6 @@
 /**
- * What tasks do that matters for a node's files: templates that they write, variables that they set. Read from
- * playbooks and roles, blocks and included files among them.
+ * Parser for the Ansible tasks that affect a node's files: tasks that write templates or set variables. Tasks come from
+ * playbooks and roles, including blocks and included files.
  */
 
 import { memoize } from '../../../cache/memo.ts'
@@ -11,7 +11,7 @@ import { toJinjaValue, toStringOrTemplate } from '../inventory/variables-file.ts
 import { type JinjaValue, stringValue, unknownValue } from '../jinja/value.ts'
 
 export interface TaskContext {
-  /** All must hold. */
+  /** Conditions that must all be true. */
   readonly when: readonly JinjaValue[]
   readonly variables: ReadonlyMap<string, JinjaValue>
 }
@@ -24,13 +24,13 @@ export type AnsibleTask = TaskContext &
         readonly dest: JinjaValue
         readonly items: JinjaValue | undefined
       }
-    /** Another file of tasks, or a role. */
+    /** Includes a task file, a role or a variables file. */
     | { readonly kind: 'tasks' | 'role' | 'variables'; readonly name: JinjaValue }
-    /** Known only where nothing decides whether it runs. */
+    /** Sets variables. Their values are only known if the task runs unconditionally. */
     | { readonly kind: 'facts'; readonly values: ReadonlyMap<string, JinjaValue> }
   )
 
-/** The tasks of a file in order. */
+/** Parses the tasks of a file, in order. */
 export const parseTaskFile = memoize((file: SourceFile): readonly AnsibleTask[] => {
   const { root } = parseYamlDocument(file)
   return parseTasks(root, emptyTaskContext, 0)
@@ -94,7 +94,10 @@ const inlineArgumentPattern = /\b(\w+)=((?:\{\{[^{}]*\}\}|"[^"]*"|'[^']*'|[^\s"'
 const stripQuotes = (text: string) =>
   /^["']/.test(text) && text.length > 1 && text.endsWith(text[0]!) ? text.slice(1, -1) : text
 
-/** As a mapping or in one line: `src=a.j2 dest=/etc/a`. A text alone is the argument without a name. */
+/**
+ * Parses module arguments, given as a mapping or inline: `src=a.j2 dest=/etc/a`. A free-form argument gets the empty
+ * name.
+ */
 function parseArguments(node: YamlNode | undefined): ModuleArguments {
   if (node?.kind === 'mapping') return new Map(node.entries.map(({ key, value }) => [key.text, toJinjaValue(value)]))
   if (node?.kind !== 'scalar') return new Map()

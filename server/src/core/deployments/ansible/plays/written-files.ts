@@ -1,6 +1,6 @@
 /**
- * The files that a play writes for a node, each with where it comes from and the variables that it sees. Tasks of roles
- * and included files are followed by their names.
+ * Collects the `template` and `copy` tasks of a play that write a node's files, each with its source and the variables
+ * that it sees. Roles and included task files are resolved by name.
  */
 import { memoize } from '../../../cache/memo.ts'
 import { dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
@@ -17,7 +17,7 @@ export interface FileTask extends TaskContext {
   readonly src: JinjaValue
   readonly dest: JinjaValue
   readonly items: JinjaValue | undefined
-  /** Where templates and files are looked for, the first before the others. */
+  /** The search path for templates and files, in order. */
   readonly folders: readonly string[]
   readonly variables: ReadonlyMap<string, JinjaValue>
   readonly play: PlayVariables
@@ -27,11 +27,11 @@ interface PlayWalk {
   readonly repository: AnsibleRepository
   readonly playbookFolder: string
   readonly play: Play | undefined
-  /** Roles so far, whose defaults and variables all later tasks see. */
+  /** The roles visited so far. All later tasks see their defaults and variables. */
   readonly roles: AnsibleRole[]
-  /** Their folders, and those of what they depend on. */
+  /** The folders of the visited roles and of their dependencies. */
   readonly visitedRoles: Set<string>
-  /** What tasks set on the way. */
+  /** The variables that tasks have set so far. */
   readonly facts: Map<string, JinjaValue>
   hasUnknownVariables: boolean
   readonly fileTasks: (Omit<FileTask, 'play'> & { readonly role: AnsibleRole | undefined })[]
@@ -47,7 +47,7 @@ export function collectFileTasks(play: Play, repository: AnsibleRepository): rea
   return attachVariables(walk)
 }
 
-/** Files of a role or a folder of templates that no play speaks of. */
+/** Creates file tasks for the templates of a role or folder that no play refers to. */
 export function createFileTasks(
   templates: readonly SourceFile[],
   role: AnsibleRole | undefined,
@@ -67,7 +67,7 @@ export function createFileTasks(
   return attachVariables(walk)
 }
 
-/** The same values for the same file, by which a task is known again. */
+/** Memoized, because a cached task is recognized by the identity of these values. */
 const getSrcAndDest = memoize(({ path }: SourceFile) => ({
   src: stringValue(path),
   dest: stringValue(path.replace(/\.j2$/, '')),
@@ -87,7 +87,7 @@ const createWalk = (repository: AnsibleRepository, playbookFolder: string): Play
 
 interface TaskScope {
   readonly role: AnsibleRole | undefined
-  /** Of the file of tasks. */
+  /** The folder of the task file. */
   readonly folder: string
   readonly inherited: TaskContext
   readonly depth: number
@@ -97,7 +97,7 @@ const maxIncludeDepth = 12
 
 function walkRole(walk: PlayWalk, name: string, inherited: TaskContext, depth: number): void {
   const role = depth < maxIncludeDepth ? findRole(name, walk.playbookFolder, walk.repository) : undefined
-  // Once for each play, as Ansible does.
+  // A role runs once per play, as in Ansible.
   if (!role || walk.visitedRoles.has(role.folder)) return
   walk.visitedRoles.add(role.folder)
   for (const dependency of role.dependencies) walkRole(walk, dependency, inherited, depth + 1)
@@ -163,7 +163,10 @@ function findFile({ repository }: PlayWalk, name: string, folders: readonly stri
   return undefined
 }
 
-/** A file by name sets what it says; one of several, chosen by a fact, leaves its names unknown. */
+/**
+ * Applies `include_vars`. A file with a literal name sets its variables. If a fact selects one of several files, their
+ * variables become unknown.
+ */
 function includeVariables(walk: PlayWalk, name: JinjaValue, { role, folder, inherited }: TaskScope): void {
   const folders = [role?.folder, walk.playbookFolder].flatMap(root =>
     root === undefined ? [] : [`${root}/vars`, root],
@@ -183,7 +186,10 @@ function includeVariables(walk: PlayWalk, name: JinjaValue, { role, folder, inhe
   }
 }
 
-/** By precedence: defaults of all roles, the task's own last; play, its files, roles, what tasks set. */
+/**
+ * Attaches variables to each file task. From lowest to highest precedence: the defaults of all roles, with the task's
+ * own role last; play variables; `vars_files`; role variables; variables set by tasks.
+ */
 function attachVariables(walk: PlayWalk): readonly FileTask[] {
   const { roles, play } = walk
   const files = (play?.variableFiles ?? []).flatMap(name => readVarsFile(walk, name))

@@ -1,4 +1,4 @@
-/** ConfigMaps that a kustomization makes of files and values beside it. */
+/** Implements Kustomize's `configMapGenerator`, which creates ConfigMaps from files and literals. */
 
 import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
@@ -9,7 +9,7 @@ import { readListField, readStringField } from '../fields.ts'
 import type { KubernetesObject } from '../objects.ts'
 import { isKustomization } from './kustomizations.ts'
 
-/** As objects that were written so; what is in a file stands at its place there. */
+/** Generates the ConfigMaps as if they were written as manifests. The content of a file keeps its span in that file. */
 export function generateConfigMaps({ byPath, cache }: DeploymentSources): readonly KubernetesObject[] {
   const maps: KubernetesObject[] = []
   for (const file of byPath.values()) {
@@ -41,7 +41,7 @@ function runGenerators(file: SourceFile, byPath: DeploymentSources['byPath']): r
   })
 }
 
-/** `path`, or `key=path`. */
+/** Splits `path` or `key=path` into key and path. */
 function splitSource(item: YamlNode): readonly [string, string] | undefined {
   if (item.kind !== 'scalar') return undefined
   const equals = item.text.indexOf('=')

@@ -1,16 +1,16 @@
-/** Patches by operations and paths (JSON Patch), for what they put in, replace and take away. */
+/** Applies the `add`, `replace` and `remove` operations of a JSON Patch to a YAML tree. */
 import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { findField, readStringField } from '../fields.ts'
 
 interface Operation {
   readonly path: readonly string[]
-  /** Undefined to take away what is there. */
+  /** Undefined to remove the value. */
   readonly value: YamlNode | undefined
   readonly isAdd: boolean
   readonly pathNode: YamlScalar
 }
 
-/** The object after all operations; one whose path leads nowhere changes nothing. */
+/** Applies the operations in order. An operation whose path cannot be resolved has no effect. */
 export function applyJsonPatch(object: YamlMapping, operations: readonly (YamlNode | undefined)[]): YamlMapping {
   return operations.flatMap(parseOperation).reduce((node, operation) => {
     const patched = patchNode(node, operation, 0)

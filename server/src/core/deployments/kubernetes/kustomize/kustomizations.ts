@@ -1,6 +1,6 @@
 /**
- * Kustomize: a folder's objects are those of other folders and files with changes of its own. What another one builds
- * on is no cluster by itself, and a patch is no object.
+ * Builds Kustomize overlays: a kustomization takes objects from other folders and files, and applies its own changes. A
+ * base that an overlay builds on is not a cluster by itself, and a patch is not an object.
  */
 
 import { memoize } from '../../../cache/memo.ts'
@@ -18,15 +18,15 @@ interface Kustomization {
   readonly file: SourceFile
   readonly folder: string
   readonly root: YamlMapping
-  /** Files and folders, by their paths in the workspace. */
+  /** The workspace paths of files and folders. */
   readonly resources: readonly string[]
   readonly patches: readonly Patch[]
 }
 
 interface Patch {
-  /** Documents of a file, or one that stands in the kustomization itself. */
+  /** The documents of a patch file, or the inline patch. */
   readonly roots: readonly YamlNode[]
-  /** Missing: the object that the patch names. */
+  /** If undefined, the patch applies to the object that it names. */
   readonly target: YamlNode | undefined
   readonly path: string | undefined
 }
@@ -35,12 +35,12 @@ export function isKustomization({ path }: SourceFile): boolean {
   return /^(?:kustomization\.ya?ml|Kustomization)$/.test(baseName(path))
 }
 
-/** No chain of folders is longer; one that leads back to itself ends here. */
+/** No real chain of overlays is longer. The limit also ends cycles. */
 const maxDepth = 8
-/** Overlays of overlays multiply: from one root no more are followed. */
+/** Nested overlays multiply, so at most this many are followed from one root. */
 const maxOverlays = 500
 
-/** The objects as Kustomize builds them, where it does, and all others as they are. */
+/** Returns the objects as Kustomize builds them. Objects that no kustomization uses are returned unchanged. */
 export function applyKustomizations(
   objects: readonly KubernetesObject[],
   { byPath, cache }: Pick<DeploymentSources, 'byPath' | 'cache'>,
@@ -121,13 +121,13 @@ const parsePatchFile = memoize((file: SourceFile): readonly YamlNode[] => {
   return root ? [root] : objects.map(object => object.root)
 })
 
-/** A patch that stands in the kustomization as a text; its places are those of the text as a whole. */
+/** Parses an inline patch. Its spans refer to the patch text as a whole. */
 function parseInlinePatch(scalar: YamlScalar): readonly YamlNode[] {
   const { root } = parseYamlDocument({ path: scalar.span.file.path, text: scalar.text })
   return root ? [root] : []
 }
 
-/** The same object for the same changes, as long as neither of them is edited. */
+/** Memoized, so that the result keeps its identity until the object or the kustomization is edited. */
 const getTransformer = memoize((kustomization: Kustomization) =>
   memoize((object: KubernetesObject) => transform(object, kustomization)),
 )
@@ -149,12 +149,15 @@ function transform(object: KubernetesObject, { root, patches, file }: Kustomizat
   }
 }
 
-/** Kinds whose lists are merged by what names an item. */
+/** Checks for a built-in kind, whose lists are merged by merge key. */
 function isBuiltIn({ group }: KubernetesObject): boolean {
   return group === '' || group === 'apps' || group === 'batch'
 }
 
-/** Targets are whole names or expressions; without one the patch names its object itself. */
+/**
+ * Checks whether a patch applies to an object. A target is an exact name or a regular expression; without a target, the
+ * patch names its object itself.
+ */
 function appliesTo(patch: YamlNode, target: YamlNode | undefined, { kind, name }: KubernetesObject): boolean {
   const [targetKind, targetName] = target
     ? [readStringField(target, 'kind')?.value, readStringField(target, 'name')?.value]
@@ -164,7 +167,7 @@ function appliesTo(patch: YamlNode, target: YamlNode | undefined, { kind, name }
   return nameMatches && (targetKind === undefined || targetKind === kind)
 }
 
-/** Only `.*` of all expressions is in use. */
+/** Matches a name pattern. `.*` is the only regular expression syntax used in practice. */
 function matchesNamePattern(pattern: string, name: string): boolean {
   const [start = '', ...rest] = pattern.split('.*')
   const end = rest.at(-1)

@@ -1,4 +1,4 @@
-/** Fields that a kustomization states by names of its own: numbers of replicas, images, and what is renamed. */
+/** Applies Kustomize's built-in transformers to an object: `replicas`, `images`, and the name prefix and suffix. */
 
 import { substringBefore } from '../../../strings/text-ends.ts'
 import type { YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
@@ -22,7 +22,7 @@ export function applyKustomizeTransformers(
   return operations.length === 0 ? object : applyJsonPatch(object, operations)
 }
 
-/** `images: [{name: cassandra, newTag: 5.0.2}]`; undefined where nothing is said of the image. */
+/** Applies `images: [{name: cassandra, newTag: 5.0.2}]`. Returns undefined if no entry changes the image. */
 function transformImage(image: YamlNode | undefined, root: YamlMapping): YamlScalar | undefined {
   if (image?.kind !== 'scalar') return undefined
   const path = substringBefore(image.text, '@')

@@ -1,8 +1,11 @@
-/** Patches as Kustomize lays them over objects: blocks key by key, lists by what names an item where that is known. */
+/**
+ * Strategic merge patch as Kustomize applies it: mappings are merged key by key, and lists by their merge key if it is
+ * known.
+ */
 import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { isNullNode, readStringField } from '../fields.ts'
 
-/** What names an item, by the list's own key. */
+/** The merge key of each list, by the list's field name. */
 const mergeKeys: { readonly [list: string]: string } = {
   containers: 'name',
   initContainers: 'name',
@@ -12,7 +15,7 @@ const mergeKeys: { readonly [list: string]: string } = {
   ports: 'containerPort',
 }
 
-/** `areListsNamed`: only kinds that Kubernetes knows by itself have lists that are merged. */
+/** Applies a patch. `usesMergeKeys` is only set for built-in Kubernetes kinds, because only their lists are merged. */
 export function applyStrategicMerge(object: YamlMapping, patch: YamlMapping, usesMergeKeys: boolean): YamlMapping {
   const patchEntries = new Map(patch.entries.map(entry => [entry.key.text, entry]))
   if (readStringField(patch, '$patch')?.value === 'replace') return stripDirectives(patch)
@@ -34,7 +37,7 @@ function mergeValue({ key, value: base }: YamlEntry, override: YamlNode, usesMer
   return mergeList(base, override, mergeKey)
 }
 
-/** Items that the patch adds come first, as Kustomize has them. */
+/** Merges two lists by key. As in Kustomize, the items that the patch adds come first. */
 function mergeList(base: YamlSequence, override: YamlSequence, mergeKey: string): YamlSequence {
   const patches = new Map(override.items.map(item => [readStringField(item, mergeKey)?.value, item]))
   const kept = base.items.flatMap(item => {

@@ -1,4 +1,7 @@
-/** A YAML list where a class is wanted: its items are the arguments of a constructor, chosen as SnakeYAML chooses. */
+/**
+ * Constructs a Java object from a YAML sequence. The items are the constructor arguments, and the constructor is
+ * selected as in SnakeYAML.
+ */
 
 import { createQuantity, findQuantityType, type QuantityKind } from '../../../catalog/quantity.ts'
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
@@ -19,7 +22,7 @@ import {
 } from './construction.ts'
 import { isLoadedMap, type LoadedMap, type LoadedValue, toLoadedQuantity, unknownValue } from './loaded-value.ts'
 
-/** A constructor, by the types of its parameters, and what it is called with. */
+/** A constructor, identified by its parameter types, and the arguments to call it with. */
 interface ConstructorCall {
   readonly parameters: readonly string[]
   readonly values: readonly LoadedValue[]
@@ -33,7 +36,7 @@ interface ArgumentContext extends LoadContext {
   readonly natural: Constructor
 }
 
-/** A list for a class: its items are the arguments of a constructor. */
+/** Constructs an instance of the target class, with the items of the sequence as constructor arguments. */
 export function constructFromArguments(node: YamlSequence, target: LoadTarget, context: ArgumentContext): LoadResult {
   const candidates = listConstructors(target.type, context.series).filter(
     parameters => parameters.length === node.items.length,
@@ -48,7 +51,10 @@ export function constructFromArguments(node: YamlSequence, target: LoadTarget, c
   return call === loadFailed ? loadFailed : invoke(call, node, target, context)
 }
 
-/** The only constructor of so many parameters: each item is made for its parameter's type. */
+/**
+ * Prepares the call when only one constructor has this many parameters. Each item is constructed as its parameter's
+ * type.
+ */
 function bindArguments(
   parameters: readonly string[],
   node: YamlSequence,
@@ -70,10 +76,10 @@ function createParameterTarget(parameter: string, target: LoadTarget): LoadTarge
   return withTargetType(unitTypes.has(parameter) ? 'String' : parameter, target)
 }
 
-/** Java's enums of units: the catalogue has only those that settings name themselves. */
+/** Java's unit enums. The catalog has only the enums that settings use directly. */
 const unitTypes = new Set(['TimeUnit', 'DataStorageSpec.DataStorageUnit', 'DataRateSpec.DataRateUnit'])
 
-/** Of several constructors the first that takes the items as they are by themselves. */
+/** Selects the first of several constructors that accepts the items with their implicit types. */
 function resolveOverload(
   candidates: readonly (readonly string[])[],
   node: YamlSequence,
@@ -93,7 +99,7 @@ function resolveOverload(
   return parameters ? { parameters, values } : rejectValue('wrong-type', node, target, context)
 }
 
-/** Constructors of Java's own classes, as far as a list can reach them. */
+/** The constructors of Java's standard classes that a YAML sequence can invoke. */
 const javaConstructors: { readonly [type: string]: readonly (readonly string[])[] } = {
   String: [[], ['String'], ['char[]']],
   Integer: [['int'], ['String']],
@@ -108,7 +114,7 @@ function listConstructors(type: string, series: VersionSeries): readonly (readon
   )
 }
 
-/** Whether a value made without a wanted type can be passed for a parameter. */
+/** Checks whether a value that was constructed without a target type can be passed for a parameter. */
 function isAssignable(parameter: string, value: LoadedValue, node: YamlNode | undefined): boolean {
   switch (parameter) {
     case 'String':
@@ -133,12 +139,12 @@ function isAssignable(parameter: string, value: LoadedValue, node: YamlNode | un
   }
   return false
 }
-/** Whether SnakeYAML made a whole number of it: `1.0` is none. */
+/** Checks whether SnakeYAML constructed an integer. `1.0` is not an integer. */
 function isInteger(value: LoadedValue, node: YamlNode | undefined): boolean {
   return typeof value === 'number' && node?.kind === 'scalar' && resolveImplicitType(node.text, 'snake-2') === 'int'
 }
 
-/** What a constructor makes of its arguments, or refuses. */
+/** Simulates the constructor call. Returns the new object, or rejects the arguments. */
 function invoke(call: ConstructorCall, node: YamlSequence, target: LoadTarget, context: LoadContext): LoadResult {
   const { type } = target
   const [first, second] = call.values
@@ -154,7 +160,7 @@ function invoke(call: ConstructorCall, node: YamlSequence, target: LoadTarget, c
   return bean(type, {}, context)
 }
 
-/** `new Integer("5")` and its like; undefined where Java throws. */
+/** Simulates `new Integer("5")` and similar constructors. Returns undefined where Java throws. */
 function parseBoxedPrimitive(type: string, text: string): LoadedValue | undefined {
   if (type === 'Boolean') return text.toLowerCase() === 'true'
   if (type !== 'Integer' && type !== 'Long') return parseYamlFloat(text)
@@ -179,14 +185,17 @@ function invokeUnary(call: ConstructorCall, node: YamlSequence, target: LoadTarg
   return rejectValue('wrong-type', node, target, context)
 }
 
-/** The one class that takes a list (SubnetGroups) makes a subnet of each text in it; null passes too. */
+/**
+ * Checks for a list of strings and nulls. SubnetGroups, the only class that takes a list, creates a subnet from each
+ * string and also accepts null.
+ */
 function isStringList(value: LoadedValue): boolean {
   return (
     Array.isArray(value) && (value as readonly LoadedValue[]).every(item => typeof item === 'string' || item === null)
   )
 }
 
-/** Words of the enums of units, as units are written. */
+/** Maps the constants of the unit enums to unit symbols. */
 const unitSymbols: { readonly [K in QuantityKind]: { readonly [constant: string]: string } } = {
   duration: {
     NANOSECONDS: 'ns',
@@ -201,7 +210,7 @@ const unitSymbols: { readonly [K in QuantityKind]: { readonly [constant: string]
   rate: { BYTES_PER_SECOND: 'B/s', KIBIBYTES_PER_SECOND: 'KiB/s', MEBIBYTES_PER_SECOND: 'MiB/s' },
 }
 
-/** The constructor of a quantity that takes an amount and the word of a unit. */
+/** Simulates the quantity constructor that takes an amount and a unit constant. */
 function constructQuantity(
   call: ConstructorCall,
   node: YamlNode,
@@ -219,7 +228,10 @@ function constructQuantity(
   return quantity.ok ? toLoadedQuantity(quantity.value) : rejectQuantity(quantity.error, node, target, context)
 }
 
-/** The list form of a class setting: a map whose `parameters` is a list that begins with a map. */
+/**
+ * Constructs a class setting that is written as a list. Its item is a map whose `parameters` is a list that starts with
+ * a map.
+ */
 function constructFromClassMap(
   value: LoadedValue,
   node: YamlSequence,
@@ -231,7 +243,7 @@ function constructFromClassMap(
   if (!isLoadedMap(value)) return rejectValue('wrong-type', node, target, context)
   const name = value.entries.get('class_name')
   const parameters = extractParameters(value)
-  // An inheriting class takes its parent's name as a text, whatever it is; without one the constructor fails.
+  // InheritingClass converts any `inherits` value to a string. Its constructor fails if the key is missing.
   const inherits = type === 'InheritingClass' ? value.entries.get('inherits') : null
   const isValidName = name === undefined || name === unknownValue || typeof name === 'string'
   if (!isValidName || parameters === undefined || inherits === undefined)
@@ -240,7 +252,7 @@ function constructFromClassMap(
   return bean(type, type === 'InheritingClass' ? { ...fields, inherits: String(inherits) } : fields, context)
 }
 
-/** The first block of `parameters`, null without any; undefined where the constructor fails. */
+/** Returns the first item of `parameters`, null if there are no parameters, or undefined if the constructor fails. */
 function extractParameters({ entries }: LoadedMap): LoadedValue | undefined {
   if (!entries.has('parameters')) return null
   const list = entries.get('parameters')

@@ -1,6 +1,6 @@
 /**
- * Scalars become Java values of a wanted type, as SnakeYAML's constructors make them: by type, by tag, or by a
- * constructor of one argument.
+ * Converts a YAML scalar to a Java value of the target type, as SnakeYAML does: by type, by tag, or through a
+ * one-argument constructor.
  */
 
 import { memoize } from '../../../cache/memo.ts'
@@ -33,12 +33,12 @@ const maxInt = 2147483647n
 const minLong = -9223372036854775808n
 const maxLong = 9223372036854775807n
 
-/** By the name of their tag; every other tag makes a text. */
+/** Scalar types by tag name. Any other tag produces a string. */
 const typeByTag: ReadonlyMap<string, ScalarType> = new Map(
   (['bool', 'int', 'float', 'null', 'merge', 'timestamp'] as const).map(type => [type, type]),
 )
 
-/** Implicit or explicit type of a scalar; an unknown tag was refused by the parser. */
+/** Returns the implicit or explicit type of a scalar. The parser has already rejected unknown tags. */
 export function resolveScalarType(node: YamlScalar, snakeYaml: SnakeYamlVersion): ScalarType {
   if (node.tag !== undefined) {
     const tag = /^!!(\w+)$|2002:(\w+)>$/.exec(node.tag)
@@ -47,14 +47,14 @@ export function resolveScalarType(node: YamlScalar, snakeYaml: SnakeYamlVersion)
   return node.style === 'plain' ? resolveImplicitType(node.text, snakeYaml) : 'str'
 }
 
-/** Nothing written, `~` or `null`. */
+/** Checks whether a value is empty, `~` or `null`. */
 export function isNullNode(node: YamlNode | undefined, snakeYaml: SnakeYamlVersion): boolean {
   return (
     node === undefined || (node.kind === 'scalar' && !node.placeholder && resolveScalarType(node, snakeYaml) === 'null')
   )
 }
 
-/** Of a scalar that is neither null nor a placeholder. */
+/** Constructs a value from a scalar that is neither null nor a placeholder. */
 export function constructScalar(node: YamlScalar, target: LoadTarget, context: LoadContext): LoadResult {
   const { type } = target
   if (node.tag !== undefined && type !== 'Object') {
@@ -86,7 +86,9 @@ export function constructScalar(node: YamlScalar, target: LoadTarget, context: L
   return constants.includes(node.text) ? node.text : rejectValue('wrong-word', node, target, context)
 }
 
-/** A `Boolean` becomes null of what is neither true nor false. */
+/**
+ * Constructs a boolean. Text that is neither true nor false becomes null for `Boolean`, and is rejected for `boolean`.
+ */
 function constructBoolean(node: YamlScalar, target: LoadTarget, context: LoadContext): LoadResult {
   const value = parseYamlBoolean(node.text)
   return value === null && target.type === 'boolean' ? rejectValue('wrong-type', node, target, context) : value
@@ -106,7 +108,10 @@ function isLong(value: bigint): boolean {
   return value >= minLong && value <= maxLong
 }
 
-/** A scalar for a class: its constructor of one argument, or that of a text when there are several. */
+/**
+ * Constructs a class from a scalar with its one-argument constructor, or with the `String` constructor if there are
+ * several.
+ */
 function constructWithOneArgument(node: YamlScalar, target: LoadTarget, context: LoadContext): LoadResult {
   const shape = findClassSchema(context.series, target.type)
   const parameter = shape && selectScalarParameter(shape)
@@ -126,7 +131,7 @@ const selectScalarParameter = memoize((shape: ClassSchema): string | undefined =
   return parameters.includes('String') ? 'String' : undefined
 })
 
-/** A class made from a text: a quantity, a class name, a subnet. */
+/** Constructs a class from a string, such as a quantity, a class name or a subnet. */
 export function constructFromString(
   text: string,
   node: YamlNode,
@@ -145,7 +150,7 @@ export function constructFromString(
   return text
 }
 
-/** A class made from a number. */
+/** Constructs a class from an integer. */
 export function constructFromInteger(
   value: bigint,
   node: YamlNode,
@@ -162,7 +167,7 @@ export function constructFromInteger(
   return Number(value)
 }
 
-/** Explicit tags. Undefined: the tag suits the type, go on as without it. */
+/** Handles a scalar with an explicit tag. Returns undefined if the tag matches the type and can be ignored. */
 function constructTagged(node: YamlScalar, type: string, context: LoadContext): LoadResult | undefined {
   switch (resolveScalarType(node, context.snakeYaml)) {
     case 'int':
@@ -172,7 +177,7 @@ function constructTagged(node: YamlScalar, type: string, context: LoadContext): 
       return type === 'double' || type === 'float' ? (parseYamlFloat(node.text) ?? loadFailed) : loadFailed
     case 'bool':
       if (type === 'boolean' || type === 'Boolean') return undefined
-      // The tag makes null of a word that is neither true nor false, and null suits every type.
+      // With this tag, text that is neither true nor false becomes null, which is assignable to every type.
       return parseYamlBoolean(node.text) === null ? null : loadFailed
     case 'str':
       return type === 'String' ? node.text : loadFailed
@@ -188,9 +193,10 @@ function constructTaggedInteger(text: string, type: string): LoadResult | undefi
   return fits ? Number(value) : loadFailed
 }
 
-/** Primitive types that a long can be put into. */
+/** Primitive types that a long can be assigned to. */
 const assignableFromLong = new Set(['long', 'double', 'float'])
 
+/** Constructs a scalar that has no target type, according to its implicit type or its tag. */
 export function constructUntypedScalar(node: YamlScalar, target: LoadTarget, context: LoadContext): LoadResult {
   switch (resolveScalarType(node, context.snakeYaml)) {
     case 'null':

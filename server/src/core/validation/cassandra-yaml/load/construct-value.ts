@@ -1,6 +1,8 @@
 /**
- * A YAML node becomes a Java value of a wanted type, as SnakeYAML's constructors would make it: scalars by type, lists
- * as arguments of constructors, blocks as beans. Driven by the catalogue's types and constructors alone.
+ * Converts a YAML node to a Java value of the target type, as SnakeYAML's constructors do.
+ *
+ * Scalars are converted by type, sequences become constructor arguments, and mappings become beans. The conversion
+ * depends only on the types and constructors in the catalog.
  */
 
 import { findQuantityType } from '../../../catalog/quantity.ts'
@@ -26,9 +28,15 @@ import { type LoadedField, type LoadedValue, unknownValue } from './loaded-value
 const listTypes = new Set(['List', 'Collection', 'Iterable', 'ArrayList', 'CopyOnWriteArrayList'])
 const setTypes = new Set(['Set', 'HashSet', 'LinkedHashSet', 'TreeSet', 'SortedSet'])
 const mapTypes = new Set(['Map', 'ConcurrentMap', 'LinkedHashMap', 'HashMap', 'TreeMap'])
-/** Maps that SnakeYAML makes by Cassandra's own factory, a concurrent map: no null in them. */
+/**
+ * Map types that SnakeYAML creates through Cassandra's factory. The factory returns a concurrent map, which rejects
+ * null.
+ */
 const nonNullMapTypes = new Set(['Map', 'ConcurrentMap'])
-/** A value of the wanted type; `null` where the node is null (whether that is allowed is the property's matter). */
+/**
+ * Constructs a value of the target type. Returns null for a null node, and leaves it to the property whether null is
+ * allowed.
+ */
 export function constructValue(node: YamlNode | undefined, target: LoadTarget, context: LoadContext): LoadResult {
   if (node === undefined) return null
   if (node.kind === 'scalar') {
@@ -40,7 +48,7 @@ export function constructValue(node: YamlNode | undefined, target: LoadTarget, c
   return node.kind === 'sequence' ? constructSequence(node, target, context) : constructMapping(node, target, context)
 }
 
-/** A value whose type is not known: by its implicit type. */
+/** Constructs a value that has no target type, according to its implicit type. */
 export function constructUntyped(node: YamlNode | undefined, target: LoadTarget, context: LoadContext): LoadResult {
   if (node === undefined) return null
   if (node.kind === 'scalar') {
@@ -139,7 +147,7 @@ function constructMapEntry(
   return { key: key === unknownValue ? entry.key.text : String(key), value }
 }
 
-/** Of equal keys the last one. */
+/** Returns the entries of a mapping, keeping only the last entry for each duplicate key. */
 export function dedupeEntries({ entries }: Pick<YamlMapping, 'entries'>): readonly YamlEntry[] {
   if (entries.length < 2) return entries
   const { lastIndexByKey } = getMappingKeys(entries)
@@ -148,7 +156,7 @@ export function dedupeEntries({ entries }: Pick<YamlMapping, 'entries'>): readon
     : entries.filter(({ key }, index) => lastIndexByKey.get(key.text) === index)
 }
 
-/** Sets the properties of a nested class; refusals carry the path of keys. */
+/** Constructs a nested class and sets its properties. Errors include the key path. */
 export function constructBean(node: YamlMapping, className: string, path: string, context: LoadContext): LoadResult {
   const fields = new Map<string, LoadedField>()
   const prefix = path === '' ? '' : `${path}.`
@@ -161,7 +169,7 @@ export function constructBean(node: YamlMapping, className: string, path: string
   return node.entries.some(entry => entry.key.placeholder) ? unknownValue : { kind: 'bean', className, fields }
 }
 
-/** The field that an entry sets; undefined where it is refused, which stands among the refusals then. */
+/** Loads the field that an entry sets. If the entry is rejected, records the error and returns undefined. */
 export function loadProperty(
   { key, value: node }: YamlEntry,
   match: ResolvedProperty | undefined,
@@ -183,7 +191,7 @@ export function loadProperty(
   return convertRenamedField(field, match, target, context)
 }
 
-/** A property keeps null, or refuses it. */
+/** Returns the field if the property accepts null. Otherwise records an error. */
 function validateNull(
   field: LoadedField,
   { property, renamed }: ResolvedProperty,
@@ -210,7 +218,7 @@ function validateNull(
   return undefined
 }
 
-/** The value of an old name becomes the new one's. */
+/** Converts a value that is set under an old name to the type of the new setting. */
 function convertRenamedField(
   field: LoadedField,
   { property, renamed }: ResolvedProperty,

@@ -1,4 +1,7 @@
-/** What the making of a Java value needs and leaves: where it is, what is wanted, and the refusals so far. */
+/**
+ * State that is shared while Java values are constructed from cassandra.yaml: the current key, the target type, and the
+ * errors so far.
+ */
 
 import type { QuantityError } from '../../../catalog/quantity.ts'
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
@@ -8,7 +11,7 @@ import type { SnakeYamlVersion } from '../../../syntax/yaml/snake-yaml.ts'
 import type { YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import type { LoadError, LoadedField, LoadedValue } from './loaded-value.ts'
 
-/** The value could not be made; why stands among the refusals. */
+/** Returned in place of a value that could not be constructed. The reason is in the errors of the context. */
 export const loadFailed: unique symbol = Symbol('refused')
 export type LoadResult = LoadedValue | typeof loadFailed
 
@@ -18,14 +21,14 @@ export interface LoadContext {
   readonly errors: LoadError[]
 }
 
-/** What a value is made for: the Java type that is wanted, and the property that refusals name. */
+/** The Java type that a value must have, and the property that errors refer to. */
 export interface LoadTarget {
   readonly type: string
   /** Type arguments of a list, set or map. */
   readonly typeArguments?: readonly (string | null)[] | undefined
-  /** Dotted path of keys as written. */
+  /** The dotted key path, as written in the file. */
   readonly path: string
-  /** Class that holds the key. */
+  /** The Java class that declares the property. */
   readonly owner: string
   readonly keySpan: Span
 }
@@ -40,16 +43,17 @@ export function isJavaPrimitive(type: string): boolean {
   return primitiveTypes.has(type)
 }
 
-/** A target of another type at the same place: an item of a list, an argument of a constructor. */
+/** Returns a target with another type for the same key, such as for a list item or a constructor argument. */
 export function withTargetType(type: string, target: LoadTarget): LoadTarget {
   return { type, path: target.path, owner: target.owner, keySpan: target.keySpan }
 }
 
-/** A map of whatever its keys and values are. */
+/** Returns a target for a map with keys and values of any type. */
 export function toUntypedMapTarget({ path, owner, keySpan }: LoadTarget): LoadTarget {
   return { type: 'Map', typeArguments: ['Object', 'Object'], path, owner, keySpan }
 }
 
+/** Records a load error for the node and returns `loadFailed`. */
 export function rejectValue(
   kind: LoadError['kind'],
   node: YamlNode,
@@ -60,7 +64,7 @@ export function rejectValue(
   return loadFailed
 }
 
-/** Refused as the quantity that the type wants. */
+/** Records that the node is not a valid quantity of the target type, and returns `loadFailed`. */
 export function rejectQuantity(
   quantityProblem: QuantityError,
   node: YamlNode,

@@ -1,6 +1,6 @@
 /**
- * Values of old names become values of new ones: the converters of the `@Replaces` annotation, as a table. Units are
- * those that the old names implied.
+ * Converts the values of old setting names to those of their replacements. A table reproduces the converters of
+ * Cassandra's `@Replaces` annotation, with the units that the old names implied.
  */
 
 import {
@@ -25,23 +25,21 @@ import { err, ok, type Result } from '../../../control-flow/result.ts'
 import { isLoadedQuantity, type LoadedValue, toLoadedQuantity } from './loaded-value.ts'
 
 interface Converter {
-  /** Unit of the old name's number. */
+  /** The unit of a number under the old name. */
   readonly unit?: string
-  /** Multiplies the number first. */
+  /** A factor that is applied to the number first. */
   readonly multiplier?: number
-  /** −1, or any negative number, means no value. */
+  /** The numbers that mean "no value": −1, or any negative number. */
   readonly nullWhen?: 'minus-one' | 'negative'
   /** Negative numbers count as zero. */
   readonly negativeIsZero?: true
-  /** A text: a whole number in this unit, or a quantity. */
+  /** The old value is a string that holds either an integer in `unit` or a quantity. */
   readonly isString?: true
-  /**
-   * Asked for its old value, it answers −1 for none: so an empty value is refused even where the new name allows it.
-   */
+  /** The reverse conversion turns null into −1, so Cassandra rejects an empty value even if the new name allows one. */
   readonly reportsNullAsMinusOne?: true
-  /** The old threshold counted the system's keyspaces in. */
+  /** The old threshold included the system keyspaces. */
   readonly subtractsSystemKeyspaces?: true
-  /** The release cannot convert any value: a bug of its own, and a start that fails. */
+  /** A bug in Cassandra makes the conversion fail for every value, so the node does not start. */
   readonly alwaysFails?: true
 }
 
@@ -67,7 +65,7 @@ const converters: { readonly [name: string]: Converter } = {
   MEBIBYTES_PER_SECOND_DATA_RATE: { unit: 'MiB/s' },
   MEGABITS_TO_BYTES_PER_SECOND_DATA_RATE: { unit: 'B/s', multiplier: 125000 },
   KEYSPACE_COUNT_THRESHOLD_TO_GUARDRAIL: { subtractsSystemKeyspaces: true },
-  // Counts the system's tables before a partitioner is set, and fails whatever the value.
+  // Counts the system tables before a partitioner is set, and therefore fails for every value.
   TABLE_COUNT_THRESHOLD_TO_GUARDRAIL: { alwaysFails: true },
 }
 
@@ -79,16 +77,19 @@ export function findLegacyConverter(name: string | undefined): LegacyConverter |
   return name !== undefined && Object.hasOwn(converters, name) ? { name, ...converters[name]! } : undefined
 }
 
-/** What a plain number under an old name counts. */
+/** The unit that an old setting name implies for a plain number. */
 export interface ImpliedUnit {
   readonly kind: QuantityKind
-  /** `ms`, `MiB`, `Mbit/s`. */
+  /** For example `ms`, `MiB` or `Mbit/s`. */
   readonly unit: string
-  /** One of it in milliseconds, bytes or bytes a second. */
+  /** The size of one unit in milliseconds, bytes or bytes per second. */
   readonly amount: number
 }
 
-/** By the converter that the line itself gives an old name; undefined for names without a unit. */
+/**
+ * Returns the unit that an old name has according to its converter in the same version. Undefined for a name without a
+ * unit.
+ */
 export function findConverterUnit({ renamed, property }: ResolvedProperty): ImpliedUnit | undefined {
   const converter = findLegacyConverter(renamed?.converter)
   const type = findQuantityType(property.type)
@@ -101,7 +102,9 @@ export function findConverterUnit({ renamed, property }: ResolvedProperty): Impl
   }
 }
 
-/** By the converter that a later line gives it: before 4.1 the name itself says what its number counts. */
+/**
+ * Returns the unit of an old name, from its converter in 4.1 or later. Before 4.1, only the name indicates the unit.
+ */
 export function findLegacyUnit(name: string): ImpliedUnit | undefined {
   for (const series of listSeriesSince('4.1')) {
     const match = findConfigProperty(series, rootConfigClass, name)
@@ -111,14 +114,14 @@ export function findLegacyUnit(name: string): ImpliedUnit | undefined {
   return undefined
 }
 
-/** Whether the old name shows a value, so that an empty one is refused. */
+/** Checks whether an old name has a non-null default, in which case Cassandra rejects an empty value. */
 export function hasLegacyDefault(converter: string, defaultValue: unknown): boolean {
   return defaultValue !== undefined || findLegacyConverter(converter)?.reportsNullAsMinusOne === true
 }
 
 export type LegacyConversion = Result<LoadedValue, QuantityError | 'never-converted'>
 
-/** A loaded value of an old name as the new name's; `type` is the new name's type. */
+/** Converts the loaded value of an old name to a value of the new setting, whose Java type is `type`. */
 export function convertLegacyValue(
   value: LoadedValue,
   converterName: string | undefined,
@@ -140,10 +143,10 @@ export function convertLegacyValue(
     : toConversion(parseQuantity(value, targetType))
 }
 
-/** Units that amounts are counted in. */
+/** The units that amounts are expressed in. */
 const baseUnits: { readonly [K in QuantityKind]: string } = { duration: 'ms', storage: 'B', rate: 'B/s' }
 
-/** A plain number in the unit of the old name. */
+/** Converts a plain number in the unit of the old name. */
 function convertNumber(number: number, converter: Converter, targetType: QuantityType): LegacyConversion {
   if ((converter.nullWhen === 'minus-one' && number === -1) || (converter.nullWhen === 'negative' && number < 0))
     return ok(null)
@@ -164,7 +167,7 @@ function toConversion(result: Result<Quantity, QuantityError>): LegacyConversion
 const minLong = -9223372036854775808n
 const maxLong = 9223372036854775807n
 
-/** Java's `Math.round(double)`: what is beyond a long becomes the last long. */
+/** Rounds like Java's `Math.round(double)`, which clamps infinity to the range of a long. */
 function roundLikeJava(number: number): bigint {
   if (!Number.isFinite(number)) return number > 0 ? maxLong : minLong
   return BigInt(Math.round(number))

@@ -1,6 +1,6 @@
 /**
- * cassandra.yaml as a release loads it: settings by the names that it keeps them under, and everything that it refuses
- * while loading.
+ * Loads cassandra.yaml as a given Cassandra version does. The result is the settings, keyed by that version's field
+ * names, and every error that loading raises.
  */
 
 import { lazy, memoizeByKey } from '../../../cache/memo.ts'
@@ -28,19 +28,19 @@ import { isLoadedBean, type LoadError, type LoadedBean, type LoadedField } from 
 
 export interface LoadedSettings {
   readonly series: VersionSeries
-  /** By present name; only what the file sets. Nested classes are beans. */
+  /** The settings that the file sets, by their current name. Nested classes are beans. */
   readonly fields: ReadonlyMap<string, LoadedField>
   readonly errors: readonly LoadError[]
 }
 
-/** Flags of the JVM that change what is refused. */
+/** JVM flags that affect what loading rejects. */
 export interface LoadFlags {
   /** `-Dcassandra.allow_new_old_config_keys=true` */
   readonly allowNewAndOldKeys: boolean
 }
 export const defaultLoadFlags: LoadFlags = { allowNewAndOldKeys: false }
 
-/** All that a line refuses while it loads the file. Remembered by the parsed tree. */
+/** Returns all errors that a version series raises while it loads the file. Cached per parsed tree. */
 export function findLoadErrors(
   { root }: ParsedCassandraYaml,
   series: VersionSeries,
@@ -57,7 +57,7 @@ const findRejectedEntries = createEntrySearch(
 )
 
 const findEntryErrors = memoizeByKey((root: YamlMapping, series: VersionSeries) => {
-  // Most of so many are refused, and would be loaded twice.
+  // In a file with this many entries most are rejected, and filtering first would load them twice.
   if (getEntryTable(root).sharedEntries.length > maxCachedEntries)
     return loadSettingEntries(root.entries, series).errors
   const effectiveEntries = findRejectedEntries(root, series).filter(
@@ -66,7 +66,7 @@ const findEntryErrors = memoizeByKey((root: YamlMapping, series: VersionSeries) 
   return loadSettingEntries(effectiveEntries, series).errors
 })
 
-/** Some entries of the top of a file, as if there were no others. */
+/** Loads the given top-level entries as if the file had no others. */
 export function loadSettingEntries(entries: readonly YamlEntry[], series: VersionSeries): LoadedSettings {
   const context: LoadContext = { series, snakeYaml: getSnakeYamlVersion(series), errors: [] }
   const fields = new Map<string, LoadedField>()
@@ -79,7 +79,7 @@ export function loadSettingEntries(entries: readonly YamlEntry[], series: Versio
   return { series, fields, errors: context.errors }
 }
 
-/** Sets a value below the beans of a dotted key; they are made when the file does not. */
+/** Sets the field that a dotted key refers to, and creates the enclosing beans that the file does not define. */
 function setPath(fields: Map<string, LoadedField>, properties: readonly ResolvedProperty[], field: LoadedField): void {
   const property = properties[0]
   if (property === undefined) return
@@ -94,7 +94,10 @@ function setPath(fields: Map<string, LoadedField>, properties: readonly Resolved
   fields.set(property.name, { ...(existing ?? field), value: bean })
 }
 
-/** Old and new name of any class, both at the top: refused, even when the old name belongs to a nested class. */
+/**
+ * Reports settings whose old and new names both appear at the top level. Cassandra rejects this even if the old name
+ * belongs to a nested class.
+ */
 function findNameConflicts(root: YamlMapping, series: VersionSeries): readonly LoadError[] {
   const getKeySpan = (key: string) => findYamlEntry(root, key)!.key.span
   return findRenamesWithBothKeys(getEntryTable(root).keys, series).map(({ owner, oldName, newName }) => ({

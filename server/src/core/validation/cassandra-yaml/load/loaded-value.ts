@@ -1,22 +1,22 @@
 /**
- * What a value of cassandra.yaml becomes when Cassandra loads it, and what it refuses, as data. Words are the rules'
- * matter.
+ * Types for the values that Cassandra loads from cassandra.yaml, and for load errors. The errors are plain data, and
+ * the rules turn them into messages.
  */
 import type { Quantity, QuantityError } from '../../../catalog/quantity.ts'
 import type { Span } from '../../../source/span.ts'
 import type { YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 
-/** Stands for a template's placeholder: satisfies every type and range. */
+/** The value of a template placeholder. It satisfies every type and range. */
 export const unknownValue = { kind: 'unknown' } as const
 export type UnknownValue = typeof unknownValue
 
 export interface LoadedField {
   readonly value: LoadedValue
-  /** Key as written; missing for defaults. */
+  /** The key as written in the file. Omitted for defaults. */
   readonly key?: string
   readonly keySpan?: Span
   readonly node?: YamlNode
-  /** Where the value stands; the key when it has none. */
+  /** The span of the value, or of the key if there is no value. */
   readonly span?: Span
 }
 
@@ -71,39 +71,39 @@ export function isLoadedDate(value: LoadedValue | undefined): value is LoadedDat
 }
 
 export type LoadErrorKind =
-  /** No such key in this line. */
+  /** This version series has no such key. */
   | 'unknown-key'
-  /** A value is missing where one must be. */
+  /** A required value is missing. */
   | 'null-value'
-  /** Not of the type. */
+  /** The value has the wrong type. */
   | 'wrong-type'
-  /** Not one of the enum's words. */
+  /** The value is not a constant of the enum. */
   | 'wrong-word'
-  /** Not a quantity of the kind, or of a unit that is too small, or too large. */
+  /** The value is not a quantity of the expected kind, has a unit that is too small, or is too large. */
   | 'wrong-unit'
-  /** A number beyond the bounds of its Java type. */
+  /** A number is outside the range of its Java type. */
   | 'too-large'
-  /** An old name whose value this release can never convert. */
+  /** The key is an old name whose value this version can never convert. */
   | 'never-converted'
-  /** Old and new name of one setting. */
+  /** Both the old and the new name of a setting are present. */
   | 'old-and-new-name'
 
 export interface LoadError {
   readonly kind: LoadErrorKind
-  /** Dotted path of keys as written. */
+  /** The dotted key path, as written in the file. */
   readonly path: string
-  /** Class that holds the key (`Config` at the top). */
+  /** The Java class that holds the key (`Config` at the top level). */
   readonly owner: string
+  /** The span to report. */
   readonly span: Span
-  /** Where the key itself stands. */
   readonly keySpan: Span
-  /** The value as written, for a scalar. */
+  /** The value as written, if it is a scalar. */
   readonly text?: string
-  /** Java type that was wanted. */
+  /** The expected Java type. */
   readonly type?: string
   readonly typeArguments?: readonly (string | null)[]
   readonly quantityProblem?: QuantityError
-  /** The other name, for two names of one setting. */
+  /** The new name, if both names of a setting are present. */
   readonly newKey?: { readonly name: string; readonly span: Span }
   readonly node?: YamlNode
 }

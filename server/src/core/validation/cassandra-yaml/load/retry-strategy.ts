@@ -1,18 +1,20 @@
 /**
- * The little language of waits and retries that some settings of 6.0 take: `0ms ... 100ms * 2^attempts <=
- * 1s,retries=10`. A range of two waits, or one wait; bounds of the whole; modifiers after commas.
+ * Validates the retry strategy syntax of some Cassandra 6.0 settings, such as `0ms ... 100ms * 2^attempts <=
+ * 1s,retries=10`.
+ *
+ * A strategy is a single wait or a range of two waits, with optional bounds, followed by comma-separated modifiers.
  */
 
 const durationPattern = /^(?:0|[0-9]+[mu]?s)$/
-/** A time; or a percentile of latencies, or a time, that is multiplied and grows with the attempts. */
+/** A duration or a latency percentile, optionally multiplied by a factor and growing with the number of attempts. */
 const waitPattern =
   /^(?:(?<percentile>p[0-9]+(?:\((?:rw|wr|r|w)\))?)|(?<base>0|[0-9]+[mu]?s))?(?:\s*[*]\s*(?<times>[0-9.]+))?(?:\s*(?<attempts>[*^]\s*attempts?))?$/
 const randomizerPattern = /^(?:uniform|(?:q(?:uantized)?)?exp(?:onential)?[(](?<power>[0-9.]+)[)])$/
-/** What Double.parseDouble reads of digits and dots. */
+/** The combinations of digits and dots that `Double.parseDouble` accepts. */
 const doublePattern = /^(?:\d+(?:\.\d*)?|\.\d+)$/
 const maxInt = 2147483647
 
-/** Whether 6.0 reads the text as a strategy. Long texts are taken to be one. */
+/** Checks whether Cassandra 6.0 parses the text as a retry strategy. A very long text is assumed to be valid. */
 export function isRetryStrategy(text: string): boolean {
   if (text.length > 300) return true
   const [waits = '', ...modifiers] = text.split(',')
@@ -22,7 +24,7 @@ export function isRetryStrategy(text: string): boolean {
   return randomizerCount < 2 && isValidWaitRange(waits, randomizerCount === 1)
 }
 
-/** `retries=10`, `attempts=3`, `rnd=uniform`. */
+/** Classifies a modifier such as `retries=10`, `attempts=3` or `rnd=uniform`. */
 function classifyModifier(modifier: string): 'count' | 'rnd' | 'unreadable' {
   const equalsIndex = modifier.indexOf('=')
   const key = modifier.slice(0, Math.max(0, equalsIndex)).trim()
@@ -41,7 +43,7 @@ interface BoundedWait {
   readonly max: string | undefined
 }
 
-/** `1ms <= wait <= 2ms`, with either bound or none; undefined where it is something else. */
+/** Parses `1ms <= wait <= 2ms`, where both bounds are optional. Returns undefined for any other text. */
 function parseBoundedWait(text: string): BoundedWait | undefined {
   const parts = text.split('<=')
   const hasMin = parts.length > 1 && durationPattern.test(parts[0]!.trim())
@@ -52,10 +54,10 @@ function parseBoundedWait(text: string): BoundedWait | undefined {
 }
 
 function isValidWaitRange(text: string, randomized: boolean): boolean {
-  // A number may end with a fourth dot.
+  // The number before the ellipsis may end with a dot, which makes four dots.
   const ellipsisIndex = text.lastIndexOf('...')
   const first = text.slice(0, Math.max(0, ellipsisIndex)).trimEnd()
-  // Behind the upper bound of the first wait a bracket may close.
+  // A closing parenthesis may follow the upper bound of the first wait.
   const endsWithParen = first.includes('<=') && first.endsWith(')') && !/p\d/.test(first.slice(first.lastIndexOf('<')))
   const lower = ellipsisIndex < 0 ? undefined : parseBoundedWait(endsWithParen ? first.slice(0, -1).trimEnd() : first)
   const upper = parseBoundedWait(ellipsisIndex < 0 ? text : text.slice(ellipsisIndex + 3))
@@ -66,7 +68,7 @@ function isValidWaitRange(text: string, randomized: boolean): boolean {
   const upperKind = classifyWait(upper.wait)
   if (upperKind === undefined || (upperKind === 'fixed' && upper.max !== undefined)) return false
   if (!lower) return !randomized
-  // A fixed wait is not bounded once more, but for a least of nothing.
+  // A fixed wait cannot have bounds, except for a minimum of zero.
   const isBounded = lower.max !== undefined || (lower.min !== undefined && !/^0+[mu]?s?$/.test(lower.min))
   const lowerKind = classifyWait(lower.wait)
   return lowerKind === 'changing' || (lowerKind === 'fixed' && !isBounded)

@@ -1,22 +1,29 @@
 /**
- * A setting as the loader leaves it: converted from old names and units, with the default of its class where the file
- * is silent. What the start-up validation looks at, before the start works out what is still empty.
+ * Accessors for settings as Cassandra's loader leaves them: old names and units are converted, and unset settings have
+ * the defaults of their Java class.
+ *
+ * Startup validation checks these values, before Cassandra computes the settings that are still null.
  */
 import type { Fact } from '../../../source/fact.ts'
 import type { LoadedField, LoadedValue } from '../load/loaded-value.ts'
 import { lookUpSetting, type SettingLookup } from './resolve-setting.ts'
 
-/** Known without a span: a default. Absent: null, or no setting of the line. */
+/**
+ * Returns the loaded value of a setting. A known fact without a span is a default. The fact is absent if the value is
+ * null or the version has no such setting.
+ */
 export function getLoadedSetting(lookup: SettingLookup, name: string): Fact<LoadedValue> {
   return lookUpSetting(lookup, name).value
 }
 
-/** Its amount: milliseconds, bytes, bytes a second; a plain number otherwise. */
+/**
+ * Returns a setting as a number: milliseconds, bytes or bytes per second for a quantity, otherwise the plain number.
+ */
 export function getLoadedAmount(lookup: SettingLookup, name: string): Fact<number> {
   return lookUpSetting(lookup, name).amount
 }
 
-/** What the file sets it to, null included; undefined for a default. */
+/** Returns the field that the file sets, even to null. Returns undefined if the default applies. */
 export function findLoadedField(lookup: SettingLookup, name: string): LoadedField | undefined {
   return lookUpSetting(lookup, name).loaded
 }

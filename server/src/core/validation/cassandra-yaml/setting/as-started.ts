@@ -1,6 +1,9 @@
 /**
- * A setting as the node runs with it: as loaded, with what every start fills in, as a plain value. Durations in
- * milliseconds, sizes in bytes, rates in bytes a second, whatever the release's name and spelling.
+ * Accessors for the settings that a node runs with: the loaded values plus the defaults that Cassandra fills in at
+ * every startup.
+ *
+ * Values are plain data. Durations are in milliseconds, sizes in bytes and rates in bytes per second, whichever name
+ * and notation the version uses.
  */
 import { isBetween } from '../../../catalog/release.ts'
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
@@ -24,9 +27,11 @@ export type SettingValue =
   | { readonly [key: string]: SettingValue }
 
 /**
- * Known without a span: the release's default. Absent: not set, and the default is null or computed from the machine;
- * or the release has no such setting. Unknown: a placeholder, a value that the release refuses, no file, or a template
- * that may set it elsewhere.
+ * Returns the effective value of a setting.
+ *
+ * - Known without a span: the default of the version.
+ * - Absent: the setting is unset and its default is null or depends on the machine, or the version has no such setting.
+ * - Unknown: the value is a placeholder or is rejected, there is no file, or a template may set the value elsewhere.
  */
 export function getEffectiveSetting(
   yaml: ParsedCassandraYaml | undefined,
@@ -36,7 +41,7 @@ export function getEffectiveSetting(
   return yaml ? toEffectiveValue(resolveSetting(yaml, series, name), series) : unknown('no cassandra.yaml')
 }
 
-/** The default alone, as the release has it. */
+/** Returns the effective default of a setting in a version series. */
 export function getDefaultSetting(series: VersionSeries, name: string): Fact<SettingValue> {
   return toEffectiveValue(resolveUnsetSetting(series, name), series)
 }
@@ -54,7 +59,7 @@ function toEffectiveValue(setting: ResolvedSetting, series: VersionSeries): Fact
   return plain === undefined ? unknown(`${name} is a placeholder`, value.span) : known(plain, value.span)
 }
 
-/** Classes that every start fills in where none is written. */
+/** The classes that Cassandra uses at startup when these settings are unset. */
 const defaultClasses: { readonly [name: string]: string } = {
   authenticator: 'AllowAllAuthenticator',
   authorizer: 'AllowAllAuthorizer',
@@ -62,19 +67,19 @@ const defaultClasses: { readonly [name: string]: string } = {
   network_authorizer: 'AllowAllNetworkAuthorizer',
 }
 
-/** The class that stands in for a setting where none is written; undefined for every other setting. */
+/** Returns the class that Cassandra uses when a setting is unset, or undefined if the setting has no default class. */
 export function findDefaultClass(name: string): string | undefined {
   return Object.hasOwn(defaultClasses, name) ? defaultClasses[name] : undefined
 }
 
-/** Defaults that the class of settings leaves empty. */
+/** Returns the default that startup fills in where the `Config` class has null. */
 function findStartupDefault(series: VersionSeries, name: string): SettingValue | undefined {
   if (name === 'num_tokens') return 1
   if (name === 'storage_compatibility_mode') return isBetween(series, '5.0', '6.0') ? 'CASSANDRA_4' : 'NONE'
   return findDefaultClass(name)
 }
 
-/** Undefined for null, and for what a placeholder may fill in. */
+/** Converts a loaded value to plain data. Returns undefined for null and for values that depend on a placeholder. */
 function toPlainValue(value: LoadedValue): SettingValue | undefined {
   if (value === null || value === unknownValue) return undefined
   if (typeof value !== 'object') return value

@@ -1,6 +1,6 @@
 /**
- * A setting as it stands in the file, under any of the names that it has had: a text that nothing was converted in.
- * What a node calls itself is read so, being the same in every release.
+ * Accessors for the unconverted text of a setting, under any of its current or former names. The settings that identify
+ * a node are read this way, because they are the same in every version.
  */
 
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
@@ -18,8 +18,11 @@ import { getSettingLookup, resolveUnsetSetting } from './resolve-setting.ts'
 import { findSettingEntries } from './written-setting.ts'
 
 /**
- * A top-level scalar's text. Known without a span: the default, as the release writes it. Absent: nothing is written
- * and there is no default. Unknown: a placeholder, no plain value, or a template that may set it elsewhere.
+ * Returns the text of a top-level scalar setting.
+ *
+ * - Known without a span: the default, in the notation of the version.
+ * - Absent: the setting is unset and has no default.
+ * - Unknown: the value is a placeholder or not a scalar, or a template may set it elsewhere.
  */
 export function getRawSetting(
   yaml: ParsedCassandraYaml | undefined,
@@ -30,8 +33,8 @@ export function getRawSetting(
 }
 
 /**
- * The class that a setting names: its plain text, or `class_name` of its block or list. As a simple name when it is
- * Cassandra's own.
+ * Returns the class that a setting names, either as a scalar or as `class_name` in a mapping or list. Cassandra's own
+ * classes are returned by their simple name.
  */
 export function getRawClassName(
   yaml: ParsedCassandraYaml | undefined,
@@ -42,12 +45,12 @@ export function getRawClassName(
   return fact.kind === 'known' ? known(toSimpleClassName(fact.value), fact.span) : fact
 }
 
-/** `org.apache.cassandra.locator.SimpleSnitch` → `SimpleSnitch`; a foreign class keeps its full name. */
+/** Shortens `org.apache.cassandra.locator.SimpleSnitch` to `SimpleSnitch`. A third-party class keeps its full name. */
 export function toSimpleClassName(name: string): string {
   return name.startsWith('org.apache.cassandra.') ? name.slice(name.lastIndexOf('.') + 1) : name
 }
 
-/** The default as the release's class of settings has it: `10s`. Undefined without one. */
+/** Returns the default from the version's `Config` class as text, such as `10s`, or undefined if there is none. */
 export function findRawDefault(series: VersionSeries, name: string): string | undefined {
   const nameInSeries = findSettingNameInSeries(series, name)
   const value =
@@ -61,7 +64,7 @@ function withDefault(series: VersionSeries, name: string, fact: Fact<string>): F
   return defaultText === undefined ? fact : known(defaultText)
 }
 
-/** `scalarOf` finds the scalar in the value. */
+/** Reads the text of a setting from the file. `selectScalar` picks the scalar out of the setting's value. */
 function readRawText(
   yaml: ParsedCassandraYaml | undefined,
   series: VersionSeries,

@@ -1,7 +1,9 @@
 /**
- * One setting of one cassandra.yaml in one release: where the file writes it, what the loader makes of it, the default,
- * and why it may not be known. Whoever asks for a setting asks through a door beside this file: as written, as loaded,
- * as started. None of them works out names, units or defaults by itself.
+ * Resolves one setting of a cassandra.yaml for one version series: the entries that set it, its loaded value, its
+ * default, and the reason if it is unknown.
+ *
+ * Callers use the raw, loaded and effective accessors in this directory. The accessors rely on this module for names,
+ * units and defaults.
  */
 
 import { LruCache } from '../../../cache/lru-cache.ts'
@@ -40,30 +42,30 @@ import {
 
 export interface ResolvedSetting {
   readonly settingName: SettingName
-  /** Where the file writes it; missing where it writes nothing of it. */
+  /** The entries that set the setting. Undefined if the file does not mention it. */
   readonly source: SettingEntries | undefined
-  /** What the loader made of it, under the line's own name; missing where the file does not set it. */
+  /** The loaded field, under this version's name for it. Undefined if the file does not set it. */
   readonly loaded: LoadedField | undefined
   /**
-   * As the loader leaves it: with the default of the class of settings, or of the block that the file sets. Absent:
-   * null, or no setting of the line.
+   * The value after loading, including the default from the `Config` class or from the class of a block that the file
+   * sets. Absent if the value is null or the version has no such setting.
    */
   readonly value: Fact<LoadedValue>
-  /** A number in milliseconds, bytes or bytes a second, or plain. */
+  /** The value in milliseconds, bytes or bytes per second, or as a plain number. */
   readonly amount: Fact<number>
 }
 
-/** Whether the line has such a setting at all. */
+/** Checks whether the version series has the setting. */
 export function existsInSeries({ settingName }: ResolvedSetting): boolean {
   return settingName.field !== undefined
 }
 
-/** A setting by its newest name. */
+/** Resolves a setting by its newest name. */
 export function resolveSetting(yaml: ParsedCassandraYaml, series: VersionSeries, name: string): ResolvedSetting {
   return lookUpSetting(getSettingLookup(yaml, series), name)
 }
 
-/** A file with what it has answered so far. */
+/** The setting index of a file, with a cache of the settings that have been resolved so far. */
 export interface SettingLookup extends SettingIndex {
   readonly resolved: Map<string, ResolvedSetting>
   readonly loaded: Map<string, LoadedField | undefined>
@@ -90,9 +92,9 @@ export function getSettingLookup(yaml: ParsedCassandraYaml, series: VersionSerie
   return bySeries.get(series)!
 }
 
-/** As `resolveSetting`, for whoever asks one file for many settings. */
+/** Like `resolveSetting`, for callers that read many settings from one file. */
 export function lookUpSetting(lookup: SettingLookup, name: string): ResolvedSetting {
-  // Most settings of most files: nothing writes them, so that one answer does for all files.
+  // Fast path: most settings are unset in most files, so all files can share one result.
   const unset = resolveUnsetSetting(lookup.series, name)
   const { field, newest } = unset.settingName
   const isSet = field !== undefined && lookup.byField.has(field)
@@ -102,7 +104,7 @@ export function lookUpSetting(lookup: SettingLookup, name: string): ResolvedSett
   return lookup.resolved.get(name)!
 }
 
-/** As `resolveSetting`, where no file sets anything. */
+/** Like `resolveSetting`, for a setting that no file sets. */
 export function resolveUnsetSetting(series: VersionSeries, name: string): ResolvedSetting {
   const cached = unsetSettingCache[series].get(name)
   if (cached) return cached
@@ -113,7 +115,7 @@ export function resolveUnsetSetting(series: VersionSeries, name: string): Resolv
   return unset
 }
 
-/** Of the settings that some release has, and no others: names come from files too. */
+/** Caches only settings that exist in some version, because arbitrary names can come from users' files. */
 const unsetSettingCache = Object.fromEntries(
   allVersionSeries.map(series => [series, new Map<string, ResolvedSetting>()]),
 ) as {
@@ -144,7 +146,9 @@ function resolveFromEntries(lookup: SettingLookup, settingName: SettingName): Re
   return createResolvedSetting(series, settingName, leaf, source)
 }
 
-/** From its own entries alone: of a thousand files one setting may be all that is asked. */
+/**
+ * Loads a field from only its own entries, because a caller may need just one setting from each of a thousand files.
+ */
 function loadField({ series, loaded }: SettingLookup, field: string, { entries }: SettingEntries) {
   if (!loaded.has(field)) loaded.set(field, loadSettingEntries(entries, series).fields.get(field))
   return loaded.get(field)
@@ -170,12 +174,12 @@ function toAmount(settingName: SettingName, fact: Fact<LoadedValue>, type: strin
   if (isLoadedQuantity(value)) return known(value.amount, span)
   if (typeof value !== 'number')
     return { kind: 'unknown', reason: getNotNumberReason(settingName), ...(span && { span }) }
-  // Lines from 4.1 on convert while loading; before, the plain number is in the unit of its name.
+  // From 4.1, loading converts units. In earlier versions the number is in the unit that the setting's name implies.
   const hasUnit = nameInSeries !== undefined && nested.length === 0 && !findQuantityType(type)
   return known(value * ((hasUnit ? findLegacyUnit(nameInSeries)?.amount : undefined) ?? 1), span)
 }
 
-/** What stands at the end of a path of names: what is loaded there, else the default and its type. */
+/** The result of following a property path: the loaded field, the default to fall back to, and the Java type. */
 interface PathResult {
   readonly field: LoadedField | undefined
   readonly fallback: CatalogValue | undefined
@@ -190,7 +194,7 @@ function followPath(
   const property = findConfigProperty(series, rootConfigClass, field)?.property
   let current: PathResult = { field: topField, fallback: property?.default, type: property?.type ?? '' }
   for (const segment of nested) {
-    // Below a placeholder, or below nothing, there is no more to find.
+    // A placeholder or null has no nested values.
     if (current.field?.value === unknownValue || current.field?.value === null) return current
     current = followSegment(series, current, segment)
   }
@@ -200,7 +204,7 @@ function followPath(
 function followSegment(series: VersionSeries, { field, fallback, type }: PathResult, segment: string): PathResult {
   const name = resolveNestedName(series, type, segment)
   const property = findConfigProperty(series, type, name)?.property
-  // A block that the file sets has the defaults of its class, also where nothing stands in for the whole.
+  // A block that the file sets gets the defaults of its class, even if the block itself has no default.
   const classDefault = field ? property?.default : undefined
   return {
     field: findNestedField(field, name),
@@ -209,7 +213,10 @@ function followSegment(series: VersionSeries, { field, fallback, type }: PathRes
   }
 }
 
-/** A field of a block; where it has no place of its own (an argument of a constructor) at the place of the block. */
+/**
+ * Finds a field of a block. A field without a span of its own, such as a constructor argument, gets the span of the
+ * block.
+ */
 function findNestedField(field: LoadedField | undefined, name: string): LoadedField | undefined {
   if (isLoadedBean(field?.value)) {
     const inner = field.value.fields.get(name)
@@ -219,7 +226,7 @@ function findNestedField(field: LoadedField | undefined, name: string): LoadedFi
   return field && value !== undefined ? { ...field, value } : undefined
 }
 
-/** The line's name of a field in a block, which is asked for by its newest name. */
+/** Maps the newest name of a nested field to its name in the given version series. */
 function resolveNestedName(series: VersionSeries, className: string, segment: string): string {
   const match = findConfigProperty(series, className, segment)
   if (match) return match.name
@@ -229,7 +236,10 @@ function resolveNestedName(series: VersionSeries, className: string, segment: st
   return segment
 }
 
-/** `top`: what is loaded of the top-level setting; `found`: of the very setting. */
+/**
+ * Returns an unknown fact with the reason if the value of the setting cannot be determined. `topField` is the loaded
+ * top-level setting, and `leafField` is the requested setting.
+ */
 function findUnknownReason(
   index: SettingIndex,
   { name, newest, field }: SettingName,
@@ -255,7 +265,7 @@ function isObject(value: CatalogValue | undefined): value is { readonly [key: st
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** A default of the catalogue as the loader would have made it. */
+/** Converts a default from the catalog to the value that the loader would produce. */
 function toLoadedDefault(plain: CatalogValue, type: string, series: VersionSeries): LoadedValue {
   const quantity = findQuantityType(type)
   if (quantity && typeof plain === 'string') {

@@ -1,4 +1,7 @@
-/** Where a cassandra.yaml writes a setting, under whichever of its names: the first half of every answer about it. */
+/**
+ * Finds the entries of a cassandra.yaml that set a setting, under any of its names. This is the first step in resolving
+ * a setting.
+ */
 
 import { memoizeByKey } from '../../../cache/memo.ts'
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
@@ -13,16 +16,16 @@ import { addToGroup } from '../../../collections/groups.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import { type EntryTable, getEntryTable, type MappingKeys, type YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
 
-/** A file as a line reads it: its entries by the settings that they are of. */
+/** The entries of a file, indexed by the setting that they belong to in one version series. */
 export interface SettingIndex {
   readonly yaml: ParsedCassandraYaml
   readonly series: VersionSeries
   readonly table: EntryTable
-  /** Indexes of entries, by the field of `Config` that they set, or set something in. */
+  /** Entry indexes, by the field of `Config` that the entries set in whole or in part. */
   readonly byField: ReadonlyMap<string, readonly number[]>
-  /** Of the last entry whose key the line does not take, by the newest name of the setting. */
+  /** By the newest name of a setting, the index of its last entry with a key that this version does not accept. */
   readonly misnamed: ReadonlyMap<string, number>
-  /** What no entry writes may be set all the same. */
+  /** A setting may be set even though the file has no entry for it. */
   readonly mayBeIncomplete: boolean
 }
 
@@ -45,23 +48,28 @@ const indexKeys = memoizeByKey(({ texts, placeholderIndexes }: MappingKeys, seri
   return { byField, misnamed }
 })
 
-/** Whether what no entry writes may be set all the same, for one setting by its newest name. */
+/** Checks whether a setting, given by its newest name, may be set even though the file has no entry for it. */
 export function mayBeSetElsewhere({ yaml, mayBeIncomplete }: SettingIndex, newest: string): boolean {
   return mayBeIncomplete || yaml.keysSetByImage?.has(newest) === true
 }
 
-/** An empty file sets nothing; an empty template may. */
+/**
+ * Checks whether the file may set more than its parsed entries. An empty file sets nothing, but an empty template may.
+ */
 function isPossiblyIncomplete({ root, template, keysMayBeElsewhere, problems }: ParsedCassandraYaml): boolean {
   return keysMayBeElsewhere || problems.length > 0 || (!root && template)
 }
 
-/** The name of a setting, in the line's terms. */
+/** The name of a setting, resolved for one version series. */
 export interface SettingName {
-  /** As asked for: nested ones dotted. */
+  /** The requested name, with dots for nested settings. */
   readonly name: string
-  /** Newest name of the top-level setting. */
+  /** The newest name of the top-level setting. */
   readonly newest: string
-  /** The name that the line has for it, and the field of `Config` that keeps it; missing where it has none. */
+  /**
+   * This version's name for the setting. Like `field`, the `Config` field that stores it, undefined if the version has
+   * no such setting.
+   */
   readonly nameInSeries: string | undefined
   readonly field: string | undefined
   readonly nested: readonly string[]
@@ -76,13 +84,13 @@ export function parseSettingName(series: VersionSeries, name: string): SettingNa
 }
 
 export interface SettingEntries {
-  /** Entries that set the top-level setting, or something in it, by names that the line takes. */
+  /** The entries that set the top-level setting or a part of it, under names that this version accepts. */
   readonly entries: readonly YamlEntry[]
-  /** The last of them that writes the very setting, or the block it is in. */
+  /** The last of `entries` that sets the requested setting or its enclosing block. */
   readonly entry: YamlEntry | undefined
-  /** The last entry that writes it by a name of other lines only. */
+  /** The last entry that uses a name that only other versions accept. */
   readonly misnamed: YamlEntry | undefined
-  /** A template writes it several times: which of them counts is not known. */
+  /** A template sets the setting more than once, and it is unknown which entry applies. */
   readonly isAmbiguous: boolean
 }
 
@@ -100,13 +108,13 @@ export function findSettingEntries(
   }
 }
 
-/** Whether a key of a setting's field writes the nested setting, or all of it. */
+/** Checks whether a key of the top-level setting sets the whole setting or the given nested setting. */
 function keyCovers(key: string, nested: readonly string[]): boolean {
   const dot = key.indexOf('.')
   return dot < 0 || key.slice(dot + 1) === nested.join('.')
 }
 
-/** The name to show: as the file writes it, else as the line calls it. */
+/** Returns the name to use in messages: the key in the file, or else this version's name for the setting. */
 export function getSettingDisplayName(
   yaml: ParsedCassandraYaml | undefined,
   series: VersionSeries,

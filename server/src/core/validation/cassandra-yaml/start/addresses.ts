@@ -1,6 +1,6 @@
 /**
- * Addresses and seeds as the start-up validation resolves them: literals only; a host name is a matter of the machine
- * and never judged.
+ * Startup validation of addresses and seeds. Only address literals are checked, because the resolution of a host name
+ * depends on the machine.
  */
 import { isBefore, isSince } from '../../../catalog/release.ts'
 import { normalizeIpAddress } from '../../../ip/ip-network.ts'
@@ -9,7 +9,7 @@ import { isLoadedBean, isLoadedMap, type LoadedValue, unknownValue } from '../lo
 import { getConfigSpan, getConfigText, getConfigValue, type StartupConfig } from './start-config.ts'
 import { createConflictError, createStartupError, type StartupError } from './start-refusal.ts'
 
-/** `0.0.0.0`, `::`, and the short forms that Java reads alike (`0`, `0.0`). */
+/** Checks for `0.0.0.0`, `::`, or a short form that Java reads the same way (`0`, `0.0`). */
 export function isWildcardAddress(text: string): boolean {
   const literal = text.startsWith('[') && text.endsWith(']') ? text.slice(1, -1) : text
   if (/^(?:0+)(?:\.0+){0,3}$/.test(literal)) return true
@@ -48,7 +48,7 @@ function hasText(config: StartupConfig, name: string): boolean {
 
 const simpleSeedProvider = 'org.apache.cassandra.locator.SimpleSeedProvider'
 
-/** The seed provider: its class, and that some seed can be one. */
+/** Validates the class of the seed provider, and that the seed list has at least one usable entry. */
 export function* validateSeedProvider(config: StartupConfig): Iterable<StartupError> {
   const provider = getConfigValue(config, 'seed_provider')
   if (provider.kind === 'absent') {
@@ -82,8 +82,8 @@ export function* validateSeedProvider(config: StartupConfig): Iterable<StartupEr
 const cassandraPackage = 'org.apache.cassandra.'
 
 /**
- * A class name with a package that is not Cassandra's, nor a piece of it: whether it is there is a matter of the class
- * path.
+ * Checks for a qualified class name that is neither in Cassandra's package nor a prefix of that package. Whether such a
+ * class exists depends on the classpath.
  */
 export function isThirdPartyClass(name: string): boolean {
   if (name.startsWith(cassandraPackage) || cassandraPackage.startsWith(name)) return false
@@ -120,7 +120,7 @@ function validateSeeds(config: StartupConfig, parameters: LoadedValue): StartupE
   return createStartupError(config, name, { kind: 'missing', check: 'no-seed', span, actual: seeds })
 }
 
-/** Whether an entry of the list can be a seed; an empty one is the host itself in 3.11. */
+/** Determines whether an entry of the seed list can be a seed. In 3.11 an empty entry means the local host. */
 function classifySeed({ series }: StartupConfig, entry: string): 'yes' | 'never' | 'bad-port' {
   const isBefore40 = isBefore(series, '4.0')
   if (entry === '') return isBefore40 ? 'yes' : 'never'
@@ -128,8 +128,9 @@ function classifySeed({ series }: StartupConfig, entry: string): 'yes' | 'never'
 }
 
 /**
- * The hosts in an entry of a seed list that separates them with whitespace or semicolons, with their offsets. Returns
- * undefined for any other entry. Cassandra splits the list only at commas and looks up such an entry as one host name.
+ * Splits a seed list entry that separates hosts with whitespace or semicolons, and returns the hosts with their
+ * offsets. Returns undefined for any other entry. Cassandra splits the list only at commas and looks up such an entry
+ * as one host name.
  */
 export function splitMalformedSeedEntry(entry: string): readonly { host: string; index: number }[] | undefined {
   if (!/[\s;]/.test(entry) || /[^\w\s;.:[\]-]/.test(entry)) return undefined
@@ -137,7 +138,10 @@ export function splitMalformedSeedEntry(entry: string): readonly { host: string;
   return hosts.length > 0 && hosts.every(({ host }) => /^[\w[]|^::/.test(host)) ? hosts : undefined
 }
 
-/** Whether a host could resolve: a colon makes it an IPv6 literal, and a wrong one never resolves. */
+/**
+ * Determines whether a host could resolve. A host with a colon is an IPv6 literal, and an invalid literal never
+ * resolves.
+ */
 function classifyHost(host: string): 'yes' | 'never' {
   if (splitMalformedSeedEntry(host)) return 'never'
   if (!host.includes(':')) return 'yes'
@@ -145,7 +149,7 @@ function classifyHost(host: string): 'yes' | 'never' {
   return normalizeIpAddress(literal) ? 'yes' : 'never'
 }
 
-/** `host`, `host:port`, `[v6]`, `[v6]:port`, bare IPv6, as Guava's HostAndPort takes them. */
+/** Classifies `host`, `host:port`, `[v6]`, `[v6]:port` or a bare IPv6 address, parsed like Guava's HostAndPort. */
 function classifyHostAndPort(entry: string): 'yes' | 'never' | 'bad-port' {
   if (entry.startsWith('[')) {
     const close = entry.lastIndexOf(']')

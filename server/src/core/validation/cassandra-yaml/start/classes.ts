@@ -1,6 +1,6 @@
 /**
- * Classes that the start constructs by name: bundled ones by their simple name or package, and what they demand of
- * other settings.
+ * Startup validation of the classes that Cassandra instantiates by name. Checks the simple or qualified names of
+ * bundled classes, and what those classes require of other settings.
  */
 
 import { acceptsSimpleClassName, findClassSetting, listBundledClasses } from '../../../catalog/bundled-classes.ts'
@@ -21,7 +21,7 @@ import {
 } from './start-config.ts'
 import { createConflictError, createStartupError, type StartupError } from './start-refusal.ts'
 
-/** Settings whose class the start makes by its name, in the order in which it does. */
+/** Settings that name a class to instantiate at startup, in the order of instantiation. */
 const classSettings = [
   'partitioner',
   'endpoint_snitch',
@@ -37,14 +37,14 @@ const classSettings = [
   'crypto_provider',
 ] as const
 
-/** From 6.0 on these stand in for the snitch; beside a snitch they are not looked at. */
+/** From 6.0 these settings replace the snitch. Cassandra ignores them if a snitch is set. */
 const snitchReplacements: ReadonlySet<string> = new Set([
   'initial_location_provider',
   'node_proximity',
   'addresses_config',
 ])
 
-/** The class that a setting names: the text itself, or `class_name` of its block. */
+/** Returns the class that a setting names, either as a string or as `class_name` in its block. */
 export function getSettingClassName(config: StartupConfig, setting: string): Fact<string> {
   const fact = getConfigValue(config, setting)
   if (fact.kind !== 'known' || typeof fact.value === 'string') return fact as Fact<string>
@@ -127,7 +127,7 @@ function* validateBackPressure(config: StartupConfig): Iterable<StartupError> {
   yield createStartupError(config, setting, { kind: 'bad-value', check: setting, expected })
 }
 
-/** A placeholder may fill in whatever is wanted. */
+/** Checks for a placeholder, which could expand to any valid value. */
 function hasPlaceholder(parameters: LoadedValue): boolean {
   return (
     parameters === unknownValue || (isLoadedMap(parameters) && [...parameters.entries.values()].includes(unknownValue))
@@ -160,7 +160,7 @@ function* validateRequestScheduler(config: StartupConfig): Iterable<StartupError
   })
 }
 
-/** Authenticators that let everybody in, and authorizers that enforce nothing. */
+/** Authenticators that accept every connection, and authorizers that enforce nothing. */
 const allowAllClasses = new Set([
   'AllowAllAuthenticator',
   'AllowAllAuthorizer',
@@ -196,7 +196,7 @@ export function* validateAuthentication(config: StartupConfig): Iterable<Startup
     yield* validateCertificateValidator(config, 'internode_authenticator')
 }
 
-/** Who checks certificates needs a class that reads identities from them. */
+/** Checks that a certificate-based authenticator has a validator class, which reads identities from certificates. */
 function* validateCertificateValidator(config: StartupConfig, setting: string): Iterable<StartupError> {
   const value = knownValue(getConfigValue(config, setting))
   const parameters = isLoadedBean(value) ? value.fields.get('parameters')?.value : null

@@ -1,6 +1,6 @@
 /**
- * Conditions over several settings that the start-up validation refuses (DatabaseDescriptor): what must be there,
- * commit log, folders, tokens.
+ * Startup validation of required settings, the commit log, directories and tokens. These checks of DatabaseDescriptor
+ * involve several settings each.
  */
 import { isBefore, isSince } from '../../../catalog/release.ts'
 import { type Fact, knownValue } from '../../../source/fact.ts'
@@ -25,7 +25,7 @@ export function* validateRequiredSettings(config: StartupConfig): Iterable<Start
   if (isSince(config.series, '6.0')) yield* validateLocator(config)
 }
 
-/** From 6.0 a snitch, or what takes its place: one of the two. */
+/** Checks that either a snitch or its replacement settings are set, but not both. Applies from 6.0. */
 function* validateLocator(config: StartupConfig): Iterable<StartupError> {
   const names = ['endpoint_snitch', 'initial_location_provider', 'node_proximity']
   const [snitch, provider, proximity] = names.map(name => getConfigValue(config, name).kind)
@@ -51,7 +51,7 @@ export function* validateCommitLog(config: StartupConfig): Iterable<StartupError
   if (isSince(config.series, '5.0')) yield* validateAccessModes(config)
 }
 
-/** What each way of syncing the commit log asks of the other settings. */
+/** Validates the settings that each `commitlog_sync` mode requires or forbids. */
 const syncModeValidators: { readonly [sync: string]: (config: StartupConfig) => StartupError | undefined } = {
   periodic: config => {
     const period = knownValue(getConfigAmount(config, 'commitlog_sync_period'))
@@ -95,7 +95,10 @@ function validateNoSyncPeriod(config: StartupConfig, check: string): StartupErro
     : undefined
 }
 
-/** More than half a segment. Before 4.1 the product is a Java int and wraps around. */
+/**
+ * Checks whether the maximum mutation size exceeds half a segment. Before 4.1 the product is a Java int and can
+ * overflow.
+ */
 function isMutationTooLarge(config: StartupConfig): boolean {
   const segment = knownValue(getConfigAmount(config, 'commitlog_segment_size'))
   const mutation = knownValue(getConfigAmount(config, 'max_mutation_size'))
@@ -133,7 +136,7 @@ function* validateAccessModes(config: StartupConfig): Iterable<StartupError> {
 const invalidEncodedModes = ['mmap', 'direct', 'mmap_index_only']
 const invalidPlainModes = ['standard', 'mmap_index_only']
 
-/** 6.0. */
+/** Validates the disk access modes that were added in 6.0. */
 function* validateAccessModesSince60(config: StartupConfig): Iterable<StartupError> {
   const readMode = knownValue(getConfigText(config, 'compaction_read_disk_access_mode'))
   if (readMode !== undefined && readMode !== 'auto' && readMode !== 'direct')
@@ -235,7 +238,7 @@ function validateTokenCount(
     : createStartupError(config, 'initial_token', { kind: 'conflict', check: 'tokens-without-count', settings, actual })
 }
 
-/** Whether a text is a token of a bundled partitioner; true for partitioners that are not known. */
+/** Checks whether the text is a valid token for a bundled partitioner. Returns true for an unknown partitioner. */
 export function isValidToken(text: string, partitioner: string): boolean {
   if (partitioner === 'Murmur3Partitioner') {
     if (!/^[+-]?\d{1,19}$/.test(text)) return /^[+-]?0*\d{1,19}$/.test(text) && isLong(text)

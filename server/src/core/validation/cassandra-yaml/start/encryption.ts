@@ -1,4 +1,4 @@
-/** TLS of clients and nodes, its factories, and encryption at rest, as far as the start-up validation looks at them. */
+/** Startup validation of client and internode TLS, SSL context factories, and encryption at rest. */
 import { isBefore, isBetween, isSince } from '../../../catalog/release.ts'
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
 import { absent, type Fact, knownValue } from '../../../source/fact.ts'
@@ -44,8 +44,8 @@ export function* validateEncryption(config: StartupConfig): Iterable<StartupErro
 }
 
 /**
- * What the context for TLS is made of at the start, whatever lies in the keystore. Cipher suites, algorithms and types
- * of stores depend on what its Java has.
+ * Validates the settings that the SSL context is built from at startup, regardless of the keystore's contents. Cipher
+ * suites, algorithms and store types are not checked, because they depend on the Java runtime.
  */
 function* validateSslContext(config: StartupConfig, block: string): Iterable<StartupError> {
   const enabledBy = findTlsSwitch(config, block)
@@ -63,8 +63,8 @@ function lacksPassword(config: StartupConfig, block: string): boolean {
 }
 
 /**
- * The side that is switched off takes TLS all the same where its keystore exists, and one that the side in use names
- * has to exist. Source: EncryptionOptions.applyConfig.
+ * Checks for a keystore that the enabled and the disabled block share. A disabled block still accepts TLS if its
+ * keystore exists, and the keystore of the enabled block must exist. Source: EncryptionOptions.applyConfig.
  */
 function* validateSharedKeystore(
   config: StartupConfig,
@@ -87,14 +87,16 @@ function* validateSharedKeystore(
     ])
 }
 
-/** Not set and without a default; set to nothing; anything else. */
+/**
+ * Returns `absent` for a setting that is unset and has no default, `null` for an empty value, and `other` otherwise.
+ */
 function getPresence(config: StartupConfig, name: string): 'absent' | 'null' | 'other' {
   const fact = getConfigValue(config, name)
   if (fact.kind === 'absent') return 'absent'
   return fact.kind === 'known' && fact.value === null ? 'null' : 'other'
 }
 
-/** The setting that surely switches TLS on, for all connections or for those that ask for it. */
+/** Finds the setting that is known to enable TLS, either for all connections or for those that request it. */
 function findTlsSwitch(config: StartupConfig, block: string): string | undefined {
   const optional = `${block}.optional`
   if (isSetInFile(config, optional) && knownValue(getConfigFlag(config, optional)) === true) return optional
@@ -104,7 +106,10 @@ function findTlsSwitch(config: StartupConfig, block: string): string | undefined
   return /^(?:all|dc|rack)$/.test(knownValue(getConfigText(config, internode)) ?? '') ? internode : undefined
 }
 
-/** Its keys are in a keystore with a password, not in PEM texts or wherever a class of the operator's has them. */
+/**
+ * Checks whether the keys are in a password-protected keystore, rather than in PEM text or supplied by a custom
+ * factory.
+ */
 function isFileBased(config: StartupConfig, block: string): boolean {
   const name = `${block}.ssl_context_factory`
   if (!isSetInFile(config, name)) return getConfigValue(config, name).kind !== 'unknown'
@@ -113,7 +118,7 @@ function isFileBased(config: StartupConfig, block: string): boolean {
   return typeof className === 'string' && /(?:^|\.)DefaultSslContextFactory$/.test(className)
 }
 
-/** As Java and OpenSSL call them, in just this spelling. Whether one still speaks SSL depends on how it was built. */
+/** The exact protocol names that Java and OpenSSL accept. Support for the SSL protocols depends on the build. */
 const tlsProtocols = ['TLSv1.3', 'TLSv1.2', 'TLSv1.1', 'TLSv1']
 const sslProtocols = ['SSLv2Hello', 'SSLv2', 'SSLv3']
 
@@ -122,7 +127,7 @@ function* validateProtocols(config: StartupConfig, block: string): Iterable<Star
   const protocol = knownValue(getConfigText(config, `${block}.protocol`))
   const configured = [
     ...(Array.isArray(accepted) ? accepted.map(name => ['accepted_protocols', name] as const) : []),
-    // `TLS` stands for whatever is usual.
+    // `TLS` selects the default protocols.
     ...(protocol === undefined || /^tls$/i.test(protocol) ? [] : [['protocol', protocol] as const]),
   ]
   for (const [key, name] of configured) {
@@ -149,8 +154,8 @@ function* validateEncryptionAtRest(config: StartupConfig, name: string): Iterabl
 }
 
 /**
- * TLS is surely off. Where `optional` is not said it depends on whether the keystore file exists: the release's own
- * path is taken to be absent.
+ * Checks whether TLS is known to be disabled. If `optional` is unset, the result depends on whether the keystore file
+ * exists. The default keystore path is assumed not to exist.
  */
 function isUnencrypted(config: StartupConfig, name: string): boolean {
   if (getConfigValue(config, name).kind !== 'known') return false
@@ -171,14 +176,14 @@ function isTlsDisabled(config: StartupConfig, name: string): boolean {
   return enabled.kind === 'absent' || knownValue(enabled) === false
 }
 
-/** 4.0 keeps it as a plain boolean: only what the file says counts. */
+/** Returns `optional` only if the file sets it, because 4.0 stores it as a plain boolean. */
 function getExplicitOptional(config: StartupConfig, name: string): Fact<boolean> {
   return isSetInFile(config, `${name}.optional`) ? getConfigFlag(config, `${name}.optional`) : absent
 }
 
 const clientAuthValues = ['true', 'false', 'optional', 'required', 'not_required']
 
-/** From 6.0 on `require_client_auth` is a word. */
+/** Validates `require_client_auth`, which is a string from 6.0. */
 function* validateClientAuth(config: StartupConfig, block: string): Iterable<StartupError> {
   const name = `${block}.require_client_auth`
   const value = knownValue(getConfigText(config, name))
@@ -191,7 +196,7 @@ function* validateClientAuth(config: StartupConfig, block: string): Iterable<Sta
   })
 }
 
-/** Options that must stand in the block itself, not among the parameters of its factory. */
+/** Options that must be set in the encryption block itself, not in the parameters of its factory. */
 const encryptionKeys = [
   'keystore',
   'keystore_password',

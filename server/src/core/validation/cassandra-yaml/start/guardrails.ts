@@ -1,6 +1,6 @@
 /**
- * Guardrails: single bounds and pairs of thresholds (GuardrailsOptions), and the thresholds that DatabaseDescriptor
- * compares itself.
+ * Startup validation of guardrails: the ranges and the warn and fail threshold pairs that GuardrailsOptions checks, and
+ * the thresholds that DatabaseDescriptor compares itself.
  */
 import { isBefore, isSince } from '../../../catalog/release.ts'
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
@@ -20,10 +20,10 @@ import {
 import { createConflictError, createStartupError, type SettingFormat, type StartupError } from './start-refusal.ts'
 
 interface ThresholdPair {
-  /** `tables` for `tables_warn_threshold` and `tables_fail_threshold`. */
+  /** The common prefix: `tables` for `tables_warn_threshold` and `tables_fail_threshold`. */
   readonly name: string
   readonly since: VersionSeries
-  /** number: −1 switches off, otherwise above 0. */
+  /** A numeric threshold is either −1, which disables it, or greater than 0. */
   readonly kind: 'count' | 'size' | 'percentage' | 'time' | 'minimum' | 'read-size'
 }
 
@@ -89,7 +89,7 @@ const formatByKind: { readonly [K in ThresholdPair['kind']]: SettingFormat | und
   'read-size': undefined,
 }
 
-/** −1, or a positive number; sizes not 0. */
+/** Checks that a threshold is −1 or positive. A size must not be 0. */
 function* validateThreshold(config: StartupConfig, name: string, { kind }: ThresholdPair): Iterable<StartupError> {
   const format = formatByKind[kind]
   const field = findConfigField(config, name)
@@ -150,7 +150,7 @@ function* validateReplicationFactors(config: StartupConfig): Iterable<StartupErr
     yield createConflictError(config, 'rf-above-maximum', [maxSetting, 'default_keyspace_rf'])
 }
 
-/** Without these a keyspace cannot be made. */
+/** A keyspace cannot be created without these options. */
 const requiredKeyspaceOptions = ['replication']
 
 function* validatePropertyLists(config: StartupConfig): Iterable<StartupError> {
@@ -235,7 +235,10 @@ function* validateDriverVersions(config: StartupConfig): Iterable<StartupError> 
   }
 }
 
-/** Classes that check and make passwords and names of roles; a name without a dot is one of this package. */
+/**
+ * The package of the validators and generators for passwords and role names. Class names without a dot are resolved in
+ * it.
+ */
 const policyPackage = 'org.apache.cassandra.db.guardrails.'
 const policyClasses = {
   validator_class_name: ['CassandraPasswordValidator', 'NoOpValidator'],
@@ -261,7 +264,9 @@ function* validatePolicyClasses(config: StartupConfig): Iterable<StartupError> {
     }
 }
 
-/** Whatever stands there, its text is taken for a name; an empty one for none. */
+/**
+ * Checks the class name of a policy. Cassandra converts any value to a string, and treats an empty string as no class.
+ */
 function isValidPolicyClass(classValue: LoadedValue, names: readonly string[]): boolean {
   if (classValue === null || classValue === '' || classValue === unknownValue) return true
   if (typeof classValue === 'object') return false

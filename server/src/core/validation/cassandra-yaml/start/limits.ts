@@ -1,4 +1,7 @@
-/** Limits that settings set each other: functions, messages, threads, formats, thresholds of the newest release. */
+/**
+ * Startup validation of settings that limit each other: user-defined functions, message sizes, thread counts, SSTable
+ * formats, and the thresholds of the newest version.
+ */
 import { findQuantityType, parseQuantity } from '../../../catalog/quantity.ts'
 import { isBefore, isBetween, isSince } from '../../../catalog/release.ts'
 import { getSettingsCatalog } from '../../../catalog/settings-catalogue.ts'
@@ -52,7 +55,10 @@ function* validateConcurrentValidations(config: StartupConfig): Iterable<Startup
     )
 }
 
-/** Without a word it is at most 8 and at most the number of data directories, but at least 2. */
+/**
+ * Returns `concurrent_compactors`. If that is unset, the limit is the number of data directories, clamped to between 2
+ * and 8.
+ */
 function getMaxValidations(config: StartupConfig): number | undefined {
   const compactors = getConfigAmount(config, 'concurrent_compactors')
   const directories = getConfigValue(config, 'data_file_directories')
@@ -118,7 +124,7 @@ const reserveSettings = [
   'internode_application_send_queue_reserve_endpoint_capacity',
   'internode_application_send_queue_reserve_global_capacity',
 ]
-/** cassandra-env.sh never works out a larger heap. */
+/** The largest heap size that cassandra-env.sh computes. */
 const maxComputedHeapBytes = 8192 * 1048576
 
 function* validateMessageSizes(config: StartupConfig): Iterable<StartupError> {
@@ -137,7 +143,7 @@ function* validateMessageSizes(config: StartupConfig): Iterable<StartupError> {
     ])
 }
 
-/** How much of requests is let in at once; without a word a share of the heap. */
+/** Limits on the request data in flight. Each defaults to the heap size divided by `heapDivisor`. */
 const inFlightLimits = [
   { name: 'native_transport_max_request_data_in_flight', heapDivisor: 10 },
   { name: 'native_transport_max_request_data_in_flight_per_ip', heapDivisor: 40 },
@@ -160,7 +166,9 @@ function* validateBackoff(config: StartupConfig): Iterable<StartupError> {
     yield createConflictError(config, 'backoff-order', names)
 }
 
-/** Its two tasks are repeated with these delays, and Java takes none of 0. */
+/**
+ * Checks the intervals of the dynamic snitch. They are the delays of two periodic tasks, and Java rejects a delay of 0.
+ */
 function* validateDynamicSnitch(config: StartupConfig): Iterable<StartupError> {
   if (knownValue(getConfigFlag(config, 'dynamic_snitch')) === false) return
   for (const name of ['dynamic_snitch_update_interval', 'dynamic_snitch_reset_interval'])
@@ -168,7 +176,7 @@ function* validateDynamicSnitch(config: StartupConfig): Iterable<StartupError> {
       yield createConflictError(config, 'dynamic-snitch-without-delay', [name, 'dynamic_snitch'])
 }
 
-/** Kinds of statements that the audit log may be narrowed to. */
+/** Validates the statement categories that filter the audit log. */
 function* validateAuditCategories(config: StartupConfig): Iterable<StartupError> {
   const names = getSettingsCatalog(config.series).words.auditCategories
   if (!names) return
@@ -188,7 +196,7 @@ function* validateAuditCategories(config: StartupConfig): Iterable<StartupError>
   }
 }
 
-/** 5.0 and later. */
+/** Runs the checks that apply to 5.0 and later. */
 function* validateLimitsSince50(config: StartupConfig): Iterable<StartupError> {
   yield* validateHeapDumpPath(config)
   yield* validateSstableFormats(config)
@@ -202,7 +210,10 @@ function* validateLimitsSince50(config: StartupConfig): Iterable<StartupError> {
   yield* validateCryptoParameter(config)
 }
 
-/** Cassandra's own providers take each parameter for a text: `true` wants its quotes. */
+/**
+ * Checks that the parameter of a bundled crypto provider is a string. These providers read every parameter as a string,
+ * so `true` must be quoted.
+ */
 function* validateCryptoParameter(config: StartupConfig): Iterable<StartupError> {
   const provider = findConfigField(config, 'crypto_provider')?.value
   if (!isLoadedBean(provider)) return
@@ -259,7 +270,7 @@ function createFormatError(config: StartupConfig, name: string, actual: string):
   })
 }
 
-/** Left out it is CASSANDRA_4 in 5.0, none in 6.0. */
+/** Checks whether `storage_compatibility_mode` is CASSANDRA_4. The default is CASSANDRA_4 in 5.0 and NONE in 6.0. */
 function isCompatibleWith4(config: StartupConfig): boolean {
   const mode = getConfigText(config, 'storage_compatibility_mode')
   return mode.kind === 'absent' ? isBetween(config.series, '5.0', '6.0') : knownValue(mode) === 'CASSANDRA_4'
@@ -267,7 +278,7 @@ function isCompatibleWith4(config: StartupConfig): boolean {
 
 const barrierLevels = ['ALL', 'EACH_QUORUM', 'LOCAL_QUORUM', 'QUORUM', 'ONE', 'NODE_LOCAL']
 
-/** 6.0. */
+/** Runs the checks that apply to 6.0 and later. */
 function* validateLimitsSince60(config: StartupConfig): Iterable<StartupError> {
   for (const name of ['progress_barrier_min_consistency_level', 'progress_barrier_default_consistency_level']) {
     const level = knownValue(getConfigText(config, name))

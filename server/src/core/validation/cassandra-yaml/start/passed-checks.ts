@@ -14,20 +14,20 @@ import { maxCachedEntries } from '../../../syntax/yaml/yaml-tree.ts'
 import { getTopLevelKey, type StartupConfig } from './start-config.ts'
 import type { StartupError } from './start-refusal.ts'
 
-/** It asks for settings through start-config.ts alone. */
+/** A startup check. It must read settings only through the accessors in startup-config.ts, which record the reads. */
 export type StartupCheck = (config: StartupConfig) => Iterable<StartupError>
 
 interface ValidationRun {
   readonly entries: readonly YamlEntry[]
-  /** All beside the entries that an answer depends on, as plain data. */
+  /** Everything other than the entries that a result depends on, as plain data. */
   readonly otherInputs: unknown
-  /** With the newest names of the settings that each has looked at. */
+  /** The checks that passed, each with the newest names of the settings that it read. */
   readonly passed: ReadonlyMap<StartupCheck, ReadonlySet<string>>
 }
 
 const lastRuns = new LruCache<VersionSeries, ValidationRun>(allVersionSeries.length)
 
-/** What the checks refuse, in their order. */
+/** Runs the checks and returns their errors in order. */
 export function runStartupChecks(checks: readonly StartupCheck[], config: StartupConfig): readonly StartupError[] {
   const { series, yaml, lookup, environment, rejectedKeys } = config
   const entries = lookup.table.sharedEntries
@@ -58,7 +58,10 @@ export function runStartupChecks(checks: readonly StartupCheck[], config: Startu
   return errors
 }
 
-/** By newest name. One that has only moved is among them: of two lines the later counts. */
+/**
+ * Returns the newest names of the settings that differ. A setting that only moved is included, because the later of two
+ * duplicate entries wins.
+ */
 function findChangedSettings(previous: readonly YamlEntry[], current: readonly YamlEntry[]): readonly string[] {
   const changed = [
     ...previous.filter((entry, index) => entry !== current[index]),

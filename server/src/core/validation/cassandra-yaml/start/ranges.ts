@@ -1,6 +1,6 @@
 /**
- * Bounds of single settings that the start-up validation checks (DatabaseDescriptor.applySimpleConfig and its helpers),
- * release by release.
+ * The valid ranges of individual settings in each version, as checked at startup by
+ * DatabaseDescriptor.applySimpleConfig and its helpers.
  */
 
 import { findQuantityType, formatQuantity, type QuantityType } from '../../../catalog/quantity.ts'
@@ -160,7 +160,7 @@ function isInRange(value: number, range: SettingRange): boolean {
   const round = (number: number): number => (range.isFloat ? Math.fround(number) : number)
   const amount = round(value)
   if (range.alsoValid !== undefined && amount === range.alsoValid) return true
-  // Written so that NaN passes, as it does in Java.
+  // The comparisons are written so that NaN passes, as it does in Java.
   if (range.min !== undefined && amount < round(range.min)) return false
   if (range.max !== undefined && amount > round(range.max)) return false
   if (range.above !== undefined && amount <= range.above) return false
@@ -174,13 +174,16 @@ function typeOf(series: VersionSeries, setting: string): QuantityType | undefine
     : findQuantityType(findConfigProperty(series, rootConfigClass, nameInSeries)?.property.type ?? '')
 }
 
-/** Nothing where a bound is excluded and no next value is sure. */
+/**
+ * Returns the inclusive bound that the amount violates. Returns undefined for an exclusive bound, where the nearest
+ * valid value is not certain.
+ */
 function findNearestBound(amount: number, { min, max }: SettingRange): number | undefined {
   if (min !== undefined && amount < min) return min
   return max !== undefined && amount > max ? max : undefined
 }
 
-/** A bound as the key's own text. */
+/** Formats a bound as a value for the key that the file uses. */
 function formatBound(bound: number, series: VersionSeries, setting: string, key: string | undefined): string {
   const type = typeOf(series, setting)
   const isOldName =

@@ -1,7 +1,7 @@
 /** The range of values that Cassandra accepts for a numeric setting at startup. */
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
 
-/** Units that bounds are said in, in milliseconds, bytes or bytes a second. */
+/** The units in which messages show bounds, with their sizes in milliseconds, bytes or bytes per second. */
 export const rangeUnitSizes = {
   ms: 1,
   KiB: 1024,
@@ -14,20 +14,20 @@ export const rangeUnitSizes = {
 export type RangeUnit = keyof typeof rangeUnitSizes
 
 export interface SettingRange {
-  /** Newest name. */
+  /** The newest name of the setting. */
   readonly setting: string
   readonly series: readonly VersionSeries[]
-  /** Least and greatest value that are taken: milliseconds, bytes, bytes a second or a plain number. */
+  /** Inclusive bounds, in milliseconds, bytes or bytes per second, or as plain numbers. */
   readonly min?: number
   readonly max?: number
-  /** The value must be greater than this. */
+  /** An exclusive lower bound. */
   readonly above?: number
-  /** And smaller than this. */
+  /** An exclusive upper bound. */
   readonly below?: number
-  /** A value that is taken although it lies outside. */
+  /** A value that is valid even though it is outside the bounds. */
   readonly alsoValid?: number
-  /** Compared as single-precision numbers. */
+  /** Cassandra compares the values as single-precision floats. */
   readonly isFloat?: true
-  /** What the bounds are said in; plain numbers without it. */
+  /** The unit in which messages show the bounds. Omitted for plain numbers. */
   readonly unit?: RangeUnit
 }

@@ -1,7 +1,8 @@
 /**
- * The configuration as start-up validation sees it: settings as loaded, and what the start depends on beyond the file.
- * A value is unknown when it holds a placeholder, may stand elsewhere in a template, or stands in a block of which
- * loading refuses something (that is said once, there).
+ * The input of startup validation, and its accessors: the loaded settings plus the JVM options that affect startup.
+ *
+ * A value is unknown if it contains a placeholder, if a template may set it elsewhere, or if it is in a block that has
+ * a load error. The load error is then the only one reported.
  */
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
 import { type Fact, type Unknown, unknown } from '../../../source/fact.ts'
@@ -13,15 +14,15 @@ import { findLoadedField, getLoadedAmount, getLoadedSetting } from '../setting/a
 import { existsInSeries, getSettingLookup, lookUpSetting, type SettingLookup } from '../setting/resolve-setting.ts'
 import { getSettingDisplayName } from '../setting/written-setting.ts'
 
-/** What the start depends on beyond the file. Undefined facts are unknown. */
+/** Everything outside cassandra.yaml that affects startup. An undefined value is unknown. */
 export interface StartupEnvironment {
-  /** Largest heap in bytes, when the JVM files say it. */
+  /** The maximum heap size in bytes, if the JVM files set it. */
   readonly maxHeapBytes?: number
-  /** `-Dname=value` flags of the node. */
+  /** The node's `-Dname=value` system properties. */
   readonly properties: ReadonlyMap<string, string>
-  /** All flags that Java is started with are known: an absent one is absent. */
+  /** All JVM flags are known, so a flag that was not found is not set. */
   readonly allFlagsKnown: boolean
-  /** `-XX:HeapDumpPath=…` is among them. */
+  /** The flags include `-XX:HeapDumpPath=…`. */
   readonly hasHeapDumpPath: boolean
 }
 export const unknownStartupEnvironment: StartupEnvironment = {
@@ -35,9 +36,9 @@ export interface StartupConfig {
   readonly yaml: ParsedCassandraYaml
   readonly environment: StartupEnvironment
   readonly lookup: SettingLookup
-  /** Top-level keys at which, or in which, loading refuses something. */
+  /** Top-level keys that have a load error, in the key itself or in its block. */
   readonly rejectedKeys: ReadonlySet<string>
-  /** Where it is given, each setting that is asked for is put into it, by its newest name. */
+  /** If defined, collects the newest name of every setting that is read. */
   readonly accessedSettings: Set<string> | undefined
 }
 
@@ -58,7 +59,7 @@ export function createStartupConfig(
   }
 }
 
-/** The top-level key of a dotted name. */
+/** Returns the top-level key of a dotted name. */
 export function getTopLevelKey(path: string): string {
   return path.split('.')[0]!
 }
@@ -67,16 +68,16 @@ const noSuchSetting = unknown('the release has no such setting')
 const rejectedByLoader = unknown('Cassandra refuses something of it while loading')
 
 /**
- * A setting by its newest name, nested ones dotted. Absent: not set and without a default. Unknown also where the line
- * has no such setting: then no check concerns it.
+ * Returns a setting by its newest name, with dots for nested settings. The fact is absent if the setting is unset and
+ * has no default. It is unknown if the version has no such setting, so that no check applies to it.
  */
 export function getConfigValue(config: StartupConfig, name: string): Fact<LoadedValue> {
   return findSkipReason(config, name) ?? getLoadedSetting(config.lookup, name)
 }
 
 /**
- * Why checks stay silent on a setting whatever is loaded. One that stands there under a name of another line is
- * refused.
+ * Returns an unknown fact with the reason if checks must skip a setting regardless of its loaded value. A setting that
+ * is written under another version's name counts as rejected.
  */
 function findSkipReason({ lookup, rejectedKeys, accessedSettings }: StartupConfig, name: string): Unknown | undefined {
   const setting = lookUpSetting(lookup, name)
@@ -89,7 +90,9 @@ function findSkipReason({ lookup, rejectedKeys, accessedSettings }: StartupConfi
     : undefined
 }
 
-/** Its amount: milliseconds, bytes, bytes a second; a plain number otherwise. */
+/**
+ * Returns a setting as a number: milliseconds, bytes or bytes per second for a quantity, otherwise the plain number.
+ */
 export function getConfigAmount(config: StartupConfig, name: string): Fact<number> {
   return findSkipReason(config, name) ?? getLoadedAmount(config.lookup, name)
 }
@@ -106,28 +109,31 @@ export function getConfigFlag(config: StartupConfig, name: string): Fact<boolean
   return unknown(`${name} is neither true nor false`, fact.span)
 }
 
-/** What the file sets it to, null included; undefined for a default, and where it is unknown. */
+/**
+ * Returns the field that the file sets, even to null. Returns undefined if the default applies or the value is unknown.
+ */
 export function findConfigField(config: StartupConfig, name: string): LoadedField | undefined {
   return getConfigValue(config, name).kind === 'unknown' ? undefined : findLoadedField(config.lookup, name)
 }
 
-/** Set in the file, under any of its names. */
+/** Checks whether the file sets the setting under any of its names. */
 export function isSetInFile(config: StartupConfig, name: string): boolean {
   return findConfigField(config, name) !== undefined
 }
 
-/** Whether the line has the setting at all. */
+/** Checks whether the version series has the setting. */
 export function isSettingSupported(config: StartupConfig, name: string): boolean {
   return existsInSeries(lookUpSetting(config.lookup, name))
 }
 
-/** The name to show: as the file writes it, else as the line calls it. */
+/** Returns the name to use in messages: the key in the file, or else this version's name for the setting. */
 export function getConfigKeyName({ yaml, series }: StartupConfig, name: string): string {
   return getSettingDisplayName(yaml, series, name)
 }
 
 /**
- * Where to put a finding about settings: at the value of the first that has one, else the place for what is missing.
+ * Returns the span for a finding about the given settings: the value of the first one that is set, or else the span at
+ * which missing settings are reported.
  */
 export function getConfigSpan(config: StartupConfig, ...names: readonly string[]): Span {
   for (const name of names) {

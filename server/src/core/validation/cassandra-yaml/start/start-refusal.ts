@@ -1,31 +1,31 @@
 /**
- * What the start-up validation says no to, as data: which settings, which bound, which other setting. Sentences are the
- * rules' matter; what would be taken is said by start-words.ts.
+ * Startup validation errors as plain data: the settings, the violated bound, and any conflicting setting. The rules
+ * write the messages, and startup-messages.ts describes the expected values.
  */
 import type { Span } from '../../../source/span.ts'
 import type { SettingRange } from './setting-range.ts'
 import { getConfigKeyName, getConfigSpan, isSetInFile, type StartupConfig } from './start-config.ts'
 
 export type StartupErrorKind =
-  /** A number beyond its bounds. */
+  /** A number is outside its valid range. */
   | 'out-of-range'
-  /** Something that must be there is not. */
+  /** A required setting is missing. */
   | 'missing'
-  /** Settings that cannot stand together. */
+  /** The settings are incompatible with each other. */
   | 'conflict'
-  /** A class that the release does not bundle. */
+  /** The version does not bundle the class. */
   | 'unknown-class'
-  /** A text that cannot be what it should be. */
+  /** A string is not valid for the setting. */
   | 'bad-value'
-  /** A token of another partitioner, or none at all. */
+  /** A token belongs to another partitioner or is not a token at all. */
   | 'bad-token'
 
-/** What would be taken in place of a value. */
+/** The values that Cassandra would accept instead of the rejected one. */
 export type ExpectedSettingValue =
   | { readonly kind: 'range'; readonly range: SettingRange }
-  /** One of many names. */
+  /** One of a long list of names. */
   | { readonly kind: 'names'; readonly names: readonly string[] }
-  /** One of a few words. */
+  /** One of a few keywords. */
   | { readonly kind: 'words'; readonly words: readonly string[] }
   | { readonly kind: 'token-of'; readonly partitioner: string }
   | { readonly kind: 'form'; readonly format: SettingFormat }
@@ -44,24 +44,28 @@ export type SettingFormat =
 
 export interface StartupError {
   readonly kind: StartupErrorKind
-  /** A stable word for the condition: `phi_convict_threshold`, `periodic-without-period` … */
+  /** A stable identifier of the check, such as `phi_convict_threshold` or `periodic-without-period`. */
   readonly check: string
-  /** Settings concerned, by the names to show; the first one is the one to change. */
+  /** The display names of the settings involved. The first is the one to change. */
   readonly settings: readonly string[]
+  /** The span to report. */
   readonly span: Span
   readonly otherSettings?: readonly { readonly name: string; readonly at: Span }[]
-  /** As the file has it. */
+  /** The value in the file. */
   readonly actual?: string
   readonly expected?: ExpectedSettingValue
-  /** What the other setting of a conflict is, as the file or the default has it. */
+  /** The value of the other setting in a conflict, from the file or the default. */
   readonly conflictingValue?: string
-  /** The nearest value that is taken. */
+  /** The nearest valid value. */
   readonly nearest?: string
-  /** A step of the start that the recorded answers of the jars end before; measured on started nodes. */
+  /**
+   * The check runs later in startup than the results recorded from Cassandra's jars cover. It was verified by starting
+   * real nodes.
+   */
   readonly isLateCheck?: true
 }
 
-/** A refusal of one setting, at its place. */
+/** Creates an error for one setting, at the span of that setting. */
 export function createStartupError(
   config: StartupConfig,
   name: string,
@@ -70,7 +74,10 @@ export function createStartupError(
   return { settings: [name], span: getConfigSpan(config, name), ...details }
 }
 
-/** A conflict of settings of which at least one is set: put at the first one that is. */
+/**
+ * Creates an error for conflicting settings, of which at least one is set. The error is reported at the first one that
+ * is set.
+ */
 export function createConflictError(
   config: StartupConfig,
   check: string,

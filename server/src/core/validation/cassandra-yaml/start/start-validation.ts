@@ -1,6 +1,6 @@
 /**
- * What a release refuses when it starts with a file that it could load: every condition that the file decides, all at
- * once (Cassandra stops at its first).
+ * Reproduces the validation that Cassandra runs at startup, after it has loaded cassandra.yaml. Covers every condition
+ * that the file determines, and returns all errors although Cassandra stops at the first.
  */
 
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
@@ -42,14 +42,14 @@ const startupChecks: readonly StartupCheck[] = [
   validateAuthentication,
 ]
 
-/** Every condition of the start-up validation that the configuration does not meet. */
+/** Returns an error for every startup condition that the configuration does not meet. */
 export function findStartupErrors(config: StartupConfig): readonly StartupError[] {
   return runStartupChecks(startupChecks, config)
 }
 
 /**
- * Refusals of the start-up validation. An empty file is judged as the defaults; a file without a mapping at its top has
- * none.
+ * Returns the startup errors of a file. An empty file is validated with the defaults. A file without a top-level
+ * mapping has no startup errors.
  */
 export function validateStartup(
   yaml: ParsedCassandraYaml,

@@ -1,8 +1,13 @@
-/** What would be taken in place of a refused value, as messages say it. The checks beside it give facts alone. */
+/**
+ * Message text for the values that Cassandra accepts instead of a rejected one. The checks in this directory return
+ * only data.
+ */
 import { type RangeUnit, rangeUnitSizes, type SettingRange } from './setting-range.ts'
 import type { ExpectedSettingValue, SettingFormat } from './start-refusal.ts'
 
-/** `between 5 and 16`, `at least 2`, `auto or direct`: goes after `must be` or a colon. */
+/**
+ * Describes the expected value, for use after `must be` or a colon: `between 5 and 16`, `at least 2`, `auto or direct`.
+ */
 export function describeExpectedSetting(expected: ExpectedSettingValue): string {
   switch (expected.kind) {
     case 'range':
@@ -35,14 +40,14 @@ function formatAlternatives(values: readonly string[]): string {
   return `${values.slice(0, -1).join(', ')} or ${values.at(-1)}`
 }
 
-/** Bounds that are checked in one way and better said in another. */
+/** Descriptions for ranges that are clearer when worded differently from the check. */
 const customRangeDescriptions: { readonly [setting: string]: string } = {
   memtable_flush_writers: 'at least 1',
   storage_port: 'between 1 and 65535',
   native_transport_max_negotiable_protocol_version: '3, 4 or 5',
 }
 
-/** What a range takes: bounds in its unit, the last byte below a round number said as that number. */
+/** Describes a range in its unit. A bound that is one byte below a round number is expressed with that round number. */
 export function describeSettingRange({ setting, min, max, above, below, alsoValid, unit }: SettingRange): string {
   if (Object.hasOwn(customRangeDescriptions, setting)) return customRangeDescriptions[setting]!
   if (alsoValid !== undefined && min !== undefined) return `${alsoValid} or at least ${formatInUnit(min, unit)}`

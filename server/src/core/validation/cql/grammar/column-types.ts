@@ -1,4 +1,4 @@
-/** The grammar of types: CQL's own, collections, tuples, user types and Java classes in quotes. */
+/** Grammar of CQL types: native types, collections, tuples, user-defined types and quoted Java class names. */
 import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
 import { marshalTypes } from '../../../catalog/cql-marshal-types.ts'
 import { classifyCqlWord, reservedTypeNames } from '../../../catalog/cql-words.ts'
@@ -15,7 +15,7 @@ import {
 
 const collectionArity: Readonly<Record<string, number>> = { map: 2, list: 1, set: 1 }
 
-/** A column's type. */
+/** Parses the type of a column. */
 export function parseColumnType(cursor: GrammarCursor): boolean {
   return parseType(cursor) !== undefined
 }
@@ -87,7 +87,10 @@ function parseVector(cursor: GrammarCursor): TypeCategory | undefined {
   return expectSymbol(cursor, '>') ? 'freezable' : undefined
 }
 
-/** `type` or `keyspace.type`; keywords that are types of CQL, and a few names, are none. */
+/**
+ * Parses `type` or `keyspace.type`. The keywords of native types and a few reserved names cannot name a user-defined
+ * type.
+ */
 function parseUserType(cursor: GrammarCursor): TypeCategory | undefined {
   if (isSymbol(peek(cursor, 1), '.')) {
     if (!expectName(cursor, 'a keyspace')) return undefined
@@ -111,8 +114,8 @@ const cassandraPackage = 'org.apache.cassandra.'
 const marshalPackage = `${cassandraPackage}db.marshal.`
 
 /**
- * Whether a text names a class of Cassandra's types, and only such as parameters; classes of other packages count, as
- * they may be installed. An empty text stands for bytes.
+ * Checks whether a string names one of Cassandra's type classes, with only such classes as parameters. Classes from
+ * other packages are accepted because they may be installed. An empty string means the bytes type.
  */
 function isMarshalType(text: string): boolean {
   const className = /^\s*([-+\w.&]*)/.exec(text)![1]!

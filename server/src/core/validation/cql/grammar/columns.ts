@@ -1,4 +1,4 @@
-/** The grammar of columns, their masks and their constraints. */
+/** Grammar of column definitions, column masks and column constraints. */
 import { comparisonConstraints, hasCqlConstruct, unaryConstraints } from '../../../catalog/cql-grammar-changes.ts'
 import { consumeSymbol, consumeWord, consumeWordPair, isSymbol, isWord, peek } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
@@ -16,14 +16,17 @@ import {
 } from './expectations.ts'
 import { isConstantToken, parseFunctionCall, parseTermValue } from './terms.ts'
 
-/** What a CREATE TABLE has named so far. */
+/** The columns, clustering orders and primary key that a CREATE TABLE statement has declared so far. */
 export interface TableDeclarations {
   readonly columns: Set<string>
   readonly orderedColumns: Set<string>
   hasPrimaryKey: boolean
 }
 
-/** After the opening parenthesis: columns and PRIMARY KEY, to the closing one. Stray commas are taken. */
+/**
+ * Parses the columns and the PRIMARY KEY, from after the opening parenthesis through the closing one. Extra commas are
+ * allowed.
+ */
 export function parseColumnDefinitions(cursor: GrammarCursor, declarations: TableDeclarations): boolean {
   if (!parseColumnDefinition(cursor, declarations)) return false
   while (consumeSymbol(cursor, ',')) {
@@ -36,7 +39,9 @@ export function parseColumnDefinitions(cursor: GrammarCursor, declarations: Tabl
   )
 }
 
-/** Why the next word is none of this release's grammar, where that is known. */
+/**
+ * Explains why the next token is not in this version's grammar, or returns an empty string if the reason is not known.
+ */
 function explainUnexpectedToken(cursor: GrammarCursor): string {
   const next = peek(cursor)
   const previous = cursor.tokens[cursor.index - 1]
@@ -63,7 +68,7 @@ function parseColumnDefinition(cursor: GrammarCursor, declarations: TableDeclara
   return true
 }
 
-/** A column as CREATE TABLE and ALTER TABLE ADD have it: name, type, STATIC, mask and constraints. */
+/** Parses a column in CREATE TABLE or ALTER TABLE ADD: name, type, STATIC, mask and constraints. */
 export function parseTypedColumn(cursor: GrammarCursor, allowsNotNull = false): boolean {
   const column = peek(cursor)
   if (!expectColumn(cursor) || !parseColumnType(cursor)) return false
@@ -86,7 +91,7 @@ function declarePrimaryKey(
   return true
 }
 
-/** `(a, b)` or `((a, b), c)`. */
+/** Parses `(a, b)` or `((a, b), c)`. */
 function parsePrimaryKey(cursor: GrammarCursor): boolean {
   if (!expectSymbol(cursor, '(')) return false
   const hasPartitionKey = consumeSymbol(cursor, '(') ? parseCommaList(cursor, ')', expectColumn) : expectColumn(cursor)
@@ -94,7 +99,7 @@ function parsePrimaryKey(cursor: GrammarCursor): boolean {
   return consumeSymbol(cursor, ',') ? parseCommaList(cursor, ')', expectColumn) : expectSymbol(cursor, ')')
 }
 
-/** `MASKED WITH DEFAULT`, `MASKED WITH function(…)`. */
+/** Parses `MASKED WITH DEFAULT` or `MASKED WITH function(…)`. */
 export function parseColumnMask(cursor: GrammarCursor): boolean {
   cursor.index++
   if (!expectWord(cursor, 'with')) return false
@@ -105,7 +110,7 @@ export function parseColumnMask(cursor: GrammarCursor): boolean {
 
 const comparisonOperators: ReadonlySet<string> = new Set(['=', '<', '<=', '>', '>=', '!='])
 
-/** `CHECK constraint AND …` on the column of that name. */
+/** Parses `CHECK constraint AND …` for the named column. */
 export function parseColumnConstraints(cursor: GrammarCursor, column: string): boolean {
   cursor.index++
   return parseAndList(cursor, () => parseColumnConstraint(cursor, column))

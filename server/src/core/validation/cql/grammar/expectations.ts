@@ -1,4 +1,7 @@
-/** The smallest steps of the grammar: what must come next, or the statement is refused there. */
+/**
+ * Primitives of the recursive descent parser that validates CQL syntax. Each one consumes the expected tokens or
+ * records a syntax error.
+ */
 import { canBeCqlIdentifier } from '../../../catalog/cql-words.ts'
 import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
 import { type CqlCursor, consumeSymbol, consumeWord, isSymbol, peek } from '../../../syntax/cql/cursor.ts'
@@ -11,22 +14,22 @@ export interface CqlSyntaxError {
   readonly expected: string
 }
 
-/** A place in the tokens of a statement that a release judges. */
+/** A position in the tokens of a statement that is being validated for one version series. */
 export interface GrammarCursor extends CqlCursor {
   readonly text: string
   readonly series: VersionSeries
-  /** Where the statement ends. */
+  /** The end offset of the statement. */
   readonly end: number
-  /** The first problem; nothing after it is looked at. */
+  /** The first syntax error. Nothing after it is checked. */
   error: CqlSyntaxError | undefined
-  /** How deep terms and types are nested at `at`. */
+  /** The nesting depth of terms and types at the current token. */
   depth: number
 }
 
-/** Deeper nesting is refused here, as it ends in a stack overflow there. */
+/** Deeper nesting is rejected, because it causes a stack overflow in Cassandra. */
 const maxNestingDepth = 400
 
-/** One level further in. */
+/** Runs `parse` one nesting level deeper. If the nesting is too deep, records an error and returns `failureResult`. */
 export function parseNested<T>(cursor: GrammarCursor, parse: () => T, failureResult: T): T {
   if (cursor.depth >= maxNestingDepth) {
     failSyntax(cursor, 'less nesting')
@@ -38,7 +41,7 @@ export function parseNested<T>(cursor: GrammarCursor, parse: () => T, failureRes
   return result
 }
 
-/** Refuses at the next token, or at `at` when given. Always false. */
+/** Records a syntax error at `errorToken`, or else at the next token. Always returns false. */
 export function failSyntax(
   cursor: GrammarCursor,
   expected: string,
@@ -52,13 +55,13 @@ export function failSyntax(
   return false
 }
 
-/** As `fail`, where an answer would be more than yes or no. */
+/** Like `failSyntax`, but returns undefined, for parse functions whose result is not a boolean. */
 export function failWithoutResult(cursor: GrammarCursor, expected: string, errorToken?: CqlToken): undefined {
   failSyntax(cursor, expected, errorToken)
   return undefined
 }
 
-/** Steps over the token that was looked at. Always true. */
+/** Advances past the current token. Always returns true. */
 export function consumeToken(cursor: GrammarCursor): true {
   cursor.index++
   return true
@@ -72,12 +75,12 @@ export function expectWord(cursor: GrammarCursor, word: string): boolean {
   return consumeWord(cursor, word) || failSyntax(cursor, `\`${word.toUpperCase()}\``)
 }
 
-/** Whether a token can name a keyspace, table or column in this release. */
+/** Checks whether a token can be the name of a keyspace, table or column in this version. */
 export function isCqlName(cursor: GrammarCursor, token: CqlToken | undefined): boolean {
   return token?.kind === 'quoted-name' || (token?.kind === 'word' && canBeCqlIdentifier(token.text, cursor.series))
 }
 
-/** A keyspace, table or column: a word that is not reserved, or a name in double quotes. */
+/** Consumes the name of a keyspace, table or column: an unreserved word or a name in double quotes. */
 export function expectName(cursor: GrammarCursor, expected: string): boolean {
   const token = peek(cursor)
   if (isCqlName(cursor, token)) return consumeToken(cursor)
@@ -92,14 +95,14 @@ export function expectColumn(cursor: GrammarCursor): boolean {
   return expectName(cursor, 'a column')
 }
 
-/** `table` or `keyspace.table`. */
+/** Consumes `table` or `keyspace.table`. */
 export function expectTable(cursor: GrammarCursor): boolean {
   const expected = 'the name of a table'
   if (!expectName(cursor, expected)) return false
   return !consumeSymbol(cursor, '.') || expectName(cursor, expected)
 }
 
-/** At least one part, commas between them, and the closing bracket. */
+/** Parses one or more comma-separated items and the closing bracket. */
 export function parseCommaList(
   cursor: GrammarCursor,
   close: string,
@@ -111,7 +114,7 @@ export function parseCommaList(
   }
 }
 
-/** At least one part, AND between them. */
+/** Parses one or more items separated by AND. */
 export function parseAndList(cursor: GrammarCursor, parseItem: (cursor: GrammarCursor) => boolean): boolean {
   do {
     if (!parseItem(cursor)) return false

@@ -1,4 +1,4 @@
-/** The grammar of `WITH name = value AND …`. */
+/** Grammar of properties: `WITH name = value AND …`. */
 import { consumeSymbol, isSymbol, isWord, peek } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
 import {
@@ -17,7 +17,7 @@ export function parseProperties(cursor: GrammarCursor): boolean {
   return parseAndList(cursor, () => parseProperty(cursor, seen))
 }
 
-/** `name = constant`, `name = keyword` or `name = {map}`; a name may stand once. */
+/** Parses `name = constant`, `name = keyword` or `name = {map}`. Each name may appear only once. */
 export function parseProperty(cursor: GrammarCursor, seen: Set<string>): boolean {
   const name = peek(cursor)
   if (!name || !isCqlName(cursor, name))
@@ -40,16 +40,19 @@ function parsePropertyValue(cursor: GrammarCursor): boolean {
   return failSyntax(cursor, 'a quoted text, a number, a boolean or a map')
 }
 
-/** What a map of properties has shown so far. */
+/** The state of a property map that is being parsed. */
 interface PropertyMapState {
   readonly keys: Set<string>
-  /** The first key or value that the grammar takes and the parser's own check refuses, when the map is closed. */
+  /** The first key or value that the grammar allows but Cassandra's parser rejects once the map is closed. */
   deferredError:
     | { readonly expected: string; readonly token: CqlToken; readonly reason: CqlSyntaxError['reason'] }
     | undefined
 }
 
-/** `{'key': value, …}`: any terms to the grammar, constants to the parser's own check, each key once. */
+/**
+ * Parses `{'key': value, …}`. The grammar allows any terms, but Cassandra's parser then requires constants and unique
+ * keys.
+ */
 function parsePropertyMap(cursor: GrammarCursor): boolean {
   cursor.index++
   if (consumeSymbol(cursor, '}')) return true
@@ -84,7 +87,10 @@ function parsePropertyMapEntry(cursor: GrammarCursor, map: PropertyMapState): bo
   return true
 }
 
-/** A constant as the server's property reader sees it; NaN and Infinity in their own spelling. */
+/**
+ * Returns the text of a constant as the server's property reader sees it, with canonical spellings for NaN and
+ * Infinity.
+ */
 function getKeyText(cursor: GrammarCursor, token: CqlToken): string {
   if (token.kind === 'string') return token.text
   if (isWord(token, 'nan') || (token.kind === 'negative-constant' && /nan/i.test(token.text))) return 'NaN'
@@ -93,7 +99,7 @@ function getKeyText(cursor: GrammarCursor, token: CqlToken): string {
   return cursor.text.slice(token.start, token.end)
 }
 
-/** A word or quoted name as written, without its quotes. */
+/** Returns the source text of a word or quoted name, without the quotes. */
 function getUnquotedText(cursor: GrammarCursor, token: CqlToken): string {
   return cursor.text.slice(token.start, token.end).replace(/^"|"$/g, '')
 }

@@ -1,8 +1,9 @@
 /**
- * The grammar of keyspace and table statements as the parser of each release has it: whether a statement is taken, else
- * at which token it is refused. Judged are CREATE, ALTER and DROP of KEYSPACE, SCHEMA, TABLE and COLUMNFAMILY, and USE.
- * Semantic reasons that the parser itself raises (a property twice, a bind variable, `frozen<int>`) count as syntax, as
- * they do there.
+ * Validates the syntax of keyspace and table statements as the parser of each Cassandra version does, and reports the
+ * token at which a statement is rejected.
+ *
+ * Covers USE, and CREATE, ALTER and DROP of KEYSPACE, SCHEMA, TABLE and COLUMNFAMILY. As in Cassandra, semantic errors
+ * that the parser itself raises (a duplicate property, a bind variable, `frozen<int>`) count as syntax errors.
  */
 import { memoizeByKey } from '../../../cache/memo.ts'
 import { ddlObjectKeywords, hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
@@ -37,22 +38,22 @@ import { parseProperties, parseProperty } from './properties.ts'
 
 export type CqlSyntaxResult =
   | { readonly accepted: true }
-  /** A template's placeholder stands in it, or it is none of the statements that are judged. */
+  /** The statement contains a template placeholder, or is of a kind that is not validated. */
   | { readonly accepted: undefined }
   | {
       readonly accepted: false
-      /** `duplicate-property`, `duplicate-key`: also a matter of meaning; anything else is `grammar`. */
+      /** `duplicate-property` and `duplicate-key` are also semantic errors. Every other error is `grammar`. */
       readonly reason: 'grammar' | 'duplicate-property' | 'duplicate-key'
-      /** Offsets of the token at which it is refused; empty at the end of the statement. */
+      /** The offsets of the rejected token. The range is empty at the end of the statement. */
       readonly start: number
       readonly end: number
-      /** What would be taken there, in words. */
+      /** A description of what was expected at that position. */
       readonly expected: string
     }
 
 const notValidated: CqlSyntaxResult = { accepted: undefined }
 
-/** Judges a statement of a file. */
+/** Validates the syntax of a statement from a parsed file. */
 export const validateCqlSyntax = memoizeByKey(
   (statement: CqlStatement, series: VersionSeries): CqlSyntaxResult =>
     'tree' in statement
@@ -60,7 +61,7 @@ export const validateCqlSyntax = memoizeByKey(
       : validateUnparsed(statement),
 )
 
-/** Statements without a tree are not judged, but for two slips that no other statement explains. */
+/** Validates a statement that has no token tree. Reports only two typos that cannot be part of any other statement. */
 function validateUnparsed(statement: CqlStatement): CqlSyntaxResult {
   const { file, start, end } = statement.span
   const text = file.text.slice(start, Math.min(end, start + 1000))
@@ -70,8 +71,8 @@ function validateUnparsed(statement: CqlStatement): CqlSyntaxResult {
 }
 
 /**
- * What stands behind a `;` on the same line and begins no statement: the `;` was typed too early. Other text without a
- * statement may be anything, prose among it.
+ * Reports text that follows a `;` on the same line and does not start a statement, which means that the `;` came too
+ * early. Other text outside statements could be anything, including prose.
  */
 function validateTrailingText(text: string, precedingText: string, start: number): CqlSyntaxResult {
   const word = /^[A-Za-z]\w*/.exec(text)?.[0]
@@ -79,7 +80,10 @@ function validateTrailingText(text: string, precedingText: string, start: number
   return { accepted: false, reason: 'grammar', start, end: start + word.length, expected: 'no `;` before it' }
 }
 
-/** `CREATE TABEL`: a word that is nearly the one for a keyspace or table. Shorter ones would be found in prose. */
+/**
+ * Reports a misspelled object type, as in `CREATE TABEL`. Only the keywords for keyspaces and tables are matched,
+ * because shorter ones would also match prose.
+ */
 function validateObjectType(text: string, start: number): CqlSyntaxResult {
   const [verbPrefix, word] = /^(?:create|alter|drop)\s+(?=([a-z]\w*))/i.exec(text) ?? []
   if (word === undefined || ddlObjectKeywords.has(word.toLowerCase())) return notValidated
@@ -95,7 +99,7 @@ function validateObjectType(text: string, start: number): CqlSyntaxResult {
   }
 }
 
-/** Judges a text that holds one statement, as the server does: comments before it, `;` after it. */
+/** Validates a text with one statement as the server does, which allows leading comments and trailing `;`. */
 export function validateCqlText(text: string, series: VersionSeries): CqlSyntaxResult {
   return validateTokens(text, buildTokenTree(text, { from: 0, start: 0, end: text.length }), series)
 }
@@ -132,7 +136,10 @@ function describeExpectedToken(token: CqlToken): string {
   return 'no such character outside quotes'
 }
 
-/** True: taken so far; false: refused; undefined: none of the statements that are judged. */
+/**
+ * Parses a statement. Returns true if it is valid so far, false if it is rejected, and undefined if its kind is not
+ * validated.
+ */
 function parseStatement(cursor: GrammarCursor): boolean | undefined {
   const verb = peek(cursor)
   const object = peek(cursor, 1)
@@ -186,7 +193,7 @@ function parseIfExists(cursor: GrammarCursor, isSupported: boolean): boolean {
   return expectWord(cursor, 'exists')
 }
 
-/** Whether ALTER and what it does may be conditional in this release. */
+/** Checks whether this version allows IF EXISTS and IF NOT EXISTS in ALTER and its clauses. */
 function supportsAlterIfExists(cursor: GrammarCursor): boolean {
   return hasCqlConstruct('alter-if-exists', cursor.series)
 }
@@ -220,7 +227,7 @@ function parseTableProperties(cursor: GrammarCursor, declarations: TableDeclarat
   })
 }
 
-/** After the opening parenthesis. */
+/** Parses the columns of CLUSTERING ORDER BY, starting after the opening parenthesis. */
 function parseClusteringOrder(cursor: GrammarCursor, declarations: TableDeclarations): boolean {
   return parseCommaList(cursor, ')', () => {
     const column = peek(cursor)
@@ -265,7 +272,7 @@ function parseAlterColumn(cursor: GrammarCursor): boolean {
   return failSyntax(cursor, hasMasks ? '`TYPE`, `MASKED` or `DROP MASKED`' : '`TYPE`')
 }
 
-/** `(x, y)` or one alone. */
+/** Parses a single item or a parenthesized list such as `(x, y)`. */
 function parseItemOrList(cursor: GrammarCursor, parseItem: (cursor: GrammarCursor) => boolean): boolean {
   return consumeSymbol(cursor, '(') ? parseCommaList(cursor, ')', parseItem) : parseItem(cursor)
 }

@@ -1,4 +1,4 @@
-/** The grammar of terms, as far as the parser takes them in properties, masks and constraints. */
+/** Grammar of the CQL terms that the parser accepts in properties, masks and constraints. */
 import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
 import { classifyCqlWord } from '../../../catalog/cql-words.ts'
 import { consumeSymbol, isSymbol, isWord, peek } from '../../../syntax/cql/cursor.ts'
@@ -34,13 +34,13 @@ export function isConstantToken(token: CqlToken | undefined): boolean {
   )
 }
 
-/** Whether a word is a keyword of this release that is not reserved. */
+/** Checks whether a word is an unreserved keyword in this version. */
 export function isUnreservedKeyword(cursor: GrammarCursor, text: string): boolean {
   const wordClass = classifyCqlWord(text, cursor.series)
   return wordClass === 'unreserved' || wordClass === 'unreserved-no-type' || wordClass === 'native-type'
 }
 
-/** Any term of the grammar: constants, collections, tuples, function calls, casts, arithmetic. */
+/** Parses any term: a constant, collection, tuple, function call, cast or arithmetic expression. */
 export function parseTerm(cursor: GrammarCursor): boolean {
   if (!parseTermGroup(cursor)) return false
   const hasArithmetic = hasCqlConstruct('term-arithmetic', cursor.series)
@@ -82,7 +82,7 @@ function startsValue(cursor: GrammarCursor): boolean {
   )
 }
 
-/** A constant, a collection, a user type, a tuple, NULL or a bind variable. */
+/** Parses a constant, collection, user-defined type literal, tuple, NULL or bind variable. */
 export function parseTermValue(cursor: GrammarCursor): boolean {
   const token = peek(cursor)
   if (isConstantToken(token) || isWord(token, 'null') || isSymbol(token, '?')) return consumeToken(cursor)
@@ -104,7 +104,7 @@ const nonFunctionKeywords: ReadonlySet<string> = new Set([
   'distinct',
 ])
 
-/** `function(…)` or `keyspace.function(…)`. */
+/** Parses `function(…)` or `keyspace.function(…)`. */
 export function parseFunctionCall(cursor: GrammarCursor, expected: string): boolean {
   const start = cursor.index
   if (isCqlName(cursor, peek(cursor)) && isSymbol(peek(cursor, 1), '.')) cursor.index += 2
@@ -122,7 +122,7 @@ export function parseFunctionCall(cursor: GrammarCursor, expected: string): bool
   return parseTermList(cursor, ')')
 }
 
-/** From the opening bracket: terms between commas, possibly none, and the closing one. */
+/** Parses an opening bracket, zero or more comma-separated terms, and the closing bracket. */
 function parseTermList(cursor: GrammarCursor, close: string): boolean {
   cursor.index++
   return consumeSymbol(cursor, close) || parseCommaList(cursor, close, parseTerm)
@@ -130,7 +130,7 @@ function parseTermList(cursor: GrammarCursor, close: string): boolean {
 
 type BraceKind = 'map' | 'set' | 'type'
 
-/** A map, a set or a value of a user type: the first part settles which. */
+/** Parses a map, set or user-defined type literal. The first element determines which one it is. */
 function parseBraceLiteral(cursor: GrammarCursor): boolean {
   cursor.index++
   if (consumeSymbol(cursor, '}')) return true
@@ -141,7 +141,10 @@ function parseBraceLiteral(cursor: GrammarCursor): boolean {
   })
 }
 
-/** One part of what `kind` says, or of any kind; answers of which, undefined when it is refused. */
+/**
+ * Parses one element of a literal of the given kind, or of any kind if `kind` is undefined. Returns the kind of the
+ * element, or undefined on an error.
+ */
 function parseBraceElement(cursor: GrammarCursor, kind: BraceKind | undefined): BraceKind | undefined {
   if ((kind ?? 'type') === 'type' && isCqlName(cursor, peek(cursor)) && isSymbol(peek(cursor, 1), ':')) {
     cursor.index += 2
