@@ -77,7 +77,7 @@ const notJudged = /Invalid definition for comparator/
 
 /** Foretell's answers against the jars, on statements that nobody has seen. What it does not judge is left out. */
 async function askRandom(seed, count) {
-  const { takesSyntax, takesTableOptions } = await loadSources('test/conformance/cql/judge.ts')
+  const { takesSyntax, takesTableOptions } = await loadSources('test/conformance/cql/predictions.ts')
   const committed = JSON.parse(readFileSync(join(folder, 'syntax.json'), 'utf8')).map(([, statement]) => statement)
   const drawn = [
     { program: 'AskParser', takes: takesSyntax, statements: randomSlips(committed, seed, count) },

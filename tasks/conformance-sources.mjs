@@ -49,13 +49,13 @@ function missingWays(line, files) {
   })
 }
 
-const { takenUp } = await loadSources('server/src/core/catalog/taking-effect-table.ts')
-const { takingUpOf } = await loadSources('server/src/core/catalog/taking-effect.ts')
-const { nameInLine } = await loadSources('server/src/core/catalog/settings-catalogue.ts')
+const { takenUp } = await loadSources('server/src/core/catalog/setting-activation-table.ts')
+const { takingUpOf } = await loadSources('server/src/core/catalog/setting-activation.ts')
+const { nameInLine } = await loadSources('server/src/core/catalog/settings-catalog.ts')
 const wrongWays = []
 const { allRules } = await loadSources('server/src/core/rules/all-rules.ts')
 const { proofsOfProse } = await loadSources('test/prose-claims.ts')
-const { sourcesOfNumbers } = await loadSources('server/src/core/simulation/time/foretold-number.ts')
+const { sourcesOfNumbers } = await loadSources('server/src/core/simulation/estimates/cluster-estimate.ts')
 const cited = [
   ...new Set([
     ...allRules.flatMap(({ sources }) => sources),

@@ -13,7 +13,7 @@ import { releases } from './catalogue/jars.mjs'
 import { loadSources, root } from './load-sources.mjs'
 
 const tablePath = 'server/src/core/catalog/live-settings-table.ts'
-const { newestName, nameInLine } = await loadSources('server/src/core/catalog/settings-catalogue.ts')
+const { newestName, nameInLine } = await loadSources('server/src/core/catalog/settings-catalog.ts')
 
 const captures = (text, pattern) => [...text.matchAll(pattern)].map(([, found]) => found)
 

@@ -27,7 +27,7 @@ for (const part of ['dist', 'docs', 'syntaxes', '.vscodeignore', 'README.md', 'C
   cpSync(join(root, part), join(staged, part), { recursive: true })
 const { files: _, ...extension } = manifest
 writeFileSync(join(staged, 'package.json'), `${JSON.stringify(extension, null, 2)}\n`)
-const { repositoryAddress } = await loadSources('server/src/core/help/documentation-address.ts')
+const { repositoryAddress } = await loadSources('server/src/core/help/documentation-url.ts')
 await createVSIX({
   cwd: staged,
   packagePath,

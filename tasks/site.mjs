@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path'
 import { loadSources, root } from './load-sources.mjs'
 import { lessons, samples } from './samples.mjs'
 
-const { repositoryAddress } = await loadSources('server/src/core/help/documentation-address.ts')
+const { repositoryAddress } = await loadSources('server/src/core/help/documentation-url.ts')
 
 const site = join(root, 'site')
 const staged = join(site, '.staged')

@@ -2,7 +2,7 @@
  * Parser for fixtures: texts that hold several files and mark the findings expected in them. CONTRIBUTING.md describes
  * the notation. Marks are comments in the file's own format and stay in its text.
  */
-import { type CassandraVersion, parseVersion } from '../server/src/core/catalog/release.ts'
+import { type CassandraVersion, parseVersion } from '../server/src/core/catalog/cassandra-version.ts'
 import { getLineText, offsetToPosition } from '../server/src/core/source/line-index.ts'
 import type { SourceFile } from '../server/src/core/source/source-file.ts'
 import { exampleHostConfig } from './example-mesh.ts'

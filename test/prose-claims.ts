@@ -7,10 +7,10 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { allVersionSeries, type VersionSeries } from '../server/src/core/catalog/releases/release-lines.ts'
-import { listSeriesWithSetting } from '../server/src/core/catalog/settings-catalogue.ts'
+import { listSeriesWithSetting } from '../server/src/core/catalog/settings-catalog.ts'
+import { allVersionSeries, type VersionSeries } from '../server/src/core/catalog/versions/version-series.ts'
 import { knownValue } from '../server/src/core/source/fact.ts'
-import { getDefaultSetting } from '../server/src/core/validation/cassandra-yaml/setting/as-started.ts'
+import { getDefaultSetting } from '../server/src/core/validation/cassandra-yaml/settings/effective-setting.ts'
 import found from './conformance/sources/found.json' with { type: 'json' }
 
 const root = process.cwd()
@@ -20,7 +20,7 @@ const proseFiles = [
   'catalog/java-options-prose.ts',
   'catalog/wireguard-keys-prose.ts',
   'catalog/rackdc-keys-prose.ts',
-  'editor/cassandra-yaml/consequences.ts',
+  'editor/cassandra-yaml/setting-effects.ts',
   'editor/cql/hover.ts',
 ]
 

@@ -7,7 +7,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { checkRegexComplexity, type RegexVerdict, removeLookarounds } from './linear-proof.ts'
+import { checkRegexComplexity, type RegexVerdict, removeLookarounds } from './regex-complexity.ts'
 import { collectRegularExpressions, findRegExpCallsInFunctions } from './regular-expressions.ts'
 import { productFiles, repositoryRoot } from './source-files.ts'
 

@@ -5,7 +5,7 @@
  * Keys of cassandra.yaml are in the catalog, and measurements are in this repository. Web pages and books may accompany
  * those sources but are not enough alone.
  */
-import { listSeriesWithSetting } from '../server/src/core/catalog/settings-catalogue.ts'
+import { listSeriesWithSetting } from '../server/src/core/catalog/settings-catalog.ts'
 import found from './conformance/sources/found.json' with { type: 'json' }
 
 /** The versions whose source code contains each Cassandra citation. */

@@ -5,10 +5,10 @@
  * updates only the affected elements.
  */
 
-import { pluralize } from '../../server/src/core/format/words.ts'
+import { pluralize } from '../../server/src/core/format/text-format.ts'
 import type { ClusterMap, MapLink, MapSite } from '../../server/src/core/reports/cluster-map.ts'
 import { enableArrowKeyNavigation } from './arrow-keys.ts'
-import { createElement, createSvgElement } from './element.ts'
+import { createElement, createSvgElement } from './create-element.ts'
 import type { CellSize, MapLayout, RackBox, SiteBox } from './map-layout.ts'
 
 export interface RenderedMap {

@@ -1,6 +1,6 @@
 /** Badges on the map: the extra read load on the remaining nodes, and how much of each link writes use. */
 import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
-import { createElement } from './element.ts'
+import { createElement } from './create-element.ts'
 
 export type MapEstimates = Pick<ClusterFailure, 'numbers' | 'links'>
 

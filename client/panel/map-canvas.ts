@@ -2,7 +2,7 @@
 
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import { type MapEvents, type RenderedMap, renderMap } from './cluster-map.ts'
-import { createElement } from './element.ts'
+import { createElement } from './create-element.ts'
 import { type MapEstimates, showBadges } from './map-badges.ts'
 import { chooseBestLayout, computeFitScale } from './map-layout.ts'
 

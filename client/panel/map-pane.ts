@@ -1,6 +1,6 @@
 /** Map pane: the cluster map with its search field, zoom buttons and the list of tunnels between two sites. */
 import type { MapLink } from '../../server/src/core/reports/cluster-map.ts'
-import { createElement } from './element.ts'
+import { createElement } from './create-element.ts'
 import { createMapCanvas, type MapCanvas } from './map-canvas.ts'
 
 /** A longer list of tunnels would be unreadable. The user finds the others by searching. */

@@ -5,7 +5,7 @@
  * results are equal.
  */
 import { levelOrder } from '../../server/src/core/analysis/requests/level-order.ts'
-import { groupBy } from '../../server/src/core/collections/groups.ts'
+import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import type { ComparedOutcome as Outcome } from '../../server/src/core/reports/failure-report.ts'
 
 export interface MatrixRow {

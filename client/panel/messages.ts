@@ -6,8 +6,8 @@
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
 import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
-import type { PrecomputedSimulations } from '../../server/src/core/reports/page-answers.ts'
-import type { SmallestFailure } from '../../server/src/core/reports/smallest-loss.ts'
+import type { PrecomputedSimulations } from '../../server/src/core/reports/precomputed-simulations.ts'
+import type { SmallestFailure } from '../../server/src/core/reports/smallest-failure.ts'
 import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
 
 /** A message from the host to the page. It holds what has changed, and omitted fields keep their previous values. */

@@ -1,5 +1,5 @@
 /** Input field in which the user tries a replication other than the one in the files. */
-import { createElement } from './element.ts'
+import { createElement } from './create-element.ts'
 
 export interface ReplicationField {
   readonly form: HTMLElement

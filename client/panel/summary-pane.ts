@@ -1,6 +1,6 @@
 /** The summary above the map: what is down, and which workloads fail or succeed, failures first. */
-import { formatTruncatedList, pluralize } from '../../server/src/core/format/words.ts'
-import { createElement, renderInlineCode } from './element.ts'
+import { formatTruncatedList, pluralize } from '../../server/src/core/format/text-format.ts'
+import { createElement, renderInlineCode } from './create-element.ts'
 import type { WhatIfResult } from './messages.ts'
 
 /**

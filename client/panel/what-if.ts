@@ -6,12 +6,15 @@
  * work.
  */
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
-import type { PrecomputedSimulation, PrecomputedSimulations } from '../../server/src/core/reports/page-answers.ts'
-import { renderResultPane } from './answer-pane.ts'
-import { createElement } from './element.ts'
+import type {
+  PrecomputedSimulation,
+  PrecomputedSimulations,
+} from '../../server/src/core/reports/precomputed-simulations.ts'
+import { createElement } from './create-element.ts'
 import { createMapPane } from './map-pane.ts'
 import type { HostMessage, PageMessage, WhatIfResult, WhatIfState } from './messages.ts'
 import { createReplicationField } from './replication-field.ts'
+import { renderResultPane } from './result-pane.ts'
 import { renderSummaryPane } from './summary-pane.ts'
 
 interface WebviewHost {

@@ -3,19 +3,19 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, Location, Position } from 'vscode-languageclient'
 import type { Comparison } from './comparison.ts'
+import { pickFailureTargets } from './failure-target-picker.ts'
 import { openLesson } from './lesson-picker.ts'
-import { explainRule, showKeyspace } from './pages.ts'
 import { planChange } from './plan-picker.ts'
-import { migrateToVersion, setCassandraVersion } from './release-picker.ts'
+import { explainRule, showKeyspace } from './report-commands.ts'
 import type { ReportDocuments } from './report-documents.ts'
-import type { ServerLifecycle } from './server-life.ts'
+import type { ServerLifecycle } from './server-lifecycle.ts'
 import {
   type ClusterTreeNode,
   requestFailureTargets,
   requestRestartPlan,
   type SimulateParams,
 } from './server-requests.ts'
-import { pickFailureTargets } from './thing-picker.ts'
+import { migrateToVersion, setCassandraVersion } from './version-picker.ts'
 import type { WhatIfPanel } from './what-if-panel.ts'
 
 interface Views {

@@ -8,7 +8,7 @@ import * as vscode from 'vscode'
 import { createChangeLenses } from './change-lenses.ts'
 import { createChangeTree } from './change-tree.ts'
 import type { ReportDocuments } from './report-documents.ts'
-import type { ServerLifecycle } from './server-life.ts'
+import type { ServerLifecycle } from './server-lifecycle.ts'
 import { type CompareParams, requestComparison } from './server-requests.ts'
 
 export interface Comparison extends vscode.Disposable {

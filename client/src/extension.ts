@@ -10,12 +10,12 @@ import { registerFileHandlers } from './client-files.ts'
 import { createClusterTree } from './cluster-tree.ts'
 import { registerCommands } from './commands.ts'
 import { createComparison } from './comparison.ts'
-import { watchForRelevantFiles } from './first-look.ts'
 import { createReportDocuments } from './report-documents.ts'
-import { createServerLifecycle } from './server-life.ts'
+import { createServerLifecycle } from './server-lifecycle.ts'
 import { statusMethod, type WorkspaceStatus } from './server-requests.ts'
 import { createStatusItem } from './status-item.ts'
 import { createWhatIfPanel } from './what-if-panel.ts'
+import { watchForRelevantFiles } from './workspace-detection.ts'
 
 /** The files that are sent to the server. The server decides which of them really are configuration files. */
 const documentSelector = [

@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { pluralize } from '../../server/src/core/format/words.ts'
+import { pluralize } from '../../server/src/core/format/text-format.ts'
 import type { ReportDocuments } from './report-documents.ts'
 import { type PlanParams, requestPlan } from './server-requests.ts'
 

@@ -3,8 +3,8 @@
  * Clicking it opens the menu.
  */
 import * as vscode from 'vscode'
-import { pluralize } from '../../server/src/core/format/words.ts'
-import type { ServerLifecycle, ServerState } from './server-life.ts'
+import { pluralize } from '../../server/src/core/format/text-format.ts'
+import type { ServerLifecycle, ServerState } from './server-lifecycle.ts'
 import type { WorkspaceStatus } from './server-requests.ts'
 
 export function createStatusItem(server: ServerLifecycle): vscode.Disposable {

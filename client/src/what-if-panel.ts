@@ -5,7 +5,7 @@ import type { FailureReport } from '../../server/src/core/reports/failure-report
 import type { HostMessage, PageMessage, WhatIfResult, WhatIfState } from '../panel/messages.ts'
 import type { ReportDocuments } from './report-documents.ts'
 import { saveWhatIfPage } from './saved-page.ts'
-import type { ServerLifecycle } from './server-life.ts'
+import type { ServerLifecycle } from './server-lifecycle.ts'
 import { requestClusterMaps, requestSimulation, requestSmallestFailure } from './server-requests.ts'
 
 const viewType = 'foretell.whatIf'

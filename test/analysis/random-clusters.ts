@@ -3,13 +3,17 @@
  */
 import fc from 'fast-check'
 import { type GatewayChain, type Network, routeKind } from '../../server/src/core/analysis/network/reachability.ts'
-import { createGroupRoutes, createPairwiseRoutes, getRoute } from '../../server/src/core/analysis/network/routes.ts'
+import {
+  createGroupRoutes,
+  createPairwiseRoutes,
+  getRoute,
+} from '../../server/src/core/analysis/network/route-table.ts'
 import {
   type ClusterTopology,
   createTopology,
   type RingNode,
   type RingReplication,
-} from '../../server/src/core/analysis/ring/cluster-shape.ts'
+} from '../../server/src/core/analysis/ring/cluster-topology.ts'
 
 export interface RandomCluster {
   readonly nodes: readonly RingNode[]

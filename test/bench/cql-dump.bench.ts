@@ -5,8 +5,8 @@
  * Prints the results and asserts nothing.
  */
 
+import { looksLikeCql } from '../../server/src/core/syntax/cql/detection.ts'
 import { parseCql } from '../../server/src/core/syntax/cql/parser.ts'
-import { looksLikeCql } from '../../server/src/core/syntax/cql/recognition.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 
 const createStatements = `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};

@@ -4,12 +4,12 @@
  * Prints time and memory use, and asserts nothing.
  */
 
+import { computeResilienceRows } from '../../server/src/core/analysis/cut-sets/resilience-rows.ts'
 import { planRestartBatches } from '../../server/src/core/analysis/cut-sets/restart-batches.ts'
-import { computeResilienceRows } from '../../server/src/core/analysis/cut-sets/smallest-fatal-set.ts'
 import { createFullMesh, resolveFailureUnits } from '../../server/src/core/analysis/network/reachability.ts'
-import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-shape.ts'
+import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing } from '../../server/src/core/analysis/ring/token-ring.ts'
-import { simulateFailure } from '../../server/src/core/simulation/simulated-loss.ts'
+import { simulateFailure } from '../../server/src/core/simulation/simulate-failure.ts'
 import { generateRingNodes } from '../conformance/placement/generated-rings.ts'
 
 function measure<T>(label: string, work: () => T): T {

@@ -9,7 +9,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { derivePublicKey } from '../../server/src/core/syntax/wireguard/key.ts'
+import { derivePublicKey } from '../../server/src/core/syntax/wireguard/keys.ts'
 import { generateManyKeyspaces, generateNodesBehindGateways, privateKeyOf, sparseMesh } from './large-meshes.ts'
 
 const publicKeys = new Map<number, string>()

@@ -9,7 +9,7 @@ import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync } from 'node:fs'
 import { listReplicatedRanges, placeReplicas } from '../../server/src/core/analysis/replicas/replica-placement.ts'
-import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-shape.ts'
+import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing } from '../../server/src/core/analysis/ring/token-ring.ts'
 import { generateRingNodes } from '../conformance/placement/generated-rings.ts'
 

@@ -7,7 +7,7 @@
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { derivePublicKey } from '../../server/src/core/syntax/wireguard/key.ts'
+import { derivePublicKey } from '../../server/src/core/syntax/wireguard/keys.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 

@@ -5,10 +5,10 @@
  * simulation has no failures, like the one that runs when the map opens.
  */
 
-import type { Task } from '../../server/src/core/control-flow/in-slices.ts'
-import { derivePublicKey } from '../../server/src/core/syntax/wireguard/key.ts'
+import type { Task } from '../../server/src/core/control-flow/task.ts'
+import { derivePublicKey } from '../../server/src/core/syntax/wireguard/keys.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { handleSimulate } from '../../server/src/lsp/simulate-answer.ts'
+import { handleSimulate } from '../../server/src/lsp/simulate-handler.ts'
 import { privateKeyOf, sparseMesh } from './large-meshes.ts'
 
 const publicKeys = new Map<number, string>()

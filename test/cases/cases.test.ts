@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { type CaseExpectations, checkCase } from './judge-case.ts'
+import { type CaseExpectations, checkCase } from './check-case.ts'
 
 const casesFolder = import.meta.dirname
 const caseNames = readdirSync(casesFolder).filter(name => existsSync(join(casesFolder, name, 'case.json')))

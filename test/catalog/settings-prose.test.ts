@@ -5,14 +5,14 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { allVersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
 import {
   getLatestSettingName,
   getSettingsCatalog,
   listSeriesWithSetting,
   rootConfigClass,
-} from '../../server/src/core/catalog/settings-catalogue.ts'
+} from '../../server/src/core/catalog/settings-catalog.ts'
 import { documentedSettings, findSettingDoc } from '../../server/src/core/catalog/settings-prose.ts'
+import { allVersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 
 test('describes only existing settings, under their newest names', () => {
   expect(

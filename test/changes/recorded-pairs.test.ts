@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest'
 import pairs from '../conformance/changes/pairs.json' with { type: 'json' }
-import { applyRecordedEdit, compareRecordedRevisions } from './recorded.ts'
+import { applyRecordedEdit, compareRecordedRevisions } from './recorded-edits.ts'
 
 interface ExpectedFinding {
   readonly rule?: string

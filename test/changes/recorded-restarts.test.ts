@@ -3,7 +3,7 @@
  * and only if the node did not start.
  */
 import { expect, test } from 'vitest'
-import { predictStartupErrors, restarts } from './recorded.ts'
+import { predictStartupErrors, restarts } from './recorded-edits.ts'
 
 test.each(restarts.map(restart => [`${restart.release}: ${restart.name}`, restart] as const))('%s', (_, restart) => {
   const refused = predictStartupErrors(restart)

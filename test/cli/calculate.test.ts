@@ -2,7 +2,7 @@
  * Tests `foretell calculate`: plain numbers in JSON, labeled estimates with their precision in text, and invalid input.
  */
 import { describe, expect, test } from 'vitest'
-import { calculationNames } from '../../server/src/core/calculator/calculate.ts'
+import { calculationNames } from '../../server/src/core/calculator/run-calculation.ts'
 import { runCommand } from './run-command.ts'
 
 const noFiles = new Map<string, string>()

@@ -1,8 +1,8 @@
 /** Tests source excerpts: they fit in the terminal, and carets never extend past the visible part of the line. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { createPainter, getTextWidth } from '../../server/src/cli/paint.ts'
 import { printSourceExcerpt } from '../../server/src/cli/source-excerpt.ts'
+import { createPainter, getTextWidth } from '../../server/src/cli/terminal-text.ts'
 
 const fragments = fc.constantFrom('a', '\t', '日', 'é', 'word', 'x'.repeat(60), '😀', 'y'.repeat(25_000))
 

@@ -1,6 +1,6 @@
 /** Tests the width of text in terminal columns, which is used to align tables and carets. */
 import { expect, test } from 'vitest'
-import { getTextWidth } from '../../server/src/cli/paint.ts'
+import { getTextWidth } from '../../server/src/cli/terminal-text.ts'
 
 test.each([
   ['db1', 3],

@@ -1,6 +1,6 @@
 /** Tests that analysis of malicious or incomplete Ansible inventories and templates always finishes, and quickly. */
 import { expect, test } from 'vitest'
-import { readDeployments } from './declared-case.ts'
+import { readDeployments } from './deployment-case.ts'
 
 const repeatCount = 20_000
 const nestInLoops = (body: string) =>

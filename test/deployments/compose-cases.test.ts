@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { diffDeploymentCase } from './declared-case.ts'
+import { diffDeploymentCase } from './deployment-case.ts'
 
 const root = join(process.cwd(), 'test/deployments/cases/compose')
 

@@ -4,10 +4,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { findCqlInShell } from '../../server/src/core/deployments/cql-inside/cql-in-shell.ts'
-import { type MappedText, wholeFileText } from '../../server/src/core/source/placed-text.ts'
+import { findCqlInShell } from '../../server/src/core/deployments/embedded-cql/cql-in-shell.ts'
+import { type MappedText, wholeFileText } from '../../server/src/core/source/mapped-text.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
-import { looksLikeCql } from '../../server/src/core/syntax/cql/recognition.ts'
+import { looksLikeCql } from '../../server/src/core/syntax/cql/detection.ts'
 import { cqlshScripts } from './shell/scripts.ts'
 
 const path = join(process.cwd(), 'test/deployments/shell/answers.json')

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { checkOnly } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
-import { readDeployments } from './declared-case.ts'
+import { readDeployments } from './deployment-case.ts'
 
 /** Lists the faults of a service with the given image and extra lines, each as `kind: source text`. */
 function listFaults(image: string, lines: string, otherFiles = ''): readonly string[] {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { DeployedNode } from '../../server/src/core/deployments/deployment.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { parseFixture } from '../fixture.ts'
-import { readDeployments } from './declared-case.ts'
+import { readDeployments } from './deployment-case.ts'
 
 const readFixture = (text: string) => readDeployments(parseFixture(text).files)
 const readNodes = (text: string) => readFixture(text).flatMap(({ nodes }) => nodes)

@@ -1,7 +1,7 @@
 /** Tests Kustomize support: a base is declared once for each overlay that uses it, with that overlay's changes. */
 import { expect, test } from 'vitest'
 import { parseFixture } from '../fixture.ts'
-import { readDeployments } from './declared-case.ts'
+import { readDeployments } from './deployment-case.ts'
 
 const base = `#- base/kustomization.yaml
 resources: [db.yaml]

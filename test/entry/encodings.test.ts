@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { createTempFolder } from './on-disk.ts'
+import { createTempFolder } from './temp-folder.ts'
 
 const yaml = 'cluster_name: prod\nnum_tokens: 16\nnum_tokns: 16\n# caf\u00e9\n'
 const littleEndian = Buffer.from(`\ufeff${yaml}`, 'utf16le')

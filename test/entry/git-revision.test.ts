@@ -6,7 +6,7 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { healthyCluster } from '../fixture.ts'
-import { createTempFolder, type TempFolder } from './on-disk.ts'
+import { createTempFolder, type TempFolder } from './temp-folder.ts'
 
 const rackdcPath = 'dc1/db3/cassandra-rackdc.properties'
 

@@ -7,7 +7,7 @@ import type { FileSubject } from '../../server/src/core/model/file-subject.ts'
 import type { AnyRule } from '../../server/src/core/rules/rule.ts'
 import { createSpan } from '../../server/src/core/source/span.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { startLspSession } from '../lsp/conversation.ts'
+import { startLspSession } from '../lsp/lsp-session.ts'
 
 vi.mock('../../server/src/core/rules/all-rules.ts', async importOriginal => {
   const { allRules } = await importOriginal<{ readonly allRules: readonly AnyRule[] }>()

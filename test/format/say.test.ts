@@ -1,6 +1,6 @@
 /** Tests message templates: lists, plural forms and omitted parts. */
 import { expect, test } from 'vitest'
-import { joinSentences, msg } from '../../server/src/core/format/say.ts'
+import { joinSentences, msg } from '../../server/src/core/format/message-template.ts'
 
 const nodes = ['db1', 'db2', 'db3', 'db4', 'db5'].map(name => ({ name }))
 

@@ -3,7 +3,7 @@
  * value.
  */
 import { expect, test } from 'vitest'
-import { formatEstimate, formatEstimateAmount } from '../../server/src/core/format/told-number.ts'
+import { formatEstimate, formatEstimateAmount } from '../../server/src/core/format/estimate.ts'
 
 test.each([
   [39_937, 's', 'atLeast', 'at least 11 h'],

@@ -6,7 +6,7 @@ import {
   formatList,
   formatTruncatedList,
   pluralize,
-} from '../../server/src/core/format/words.ts'
+} from '../../server/src/core/format/text-format.ts'
 
 const names = ['db1', 'db2', 'db3', 'db4', 'db5']
 

@@ -7,9 +7,9 @@
  */
 import { Session } from 'node:inspector'
 import { parseArgs } from 'node:util'
-import { createSeededRandom, type SeededRandom } from '../model-check/chance.ts'
-import { checkInvariants, createFuzzWorkspace } from './checks.ts'
+import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
 import { type FuzzInput, loadSeedInputs, mutateInput } from './inputs.ts'
+import { checkInvariants, createFuzzWorkspace } from './invariants.ts'
 
 const { values } = parseArgs({
   options: {

@@ -2,10 +2,10 @@
  * Generates fuzzer inputs by mutating the lines, tokens and characters of workspaces from the corpus. The inputs stay
  * close to valid syntax, so that they also reach the code behind the first validation error.
  */
-import { memoize } from '../../server/src/core/cache/memo.ts'
+import { memoize } from '../../server/src/core/cache/memoize.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { healthyCluster } from '../fixture.ts'
-import type { SeededRandom } from '../model-check/chance.ts'
+import type { SeededRandom } from '../model-check/seeded-random.ts'
 import { listCorpusFolders, readCorpus, readFolder } from '../read-corpus.ts'
 import { plantSecrets } from '../secrets/planted-secrets.ts'
 

@@ -11,8 +11,8 @@ import { CancellationTokenSource } from 'vscode-languageserver/node'
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { type LspSession, startLspSession } from '../lsp/conversation.ts'
-import { createSeededRandom, type SeededRandom } from '../model-check/chance.ts'
+import { type LspSession, startLspSession } from '../lsp/lsp-session.ts'
+import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
 import { loadSeedInputs, mutateInput } from './inputs.ts'
 
 const { values } = parseArgs({

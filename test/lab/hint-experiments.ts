@@ -6,9 +6,9 @@ import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { waitUntil } from './cassandra-node.ts'
-import { bytesPerHint, hintCapBytes, hintWindowSeconds, slowHintThrottle } from './foretold-hints.ts'
 import type { LabResults } from './lab-results.ts'
 import { countRows, executeCql } from './native-protocol.ts'
+import { bytesPerHint, hintCapBytes, hintWindowSeconds, slowHintThrottle } from './predicted-hints.ts'
 import type { NodeName, SlowLinkCluster } from './slow-link-cluster.ts'
 
 /** Hints are measured on disk, so they must be flushed quickly. */

@@ -18,17 +18,17 @@ import {
   listAllowedLevels,
   type Operation,
 } from '../../server/src/core/analysis/requests/consistency-level.ts'
+import { getRequirements, type Requirement } from '../../server/src/core/analysis/requests/request-requirements.ts'
 import {
   type CoordinatorView,
   evaluateRequirements,
   type RequestResult,
-} from '../../server/src/core/analysis/requests/request-answer.ts'
-import { getRequirements, type Requirement } from '../../server/src/core/analysis/requests/request-checks.ts'
-import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-shape.ts'
-import { createSplitMix64 } from '../../server/src/core/analysis/ring/drawn-rings.ts'
+} from '../../server/src/core/analysis/requests/request-result.ts'
+import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-topology.ts'
 import { computeKeyToken } from '../../server/src/core/analysis/ring/partition-key.ts'
+import { createSplitMix64 } from '../../server/src/core/analysis/ring/sampled-rings.ts'
 import { buildTokenRing } from '../../server/src/core/analysis/ring/token-ring.ts'
-import type { VersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import { connectWhenReady, killNode, type LabNode, startNode, withNodes } from './cassandra-node.ts'
 import { type Connection, executeCql, type Reply, type WireLevel } from './native-protocol.ts'
 

@@ -6,12 +6,12 @@
  *     node test/lab/run.mjs --latency 5.0.9 4.1.10
  */
 import { writeFileSync } from 'node:fs'
-import type { ConsistencyLevel, SerialLevel } from '../../server/src/core/analysis/requests/consistency-level.ts'
 import {
   computeMinLatency,
   type TimedOperation,
   type TimedRequest,
-} from '../../server/src/core/analysis/time/request-time.ts'
+} from '../../server/src/core/analysis/estimates/minimum-latency.ts'
+import type { ConsistencyLevel, SerialLevel } from '../../server/src/core/analysis/requests/consistency-level.ts'
 import {
   getSecondOutageSettings,
   getSingleOutageSettings,
@@ -19,7 +19,7 @@ import {
   measureSingleOutage,
 } from './hint-experiments.ts'
 import type { LabResults } from './lab-results.ts'
-import { compareMeasurements, readLabResults, renderMeasuredTimesPage } from './measured-page.ts'
+import { compareMeasurements, readLabResults, renderMeasuredTimesPage } from './measured-times-page.ts'
 import type { Connection, WireLevel } from './native-protocol.ts'
 import { delayMillis, replicationFactors, type SlowLinkCluster, withSlowLinkCluster } from './slow-link-cluster.ts'
 

@@ -6,9 +6,9 @@
 
 import { join } from 'node:path'
 import { buildChangeReport } from '../../server/src/core/change-review/change-report.ts'
+import type { Plan, PlannedStep } from '../../server/src/core/plans/generate-plan.ts'
 import type { PlanRequest } from '../../server/src/core/plans/procedure.ts'
-import type { Plan, PlannedStep } from '../../server/src/core/plans/write-plan.ts'
-import { requestPlan, requirePlan } from '../plans/plan-of.ts'
+import { requestPlan, requirePlan } from '../plans/plan-fixtures.ts'
 import { waitUntil } from './cassandra-node.ts'
 import { countRows, executeCql, type Login } from './native-protocol.ts'
 import {
@@ -21,7 +21,7 @@ import {
   startPlanCluster,
   tryRestartNode,
   withClientConnection,
-} from './planned-cluster.ts'
+} from './plan-cluster.ts'
 import { type ExperimentReporter, readNodeOutput } from './restart-lab.ts'
 
 /** The actions that an operator adds to a step. */

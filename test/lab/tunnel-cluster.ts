@@ -1,7 +1,7 @@
 /**
  * The cluster of the tunnel lab: datacenters of three and two nodes, each behind a gateway that does not run Cassandra.
  */
-import type { ClusterSpec, NodeSpec } from '../model-check/described-cluster.ts'
+import type { ClusterSpec, NodeSpec } from '../model-check/cluster-spec.ts'
 import { createGatewayMesh } from '../model-check/random-mesh.ts'
 
 const createNode = (name: string, rack: string, token: bigint): NodeSpec => ({

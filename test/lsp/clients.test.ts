@@ -3,7 +3,7 @@
  * response and a log entry without file contents.
  */
 import { afterEach, describe, expect, test } from 'vitest'
-import { getPosition, type LspSession, type LspSessionOptions, startLspSession } from './conversation.ts'
+import { getPosition, type LspSession, type LspSessionOptions, startLspSession } from './lsp-session.ts'
 import { createNodeYaml, createTwoDcFiles } from './two-datacenters.ts'
 
 const sessions: LspSession[] = []

@@ -5,7 +5,7 @@ import {
   type ClusterTreeResponse,
   clusterTreeRequest,
 } from '../../server/src/lsp/custom-requests.ts'
-import { type LspSession, startLspSession } from './conversation.ts'
+import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createNodeYaml, createTwoDcFiles } from './two-datacenters.ts'
 
 let lsp: LspSession

@@ -12,7 +12,7 @@ import {
   type SimulateResponse,
   simulateRequest,
 } from '../../server/src/lsp/custom-requests.ts'
-import { type LspSession, startLspSession } from './conversation.ts'
+import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createTwoDcFiles } from './two-datacenters.ts'
 
 let lsp: LspSession

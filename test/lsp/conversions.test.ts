@@ -3,7 +3,7 @@
  * diagnostics.
  */
 import { describe, expect, test } from 'vitest'
-import { createDiagnosticsPublisher } from '../../server/src/lsp/published.ts'
+import { createDiagnosticsPublisher } from '../../server/src/lsp/diagnostics-publisher.ts'
 import { stripTabStops } from '../../server/src/lsp/to-lsp.ts'
 import { canonicalizeUri, createRoots, pathToUri, toStandalonePath, uriToPath } from '../../server/src/lsp/uri-paths.ts'
 

@@ -1,6 +1,6 @@
 /** Checks every feature listed in docs/features.md against a running language server. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type LspSession, startLspSession } from './conversation.ts'
+import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createFilesOfEveryFormat, fullCapabilities } from './protocol/every-format.ts'
 import { probes, unsupportedFeatures } from './protocol/features-page.ts'
 

@@ -2,7 +2,7 @@
 
 import { afterEach, describe, expect, test } from 'vitest'
 import { CancellationTokenSource } from 'vscode-languageserver'
-import { type LspSession, startLspSession } from './conversation.ts'
+import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createTwoDcFiles } from './two-datacenters.ts'
 
 let lsp: LspSession | undefined

@@ -2,7 +2,7 @@
 import { afterEach, expect, test } from 'vitest'
 import type { TextDocumentEdit, TextEdit } from 'vscode-languageserver'
 import { type PlanResponse, planRequest } from '../../server/src/lsp/custom-requests.ts'
-import { type LspSession, startLspSession } from './conversation.ts'
+import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createTwoDcFiles } from './two-datacenters.ts'
 
 let lsp: LspSession

@@ -12,7 +12,7 @@ import {
 } from 'vscode-languageserver/node'
 import type { ServerHost } from '../../server/src/lsp/host.ts'
 import { serve } from '../../server/src/lsp/serve.ts'
-import { startLspSession } from './conversation.ts'
+import { startLspSession } from './lsp-session.ts'
 
 const hoverParams = { textDocument: { uri: 'file:///workspace/a.cql' }, position: { line: 0, character: 0 } }
 

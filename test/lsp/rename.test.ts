@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { LSPErrorCodes, type WorkspaceEdit } from 'vscode-languageserver'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import { getPosition, type LspSession, startLspSession } from './conversation.ts'
+import { getPosition, type LspSession, startLspSession } from './lsp-session.ts'
 import { createTwoDcFiles } from './two-datacenters.ts'
 
 const schema = createTwoDcFiles()['schema.cql']!

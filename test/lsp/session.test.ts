@@ -1,6 +1,6 @@
 /** Tests complete editor sessions with the language server, from the first workspace scan to the last edit. */
 import { afterEach, describe, expect, test } from 'vitest'
-import { getPosition, type LspSession, type LspSessionOptions, startLspSession } from './conversation.ts'
+import { getPosition, type LspSession, type LspSessionOptions, startLspSession } from './lsp-session.ts'
 import { createNodeYaml, createTwoDcFiles } from './two-datacenters.ts'
 
 const sessions: LspSession[] = []

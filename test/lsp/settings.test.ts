@@ -1,6 +1,6 @@
 /** Tests that editor settings are read per folder and applied when they change. */
 import { afterEach, expect, test } from 'vitest'
-import { type LspSession, type LspSessionOptions, startLspSession } from './conversation.ts'
+import { type LspSession, type LspSessionOptions, startLspSession } from './lsp-session.ts'
 import { createNodeYaml, createTwoDcFiles } from './two-datacenters.ts'
 
 let activeSession: LspSession | undefined

@@ -4,7 +4,7 @@
  */
 import { afterEach, expect, test } from 'vitest'
 import { type SimulateResponse, simulateRequest } from '../../server/src/lsp/custom-requests.ts'
-import { type LspSession, startLspSession } from './conversation.ts'
+import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createTwoDcFiles } from './two-datacenters.ts'
 
 let lsp: LspSession

@@ -5,7 +5,7 @@ import type {
   SimulateResponse,
   SmallestFailureResponse,
 } from '../../server/src/lsp/custom-requests.ts'
-import { type LspSession, startLspSession } from './conversation.ts'
+import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createTwoDcFiles } from './two-datacenters.ts'
 
 let lsp: LspSession

@@ -1,13 +1,14 @@
 /**
  * Compares `foretell resilience`, its restart batches and the hover table with the reference model's exhaustive search.
  */
-import type { queryHoverTable, queryResilience } from './ask-product.ts'
+
+import type { FailureUnit, KeyspaceSpec, Operation, Request } from './cluster-spec.ts'
 import { type ComparisonContext, formatRequest } from './compare-simulation.ts'
-import type { FailureUnit, KeyspaceSpec, Operation, Request } from './described-cluster.ts'
 import type { Difference } from './difference.ts'
 import { computeOutcome, type ReferenceModel, resolveFailure } from './model-failure.ts'
 import { listRequests } from './model-requests.ts'
 import { hasUnavailableRange, type ModelCutSets, searchMinimalCutSets } from './model-resilience.ts'
+import type { queryHoverTable, queryResilience } from './query-foretell.ts'
 
 type ResilienceResult = Exclude<ReturnType<typeof queryResilience>, string>
 type ReportedCutSets = ResilienceResult['rows'][number]['smallestFatal']['nodes']

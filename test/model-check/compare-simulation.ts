@@ -2,8 +2,8 @@
  * Compares `foretell simulate` with the reference model: verdicts, fractions of the ring, requirements, and dependence
  * on the coordinator.
  */
-import type { querySimulation } from './ask-product.ts'
-import type { ClusterSpec, KeyspaceSpec, Operation, Request } from './described-cluster.ts'
+
+import type { ClusterSpec, KeyspaceSpec, Operation, Request } from './cluster-spec.ts'
 import type { Difference } from './difference.ts'
 import {
   computeOutcome,
@@ -14,6 +14,7 @@ import {
   resolveFailure,
 } from './model-failure.ts'
 import { createRequestContext, listRequests, listRequirements } from './model-requests.ts'
+import type { querySimulation } from './query-foretell.ts'
 
 type Outcomes = Exclude<ReturnType<typeof querySimulation>, string>
 export type ReportedOutcome = Outcomes[number]

@@ -5,11 +5,11 @@
  *     npm run fuzz:simulation -- --seed N --count N
  */
 import { parseArgs } from 'node:util'
-import { describeCluster } from './clusters-in-words.ts'
-import { findDifferences } from './compare.ts'
-import { generateTestCase } from './drawn-question.ts'
+import { describeCluster } from './describe-cluster.ts'
+import { findDifferences } from './find-differences.ts'
+import { generateTestCase } from './generate-test-case.ts'
+import { renderClusterFiles } from './render-files.ts'
 import { shrinkTestCase } from './shrink.ts'
-import { renderClusterFiles } from './written-files.ts'
 
 const { values } = parseArgs({
   options: {

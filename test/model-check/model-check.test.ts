@@ -3,9 +3,9 @@
  * fuzz:simulation` runs thousands.
  */
 import { expect, test } from 'vitest'
-import { describeCluster } from './clusters-in-words.ts'
-import { findDifferences } from './compare.ts'
-import { generateTestCase } from './drawn-question.ts'
+import { describeCluster } from './describe-cluster.ts'
+import { findDifferences } from './find-differences.ts'
+import { generateTestCase } from './generate-test-case.ts'
 
 const seeds = Array.from({ length: 8 }, (_, i) => i + 1)
 

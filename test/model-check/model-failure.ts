@@ -2,7 +2,7 @@
  * Reference model: computes the outcome of a request during a failure by evaluating every range from every live
  * coordinator.
  */
-import type { ClusterSpec, FailureUnit, KeyspaceSpec, Request } from './described-cluster.ts'
+import type { ClusterSpec, FailureUnit, KeyspaceSpec, Request } from './cluster-spec.ts'
 import { computeRoutes, formatTunnelName, listGateways, listUsedTunnels, type RouteLookup } from './model-mesh.ts'
 import { computeRanges, type Replica } from './model-replicas.ts'
 import {

@@ -2,7 +2,7 @@
  * Reference model: computes reachability by tracing a packet from host to host, as wg-quick routes it and WireGuard
  * filters it. The files fix each route, so a failure can remove routes but never creates one.
  */
-import type { ClusterSpec, InterfaceSpec, NodeSpec } from './described-cluster.ts'
+import type { ClusterSpec, InterfaceSpec, NodeSpec } from './cluster-spec.ts'
 
 interface Prefix {
   readonly bits: number

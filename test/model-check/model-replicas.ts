@@ -2,7 +2,7 @@
  * Reference model: computes replica placement by walking the ring as Cassandra documents it, separately for every
  * range.
  */
-import { type ClusterSpec, type KeyspaceSpec, listDatacenters, type NodeSpec } from './described-cluster.ts'
+import { type ClusterSpec, type KeyspaceSpec, listDatacenters, type NodeSpec } from './cluster-spec.ts'
 
 /** A replication factor, such as `3` or, with transient replicas, `3/1`. */
 export interface ReplicationFactor {

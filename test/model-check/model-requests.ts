@@ -2,7 +2,7 @@
  * Reference model: decides whether one request for one range succeeds, given the replicas that its coordinator reaches.
  * Defines what each operation and consistency level requires, and which replicas count.
  */
-import type { ClusterSpec, KeyspaceSpec, Level, Operation, Request } from './described-cluster.ts'
+import type { ClusterSpec, KeyspaceSpec, Level, Operation, Request } from './cluster-spec.ts'
 import {
   getFactorsByDatacenter,
   getSimpleStrategyFactor,

@@ -1,5 +1,5 @@
 /** Reference model: finds minimal cut sets by trying every set of failure units, smallest first. */
-import type { FailureUnit, KeyspaceSpec, Request } from './described-cluster.ts'
+import type { FailureUnit, KeyspaceSpec, Request } from './cluster-spec.ts'
 import {
   computeOutcome,
   isAvailableWithoutCoordinator,

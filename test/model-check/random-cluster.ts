@@ -1,5 +1,5 @@
 /** Generates a cluster spec from a seed: version, datacenters, racks, tokens, keyspaces, assertions and a mesh. */
-import { createSeededRandom, type SeededRandom } from './chance.ts'
+
 import {
   type AssertionSpec,
   type ClusterSpec,
@@ -10,10 +10,11 @@ import {
   type Partitioner,
   type VersionSeries,
   type WorkloadSpec,
-} from './described-cluster.ts'
+} from './cluster-spec.ts'
 import type { FailedUnit } from './model-failure.ts'
 import { buildReferenceModel } from './model-failure.ts'
 import { generateMesh } from './random-mesh.ts'
+import { createSeededRandom, type SeededRandom } from './seeded-random.ts'
 
 /** Small enough that every set of nodes can be tried. */
 const maxNodes = 10

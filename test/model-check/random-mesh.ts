@@ -2,8 +2,9 @@
  * Generates WireGuard interfaces for the nodes of a cluster: full meshes, hubs and gateways, optionally with common
  * mistakes.
  */
-import type { SeededRandom } from './chance.ts'
-import type { InterfaceSpec, NodeSpec, PeerSpec } from './described-cluster.ts'
+
+import type { InterfaceSpec, NodeSpec, PeerSpec } from './cluster-spec.ts'
+import type { SeededRandom } from './seeded-random.ts'
 
 type Layout = 'none' | 'full' | 'hub' | 'gateways'
 

@@ -1,7 +1,8 @@
 /** Shrinks a failing test case for as long as it still shows a difference of the same kind. */
-import { findDifferences, type Queries } from './compare.ts'
-import type { ClusterSpec, NodeSpec } from './described-cluster.ts'
+
+import type { ClusterSpec, NodeSpec } from './cluster-spec.ts'
 import type { Difference } from './difference.ts'
+import { findDifferences, type Queries } from './find-differences.ts'
 import { buildReferenceModel } from './model-failure.ts'
 
 export interface ShrunkCase {

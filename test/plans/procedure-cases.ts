@@ -1,7 +1,7 @@
 /** Test cases for every procedure: a request, run on the two-datacenter sample or on a cluster derived from it. */
-import type { VersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import type { ClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
-import { createClusterState, loadTwoDatacenters, requirePlan } from './plan-of.ts'
+import { createClusterState, loadTwoDatacenters, requirePlan } from './plan-fixtures.ts'
 
 export interface ProcedureCase {
   readonly name: string

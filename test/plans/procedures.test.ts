@@ -5,12 +5,12 @@
  * halfway through continues from that point.
  */
 import { describe, expect, test } from 'vitest'
-import type { VersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
 import { nodetool } from '../../server/src/core/plans/operator-commands.ts'
 import { buildPlanPage } from '../../server/src/core/plans/plan-page.ts'
 import nodetoolCommands from '../conformance/nodetool/commands.json' with { type: 'json' }
-import { loadTwoDatacenters, requestPlan, requirePlan } from './plan-of.ts'
+import { loadTwoDatacenters, requestPlan, requirePlan } from './plan-fixtures.ts'
 import { procedureCases } from './procedure-cases.ts'
 
 test('every procedure has a test case', () => {

@@ -12,7 +12,7 @@ import {
   listSkippedFiles,
   networkTopology,
   simpleStrategy,
-} from './helpers.ts'
+} from './schema-fixtures.ts'
 
 const laptopAndMain: Files = {
   'compose.yaml': createComposeCluster('laptop', 1),

@@ -5,11 +5,11 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { sourceExtensions } from '../../server/src/core/syntax/source-code/languages.ts'
 import { listFiles } from '../../server/src/entry/disk-files.ts'
-import { schemaCandidatesGlob } from '../../server/src/lsp/interesting-files.ts'
-import { createTempFolder } from '../entry/on-disk.ts'
+import { schemaCandidatesGlob } from '../../server/src/lsp/file-globs.ts'
+import { createTempFolder } from '../entry/temp-folder.ts'
 import { healthyCluster } from '../fixture.ts'
-import { startLspSession } from '../lsp/conversation.ts'
-import { createKeyspace, networkTopology } from './helpers.ts'
+import { startLspSession } from '../lsp/lsp-session.ts'
+import { createKeyspace, networkTopology } from './schema-fixtures.ts'
 
 const cluster = Object.fromEntries(healthyCluster(1, 3))
 const program = (datacenter: string, factor = 3): string =>

@@ -13,7 +13,7 @@ import {
   listSkippedFiles,
   networkTopology,
   simpleStrategy,
-} from './helpers.ts'
+} from './schema-fixtures.ts'
 
 const forms = readFileSync('test/schemas/source-forms.txt', 'utf8')
   .split(/^=== /m)

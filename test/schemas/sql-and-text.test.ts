@@ -8,7 +8,7 @@ import {
   listSkippedFiles,
   networkTopology,
   simpleStrategy,
-} from './helpers.ts'
+} from './schema-fixtures.ts'
 
 test.each(['schema.sql', 'db/schema.txt', 'SCHEMA.SQL', 'schema.sql.j2'])('checks the CQL script %s', path => {
   const text = `-- Orders

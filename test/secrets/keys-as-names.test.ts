@@ -4,10 +4,10 @@
  */
 
 import { describe, expect, test } from 'vitest'
-import { redactMessage } from '../../server/src/core/source/hidden-secret.ts'
+import { redactMessage } from '../../server/src/core/source/redact-secrets.ts'
 import * as requests from '../../server/src/lsp/custom-requests.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { startLspSession } from '../lsp/conversation.ts'
+import { startLspSession } from '../lsp/lsp-session.ts'
 import { readFolder } from '../read-corpus.ts'
 import { findLeaks, plantSecrets } from './planted-secrets.ts'
 

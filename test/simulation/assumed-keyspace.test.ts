@@ -3,7 +3,15 @@
  * unknown.
  */
 import { describe, expect, test } from 'vitest'
-import { createCluster, createKeyspace, listVerdicts, runCheck, runResilience, runText, simulate } from './workspace.ts'
+import {
+  createCluster,
+  createKeyspace,
+  listVerdicts,
+  runCheck,
+  runResilience,
+  runText,
+  simulate,
+} from './simulation-fixtures.ts'
 
 const noSchema = createCluster({ east: 'abcabc', west: 'ab' })
 

@@ -1,6 +1,6 @@
 /** Tests the estimated percentage of unavailable data when the tokens are unknown. */
 import { expect, test } from 'vitest'
-import { createCluster, createKeyspace, runText, simulate } from './workspace.ts'
+import { createCluster, createKeyspace, runText, simulate } from './simulation-fixtures.ts'
 
 const allocationSetting = 'allocate_tokens_for_local_replication_factor: 3'
 const quorumReads = '--level QUORUM --operation read --client-dc east'

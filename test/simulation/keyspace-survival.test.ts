@@ -5,16 +5,16 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { listFailureTargets } from '../../server/src/core/reports/failure-target-list.ts'
 import { renderKeyspaceHover, summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
-import { listFailureTargets } from '../../server/src/core/reports/losable-things.ts'
 import { projectCluster } from '../../server/src/core/simulation/cluster-projection.ts'
+import { parseFailure } from '../../server/src/core/simulation/failure-targets.ts'
 import { computeKeyspaceSurvival } from '../../server/src/core/simulation/keyspace-survival.ts'
-import { parseFailure } from '../../server/src/core/simulation/loss-names.ts'
-import { simulateFailure } from '../../server/src/core/simulation/simulated-loss.ts'
+import { simulateFailure } from '../../server/src/core/simulation/simulate-failure.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { createGatewayMesh } from '../model-check/random-mesh.ts'
-import { renderClusterFiles } from '../model-check/written-files.ts'
+import { renderClusterFiles } from '../model-check/render-files.ts'
 import { unwrap } from '../unwrap.ts'
 
 interface Layout {

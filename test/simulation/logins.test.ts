@@ -1,6 +1,6 @@
 /** Tests that `simulate`, `resilience` and the restart batches treat logins as a workload. */
 import { expect, test } from 'vitest'
-import { createCluster, createKeyspace, runResilience, runText, simulate } from './workspace.ts'
+import { createCluster, createKeyspace, runResilience, runText, simulate } from './simulation-fixtures.ts'
 
 const authentication = 'authenticator: PasswordAuthenticator'
 const shop = createKeyspace('shop', { east: 3 })

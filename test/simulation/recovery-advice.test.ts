@@ -1,6 +1,6 @@
 /** Tests the recovery advice that `simulate` gives for an outage. */
 import { expect, test } from 'vitest'
-import { createCluster, createKeyspace, runText } from './workspace.ts'
+import { createCluster, createKeyspace, runText } from './simulation-fixtures.ts'
 
 const twoDatacenters = (settings = '') => ({
   ...createCluster({ east: 'abca', west: 'abc' }, settings),

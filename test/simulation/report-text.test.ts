@@ -7,7 +7,7 @@ import { buildMatrixRows } from '../../client/panel/matrix-rows.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { parseFixture } from '../fixture.ts'
 import { readFolder } from '../read-corpus.ts'
-import { createCluster, createKeyspace, runText, simulate } from './workspace.ts'
+import { createCluster, createKeyspace, runText, simulate } from './simulation-fixtures.ts'
 
 const twoKeyspaces = {
   ...createCluster({ east: 'abc' }),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { createCluster, createKeyspace, runText } from './workspace.ts'
+import { createCluster, createKeyspace, runText } from './simulation-fixtures.ts'
 
 const files = {
   'compose.yaml': 'services:\n  db:\n    image: cassandra:5.0\n    environment: { CASSANDRA_CLUSTER_NAME: dev }\n',

@@ -1,7 +1,7 @@
 /** Tests that the edit distance with a limit equals the full distance whenever that is below the limit. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { computeEditDistance } from '../../server/src/core/strings/nearest-name.ts'
+import { computeEditDistance } from '../../server/src/core/strings/closest-name.ts'
 
 /** Computes the optimal string alignment distance directly from its recursive definition. */
 function referenceDistance(a: string, b: string): number {

@@ -1,9 +1,9 @@
 /** Parses and validates a command's arguments against the command table. Invalid arguments throw a UsageError. */
 import { parseArgs } from 'node:util'
-import { type CassandraVersion, parseVersion } from '../core/catalog/release.ts'
-import { allVersionSeries, latestVersionBySeries } from '../core/catalog/releases/release-lines.ts'
+import { type CassandraVersion, parseVersion } from '../core/catalog/cassandra-version.ts'
+import { allVersionSeries, latestVersionBySeries } from '../core/catalog/versions/version-series.ts'
 import type { ScenarioRequest } from '../core/reports/select-scenarios.ts'
-import { findClosestName } from '../core/strings/nearest-name.ts'
+import { findClosestName } from '../core/strings/closest-name.ts'
 import type { CommandSpec, OptionSpec, OptionValues, ValueOptionSpec } from './command-spec.ts'
 import { type Command, commandTable } from './command-table.ts'
 import { formatUsage } from './help.ts'

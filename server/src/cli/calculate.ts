@@ -1,10 +1,10 @@
 /** `foretell calculate`: runs a calculation on inputs that the user provides. No workspace is read. */
 
-import { runCalculation } from '../core/calculator/calculate.ts'
-import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
+import { runCalculation } from '../core/calculator/run-calculation.ts'
+import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
-import { createLayout, formatLabeled, sanitize } from './paint.ts'
+import { createLayout, formatLabeled, sanitize } from './terminal-text.ts'
 import { requireOk, UsageError } from './usage.ts'
 
 export async function runCalculateCommand(argv: readonly string[], host: Host): Promise<number> {

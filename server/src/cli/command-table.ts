@@ -1,6 +1,6 @@
 /** Every command and its options. Argument parsing, `--help` and shell completion are all derived from this table. */
-import { calculationNames, describeCalculations } from '../core/calculator/calculate.ts'
-import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
+import { calculationNames, describeCalculations } from '../core/calculator/run-calculation.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { listRuleEntries } from '../core/help/rule-list.ts'
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import type { CommandSpec, HelpSection, OptionSpecs } from './command-spec.ts'

@@ -2,19 +2,19 @@
  * `foretell diff`: shows how an edit affects running clusters, formatted for a terminal, a code review or a program.
  */
 
+import { isEmptyChangeReport, summarizeChangeReport } from '../core/change-review/change-groups.ts'
 import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReport, type ChangeReport } from '../core/change-review/change-report.ts'
-import { isEmptyChangeReport, summarizeChangeReport } from '../core/change-review/change-rows.ts'
-import { escapeCiCommands, stringifyCiSafeJson } from '../core/format/names-as-data.ts'
+import { escapeCiCommands, stringifyCiSafeJson } from '../core/format/escape.ts'
 import { type CommandOptions, parseArguments } from './arguments.ts'
 import { meetsThreshold } from './check-request.ts'
 import type { Host } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
-import { createLayout, sanitize } from './paint.ts'
 import { printChanges } from './print-changes.ts'
 import { type ChangeOutputContext, changeReportToJson } from './print-changes-json.ts'
-import { printGithub } from './print-for-review.ts'
+import { printGithub } from './print-review-formats.ts'
 import { printSarif } from './print-sarif.ts'
+import { createLayout, sanitize } from './terminal-text.ts'
 import { UsageError } from './usage.ts'
 import { writeReport } from './write-report.ts'
 

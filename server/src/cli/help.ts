@@ -1,8 +1,8 @@
 /** The `--help` pages, generated from the command table. */
-import { documentationUrl } from '../core/help/documentation-address.ts'
+import { documentationUrl } from '../core/help/documentation-url.ts'
 import { type CommandSpec, type HelpSection, listOptionValues, type OptionSpec } from './command-spec.ts'
 import { type Command, commands, commandTable } from './command-table.ts'
-import { formatLabeled, wordWrap } from './paint.ts'
+import { formatLabeled, wordWrap } from './terminal-text.ts'
 
 const pageWidth = 80
 

@@ -1,13 +1,13 @@
 /** Builds a snapshot from files, options and foretell.yaml. Every command that reads a workspace starts here. */
 
-import type { CassandraVersion } from '../core/catalog/release.ts'
+import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { err } from '../core/control-flow/result.ts'
-import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
+import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
-import type { ProjectConfig } from '../core/model/project-config/declared.ts'
+import type { ProjectConfig } from '../core/model/project-config/project-config.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../core/source/source-file.ts'
-import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/declared-file.ts'
-import { listDeploymentErrorFindings } from '../core/workspace/failed-rule.ts'
+import { listDeploymentErrorFindings } from '../core/workspace/internal-error-findings.ts'
+import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace, type Workspace, type WorkspaceChange } from '../core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'

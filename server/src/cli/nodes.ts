@@ -1,14 +1,15 @@
 /** `foretell nodes`: the clusters, nodes and keyspaces that were found, and where each value comes from. */
-import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
-import { listSeriesWithSetting, listTopLevelSettings } from '../core/catalog/settings-catalogue.ts'
-import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
+
+import { listSeriesWithSetting, listTopLevelSettings } from '../core/catalog/settings-catalog.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { buildNodesDocument } from '../core/reports/nodes-document.ts'
 import { buildNodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { loadWorkspace, selectClusters } from './load-workspace.ts'
-import { createLayout } from './paint.ts'
 import { printDocument } from './print-document.ts'
+import { createLayout } from './terminal-text.ts'
 import { createUnknownNameError } from './usage.ts'
 
 export async function runNodesCommand(argv: readonly string[], host: Host): Promise<number> {

@@ -1,16 +1,16 @@
 /** `foretell plan`: generates the steps of a procedure for the user's cluster, and simulates each step. */
 
 import { allProcedures } from '../core/plans/all-procedures.ts'
+import { generatePlan } from '../core/plans/generate-plan.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
 import { buildPlanReport } from '../core/plans/plan-report.ts'
 import { toPlanRequest } from '../core/plans/plan-request.ts'
-import { generatePlan } from '../core/plans/write-plan.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { loadWorkspace, printReportJson, selectClusters } from './load-workspace.ts'
-import { createLayout } from './paint.ts'
 import { printPlan } from './print-plan.ts'
+import { createLayout } from './terminal-text.ts'
 import { createUnknownNameError, requireOk, UsageError } from './usage.ts'
 
 export async function runPlanCommand(argv: readonly string[], host: Host): Promise<number> {

@@ -2,7 +2,7 @@
 
 import type { ChangeReport } from '../core/change-review/change-report.ts'
 import type { Change } from '../core/changes/change.ts'
-import { toOneBasedRange } from '../core/source/range-from-one.ts'
+import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import type { PathError } from './host.ts'
 import { findingToJson } from './print-json.ts'
 

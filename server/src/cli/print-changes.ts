@@ -1,18 +1,18 @@
 /** Terminal output of `foretell diff`: a summary, then one row per cause, most severe first. */
 
-import type { ChangeReport } from '../core/change-review/change-report.ts'
 import {
   type ChangeGroup,
   type ChangeRow,
   describeStreamedAmount,
   groupChanges,
   summarizeChangeReport,
-} from '../core/change-review/change-rows.ts'
-import { pluralize } from '../core/format/words.ts'
-import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/resilience-change-table.ts'
+} from '../core/change-review/change-groups.ts'
+import type { ChangeReport } from '../core/change-review/change-report.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
-import { formatLabeled, sanitize, type TerminalLayout, wordWrap } from './paint.ts'
+import { formatLabeled, sanitize, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
 export function printChanges(
   report: ChangeReport,

@@ -4,8 +4,8 @@
  * A patch cannot redact its lines, so the context stops before a line with a secret, and a change to such a line is
  * reported without its text. The `diff` package's own formatter cannot vary the context, so hunks are built here.
  */
-import { findReplacements, type LineReplacement, splitLinesWithBreaks } from '../core/source/changed-lines.ts'
-import { containsSecret } from '../core/source/hidden-secret.ts'
+import { findReplacements, type LineReplacement, splitLinesWithBreaks } from '../core/source/line-diff.ts'
+import { containsSecret } from '../core/source/redact-secrets.ts'
 import type { FileChange } from './fix-files.ts'
 
 const contextLines = 3

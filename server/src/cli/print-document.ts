@@ -1,8 +1,8 @@
 /** Renders a report for a terminal: aligned tables, wrapped text and colored statuses. */
 
-import { escapeControlCharacters } from '../core/format/names-as-data.ts'
+import { escapeControlCharacters } from '../core/format/escape.ts'
 import { type Block, type Cell, getCellText, type Status, type StatusLine } from '../core/reports/document.ts'
-import { getTextWidth, type Painter, sanitize, type TerminalLayout, wordWrap } from './paint.ts'
+import { getTextWidth, type Painter, sanitize, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
 const indent = '  '
 const columnGap = 2

@@ -1,13 +1,13 @@
 /** Prints findings in the format that `--format` selects. */
 import type { Finding } from '../core/findings/finding.ts'
-import { escapeCiCommands, escapeControlCharacters } from '../core/format/names-as-data.ts'
+import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
 import { listConfigurationPaths } from '../core/workspace/snapshot.ts'
 import type { CheckRun } from './check-run.ts'
 import { selectClusters } from './load-workspace.ts'
-import { printConcise, printGitlab, printJunit } from './print-for-pipelines.ts'
-import { printGithub, printMarkdown } from './print-for-review.ts'
+import { printConcise, printGitlab, printJunit } from './print-ci-formats.ts'
 import { type CheckSummary, printJson } from './print-json.ts'
 import { printPretty } from './print-pretty.ts'
+import { printGithub, printMarkdown } from './print-review-formats.ts'
 import { printSarif } from './print-sarif.ts'
 
 export function printFindings(findings: readonly Finding[], run: CheckRun): string {

@@ -1,12 +1,12 @@
 /** JSON output of `foretell check`, version 1. Scripts rely on this format, so any change to it needs a new version. */
 
 import type { Finding } from '../core/findings/finding.ts'
-import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
-import { pluralize } from '../core/format/words.ts'
-import { getRuleDocsUrl } from '../core/help/documentation-address.ts'
+import { stringifyCiSafeJson } from '../core/format/escape.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import type { Fix } from '../core/rules/rule.ts'
-import { redactLine } from '../core/source/hidden-secret.ts'
-import { toOneBasedRange } from '../core/source/range-from-one.ts'
+import { toOneBasedRange } from '../core/source/one-based-range.ts'
+import { redactLine } from '../core/source/redact-secrets.ts'
 import type { Span } from '../core/source/span.ts'
 
 export interface CheckSummary {

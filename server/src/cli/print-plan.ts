@@ -1,6 +1,6 @@
 /** Terminal output of `foretell plan`: the summary, then the steps. Commands and paths get their own lines. */
 import type { PlanLine, PlanPage } from '../core/plans/plan-page.ts'
-import { formatLabeled, sanitize, type TerminalLayout, wordWrap } from './paint.ts'
+import { formatLabeled, sanitize, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
 const labelWidth = 9
 

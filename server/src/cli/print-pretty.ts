@@ -3,16 +3,16 @@
  * related locations. Repeated explanations are printed once.
  */
 
-import { addToGroup } from '../core/collections/groups.ts'
+import { addToGroup } from '../core/collections/group-by.ts'
 import type { Finding, RawFinding } from '../core/findings/finding.ts'
-import { pluralize } from '../core/format/words.ts'
+import { pluralize } from '../core/format/text-format.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
-import { createLayout, formatLabeled, type Painter, sanitize, type TerminalLayout, wordWrap } from './paint.ts'
 import { describeCheckScope } from './print-json.ts'
 import { printSourceExcerpt } from './source-excerpt.ts'
+import { createLayout, formatLabeled, type Painter, sanitize, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
 export interface PrettyReport {
   readonly findings: readonly Finding[]

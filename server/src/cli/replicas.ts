@@ -1,6 +1,6 @@
 /** `foretell replicas`: shows which nodes store a partition key, or each token range of the ring. */
 
-import { pluralize } from '../core/format/words.ts'
+import { pluralize } from '../core/format/text-format.ts'
 import {
   buildReplicaReport,
   type KeyspaceReplicas,
@@ -10,7 +10,7 @@ import {
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { loadWorkspace, printReportJson } from './load-workspace.ts'
-import { createPainter, formatLabeled, type Painter, type TerminalLayout } from './paint.ts'
+import { createPainter, formatLabeled, type Painter, type TerminalLayout } from './terminal-text.ts'
 import { requireOk, UsageError } from './usage.ts'
 
 export async function runReplicasCommand(argv: readonly string[], host: Host): Promise<number> {

@@ -6,8 +6,8 @@ import { buildResilienceReport } from '../core/reports/resilience-report.ts'
 import { parseArguments, toScenarioRequest } from './arguments.ts'
 import type { Host } from './host.ts'
 import { loadWorkspace, printReportJson } from './load-workspace.ts'
-import { createLayout } from './paint.ts'
 import { printDocument } from './print-document.ts'
+import { createLayout } from './terminal-text.ts'
 import { requireOk } from './usage.ts'
 
 export async function runResilienceCommand(argv: readonly string[], host: Host): Promise<number> {

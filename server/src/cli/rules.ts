@@ -1,11 +1,11 @@
 /** `foretell rules`: lists all rules as text, Markdown or JSON. */
 
-import { pluralize } from '../core/format/words.ts'
-import { getRuleDocsUrl } from '../core/help/documentation-address.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import { listRuleEntries, type RuleEntry } from '../core/help/rule-list.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
-import { createPainter } from './paint.ts'
+import { createPainter } from './terminal-text.ts'
 
 export async function runRulesCommand(argv: readonly string[], host: Host): Promise<number> {
   const { values } = parseArguments('rules', argv)

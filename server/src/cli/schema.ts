@@ -1,7 +1,7 @@
 /** `foretell schema [VERSION]`: JSON Schemas for editors and other tools. */
-import { isVersionSeries } from '../core/catalog/release.ts'
-import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
-import { buildSettingsSchema } from '../core/editor/cassandra-yaml/schema.ts'
+import { isVersionSeries } from '../core/catalog/cassandra-version.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import { buildSettingsSchema } from '../core/editor/cassandra-yaml/json-schema.ts'
 import { getForetellSchema } from '../core/help/foretell-schema.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'

@@ -13,8 +13,8 @@ import {
 import { scenarioOptions } from './command-table.ts'
 import type { Host } from './host.ts'
 import { loadWorkspace, printReportJson } from './load-workspace.ts'
-import { createLayout } from './paint.ts'
 import { printDocument } from './print-document.ts'
+import { createLayout } from './terminal-text.ts'
 import { requireOk } from './usage.ts'
 
 export async function runSimulateCommand(argv: readonly string[], host: Host): Promise<number> {

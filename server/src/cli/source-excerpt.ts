@@ -1,8 +1,9 @@
 /** Code frames for the terminal: a source line with carets under a span, cropped to fit and with secrets redacted. */
-import { redactLine, redactLineInContext } from '../core/source/hidden-secret.ts'
+
 import { getLineStarts, getLineText, offsetToPosition } from '../core/source/line-index.ts'
+import { redactLine, redactLineInContext } from '../core/source/redact-secrets.ts'
 import type { Span } from '../core/source/span.ts'
-import { getTextWidth, type Painter, sanitize } from './paint.ts'
+import { getTextWidth, type Painter, sanitize } from './terminal-text.ts'
 
 const maxLineLength = 20_000
 

@@ -1,11 +1,11 @@
 /** `foretell tokens`: plans the tokens of a new ring. */
 
-import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
+import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { formatPercent } from '../core/format/percent.ts'
 import { buildTokenPlan, type TokenPlan } from '../core/reports/token-plan.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
-import { createPainter, formatLabeled } from './paint.ts'
+import { createPainter, formatLabeled } from './terminal-text.ts'
 
 export async function runTokensCommand(argv: readonly string[], host: Host): Promise<number> {
   const { values } = parseArguments('tokens', argv)

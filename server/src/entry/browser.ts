@@ -4,8 +4,8 @@
  */
 import { BrowserMessageReader, BrowserMessageWriter, createConnection } from 'vscode-languageserver/browser'
 import { shouldReadFile } from '../core/syntax/file-kind.ts'
+import { dropCancelledRequests } from '../lsp/cancellation.ts'
 import { serve } from '../lsp/serve.ts'
-import { dropCancelledRequests } from '../lsp/undispatched.ts'
 import { createClientFileAccess } from './client-files.ts'
 
 const worker = self as unknown as DedicatedWorkerGlobalScope

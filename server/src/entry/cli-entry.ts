@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { runCommandLine } from '../cli/main.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { enableCompileCache } from './compile-cache.ts'
-import { createSandboxedRunner } from './host-below.ts'
 import { createNodeHost } from './node-host.ts'
+import { createSandboxedRunner } from './sandboxed-host.ts'
 import { getStderr, getStdout, getTerminalStream, writeOutput } from './standard-streams.ts'
 
 function shouldUseColors(): boolean {

@@ -4,8 +4,8 @@
 import type { Connection } from 'vscode-languageserver'
 import { fileNotFoundError } from '../core/source/source-file.ts'
 import { type ListFilesParams, listFilesRequest, type ReadFileParams, readFileRequest } from '../lsp/custom-requests.ts'
+import { configFilesGlob, excludedFoldersGlob, schemaCandidatesGlob } from '../lsp/file-globs.ts'
 import type { ServerHost } from '../lsp/host.ts'
-import { configFilesGlob, excludedFoldersGlob, schemaCandidatesGlob } from '../lsp/interesting-files.ts'
 
 export function createClientFileAccess(
   connection: Connection,

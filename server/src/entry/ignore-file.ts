@@ -3,7 +3,7 @@
  * to the pattern length times the path length.
  */
 
-import { trimEndChars } from '../core/strings/text-ends.ts'
+import { trimEndChars } from '../core/strings/trim.ts'
 import { matchesWildcards } from '../core/strings/wildcards.ts'
 
 export interface IgnoreFile {

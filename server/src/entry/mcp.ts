@@ -3,7 +3,7 @@
  * protocol, and the command line handles the tool calls.
  */
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
-import { type CommandResult, createMcpServer } from '../mcp/serve-tools.ts'
+import { type CommandResult, createMcpServer } from '../mcp/mcp-server.ts'
 
 /** Serves requests until the client disconnects. `runCommand` runs a CLI command with the given arguments. */
 export async function serveTools(

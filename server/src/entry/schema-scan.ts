@@ -1,6 +1,6 @@
 /** Searches a file on disk for a schema with one read into a shared buffer. This runs for every source file. */
 import { closeSync, openSync, readSync } from 'node:fs'
-import { lazy } from '../core/cache/memo.ts'
+import { lazy } from '../core/cache/memoize.ts'
 import { candidatePrefixLength, mentionsSchema } from '../core/syntax/file-kind.ts'
 
 const getBuffer = lazy(() => Buffer.allocUnsafe(candidatePrefixLength))

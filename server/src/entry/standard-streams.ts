@@ -5,7 +5,7 @@
  * them.
  */
 import { fstatSync, writeSync } from 'node:fs'
-import { lazy } from '../core/cache/memo.ts'
+import { lazy } from '../core/cache/memoize.ts'
 
 const getErrorCode = (error: unknown) => (error as { code?: string }).code
 

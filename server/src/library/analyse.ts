@@ -7,8 +7,8 @@
 
 import { buildCheckReport, type CheckReport } from '../cli/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
-import { parseVersion } from '../core/catalog/release.ts'
-import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
+import { parseVersion } from '../core/catalog/cassandra-version.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import type { Result } from '../core/control-flow/result.ts'
 import { buildFailureReport, type FailureReport, type FailureRequest } from '../core/reports/failure-report.ts'
 import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'

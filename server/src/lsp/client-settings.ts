@@ -1,5 +1,5 @@
 /** The user's editor settings. They are untrusted input, so an unexpected value falls back to the default. */
-import { type CassandraVersion, parseVersion } from '../core/catalog/release.ts'
+import { type CassandraVersion, parseVersion } from '../core/catalog/cassandra-version.ts'
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { isRecord } from './from-lsp.ts'
 import type { WorkspaceRoot } from './uri-paths.ts'

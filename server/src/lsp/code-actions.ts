@@ -4,7 +4,7 @@
  */
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
 import { collectSafeFixEdits, getQuickFixes, getSuppressionActions } from '../core/editor/quick-fix.ts'
-import { getRuleDocsUrl } from '../core/help/documentation-address.ts'
+import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import type { Span } from '../core/source/span.ts'
 import type { RequestContext } from './session.ts'
 import { toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'

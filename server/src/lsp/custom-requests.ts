@@ -6,10 +6,10 @@
  */
 
 import type { Diagnostic, WorkspaceEdit } from 'vscode-languageserver'
-import type { ChangeGroup } from '../core/change-review/change-rows.ts'
+import type { ChangeGroup } from '../core/change-review/change-groups.ts'
 import type { ClusterMap } from '../core/reports/cluster-map.ts'
 import type { OutageAdvice } from '../core/reports/outage-advice.ts'
-import type { SmallestFailure } from '../core/reports/smallest-loss.ts'
+import type { SmallestFailure } from '../core/reports/smallest-failure.ts'
 
 /** Client → server. */
 export const failureTargetsRequest = 'foretell/losableThings'

@@ -1,7 +1,7 @@
 /** Converts findings to LSP diagnostics, grouped by file. */
 
 import type { Diagnostic } from 'vscode-languageserver'
-import { addToGroup } from '../core/collections/groups.ts'
+import { addToGroup } from '../core/collections/group-by.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../core/findings/finding.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import { toDiagnostic, type UriResolver } from './to-lsp.ts'

@@ -10,11 +10,12 @@ import { getFoldingRanges } from '../core/editor/folding.ts'
 import { getFormattingEdits, getOnTypeFormattingEdits } from '../core/editor/formatting.ts'
 import { getInlayHints } from '../core/editor/inlay-hints.ts'
 import { getLinkedEditingRanges } from '../core/editor/linked-editing.ts'
-import { getSelectionRanges } from '../core/editor/selection.ts'
+import { getSelectionRanges } from '../core/editor/selection-ranges.ts'
 import { getSemanticTokens } from '../core/editor/semantic-tokens.ts'
 import type { Span } from '../core/source/span.ts'
-import type { DocumentContext, DocumentParams, RequestRunner } from './answering.ts'
-import { createResolveCache } from './rest-on-request.ts'
+import type { DocumentContext, DocumentParams, RequestRunner } from './request-runner.ts'
+import { createResolveCache } from './resolve-cache.ts'
+import { createSemanticTokensCache } from './semantic-tokens-cache.ts'
 import {
   toCodeLens,
   toDocumentLink,
@@ -25,7 +26,6 @@ import {
   toSemanticTokens,
   toTextEdit,
 } from './to-lsp.ts'
-import { createSemanticTokensCache } from './tokens-by-edits.ts'
 
 export function registerDocumentHandlers(connection: Connection, runner: RequestRunner): void {
   registerAnnotationHandlers(connection, runner)

@@ -11,12 +11,12 @@ import {
   ShowDocumentRequest,
   ShowMessageNotification,
 } from 'vscode-languageserver'
-import { runToCompletion } from '../core/control-flow/in-slices.ts'
+import { runToCompletion } from '../core/control-flow/task.ts'
 import { findRuleById, renderRulePage } from '../core/help/rule-page.ts'
-import type { RequestRunner } from './answering.ts'
 import { fromSimulateParams } from './from-lsp.ts'
+import type { RequestRunner } from './request-runner.ts'
 import { getCurrentSnapshot, type Session } from './session.ts'
-import { handleSimulate, renderRestartPlan } from './simulate-answer.ts'
+import { handleSimulate, renderRestartPlan } from './simulate-handler.ts'
 
 /** The result of a command. It is returned whether or not the editor can show the page. */
 interface PageResult {

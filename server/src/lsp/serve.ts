@@ -17,24 +17,24 @@ import {
   type WorkDoneProgressReporter,
   type WorkspaceFolder,
 } from 'vscode-languageserver'
-import { getRuleDocsUrl } from '../core/help/documentation-address.ts'
+import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import { baseName } from '../core/source/source-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { createLineLookup, createRequestRunner, logError } from './answering.ts'
 import { parseSettings } from './client-settings.ts'
+import { registerCustomHandlers } from './custom-handlers.ts'
 import { type InitializationOptions, statusNotification } from './custom-requests.ts'
-import { registerDiagnosticHandlers, shouldUsePullDiagnostics } from './diagnostics-on-request.ts'
+import { configFilesGlob, schemaCandidatesGlob } from './file-globs.ts'
 import { fromInitializationOptions } from './from-lsp.ts'
 import type { ServerHost } from './host.ts'
-import { configFilesGlob, schemaCandidatesGlob } from './interesting-files.ts'
 import { registerLanguageFeatures } from './language-features.ts'
-import { registerCustomHandlers } from './own-requests.ts'
 import {
   choosePositionEncoding,
   createDocumentsConfiguration,
   encodePositions,
   type PositionEncoding,
-} from './position-units.ts'
+} from './position-encoding.ts'
+import { registerDiagnosticHandlers, shouldUsePullDiagnostics } from './pull-diagnostics.ts'
+import { createLineLookup, createRequestRunner, logError } from './request-runner.ts'
 import { buildServerCapabilities } from './server-capabilities.ts'
 import {
   createSession,
@@ -47,7 +47,7 @@ import {
   setSettings,
   stopSession,
 } from './session.ts'
-import { computeStatus } from './simulate-answer.ts'
+import { computeStatus } from './simulate-handler.ts'
 
 export interface ServeOptions {
   /** The delay between an edit and its diagnostics, in milliseconds. The default is 150. */

@@ -3,7 +3,7 @@ import { CodeActionKind, type ServerCapabilities, TextDocumentSyncKind } from 'v
 import { formatTriggerCharacter } from '../core/editor/formatting.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
 import { pageCommands } from './editor-commands.ts'
-import type { PositionEncoding } from './position-units.ts'
+import type { PositionEncoding } from './position-encoding.ts'
 
 export interface ClientProfile {
   /** The client has the Foretell extension and its commands. Other clients ask the server to execute them. */

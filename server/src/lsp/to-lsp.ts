@@ -32,7 +32,7 @@ import { getLineText, offsetToPosition } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
 import type { TextEdit } from '../core/source/text-edit.ts'
-import { type PositionEncoding, toClientColumn } from './position-units.ts'
+import { type PositionEncoding, toClientColumn } from './position-encoding.ts'
 
 /** Returns the URI of a workspace file, or undefined if the client cannot open it. */
 export type UriResolver = (path: string) => string | undefined

@@ -6,7 +6,7 @@
  * unescaped `#` or `?`. With workarounds for both, this file was longer, each server bundle 11 kB larger, and mapping
  * 20,000 URIs to paths took about 180 ms instead of 40 ms.
  */
-import { trimEndChars } from '../core/strings/text-ends.ts'
+import { trimEndChars } from '../core/strings/trim.ts'
 
 /** A workspace folder of the client. */
 export interface WorkspaceRoot {

@@ -4,7 +4,7 @@
  * An open document shadows its file on disk until it is closed. Changes accumulate until they are taken, so that many
  * edits are checked only once.
  */
-import { createFileInterner, type FileInterner } from '../core/source/shared-texts.ts'
+import { createFileInterner, type FileInterner } from '../core/source/file-interner.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { FileText } from './host.ts'
 

@@ -3,7 +3,7 @@
  * results. All tools are read-only.
  */
 import { z } from 'zod/mini'
-import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 
 export interface ToolDefinition {
   readonly name: string

@@ -2,16 +2,16 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { listDefaultWorkloads, planRestartBatches } from '../../../server/src/core/analysis/cut-sets/restart-batches.ts'
-import type { SimulatedCluster } from '../../../server/src/core/analysis/failure/cluster-view.ts'
+import type { SimulatedCluster } from '../../../server/src/core/analysis/failure/simulated-cluster.ts'
 import {
   createFullMesh,
   resolveFailureUnits,
   routeKind,
 } from '../../../server/src/core/analysis/network/reachability.ts'
-import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/routes.ts'
-import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
+import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
+import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import { simulateFailure } from '../../../server/src/core/simulation/simulated-loss.ts'
+import { simulateFailure } from '../../../server/src/core/simulation/simulate-failure.ts'
 import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
 
 const createNtsReplication = (factors: Record<string, number>): RingReplication => ({

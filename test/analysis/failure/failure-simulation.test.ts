@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { SimulatedCluster } from '../../../server/src/core/analysis/failure/cluster-view.ts'
+import type { SimulatedCluster } from '../../../server/src/core/analysis/failure/simulated-cluster.ts'
 import {
   type FailureUnit,
   formatTunnelName,
@@ -13,16 +13,16 @@ import {
   resolveFailureUnits,
   routeKind,
 } from '../../../server/src/core/analysis/network/reachability.ts'
-import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/routes.ts'
+import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
 import type { Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
 import {
   createTopology,
   type RingNode,
   type RingReplication,
-} from '../../../server/src/core/analysis/ring/cluster-shape.ts'
+} from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import type { Outcome } from '../../../server/src/core/simulation/simulated-loss.ts'
-import { simulateFailure } from '../../../server/src/core/simulation/simulated-loss.ts'
+import type { Outcome } from '../../../server/src/core/simulation/simulate-failure.ts'
+import { simulateFailure } from '../../../server/src/core/simulation/simulate-failure.ts'
 import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
 
 const operations: Operation[] = ['read', 'write', 'lwt', 'counter', 'batch', 'scan', 'truncate']

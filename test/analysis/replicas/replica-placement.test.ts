@@ -7,7 +7,7 @@ import {
   listReplicatedRanges,
   placeReplicas,
 } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
-import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
+import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import {
   buildTokenRing,
   findTokenPosition,

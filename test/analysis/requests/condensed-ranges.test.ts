@@ -2,16 +2,16 @@
  * Tests that condensing the range states of many coordinators into fewer states and groups does not change the result.
  */
 import { expect, test } from 'vitest'
-import { getLiveCoordinators } from '../../../server/src/core/analysis/failure/coordinators-after-loss.ts'
+import { getLiveCoordinators } from '../../../server/src/core/analysis/failure/live-coordinators.ts'
 import { type Network, noFailure, routeKind } from '../../../server/src/core/analysis/network/reachability.ts'
-import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/routes.ts'
+import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
 import { computeRangeStates } from '../../../server/src/core/analysis/replicas/range-states.ts'
 import { getPlacementParts } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
 import { condenseRanges } from '../../../server/src/core/analysis/requests/condensed-ranges.ts'
-import { getRequirements } from '../../../server/src/core/analysis/requests/request-checks.ts'
-import { evaluateRanges } from '../../../server/src/core/analysis/requests/verdict-of-ranges.ts'
-import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
-import { createSplitMix64 } from '../../../server/src/core/analysis/ring/drawn-rings.ts'
+import { evaluateRanges } from '../../../server/src/core/analysis/requests/range-evaluation.ts'
+import { getRequirements } from '../../../server/src/core/analysis/requests/request-requirements.ts'
+import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
+import { createSplitMix64 } from '../../../server/src/core/analysis/ring/sampled-rings.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
 
 const replications: readonly RingReplication[] = [

@@ -12,7 +12,7 @@ import {
   isStronglyConsistent,
   listAllowedLevels,
 } from '../../../server/src/core/analysis/requests/consistency-level.ts'
-import type { RingReplication } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
+import type { RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 
 const createNtsReplication = (factors: Record<string, number>): RingReplication => ({
   kind: 'networkTopology',

@@ -3,12 +3,12 @@
  * recorded from Cassandra itself.
  */
 import { describe, expect, test } from 'vitest'
-import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import { findLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
-import { validateStartup } from '../../../server/src/core/validation/cassandra-yaml/start/start-validation.ts'
+import { validateStartup } from '../../../server/src/core/validation/cassandra-yaml/startup/validate-startup.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { loadFileCases, loadPropertyCases, loadRetryCases, type RecordedCase } from './questions.ts'
+import { loadFileCases, loadPropertyCases, loadRetryCases, type RecordedCase } from './recorded-cases.ts'
 
 /** Returns the predicted result: L (rejected while loading), S (rejected at startup) or A (accepted). */
 function predictVerdict(text: string, series: VersionSeries): string {

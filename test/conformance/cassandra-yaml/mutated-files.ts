@@ -5,11 +5,11 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { listTopLevelSettings } from '../../../server/src/core/catalog/settings-catalogue.ts'
+import { listTopLevelSettings } from '../../../server/src/core/catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { parseFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { createSeededRandom, type SeededRandom } from '../../model-check/chance.ts'
+import { createSeededRandom, type SeededRandom } from '../../model-check/seeded-random.ts'
 
 export interface MutatedFile {
   readonly edits: readonly string[]

@@ -5,10 +5,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { isVersionSeries } from '../../../server/src/core/catalog/release.ts'
-import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { findConfigProperty, rootConfigClass } from '../../../server/src/core/catalog/settings-catalogue.ts'
+import { isVersionSeries } from '../../../server/src/core/catalog/cassandra-version.ts'
+import { findConfigProperty, rootConfigClass } from '../../../server/src/core/catalog/settings-catalog.ts'
 import { findFirstPatchWithSetting } from '../../../server/src/core/catalog/settings-since-patch.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 
 const [header = '', ...rows] = readFileSync(join(import.meta.dirname, 'popular-keys.tsv'), 'utf8')
   .trim()

@@ -6,15 +6,15 @@
 import { describe, expect, it } from 'vitest'
 import { getTokenReplicas, placeReplicas } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
 import type { ConsistencyLevel, Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
+import { getRequirements, type Requirement } from '../../../server/src/core/analysis/requests/request-requirements.ts'
 import {
   type CoordinatorView,
   evaluateRequirements,
   type RequestResult,
-} from '../../../server/src/core/analysis/requests/request-answer.ts'
-import { getRequirements, type Requirement } from '../../../server/src/core/analysis/requests/request-checks.ts'
+} from '../../../server/src/core/analysis/requests/request-result.ts'
 import { computeKeyToken } from '../../../server/src/core/analysis/ring/partition-key.ts'
-import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { readRecording, recordedCluster, ring, topology, toRingReplication } from './measured-cluster.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
+import { readRecording, recordedCluster, ring, topology, toRingReplication } from './recorded-cluster.ts'
 
 function createCoordinatorView(
   replicas: readonly number[],

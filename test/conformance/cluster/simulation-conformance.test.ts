@@ -5,9 +5,9 @@
 import { describe, expect, it } from 'vitest'
 import { resolveFailureUnits } from '../../../server/src/core/analysis/network/reachability.ts'
 import type { ConsistencyLevel, Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
-import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { simulateFailure } from '../../../server/src/core/simulation/simulated-loss.ts'
-import { readRecording, recordedCluster, ring, topology, toRingReplication } from './measured-cluster.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
+import { simulateFailure } from '../../../server/src/core/simulation/simulate-failure.ts'
+import { readRecording, recordedCluster, ring, topology, toRingReplication } from './recorded-cluster.ts'
 
 const keyspaces = Object.entries(recordedCluster.keyspaces).map(([name, { replication }]) => ({
   name,

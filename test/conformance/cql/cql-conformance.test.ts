@@ -5,19 +5,19 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import type { CqlKeyspaceStatement } from '../../../server/src/core/syntax/cql/file.ts'
+import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
-import { validateCqlText } from '../../../server/src/core/validation/cql/grammar/statement.ts'
-import { validateKeyspaceStatement } from '../../../server/src/core/validation/cql/keyspace-statement.ts'
+import type { CqlKeyspaceStatement } from '../../../server/src/core/syntax/cql/syntax-tree.ts'
+import { validateCqlText } from '../../../server/src/core/validation/cql/grammar/validate-syntax.ts'
 import type { Replication } from '../../../server/src/core/validation/cql/replication.ts'
 import { getEffectiveFactors, readReplication } from '../../../server/src/core/validation/cql/replication-map.ts'
 import { createDefaultServerState } from '../../../server/src/core/validation/cql/server-state.ts'
+import { validateKeyspaceStatement } from '../../../server/src/core/validation/cql/validate-keyspace.ts'
 import {
   findDeprecatedTableOptions,
   validateTableStatement,
-} from '../../../server/src/core/validation/cql/table-statement.ts'
-import { acceptsSyntax, acceptsTableOptions } from './judge.ts'
+} from '../../../server/src/core/validation/cql/validate-table.ts'
+import { acceptsSyntax, acceptsTableOptions } from './predictions.ts'
 
 const readRecording = (name: string) => JSON.parse(readFileSync(join(import.meta.dirname, name), 'utf8')) as unknown[]
 

@@ -1,7 +1,7 @@
 /**
  * Generates large rings from a seed with SplitMix64, as specified in large.json. The benchmarks use these rings too.
  */
-import type { RingNode } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
+import type { RingNode } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 
 export interface GeneratedRing {
   name: string

@@ -12,7 +12,7 @@ import {
   createTopology,
   type RingNode,
   type RingReplication,
-} from '../../../server/src/core/analysis/ring/cluster-shape.ts'
+} from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { computeMurmur3Token } from '../../../server/src/core/analysis/ring/murmur3.ts'
 import { type KeyType, serializePartitionKey } from '../../../server/src/core/analysis/ring/partition-key.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'

@@ -5,8 +5,8 @@
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { runCalculation } from '../../../server/src/core/calculator/calculate.ts'
-import { compareMeasurements, readLabResults, renderMeasuredTimesPage } from '../../lab/measured-page.ts'
+import { runCalculation } from '../../../server/src/core/calculator/run-calculation.ts'
+import { compareMeasurements, readLabResults, renderMeasuredTimesPage } from '../../lab/measured-times-page.ts'
 import { unwrap } from '../../unwrap.ts'
 
 const results = readLabResults()

@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { runCalculation } from '../../../server/src/core/calculator/calculate.ts'
+import { runCalculation } from '../../../server/src/core/calculator/run-calculation.ts'
 import { unwrap } from '../../unwrap.ts'
 
 interface WorkedExample {

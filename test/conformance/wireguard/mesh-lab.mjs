@@ -70,7 +70,7 @@ async function foretold(root, scratch, files) {
     stdin: {
       contents: `import { createWorkspace } from './server/src/core/workspace/workspace.ts'
 import { projectCluster } from './server/src/core/simulation/cluster-projection.ts'
-import { nodesTalk } from './server/src/core/analysis/network/reach-after-loss.ts'
+import { nodesTalk } from './server/src/core/analysis/network/coordinator-groups.ts'
 import { nothingLost } from './server/src/core/analysis/network/reachability.ts'
 import { effectiveMtu } from './server/src/core/model/mesh/mesh-mtu.ts'
 export function foretell(set) {

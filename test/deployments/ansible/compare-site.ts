@@ -1,7 +1,7 @@
 /** Compares the files that Foretell renders for each host of a random repository with Ansible's output. */
 
 import { GenerationalCache } from '../../../server/src/core/cache/generational-cache.ts'
-import { collectDeployments } from '../../../server/src/core/deployments/gather-deployments.ts'
+import { collectDeployments } from '../../../server/src/core/deployments/collect-deployments.ts'
 import { describeMismatch, type RecordedText } from './compare-text.ts'
 import { generateSite } from './random-site.ts'
 

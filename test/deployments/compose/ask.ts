@@ -14,7 +14,7 @@ import {
 import { readServiceCommand } from '../../../server/src/core/deployments/compose/service-nodes.ts'
 import { readServiceVariables } from '../../../server/src/core/deployments/compose/service-variables.ts'
 import { isInFolder, type SourceFile } from '../../../server/src/core/source/source-file.ts'
-import { generateComposeProject } from './drawn-projects.ts'
+import { generateComposeProject } from './random-project.ts'
 
 const [folder = '', program = '', option, countArgument = '500'] = process.argv.slice(2)
 const count = option === '--count' ? Number(countArgument) : 500

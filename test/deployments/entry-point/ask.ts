@@ -8,9 +8,9 @@
 import { spawnSync } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type EntryPointResult, packResults, recordedResultsPath, unpackResults } from './answers.ts'
 import { diffRecordedResults } from './compare.ts'
 import { type EntryPointInput, entryPointInputs } from './environments.ts'
+import { type EntryPointResult, packResults, recordedResultsPath, unpackResults } from './recorded-results.ts'
 
 const [folder = '', , script] = process.argv.slice(2)
 if (script === undefined) {

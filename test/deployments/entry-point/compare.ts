@@ -4,12 +4,12 @@
 import { readFileSync } from 'node:fs'
 import type { CassandraContainer, Container } from '../../../server/src/core/deployments/image/container.ts'
 import { simulateContainerStart } from '../../../server/src/core/deployments/image/start-container.ts'
-import { wholeFileText } from '../../../server/src/core/source/placed-text.ts'
+import { wholeFileText } from '../../../server/src/core/source/mapped-text.ts'
 import { createSpan } from '../../../server/src/core/source/span.ts'
 import { parseYamlDocument } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 import { findYamlEntry } from '../../../server/src/core/syntax/yaml/yaml-tree.ts'
-import { type EntryPointResult, recordedResultsPath, unpackResults } from './answers.ts'
 import { type EntryPointInput, entryPointInputs } from './environments.ts'
+import { type EntryPointResult, recordedResultsPath, unpackResults } from './recorded-results.ts'
 
 const declaration = createSpan({ path: 'compose.yaml', text: 'cassandra:4.1' }, 0, 13)
 

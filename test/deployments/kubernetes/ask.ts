@@ -9,8 +9,8 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { allVersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { getDefaultYamlFiles } from '../../../server/src/core/catalog/shipped-files.ts'
+import { getDefaultYamlFiles } from '../../../server/src/core/catalog/default-config-files.ts'
+import { allVersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { compareResource, type RecordedResource, stripDefaults } from './compare-resource.ts'
 import { generateResource } from './random-resource.ts'
 

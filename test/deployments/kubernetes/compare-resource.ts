@@ -1,14 +1,15 @@
 /**
  * Compares Foretell's rendering of an operator resource with the operators' own, and returns one line per difference.
  */
-import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { getDefaultYamlFiles } from '../../../server/src/core/catalog/shipped-files.ts'
+
+import { getDefaultYamlFiles } from '../../../server/src/core/catalog/default-config-files.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import type { DeployedNode } from '../../../server/src/core/deployments/deployment.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { parseYamlBoolean, resolveImplicitType } from '../../../server/src/core/syntax/yaml/snake-yaml.ts'
 import { parseYamlDocument } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 import type { YamlNode } from '../../../server/src/core/syntax/yaml/yaml-tree.ts'
-import { readDeployments } from '../declared-case.ts'
+import { readDeployments } from '../deployment-case.ts'
 import { generateResource, type JsonValue } from './random-resource.ts'
 
 type Settings = { readonly [name: string]: JsonValue }

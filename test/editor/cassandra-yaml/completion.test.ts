@@ -3,8 +3,8 @@
  * in files with syntax errors.
  */
 import { describe, expect, test } from 'vitest'
-import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { acceptsSetting } from '../../../server/src/core/catalog/settings-catalogue.ts'
+import { acceptsSetting } from '../../../server/src/core/catalog/settings-catalog.ts'
+import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { getSettingSnippet, settingsWithSnippet } from '../../../server/src/core/editor/cassandra-yaml/snippets.ts'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import type { CompletionItem } from '../../../server/src/core/editor/editor-types.ts'

@@ -1,10 +1,10 @@
 /** Tests the editor features for CQL files. */
 
 import { expect, test } from 'vitest'
-import { runToCompletion } from '../../../server/src/core/control-flow/in-slices.ts'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
-import { formatKeyspaceStatements } from '../../../server/src/core/editor/cql/format.ts'
-import { findKeyspaceAtOffset } from '../../../server/src/core/editor/cql/places.ts'
+import { findKeyspaceAtOffset } from '../../../server/src/core/editor/cql/cursor-context.ts'
+import { formatKeyspaceStatements } from '../../../server/src/core/editor/cql/formatting.ts'
 import { getCqlSemanticTokens } from '../../../server/src/core/editor/cql/semantic-tokens.ts'
 import { getCqlSignatureHelp } from '../../../server/src/core/editor/cql/signature-help.ts'
 import { getCqlFoldingRanges, getCqlSymbols } from '../../../server/src/core/editor/cql/symbols.ts'

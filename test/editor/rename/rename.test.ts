@@ -3,7 +3,7 @@
  * the rename.
  */
 import { expect, test } from 'vitest'
-import { runToCompletion } from '../../../server/src/core/control-flow/in-slices.ts'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { findReferences } from '../../../server/src/core/editor/definition.ts'
 import { computeRename, prepareRename } from '../../../server/src/core/editor/rename/rename.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'

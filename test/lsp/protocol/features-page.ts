@@ -1,6 +1,7 @@
 /** Generates docs/features.md from the probes that features.test.ts sends to a running language server. */
-import { workspaceProbes } from './shows-around.ts'
-import { documentProbes, type Probes } from './shows-in-documents.ts'
+
+import { documentProbes, type Probes } from './document-probes.ts'
+import { workspaceProbes } from './workspace-probes.ts'
 
 /** One probe per supported protocol feature, by the feature's name. */
 export const probes: Probes = { ...documentProbes, ...workspaceProbes }

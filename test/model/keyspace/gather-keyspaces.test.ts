@@ -2,17 +2,17 @@
  * Tests running schema files in order: the resulting keyspaces and tables, and the server's response to each statement.
  */
 import { describe, expect, test } from 'vitest'
-import { parseVersion } from '../../../server/src/core/catalog/release.ts'
-import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { parseVersion } from '../../../server/src/core/catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import type { Keyspace } from '../../../server/src/core/model/cluster/cluster.ts'
 import { gatherKeyspaces } from '../../../server/src/core/model/keyspace/gather-keyspaces.ts'
 import { knownValue } from '../../../server/src/core/source/fact.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
-import type { CqlKeyspaceStatement } from '../../../server/src/core/syntax/cql/file.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
-import { validateKeyspaceStatement } from '../../../server/src/core/validation/cql/keyspace-statement.ts'
+import type { CqlKeyspaceStatement } from '../../../server/src/core/syntax/cql/syntax-tree.ts'
 import { getEffectiveFactors } from '../../../server/src/core/validation/cql/replication-map.ts'
 import { createDefaultServerState } from '../../../server/src/core/validation/cql/server-state.ts'
+import { validateKeyspaceStatement } from '../../../server/src/core/validation/cql/validate-keyspace.ts'
 
 const collect = (files: Record<string, string>, series: VersionSeries = '5.0') =>
   gatherKeyspaces(

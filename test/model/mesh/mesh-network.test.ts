@@ -3,9 +3,9 @@
  * unknown routes.
  */
 import { describe, expect, test } from 'vitest'
-import { canNodesCommunicate } from '../../../server/src/core/analysis/network/reach-after-loss.ts'
+import { canNodesCommunicate } from '../../../server/src/core/analysis/network/coordinator-groups.ts'
 import { type Network, routeKind } from '../../../server/src/core/analysis/network/reachability.ts'
-import { getRoute } from '../../../server/src/core/analysis/network/routes.ts'
+import { getRoute } from '../../../server/src/core/analysis/network/route-table.ts'
 import { projectCluster } from '../../../server/src/core/simulation/cluster-projection.ts'
 import { buildSnapshot } from '../../check.ts'
 import { exampleMesh } from '../../example-mesh.ts'

@@ -1,7 +1,7 @@
 /** Tests the heap size, garbage collector and system properties that are derived from all JVM files of a node. */
 
 import { expect, test } from 'vitest'
-import { formatBytes } from '../../../server/src/core/format/words.ts'
+import { formatBytes } from '../../../server/src/core/format/text-format.ts'
 import { getJvmFacts, parseJvmSize } from '../../../server/src/core/model/node/jvm-facts.ts'
 import { buildSnapshot } from '../../check.ts'
 import { exampleCluster } from '../../example-cluster.ts'

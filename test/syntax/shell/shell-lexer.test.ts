@@ -1,6 +1,6 @@
 /** Tests the shell lexer and the command parser. The expected word boundaries are those of Bash. */
 import { expect, test } from 'vitest'
-import { wholeFileText } from '../../../server/src/core/source/placed-text.ts'
+import { wholeFileText } from '../../../server/src/core/source/mapped-text.ts'
 import { parseEnvironmentScript } from '../../../server/src/core/syntax/jvm/environment-script.ts'
 import { parseShellCommands } from '../../../server/src/core/syntax/shell/shell-commands.ts'
 

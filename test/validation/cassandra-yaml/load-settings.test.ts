@@ -4,7 +4,7 @@
  * test/conformance/cassandra-yaml covers whether a value is accepted or rejected.
  */
 import { describe, expect, test } from 'vitest'
-import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import {
   findLoadErrors,

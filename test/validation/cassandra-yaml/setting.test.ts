@@ -6,20 +6,20 @@
  */
 
 import { describe, expect, test } from 'vitest'
-import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { type Fact, knownValue } from '../../../server/src/core/source/fact.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { getLoadedSetting } from '../../../server/src/core/validation/cassandra-yaml/setting/as-loaded.ts'
 import {
   getDefaultSetting,
   getEffectiveSetting,
-} from '../../../server/src/core/validation/cassandra-yaml/setting/as-started.ts'
+} from '../../../server/src/core/validation/cassandra-yaml/settings/effective-setting.ts'
+import { getLoadedSetting } from '../../../server/src/core/validation/cassandra-yaml/settings/loaded-setting.ts'
 import {
   getRawClassName,
   getRawSetting,
-} from '../../../server/src/core/validation/cassandra-yaml/setting/as-written.ts'
-import { getSettingLookup } from '../../../server/src/core/validation/cassandra-yaml/setting/resolve-setting.ts'
-import { getSettingDisplayName } from '../../../server/src/core/validation/cassandra-yaml/setting/written-setting.ts'
+} from '../../../server/src/core/validation/cassandra-yaml/settings/raw-setting.ts'
+import { getSettingLookup } from '../../../server/src/core/validation/cassandra-yaml/settings/resolve-setting.ts'
+import { getSettingDisplayName } from '../../../server/src/core/validation/cassandra-yaml/settings/setting-entries.ts'
 
 const parse = (text: string, path = 'cassandra.yaml') => parseCassandraYaml({ path, text })
 const readEffective = (text: string, series: VersionSeries, name: string) =>

@@ -7,10 +7,10 @@
 
 import * as z from 'zod/mini'
 import { consistencyLevels } from '../analysis/requests/consistency-level.ts'
-import { lazy } from '../cache/memo.ts'
-import { allVersionSeries, latestStableSeries, type VersionSeries } from '../catalog/releases/release-lines.ts'
+import { lazy } from '../cache/memoize.ts'
+import { allVersionSeries, latestStableSeries, type VersionSeries } from '../catalog/versions/version-series.ts'
 import { knownValue } from '../source/fact.ts'
-import { getDefaultSetting } from '../validation/cassandra-yaml/setting/as-started.ts'
+import { getDefaultSetting } from '../validation/cassandra-yaml/settings/effective-setting.ts'
 
 /** A raw result value. Null means that there is no value or no limit. */
 export type CalculationValue = number | string | boolean | null | { readonly [name: string]: CalculationValue }

@@ -1,21 +1,21 @@
 /** Cluster-wide calculations: load after a failure, stale reads, clock skew and repair cycles. */
 
 import * as z from 'zod/mini'
-import { createTopology, type RingNode } from '../analysis/ring/cluster-shape.ts'
-import { buildTokenRing } from '../analysis/ring/token-ring.ts'
-import { computeOwnershipAfterRemoval, computeReadLoad } from '../analysis/time/load-after-loss.ts'
+import { computeOwnershipAfterRemoval, computeReadLoad } from '../analysis/estimates/load-redistribution.ts'
 import {
   computeRepairMargin,
   computeValidationRate,
   estimateRepairCycleSeconds,
-} from '../analysis/time/repair-cycle.ts'
+} from '../analysis/estimates/repair-cycle.ts'
 import {
   computeBoundedStalenessProbability,
   computeQuorumMissProbability,
   estimateMisorderedWrites,
-} from '../analysis/time/staleness.ts'
+} from '../analysis/estimates/staleness.ts'
+import { createTopology, type RingNode } from '../analysis/ring/cluster-topology.ts'
+import { buildTokenRing } from '../analysis/ring/token-ring.ts'
 import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
-import { formatEstimate } from '../format/told-number.ts'
+import { formatEstimate } from '../format/estimate.ts'
 import {
   booleanInput,
   type CalculationStep,

@@ -8,9 +8,9 @@ import {
   computeHintBytes,
   estimateHintBacklog,
   type HintBacklog,
-} from '../analysis/time/hint-backlog.ts'
+} from '../analysis/estimates/hint-backlog.ts'
 import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
-import { formatEstimate } from '../format/told-number.ts'
+import { formatEstimate } from '../format/estimate.ts'
 import {
   type CalculationStep,
   countByDatacenter,

@@ -4,12 +4,6 @@
  */
 import * as z from 'zod/mini'
 import {
-  computeConvictionSeconds,
-  computeStartupConvictionSeconds,
-  countRequestsBeforeConviction,
-  gossipIntervalSeconds,
-} from '../analysis/failure/failure-detection.ts'
-import {
   computeDigestMismatchMillis,
   computeMinLatency,
   getMillisWithinTimeout,
@@ -18,8 +12,14 @@ import {
   sumRoundTrips,
   type TimedRequest,
   timedOperations,
-} from '../analysis/time/request-time.ts'
-import { formatEstimate } from '../format/told-number.ts'
+} from '../analysis/estimates/minimum-latency.ts'
+import {
+  computeConvictionSeconds,
+  computeStartupConvictionSeconds,
+  countRequestsBeforeConviction,
+  gossipIntervalSeconds,
+} from '../analysis/failure/failure-detection.ts'
+import { formatEstimate } from '../format/estimate.ts'
 import {
   booleanInput,
   type CalculationStep,

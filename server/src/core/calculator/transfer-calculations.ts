@@ -3,15 +3,15 @@
  * remaining nodes take over after a removal.
  */
 import * as z from 'zod/mini'
-import { getTunnelOverhead } from '../analysis/network/tunnel-mtu.ts'
 import {
   computeBytesAfterRemoval,
   computeTunnelEfficiency,
   computeWriteTraffic,
   countMaxSenders,
   estimateStreamingTime,
-} from '../analysis/time/streaming-time.ts'
-import { formatEstimate } from '../format/told-number.ts'
+} from '../analysis/estimates/streaming-time.ts'
+import { getTunnelOverhead } from '../analysis/network/tunnel-mtu.ts'
+import { formatEstimate } from '../format/estimate.ts'
 import {
   booleanInput,
   type CalculationStep,

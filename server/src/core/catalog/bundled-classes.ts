@@ -4,9 +4,9 @@
  * Startup validation uses them to decide which class names can be instantiated, and the editor uses them for
  * completion. The catalog of each version lists its bundled classes by role.
  */
-import { isSince } from './release.ts'
-import type { VersionSeries } from './releases/release-lines.ts'
-import { getSettingsCatalog } from './settings-catalogue.ts'
+import { isSince } from './cassandra-version.ts'
+import { getSettingsCatalog } from './settings-catalog.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
 export interface ClassSetting {
   /** The Java type that the class must implement. The catalog lists bundled classes under this name. */

@@ -1,6 +1,6 @@
 /** Changes to the CQL grammar of keyspace and table statements, each with the version series that introduced it. */
-import { isSince } from './release.ts'
-import type { VersionSeries } from './releases/release-lines.ts'
+import { isSince } from './cassandra-version.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
 /** Added constructs. Versions before the given series reject them. */
 const addedIn = {

@@ -3,8 +3,8 @@
  * replication factors.
  */
 
-import { isSince } from './release.ts'
-import type { VersionSeries } from './releases/release-lines.ts'
+import { isSince } from './cassandra-version.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
 export const locatorPackage = 'org.apache.cassandra.locator.'
 

@@ -1,7 +1,7 @@
 /** CQL table options and the values that each version accepts, as observed on real servers. */
 
-import { isSince } from './release.ts'
-import type { VersionSeries } from './releases/release-lines.ts'
+import { isSince } from './cassandra-version.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
 /** The type of an option's value. Values of kind `any` are not validated here. */
 export type TableOptionType =

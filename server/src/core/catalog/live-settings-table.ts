@@ -2,7 +2,7 @@
  * Settings that a running node can be given, and how. Made from the sources of each release by
  * `UPDATE=1 npm run conformance:live-settings`. Do not edit: corrections go into setting-activation-table.ts.
  */
-import type { ActivationTable } from './taking-effect-table.ts'
+import type { ActivationTable } from './setting-activation-table.ts'
 
 export const liveSettings: ActivationTable = {
   allow_filtering_enabled: { '4.1': 'GuardrailsMBean.setAllowFilteringEnabled' },

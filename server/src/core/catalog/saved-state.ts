@@ -4,8 +4,8 @@
  *
  * Measured by restarting nodes of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2.
  */
-import { createSeriesLookup } from './release.ts'
-import type { VersionSeries } from './releases/release-lines.ts'
+import { createSeriesLookup } from './cassandra-version.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
 /**
  * `refuses`: the node will not start. `starts-empty`: it does not recognize any of its data. `keeps`: the change has no

@@ -4,7 +4,7 @@
  * The data comes from Apache Cassandra's release tags up to February 2025, because the jars of a single release do not
  * contain this history.
  */
-import type { VersionSeries } from './releases/release-lines.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
 const firstPatchBySetting: { readonly [setting: string]: { readonly [L in VersionSeries]?: number } } = {
   allow_extra_insecure_udfs: { '3.11': 12, '4.0': 2 },

@@ -1,6 +1,6 @@
 /** Requirements for a rolling upgrade from one Cassandra version series to another. */
-import { isBefore, isSince } from './release.ts'
-import type { VersionSeries } from './releases/release-lines.ts'
+import { isBefore, isSince } from './cassandra-version.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
 /**
  * Returns the series that all nodes must reach first, or undefined if a direct upgrade is possible. Cassandra 5.0 and

@@ -3,10 +3,10 @@
  * nodes and offers fixes that revert it.
  */
 
-import { msg } from '../format/say.ts'
+import { msg } from '../format/message-template.ts'
 import type { Fix } from '../rules/rule.ts'
 import type { Span } from '../source/span.ts'
-import { type ChangeGroup, listAffectedNodes } from './change-rows.ts'
+import { type ChangeGroup, listAffectedNodes } from './change-groups.ts'
 
 export interface ChangeLens {
   readonly span: Span

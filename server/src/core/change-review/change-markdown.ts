@@ -4,13 +4,13 @@
  * never exceeds the size limit of a comment.
  */
 
-import { escapeMarkdownText, formatCodeSpan } from '../format/names-as-data.ts'
-import { formatList, pluralize } from '../format/words.ts'
-import { getRuleDocsUrl } from '../help/documentation-address.ts'
-import { summarizeToleranceChanges } from '../reports/resilience-change-table.ts'
-import { toOneBasedRange } from '../source/range-from-one.ts'
+import { escapeMarkdownText, formatCodeSpan } from '../format/escape.ts'
+import { formatList, pluralize } from '../format/text-format.ts'
+import { getRuleDocsUrl } from '../help/documentation-url.ts'
+import { summarizeToleranceChanges } from '../reports/tolerance-changes.ts'
+import { toOneBasedRange } from '../source/one-based-range.ts'
+import { type ChangeRow, describeStreamedAmount, groupChanges, summarizeChangeReport } from './change-groups.ts'
 import type { ChangeReport } from './change-report.ts'
-import { type ChangeRow, describeStreamedAmount, groupChanges, summarizeChangeReport } from './change-rows.ts'
 
 /** GitHub rejects comments of more than 65,536 characters. */
 const maxCommentLength = 60_000

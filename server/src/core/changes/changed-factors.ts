@@ -1,8 +1,8 @@
 /** Compares the replication factors of a keyspace between two revisions, by datacenter. */
 
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../model/keyspace/factors.ts'
-import type { Pair } from './pair-up.ts'
+import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
+import type { Pair } from './match-by-keys.ts'
 
 export interface ChangedFactor {
   readonly datacenter: string

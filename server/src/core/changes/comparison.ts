@@ -3,13 +3,13 @@
  * compute the differences from this matching.
  */
 
-import { memoize } from '../cache/memo.ts'
-import { groupBy } from '../collections/groups.ts'
+import { memoize } from '../cache/memoize.ts'
+import { groupBy } from '../collections/group-by.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
+import { type Matching, matchByKeys, type Pair } from './match-by-keys.ts'
 import { matchNodes } from './match-nodes.ts'
-import { type Matching, matchByKeys, type Pair } from './pair-up.ts'
 
 /** The part of a model that a comparison uses. */
 export type Revision = Pick<Model, 'clusters' | 'nodes' | 'templates'>

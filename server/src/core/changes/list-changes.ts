@@ -3,17 +3,17 @@
  * reviewer.
  */
 
-import { memoize } from '../cache/memo.ts'
-import { getSettingActivation, type SettingActivation } from '../catalog/taking-effect.ts'
+import { memoize } from '../cache/memoize.ts'
+import { getSettingActivation, type SettingActivation } from '../catalog/setting-activation.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import type { Node } from '../model/node/node.ts'
 import type { Change, ChangeEffect } from './change.ts'
 import { changeEffects } from './change.ts'
-import { listChangedInterfaces } from './changed-ends.ts'
+import { listChangedInterfaces } from './changed-interfaces.ts'
 import type { ChangedCluster, Comparison } from './comparison.ts'
-import { listJvmOptionChanges, listTableOptionChanges, listWireGuardChanges } from './other-changes.ts'
-import type { Pair } from './pair-up.ts'
+import type { Pair } from './match-by-keys.ts'
+import { listJvmOptionChanges, listTableOptionChanges, listWireGuardChanges } from './option-changes.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from './saved-state.ts'
 import { listSettingChanges, type SettingChange } from './setting-changes.ts'
 

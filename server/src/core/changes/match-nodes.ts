@@ -7,7 +7,7 @@
 import { isLoopback } from '../ip/ip-network.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
-import { type Matching, matchByKeys } from './pair-up.ts'
+import { type Matching, matchByKeys } from './match-by-keys.ts'
 
 export function matchNodes(before: readonly Node[], after: readonly Node[]): Matching<Node> {
   return matchByKeys(before, after, [

@@ -1,12 +1,12 @@
 /** Computes how much data must be streamed after a change, from the token ranges that get new replicas. */
 import { placeReplicas, type ReplicaPlacement } from '../analysis/replicas/replica-placement.ts'
-import { getReplicationKey, type RingReplication } from '../analysis/ring/cluster-shape.ts'
+import { getReplicationKey, type RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { ringWidth, type TokenRing } from '../analysis/ring/token-ring.ts'
-import { memoize } from '../cache/memo.ts'
+import { memoize } from '../cache/memoize.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { projectReplication } from '../simulation/cluster-projection.ts'
 import type { ChangedCluster } from './comparison.ts'
-import type { Pair } from './pair-up.ts'
+import type { Pair } from './match-by-keys.ts'
 import { buildRingChange, type RingChange } from './saved-tokens.ts'
 
 export interface MovedData {

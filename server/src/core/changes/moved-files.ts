@@ -6,7 +6,7 @@ import type { Node } from '../model/node/node.ts'
 import { baseName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Comparison } from './comparison.ts'
-import { matchByKeys, type Pair } from './pair-up.ts'
+import { matchByKeys, type Pair } from './match-by-keys.ts'
 
 type Files = ReadonlyMap<string, ParsedFile>
 

@@ -5,10 +5,10 @@ import {
   type FailureUnitKind,
   failureUnitKinds,
   type ResilienceRow,
-} from '../analysis/cut-sets/smallest-fatal-set.ts'
-import type { SimulatedKeyspace } from '../analysis/failure/cluster-view.ts'
-import { getReplicationKey } from '../analysis/ring/cluster-shape.ts'
-import { memoize } from '../cache/memo.ts'
+} from '../analysis/cut-sets/resilience-rows.ts'
+import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
+import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
+import { memoize } from '../cache/memoize.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
 import { getDefaultCommitLevel } from '../simulation/workload-requests.ts'
 import type { ChangedCluster } from './comparison.ts'

@@ -4,7 +4,7 @@
  * never counts as a conflict.
  */
 
-import { memoize } from '../cache/memo.ts'
+import { memoize } from '../cache/memoize.ts'
 import {
   getMismatchBehavior,
   locationStartupChecks,
@@ -16,8 +16,8 @@ import type { Node } from '../model/node/node.ts'
 import { getBooleanSetting, getNumberSetting } from '../model/node/setting.ts'
 import { type Fact, known, knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
-import { listRunningSeries } from './candidate-lines.ts'
-import type { Pair } from './pair-up.ts'
+import type { Pair } from './match-by-keys.ts'
+import { listRunningSeries } from './running-series.ts'
 
 export interface SavedStateConflict {
   readonly fact: SavedProperty

@@ -2,10 +2,10 @@
  * Builds the token ring that results from a change. A node that has already joined keeps its saved tokens regardless of
  * its files, and an added node owns its configured tokens once it has joined.
  */
-import type { SimulatedCluster } from '../analysis/failure/cluster-view.ts'
-import { createTopology, type RingNode } from '../analysis/ring/cluster-shape.ts'
+import type { SimulatedCluster } from '../analysis/failure/simulated-cluster.ts'
+import { createTopology, type RingNode } from '../analysis/ring/cluster-topology.ts'
 import { resolveTokenRing, type TokenRing } from '../analysis/ring/token-ring.ts'
-import { memoize } from '../cache/memo.ts'
+import { memoize } from '../cache/memoize.ts'
 import type { Node } from '../model/node/node.ts'
 import { type ClusterProjection, projectCluster } from '../simulation/cluster-projection.ts'
 import { type ChangedCluster, findPreviousNode } from './comparison.ts'

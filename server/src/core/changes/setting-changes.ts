@@ -3,19 +3,19 @@
  * names, short class names, explicit defaults, comments and order are not changes.
  */
 
-import { memoize } from '../cache/memo.ts'
-import { allVersionSeries } from '../catalog/releases/release-lines.ts'
-import { getLatestSettingName } from '../catalog/settings-catalogue.ts'
+import { memoize } from '../cache/memoize.ts'
+import { getLatestSettingName } from '../catalog/settings-catalog.ts'
+import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
-import { isSecretValue } from '../source/hidden-secret.ts'
+import { isSecretValue } from '../source/redact-secrets.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedCassandraYaml } from '../syntax/parsed-file.ts'
 import type { YamlEntry, YamlNode } from '../syntax/yaml/yaml-tree.ts'
-import { getEffectiveSetting, type SettingValue } from '../validation/cassandra-yaml/setting/as-started.ts'
-import { toSimpleClassName } from '../validation/cassandra-yaml/setting/as-written.ts'
-import type { Pair } from './pair-up.ts'
+import { getEffectiveSetting, type SettingValue } from '../validation/cassandra-yaml/settings/effective-setting.ts'
+import { toSimpleClassName } from '../validation/cassandra-yaml/settings/raw-setting.ts'
+import type { Pair } from './match-by-keys.ts'
 
 export interface SettingChange {
   /** The newest name of the setting, with dots if it is nested. */

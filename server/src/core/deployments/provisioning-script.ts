@@ -2,8 +2,8 @@
  * Parser for shell scripts that provision a cassandra.yaml. It finds the substitutions, copies and mounts that happen
  * before the file reaches the nodes.
  */
-import { memoize } from '../cache/memo.ts'
-import { wholeFileText } from '../source/placed-text.ts'
+import { memoize } from '../cache/memoize.ts'
+import { wholeFileText } from '../source/mapped-text.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { parseShellCommands } from '../syntax/shell/shell-commands.ts'
 

@@ -3,17 +3,17 @@
  * nodes.
  */
 
-import { pluralize } from '../format/words.ts'
+import { pluralize } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getSeedMap } from '../model/cluster/seed-map.ts'
-import { getReplicationFactors } from '../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import type { Node } from '../model/node/node.ts'
 import { summarizeKeyspaceTimes, summarizeKeyspaceTolerance } from '../reports/keyspace-hover.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
 import { getSpanText, type Span } from '../source/span.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { listNodeDeclarations, type NodeDeclaration } from './deployments/declaring-places.ts'
+import { listNodeDeclarations, type NodeDeclaration } from './deployments/node-declarations.ts'
 import type { CodeLens, EditorCommand } from './editor-types.ts'
 import { getWireGuardCodeLenses } from './wireguard/annotations.ts'
 

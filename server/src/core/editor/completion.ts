@@ -1,6 +1,6 @@
 /** Completion entry point: dispatches to the provider for each kind of file. */
 
-import { containsRedactedKey, redactKeysInName } from '../source/hidden-secret.ts'
+import { containsRedactedKey, redactKeysInName } from '../source/redact-secrets.ts'
 import { mapEditToSource } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -10,9 +10,9 @@ import { getVariableCompletions } from './deployments/variable-completion.ts'
 import type { CompletionItem } from './editor-types.ts'
 import { getProjectConfigCompletions } from './foretell-yaml/completion.ts'
 import { getJavaOptionCompletions } from './jvm/java-options.ts'
-import { getSnitchPropertyCompletions } from './properties/places.ts'
+import { getSnitchPropertyCompletions } from './properties/snitch-properties.ts'
+import { queryRenderedFiles } from './rendered-file-query.ts'
 import { getSuppressionCompletions } from './suppression-comments.ts'
-import { queryRenderedFiles } from './through-rendering.ts'
 import { getWireGuardCompletions } from './wireguard/completion.ts'
 
 export function getCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {

@@ -3,12 +3,12 @@
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { findTableOccurrences } from './cql/table-places.ts'
+import { findTableOccurrences } from './cql/table-occurrences.ts'
 import type { Definition } from './editor-types.ts'
-import { findOccurrenceAtOffset, getOccurrences } from './names/mentions.ts'
-import { listFilesInSameClusters } from './rename/files-of-clusters.ts'
-import { findAddressLiterals } from './rename/literal-addresses.ts'
-import { findEntityReferences, isSameSpan } from './rename/named-thing.ts'
+import { findOccurrenceAtOffset, getOccurrences } from './occurrences/occurrences.ts'
+import { findAddressLiterals } from './rename/address-literals.ts'
+import { listFilesInSameClusters } from './rename/cluster-files.ts'
+import { findEntityReferences, isSameSpan } from './rename/entity.ts'
 import { findWireGuardDefinition, findWireGuardReferences } from './wireguard/definition.ts'
 
 export function findDefinition(snapshot: Snapshot, path: string, offset: number): Definition | undefined {

@@ -1,6 +1,6 @@
 /** Document links: from rule ids to their documentation, and from paths to files of the workspace. */
 
-import { getRuleDocsUrl } from '../help/documentation-address.ts'
+import { getRuleDocsUrl } from '../help/documentation-url.ts'
 import { findRuleById } from '../help/rule-page.ts'
 import { dirName, joinPath } from '../source/source-file.ts'
 import { createSpan } from '../source/span.ts'

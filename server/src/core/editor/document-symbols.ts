@@ -1,6 +1,6 @@
 /** Document symbols (the outline) entry point: dispatches to the provider for each kind of file. */
 
-import { isSecretValue, redactMessage } from '../source/hidden-secret.ts'
+import { isSecretValue, redactMessage } from '../source/redact-secrets.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { YamlMapping, YamlNode } from '../syntax/yaml/yaml-tree.ts'

@@ -4,7 +4,7 @@ import { createSpan, getSpanText, type Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { formatKeyspaceStatements } from './cql/format.ts'
+import { formatKeyspaceStatements } from './cql/formatting.ts'
 
 /**
  * Returns edits that preserve the meaning of a file, or none if the file has no formatter. With a range, returns only

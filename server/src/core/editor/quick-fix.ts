@@ -1,7 +1,7 @@
 /** Code actions for findings: their fixes, and comments that suppress them. */
 
 import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
-import { pluralize } from '../format/words.ts'
+import { pluralize } from '../format/text-format.ts'
 import type { Fix } from '../rules/rule.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../source/line-index.ts'
 import { createSpan } from '../source/span.ts'

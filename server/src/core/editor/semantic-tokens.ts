@@ -10,8 +10,8 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCqlSemanticTokens } from './cql/semantic-tokens.ts'
 import type { SemanticToken, SemanticTokenKind } from './editor-types.ts'
 import { resolveCqlSeries } from './formatting.ts'
-import type { NamedEntity } from './names/mentioned-thing.ts'
-import { getOccurrences } from './names/mentions.ts'
+import type { NamedEntity } from './occurrences/named-entity.ts'
+import { getOccurrences } from './occurrences/occurrences.ts'
 import { getWireGuardSemanticTokens } from './wireguard/annotations.ts'
 
 /** All token kinds, in the order of the LSP legend. */

@@ -1,6 +1,6 @@
 /** Signature help entry point: dispatches to the provider for each kind of file. */
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { getCassandraYamlSignatureHelp } from './cassandra-yaml/signature.ts'
+import { getCassandraYamlSignatureHelp } from './cassandra-yaml/signature-help.ts'
 import { getCqlSignatureHelp } from './cql/signature-help.ts'
 import type { SignatureHelp } from './editor-types.ts'
 

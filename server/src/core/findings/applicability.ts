@@ -1,8 +1,8 @@
 /** Drops advice that does not apply to the cluster it is about. See `Rule.appliesTo`. */
 
 import { isDevelopmentCluster, isSingleNodeCluster } from '../model/cluster/single-node.ts'
+import type { EntityResolver } from './entity-names.ts'
 import type { RawFinding } from './finding.ts'
-import type { EntityResolver } from './thing-names.ts'
 
 export function isApplicable(
   { appliesTo, severity, entities, relatedEntities }: RawFinding,

@@ -1,5 +1,5 @@
 /** The finding types that all front ends show. A finding is a violation combined with the metadata of its rule. */
-import type { Entity } from '../model/thing.ts'
+import type { Entity } from '../model/entity.ts'
 import type { Applicability, Certainty, Effect, Fix, FixContext, RelatedLocation, Severity } from '../rules/rule.ts'
 import type { Span } from '../source/span.ts'
 

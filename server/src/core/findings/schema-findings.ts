@@ -3,7 +3,7 @@
  * clusters share.
  */
 
-import { addToGroup } from '../collections/groups.ts'
+import { addToGroup } from '../collections/group-by.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'

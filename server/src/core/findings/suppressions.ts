@@ -3,9 +3,9 @@
  * Suppressions are checked too: those that are unused, have expired or name an unknown rule become findings.
  */
 
-import type { ProjectConfig, SuppressionConfig } from '../model/project-config/declared.ts'
+import { fileEntity } from '../model/entity.ts'
+import type { ProjectConfig, SuppressionConfig } from '../model/project-config/project-config.ts'
 import { getSuppressionComments, type SuppressionComment } from '../model/project-config/suppression-comment.ts'
-import { fileEntity } from '../model/thing.ts'
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Severity, Violation } from '../rules/rule.ts'
 import expired, { reportExpiredSuppression } from '../rules/suppressions/expired.ts'
@@ -14,13 +14,13 @@ import unknownRule, { reportPatternMatchingError, reportUnknownRule } from '../r
 import withoutReason from '../rules/suppressions/without-reason.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import type { Span } from '../source/span.ts'
-import { findClosestName } from '../strings/nearest-name.ts'
+import { findClosestName } from '../strings/closest-name.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { applyBaseline, type UnusedBaselineEntry } from './baseline.ts'
+import { createFinding, identifyFindings } from './create-finding.ts'
+import { createEntityResolver, getLastNameSegment } from './entity-names.ts'
 import type { Finding, RawFinding } from './finding.ts'
-import { createFinding, identifyFindings } from './finding-of-report.ts'
 import { ruleById } from './rule-by-id.ts'
-import { createEntityResolver, getLastNameSegment } from './thing-names.ts'
 
 /** The parts of the workspace and of the run that suppressions depend on. */
 export interface SuppressionContext {

@@ -1,6 +1,6 @@
 /** Formats durations for messages, reports, hovers and the panel. */
 import { roundEstimate, roundLowerBound } from './significant-digits.ts'
-import { formatDecimal } from './words.ts'
+import { formatDecimal } from './text-format.ts'
 
 /**
  * - `exact`, for configured values: the largest unit that divides the duration (`90 s`, `150 min`, `1 d`).

@@ -2,7 +2,7 @@
  * Renders a rule's example as Markdown: a sentence that describes the setup, then each file under its path. The fixture
  * notation is described in CONTRIBUTING.md; its marks are for the tests and are left out.
  */
-import { capitalize, pluralize } from '../format/words.ts'
+import { capitalize, pluralize } from '../format/text-format.ts'
 
 const markLine = /^\s*(?:#|--|\/\/|!)\s*\^+(?:\.\.\.)?\s*(?:💡\s*)?(?:error|warning|info|hint)\[/u
 

@@ -1,6 +1,6 @@
 /** Error messages for an unknown name. They suggest the closest valid name, or else list the valid names. */
 import { type Err, err } from '../control-flow/result.ts'
-import { findClosestName } from '../strings/nearest-name.ts'
+import { findClosestName } from '../strings/closest-name.ts'
 
 /** Creates the error result for a name that none of the items has. */
 export function createUnknownNameError(kind: string, name: string, items: readonly { readonly name: string }[]): Err {

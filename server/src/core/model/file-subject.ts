@@ -1,7 +1,7 @@
 /** The subject of a file rule: the parsed file, and what is known about the programs that will read it. */
-import type { CassandraVersion } from '../catalog/release.ts'
+import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { ReferencedFile } from './project-config/declared.ts'
+import type { ReferencedFile } from './project-config/project-config.ts'
 
 export interface FileSubject {
   readonly parsed: ParsedFile

@@ -7,8 +7,8 @@ import { getEmbedding } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { buildModel, createModelCaches, type Model, unspecifiedVersion, type VersionOverride } from './build-model.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
-import type { ProjectConfig } from './project-config/declared.ts'
-import { createSingleConfigIndex } from './project-config/declared-folders.ts'
+import type { ProjectConfig } from './project-config/project-config.ts'
+import { createSingleConfigIndex } from './project-config/project-config-index.ts'
 
 export function buildIsolatedModel(
   files: readonly ParsedFile[],

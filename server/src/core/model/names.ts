@@ -4,7 +4,7 @@
  * Names are compared exactly, as Cassandra compares them. Every front end displays them, so a key that was pasted into
  * a name is redacted here.
  */
-import { redactKeysInName } from '../source/hidden-secret.ts'
+import { redactKeysInName } from '../source/redact-secrets.ts'
 
 declare const brand: unique symbol
 type BrandedName<B extends string> = string & { readonly [brand]: B }

@@ -3,7 +3,7 @@
  * Each edit sees the result of the edits before it.
  */
 
-import { formatList } from '../format/words.ts'
+import { formatList } from '../format/text-format.ts'
 import type { Node } from '../model/node/node.ts'
 import { getNodeSettingName } from '../model/node/setting.ts'
 import type { ClusterState, FileContents } from './procedure.ts'

@@ -3,14 +3,14 @@
  * Keys are generated on the hosts, so the files contain placeholders to fill in.
  */
 
-import { msg } from '../format/say.ts'
+import { msg } from '../format/message-template.ts'
 import { formatIpAddress, getAddressWidth, parseIpAddress, prefixContains } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
-import { suggestPeerSection } from '../model/mesh/mesh-facts.ts'
+import { suggestPeerSection } from '../model/mesh/mesh-queries.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import type { FileDrafts } from './file-drafts.ts'
-import { getNewNodePath, type NewNode } from './new-host-files.ts'
+import { getNewNodePath, type NewNode } from './new-node-files.ts'
 import { quoteShellWord } from './operator-commands.ts'
 import type { ClusterState, NewHost, StepAction } from './procedure.ts'
 import { buildTunnelSyncActions, findPrivateKeyFile } from './sync-tunnels.ts'

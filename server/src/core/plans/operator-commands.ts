@@ -3,8 +3,8 @@
  * quoted. test/conformance/nodetool records the nodetool commands and options of each version, and tests check plans
  * against it.
  */
-import { isSince } from '../catalog/release.ts'
-import type { VersionSeries } from '../catalog/releases/release-lines.ts'
+import { isSince } from '../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../catalog/versions/version-series.ts'
 
 /** Quotes a word if necessary, so that a shell reads it as one literal argument. */
 export function quoteShellWord(word: string): string {

@@ -1,5 +1,5 @@
 /** Renders a plan as a Markdown checklist, for an issue, a pull request or a runbook. */
-import { escapeMarkdownText, formatCodeSpan } from '../format/names-as-data.ts'
+import { escapeMarkdownText, formatCodeSpan } from '../format/escape.ts'
 import type { PlanLine, PlanPage } from './plan-page.ts'
 
 const summarySymbols = { good: '✓', bad: '✗', unknown: '?', 'to do': '→' } as const

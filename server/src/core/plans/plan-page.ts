@@ -4,11 +4,11 @@
  * afterwards. A page is plain data, which the front ends only lay out.
  */
 
-import { formatList, pluralize } from '../format/words.ts'
-import { containsSecret } from '../source/hidden-secret.ts'
-import { type PlanSummaryLine, summarizePlan } from './plan-verdict.ts'
+import { formatList, pluralize } from '../format/text-format.ts'
+import { containsSecret } from '../source/redact-secrets.ts'
+import { getFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './generate-plan.ts'
+import { type PlanSummaryLine, summarizePlan } from './plan-summary.ts'
 import type { StepAction } from './procedure.ts'
-import { getFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './write-plan.ts'
 
 export interface PlanLine {
   /** For example `before`, `files`, `run`, `after` or `else`. */

@@ -2,11 +2,11 @@
  * Converts a plan to the stable JSON of `foretell plan`. Text and edits that would reveal a secret are replaced by
  * null.
  */
-import { toOneBasedRange } from '../source/range-from-one.ts'
+import { toOneBasedRange } from '../source/one-based-range.ts'
+import { getFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './generate-plan.ts'
 import { isSafeToPrint } from './plan-page.ts'
-import { listNewPlaceholders } from './plan-verdict.ts'
+import { listNewPlaceholders } from './plan-summary.ts'
 import type { StepAction } from './procedure.ts'
-import { getFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './write-plan.ts'
 
 export function buildPlanReport({ name, cluster, title, rationale, steps }: Plan) {
   return { version: 1, name, cluster, title, why: rationale, steps: steps.map(toStepJson) }

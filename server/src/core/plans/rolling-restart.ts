@@ -1,6 +1,6 @@
 /** Rolling restarts in plans. Nodes restart in batches that can be down together without affecting clients. */
 
-import { formatList } from '../format/words.ts'
+import { formatList } from '../format/text-format.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRestartPlan } from '../reports/restart-plan.ts'
 import { createFileDrafts, type FileDrafts } from './file-drafts.ts'

@@ -1,5 +1,5 @@
 /** Edits to seed lists, and the actions that make running nodes load them. */
-import { isCertainlySince } from '../catalog/release.ts'
+import { isCertainlySince } from '../catalog/cassandra-version.ts'
 import { findSeedsScalar } from '../model/node/identity-settings.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'

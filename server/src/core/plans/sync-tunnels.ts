@@ -5,8 +5,8 @@
  * the command therefore reads it from the hook's key file.
  */
 
-import { addToGroup } from '../collections/groups.ts'
-import { formatList } from '../format/words.ts'
+import { addToGroup } from '../collections/group-by.ts'
+import { formatList } from '../format/text-format.ts'
 import type { MeshInterface } from '../model/mesh/mesh.ts'
 import { quoteShellWord } from './operator-commands.ts'
 import type { StepAction } from './procedure.ts'

@@ -9,12 +9,12 @@ import {
   listUsedTunnels,
   type Network,
 } from '../analysis/network/reachability.ts'
-import { filterUsedRoutes } from '../analysis/network/routes.ts'
+import { filterUsedRoutes } from '../analysis/network/route-table.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
-import { compareStrings } from '../strings/text-order.ts'
+import { compareStrings } from '../strings/compare-strings.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ClusterMap {

@@ -3,7 +3,7 @@
  * command or a setting; everything else is plain text that may come from the user's files.
  */
 
-import { escapeMarkdownText, formatCodeSpan } from '../format/names-as-data.ts'
+import { escapeMarkdownText, formatCodeSpan } from '../format/escape.ts'
 import { type Status, statuses } from '../simulation/summary-lines.ts'
 
 export type { Status }

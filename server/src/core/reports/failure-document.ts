@@ -3,8 +3,8 @@
  * timeline and assumptions.
  */
 import { formatDuration } from '../format/duration.ts'
-import { formatEstimate } from '../format/told-number.ts'
-import { formatList, pluralize } from '../format/words.ts'
+import { formatEstimate } from '../format/estimate.ts'
+import { formatList, pluralize } from '../format/text-format.ts'
 import { type Block, buildListBlock, buildStatusBlock, noClusterText } from './document.ts'
 import type { ClusterFailure, FailurePage, FailureReport } from './failure-report.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'

@@ -3,39 +3,39 @@
  * is built from. A name that does not exist is reported, never guessed.
  */
 
-import { getLiveCoordinators } from '../analysis/failure/coordinators-after-loss.ts'
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import { getLiveCoordinators } from '../analysis/failure/live-coordinators.ts'
 import type { Verdict } from '../analysis/failure/outcome.ts'
 import type { Failure } from '../analysis/network/reachability.ts'
 import type { ConsistencyLevel, Operation } from '../analysis/requests/consistency-level.ts'
-import { lazy } from '../cache/memo.ts'
-import { runToCompletion, type Task } from '../control-flow/in-slices.ts'
+import { lazy } from '../cache/memoize.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { msg } from '../format/say.ts'
+import { runToCompletion, type Task } from '../control-flow/task.ts'
+import { msg } from '../format/message-template.ts'
 import { type ClusterProjection, type MissingFact, projectCluster } from '../simulation/cluster-projection.ts'
+import type { ClusterEstimate } from '../simulation/estimates/cluster-estimate.ts'
+import { estimateFailureCost } from '../simulation/estimates/failure-estimates.ts'
+import { estimateLinkUtilization, type LinkUtilization } from '../simulation/estimates/link-utilization.ts'
 import {
   describeUnknownTarget,
   listTargetNames,
   type NamedFailure,
   parseFailure,
   resolveTarget,
-} from '../simulation/loss-names.ts'
-import { buildFailureTimeline, type TimelineEntry } from '../simulation/loss-timeline.ts'
-import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/placed-alike.ts'
+} from '../simulation/failure-targets.ts'
+import { buildFailureTimeline, type TimelineEntry } from '../simulation/failure-timeline.ts'
 import { adviseRecovery } from '../simulation/recovery-advice.ts'
+import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/representative-keyspaces.ts'
 import type { Scenario } from '../simulation/scenario.ts'
-import type { Outcome } from '../simulation/simulated-loss.ts'
-import { simulateScenario } from '../simulation/simulated-slices.ts'
+import type { Outcome } from '../simulation/simulate-failure.ts'
+import { simulateScenario } from '../simulation/simulate-scenario.ts'
 import { type SummaryLine, statuses, summarizeWorkloads } from '../simulation/summary-lines.ts'
-import type { ClusterEstimate } from '../simulation/time/foretold-number.ts'
-import { estimateLinkUtilization, type LinkUtilization } from '../simulation/time/link-use.ts'
-import { estimateFailureCost } from '../simulation/time/loss-times.ts'
 import {
   computeHealthyVerdicts,
   evaluateLogins,
   evaluateWorkloads,
   getOutcomeKey,
-} from '../simulation/workload-fates.ts'
+} from '../simulation/workload-results.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { noClusterText } from './document.ts'
 import { describeScenario } from './scenario-lines.ts'

@@ -6,15 +6,19 @@
 import type { Verdict } from '../analysis/failure/outcome.ts'
 import { type ConsistencyLevel, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
 import { levelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
-import { getTotalRf } from '../analysis/ring/cluster-shape.ts'
-import { escapeMarkdownText } from '../format/names-as-data.ts'
-import { formatEstimate } from '../format/told-number.ts'
-import { formatList, pluralize } from '../format/words.ts'
+import { getTotalRf } from '../analysis/ring/cluster-topology.ts'
+import { escapeMarkdownText } from '../format/escape.ts'
+import { formatEstimate } from '../format/estimate.ts'
+import { formatList, pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { listConfiguredLevels } from '../model/keyspace/workload.ts'
+import { findWorstHourlyHintForecast } from '../simulation/estimates/hint-forecast.ts'
+import {
+  computeLatencyTable,
+  findHighestMinLatency,
+  formatMinLatency,
+} from '../simulation/estimates/keyspace-latencies.ts'
 import { computeKeyspaceSurvival, type KeyspaceSurvival, type LevelSurvival } from '../simulation/keyspace-survival.ts'
-import { findWorstHourlyHintForecast } from '../simulation/time/hint-forecast.ts'
-import { computeLatencyTable, findHighestMinLatency, formatMinLatency } from '../simulation/time/keyspace-floors.ts'
 import { renderMarkdownTable } from './document.ts'
 import { formatAlternatives } from './table-selection.ts'
 

@@ -3,9 +3,9 @@
  * files that were left out.
  */
 
-import { groupBy } from '../collections/groups.ts'
-import { capitalize, formatList, pluralize } from '../format/words.ts'
-import type { OmittedFile } from '../model/left-out.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { capitalize, formatList, pluralize } from '../format/text-format.ts'
+import type { OmittedFile } from '../model/omitted-files.ts'
 import { dirName } from '../source/source-file.ts'
 import { type Block, buildListBlock } from './document.ts'
 import type { NodesReport, ReportedCluster, ReportedFact, ReportedNode, UnknownFact } from './nodes-report.ts'

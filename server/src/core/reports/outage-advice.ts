@@ -2,7 +2,7 @@
  * Recovery advice as a function of the duration of an outage, with one entry for each point at which the advice
  * changes.
  */
-import { buildFailureTimeline } from '../simulation/loss-timeline.ts'
+import { buildFailureTimeline } from '../simulation/failure-timeline.ts'
 import { adviseRecovery } from '../simulation/recovery-advice.ts'
 import type { FailurePage } from './failure-report.ts'
 

@@ -1,12 +1,12 @@
 /**
  * The tables of `simulate`: for each keyspace and coordinator, the replicas that each consistency level needs and has.
  */
-import { isDatacenterDown } from '../analysis/failure/lost-things.ts'
+import { isDatacenterDown } from '../analysis/failure/failure-summary.ts'
 import { isLikelyPartial } from '../analysis/failure/outcome.ts'
-import { getTotalRf, type RingReplication } from '../analysis/ring/cluster-shape.ts'
-import { groupBy } from '../collections/groups.ts'
+import { getTotalRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
+import { groupBy } from '../collections/group-by.ts'
 import { formatUnavailableShare } from '../format/percent.ts'
-import { capitalize } from '../format/words.ts'
+import { capitalize } from '../format/text-format.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
 import { findTightestRequirement } from '../simulation/tightest-requirement.ts'
 import type { Block, Cell, StatusLine } from './document.ts'

@@ -3,10 +3,10 @@
  */
 
 import { getTokenReplicas, listReplicatedRanges, placeReplicas } from '../analysis/replicas/replica-placement.ts'
-import { getDatacenterRf, type RingReplication } from '../analysis/ring/cluster-shape.ts'
+import { getDatacenterRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { isKeyType, type KeyColumn, keyTypes, computeKeyToken as tokenOfKey } from '../analysis/ring/partition-key.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { formatTruncatedList } from '../format/words.ts'
+import { formatTruncatedList } from '../format/text-format.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 import { type ClusterProjection, type MissingFact, projectCluster } from '../simulation/cluster-projection.ts'

@@ -3,24 +3,24 @@
  * nodes that can be restarted together.
  */
 
-import { computeResilienceRows, type ResilienceRow } from '../analysis/cut-sets/smallest-fatal-set.ts'
+import { computeResilienceRows, type ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
-import { unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
-import { lazy } from '../cache/memo.ts'
+import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
+import { lazy } from '../cache/memoize.ts'
 import { ok, type Result } from '../control-flow/result.ts'
-import type { Estimate } from '../format/told-number.ts'
+import type { Estimate } from '../format/estimate.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
+import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
+import { requestFloor } from '../simulation/estimates/min-latency.ts'
 import {
   chooseRepresentatives,
   expandToAllKeyspaces,
   type KeyspaceRepresentatives,
-} from '../simulation/placed-alike.ts'
-import { requestFloor } from '../simulation/time/request-floors.ts'
-import { toTimedRequest } from '../simulation/time/slower-requests.ts'
-import { listLoginRequests } from '../simulation/workloads-in-use.ts'
+} from '../simulation/representative-keyspaces.ts'
+import { listLoginRequests } from '../simulation/summary-requests.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { type ClusterRestartPlan, getRestartPlan } from './restart-plan.ts'
 import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'

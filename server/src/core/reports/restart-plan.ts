@@ -5,16 +5,16 @@
  */
 
 import { listDefaultWorkloads, planRestartBatches, type RestartWorkload } from '../analysis/cut-sets/restart-batches.ts'
-import { compareCodeUnits } from '../analysis/ring/cluster-shape.ts'
-import { memoize } from '../cache/memo.ts'
-import { msg } from '../format/say.ts'
+import { compareCodeUnits } from '../analysis/ring/cluster-topology.ts'
+import { memoize } from '../cache/memoize.ts'
+import { msg } from '../format/message-template.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication, getWorkloads } from '../model/keyspace/workload.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
 import { buildScenario } from '../simulation/scenario.ts'
+import { listLoginRequests } from '../simulation/summary-requests.ts'
 import { getDefaultCommitLevel, operationByUseKind } from '../simulation/workload-requests.ts'
-import { listLoginRequests } from '../simulation/workloads-in-use.ts'
 
 export interface InterruptedWorkload extends RestartWorkload {
   /** Set for logins. `assumed` means that no file states the replication of `system_auth`. */

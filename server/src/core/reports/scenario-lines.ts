@@ -1,7 +1,7 @@
 /** The lines of a report that describe its scenario: the assumptions behind it, and what could not be simulated. */
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
-import { groupBy } from '../collections/groups.ts'
-import { capitalize, pluralize } from '../format/words.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { capitalize, pluralize } from '../format/text-format.ts'
 import { isClusterComplete } from '../model/cluster/cluster.ts'
 import { getNodeKeyspaceSettings } from '../model/keyspace/keyspace-settings.ts'
 import { authKeyspaceName, findLogins } from '../model/keyspace/logins.ts'

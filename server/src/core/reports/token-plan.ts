@@ -2,7 +2,7 @@
  * Plans a token ring: the tokens that Cassandra allocates to nodes that join one after another, and how evenly the
  * ownership will be distributed.
  */
-import { createSplitMix64 } from '../analysis/ring/drawn-rings.ts'
+import { createSplitMix64 } from '../analysis/ring/sampled-rings.ts'
 import { allocateTokens, listAllocatedNodes, measureRingBalance } from '../analysis/ring/token-allocation.ts'
 
 export interface TokenPlanRequest {

@@ -2,12 +2,12 @@
  * The tables of `resilience`: for each keyspace and consistency level, how many failures it tolerates in the worst
  * case.
  */
-import { type FailureUnitKind, failureUnitKinds, type ResilienceRow } from '../analysis/cut-sets/smallest-fatal-set.ts'
+import { type FailureUnitKind, failureUnitKinds, type ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
-import { unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
-import { groupBy } from '../collections/groups.ts'
-import { formatEstimate } from '../format/told-number.ts'
-import { pluralize } from '../format/words.ts'
+import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { formatEstimate } from '../format/estimate.ts'
+import { pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Block, Cell } from './document.ts'
 import type { RowWithLatency } from './resilience-report.ts'

@@ -2,7 +2,7 @@
 
 import { chooseEndpoint } from '../model/mesh/endpoint-choice.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../model/mesh/mesh.ts'
-import { formatPeerSection } from '../model/mesh/mesh-facts.ts'
+import { formatPeerSection } from '../model/mesh/mesh-queries.ts'
 import { knownValue } from '../source/fact.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import { appendLines, insertBelow, replaceSpan } from './line-edits.ts'

@@ -1,14 +1,14 @@
 /** Advice for a consistency level that lacks replicas. What helps depends on the level and on the number of nodes. */
 
-import type { ReplicaShortage } from '../analysis/failure/single-loss.ts'
+import type { ReplicaShortage } from '../analysis/failure/single-points-of-failure.ts'
 import {
   type ConsistencyLevel,
   computeQuorum,
   isLocalLevel,
   isSerialLevel,
 } from '../analysis/requests/consistency-level.ts'
-import { getDatacenterRf, type RingReplication } from '../analysis/ring/cluster-shape.ts'
-import { joinSentences, msg } from '../format/say.ts'
+import { getDatacenterRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 
 /** The smallest replication factor whose quorum tolerates one replica down. */

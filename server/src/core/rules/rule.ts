@@ -1,15 +1,15 @@
 /**
  * The types that define a rule. A rule is one object with its check, its documentation, its sources and its examples.
  */
-import type { VersionSeries } from '../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../catalog/versions/version-series.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
-import type { Pair } from '../changes/pair-up.ts'
+import type { Pair } from '../changes/match-by-keys.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
+import type { Entity } from '../model/entity.ts'
 import type { FileSubject } from '../model/file-subject.ts'
-import type { ProjectSubject } from '../model/foretell-subject.ts'
 import type { Mesh } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
-import type { Entity } from '../model/thing.ts'
+import type { ProjectSubject } from '../model/project-subject.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 

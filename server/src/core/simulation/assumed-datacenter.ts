@@ -6,11 +6,11 @@
  * are widened by `allowForUnplacedNodes`.
  */
 import type { Failure } from '../analysis/network/reachability.ts'
-import { type ClusterTopology, type Replication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
-import { msg } from '../format/say.ts'
+import { type ClusterTopology, type Replication, unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
+import { msg } from '../format/message-template.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import { toDatacenterName } from '../model/names.ts'
-import type { Outcome } from './simulated-loss.ts'
+import type { Outcome } from './simulate-failure.ts'
 
 export interface AssumedDatacenters {
   /** The cluster's datacenters, with every node in one of them. */

@@ -3,7 +3,7 @@
  * replication of each keyspace. The result also lists the assumptions that were made.
  */
 
-import type { SimulatedCluster, SimulatedKeyspace } from '../analysis/failure/cluster-view.ts'
+import type { SimulatedCluster, SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import type { Network } from '../analysis/network/reachability.ts'
 import {
   type ClusterTopology,
@@ -11,16 +11,16 @@ import {
   type Partitioner,
   type Replication,
   type RingNode,
-} from '../analysis/ring/cluster-shape.ts'
-import type { RingAllocation } from '../analysis/ring/drawn-rings.ts'
+} from '../analysis/ring/cluster-topology.ts'
+import type { RingAllocation } from '../analysis/ring/sampled-rings.ts'
 import { resolveTokenRing } from '../analysis/ring/token-ring.ts'
 import { LruCache } from '../cache/lru-cache.ts'
-import { memoize } from '../cache/memo.ts'
+import { memoize } from '../cache/memoize.ts'
 import { isDeepEqual } from '../collections/deep-equal.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { msg } from '../format/say.ts'
+import { msg } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { buildMeshNetwork } from '../model/mesh/mesh-network.ts'
 import { isNetworkFullyKnown } from '../model/mesh/network-notes.ts'
 import type { Node } from '../model/node/node.ts'
@@ -28,8 +28,8 @@ import { getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { findJoiningNodes } from './joining-nodes.ts'
-import { describeNetworkNote } from './network-words.ts'
-import type { UnknownFact } from './simulated-loss.ts'
+import { describeNetworkNote } from './network-messages.ts'
+import type { UnknownFact } from './simulate-failure.ts'
 
 /** A missing fact, and the file that could have stated it. */
 export interface MissingFact extends UnknownFact {

@@ -11,18 +11,18 @@ import {
   type FailureUnitKind,
   type MinimalCutSets,
   type ResilienceRow,
-} from '../analysis/cut-sets/smallest-fatal-set.ts'
-import type { SimulatedKeyspace } from '../analysis/failure/cluster-view.ts'
+} from '../analysis/cut-sets/resilience-rows.ts'
 import type { Verdict } from '../analysis/failure/outcome.ts'
+import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import {
   type ConsistencyLevel,
   computeQuorum,
   getLevelClauses,
   isLocalLevel,
 } from '../analysis/requests/consistency-level.ts'
-import { getDatacenterRf, getTotalRf, type RingReplication } from '../analysis/ring/cluster-shape.ts'
+import { getDatacenterRf, getTotalRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { msg } from '../format/say.ts'
+import { msg } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { listConfiguredLevels } from '../model/keyspace/workload.ts'
 import { projectCluster, projectReplication } from './cluster-projection.ts'

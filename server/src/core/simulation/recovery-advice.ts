@@ -3,12 +3,12 @@
  * nodes once tombstones may have been purged.
  */
 
-import { type FailureSummary, summarizeFailure } from '../analysis/failure/lost-things.ts'
+import { type FailureSummary, summarizeFailure } from '../analysis/failure/failure-summary.ts'
 import type { Failure } from '../analysis/network/reachability.ts'
 import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
 import { formatDuration } from '../format/duration.ts'
-import { joinSentences, msg } from '../format/say.ts'
-import { formatList } from '../format/words.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { getSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -17,12 +17,12 @@ import type { Node } from '../model/node/node.ts'
 import { getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { knownValue } from '../source/fact.ts'
 import { projectCluster } from './cluster-projection.ts'
-import { getOutageSettings, type OutageSettings } from './loss-timeline.ts'
+import { forecastHints } from './estimates/hint-forecast.ts'
+import { getOutageSettings, type OutageSettings } from './failure-timeline.ts'
 import type { Scenario } from './scenario.ts'
-import { outcomeForSure } from './simulated-loss.ts'
-import { forecastHints } from './time/hint-forecast.ts'
-import { isAnythingDown } from './workload-fates.ts'
+import { outcomeForSure } from './simulate-failure.ts'
 import { listReplicaDatacenters } from './workload-requests.ts'
+import { isAnythingDown } from './workload-results.ts'
 
 interface Outage {
   readonly scenario: Scenario

@@ -1,6 +1,6 @@
 /** Parses the replication that a user wants to try (`--replication dc1:3,dc2:2`), and formats a replication as text. */
 
-import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
+import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 
 export type RequestedReplication =

@@ -5,9 +5,9 @@
  * Rules, assertions and restart batches work on the original cluster, so an assumption made here never affects them.
  */
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
-import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
-import { memoizeByKey } from '../cache/memo.ts'
-import { msg } from '../format/say.ts'
+import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
+import { memoizeByKey } from '../cache/memoize.ts'
+import { msg } from '../format/message-template.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName, findLogins } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'

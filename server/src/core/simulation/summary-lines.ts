@@ -5,15 +5,15 @@
 
 import { isLikelyPartial } from '../analysis/failure/outcome.ts'
 import type { Operation } from '../analysis/requests/consistency-level.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import { formatUnavailableShare } from '../format/percent.ts'
-import { joinSentences, msg } from '../format/say.ts'
-import { capitalize, formatList } from '../format/words.ts'
-import { operationNouns } from './operation-words.ts'
+import { capitalize, formatList } from '../format/text-format.ts'
+import { operationNouns } from './operation-nouns.ts'
 import { formatReplication } from './replication-option.ts'
 import { assumedKeyspaceName, type Scenario } from './scenario.ts'
-import type { Outcome } from './simulated-loss.ts'
+import type { Outcome } from './simulate-failure.ts'
 import { findTightestRequirement } from './tightest-requirement.ts'
-import type { WorkloadResult } from './workload-fates.ts'
+import type { WorkloadResult } from './workload-results.ts'
 
 /** The spelling is that of the JSON output. `already` means that the request also fails with all nodes up. */
 export type SummaryKind = 'stops' | 'partly' | 'unknown' | 'already' | 'goes on'

@@ -1,5 +1,5 @@
 /** Finds the deciding requirement of a request that has several, such as one at EACH_QUORUM. */
-import type { RequirementCount } from '../analysis/requests/verdict-of-ranges.ts'
+import type { RequirementCount } from '../analysis/requests/range-evaluation.ts'
 
 /** Returns the requirement with the fewest replicas to spare. The first one wins a tie. */
 export function findTightestRequirement(required: readonly RequirementCount[]): RequirementCount {

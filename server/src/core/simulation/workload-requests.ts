@@ -4,11 +4,11 @@
  */
 import type { ConsistencyLevel, Operation } from '../analysis/requests/consistency-level.ts'
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
-import type { RingReplication } from '../analysis/ring/cluster-shape.ts'
-import { memoize } from '../cache/memo.ts'
+import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
+import { memoize } from '../cache/memoize.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getRingReplication, getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
-import { isNonexistentDatacenter } from './workload-losses.ts'
+import { isNonexistentDatacenter } from './workload-tolerance.ts'
 
 export interface ClientRequest {
   readonly operation: Operation

@@ -8,7 +8,7 @@
  * an inventory 2.6 times as slow. Both exceed the limit of test/bench/keystroke-declared.bench.ts.
  */
 import type { GenerationalCache } from '../cache/generational-cache.ts'
-import { memoize } from '../cache/memo.ts'
+import { memoize } from '../cache/memoize.ts'
 import type { RenderedFile } from './rendered-file.ts'
 import type { SourceFile } from './source-file.ts'
 import { createSpan, type Span } from './span.ts'

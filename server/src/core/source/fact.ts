@@ -2,7 +2,7 @@
  * Facts: values that are known, absent or unknown. Unknown is distinct from absent, and rules report nothing about an
  * unknown value.
  */
-import { redactMessage } from './hidden-secret.ts'
+import { redactMessage } from './redact-secrets.ts'
 import type { Span } from './span.ts'
 
 export interface Known<T> {

@@ -3,7 +3,7 @@
  * Output for users adds one.
  */
 import { LruCache } from '../cache/lru-cache.ts'
-import { trimEndChars } from '../strings/text-ends.ts'
+import { trimEndChars } from '../strings/trim.ts'
 import type { SourceFile } from './source-file.ts'
 
 export interface Position {

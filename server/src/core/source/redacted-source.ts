@@ -2,7 +2,7 @@
  * A copy of a source file in which only an embedded statement is left. Findings point into this copy, so an excerpt
  * cannot show the code around the statement. Masking by keyword would miss the password in `login("admin", "x")`.
  */
-import { memoize } from '../cache/memo.ts'
+import { memoize } from '../cache/memoize.ts'
 import type { RenderedFile } from './rendered-file.ts'
 import type { SourceFile } from './source-file.ts'
 

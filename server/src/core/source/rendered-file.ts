@@ -5,7 +5,7 @@
  * so that findings are shown in the file that the user edits.
  */
 
-import { memoize } from '../cache/memo.ts'
+import { memoize } from '../cache/memoize.ts'
 import type { SourceFile } from './source-file.ts'
 import { createSpan, getSpanText, type Span } from './span.ts'
 import type { TextEdit } from './text-edit.ts'

@@ -1,5 +1,5 @@
 /** Number parsers that accept the same text as Java's standard library, and therefore as programs written in Java. */
-import { trimLikeJava } from './text-ends.ts'
+import { trimLikeJava } from './trim.ts'
 
 /**
  * Parses like `Double.valueOf`: decimal or hexadecimal, with an optional type suffix and surrounding whitespace.

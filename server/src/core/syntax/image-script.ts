@@ -4,7 +4,7 @@
  * Only the names of the settings they mention are collected. For those settings, the value in cassandra.yaml is not the
  * one that Cassandra receives.
  */
-import { getLatestSettingName, listSeriesWithSetting } from '../catalog/settings-catalogue.ts'
+import { getLatestSettingName, listSeriesWithSetting } from '../catalog/settings-catalog.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../source/source-file.ts'
 
 export interface ParsedImageScript {

@@ -3,13 +3,13 @@
  * result.
  */
 import type { SourceFile } from '../source/source-file.ts'
-import type { ParsedCql } from './cql/file.ts'
+import type { ParsedCql } from './cql/syntax-tree.ts'
 import type { Encryption } from './encrypted-file.ts'
 import type { ParsedImageScript } from './image-script.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from './jvm/jvm-options.ts'
 import type { MergeConflict } from './merge-conflict.ts'
 import type { ParsedProperties } from './properties/properties.ts'
-import type { ParsedWireGuard } from './wireguard/file.ts'
+import type { ParsedWireGuard } from './wireguard/syntax-tree.ts'
 import type { YamlProblem } from './yaml/yaml-problem.ts'
 import type { YamlMapping } from './yaml/yaml-tree.ts'
 

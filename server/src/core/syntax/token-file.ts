@@ -2,7 +2,7 @@
  * Parser for files of ring tokens: a plain list, or the output of `nodetool ring` or `nodetool info -T`. It accepts any
  * text and runs in linear time.
  */
-import { memoize } from '../cache/memo.ts'
+import { memoize } from '../cache/memoize.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { createSpan, type Located, located } from '../source/span.ts'
 

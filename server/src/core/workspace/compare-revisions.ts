@@ -5,17 +5,17 @@
  * Nodes are matched before findings are, so renaming a folder makes no difference.
  */
 
-import { memoize } from '../cache/memo.ts'
+import { memoize } from '../cache/memoize.ts'
 import { type Comparison, compareModels } from '../changes/comparison.ts'
 import { findMovedFiles } from '../changes/moved-files.ts'
+import { subtractFindings } from '../findings/diff-findings.ts'
+import { createEntityResolver, type NameProvider } from '../findings/entity-names.ts'
 import type { Finding } from '../findings/finding.ts'
-import { subtractFindings } from '../findings/known-findings.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
-import { createEntityResolver, type NameProvider } from '../findings/thing-names.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { getNodeFilePaths } from '../model/node/node.ts'
-import { checkChange, checkTemplateEdit } from './ask-rules.ts'
-import { finalizeChangeFindings } from './conclude.ts'
+import { checkChange, checkTemplateEdit } from './check-subjects.ts'
+import { finalizeChangeFindings } from './finalize-findings.ts'
 import type { Snapshot } from './snapshot.ts'
 
 export interface RevisionComparison {

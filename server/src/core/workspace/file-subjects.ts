@@ -1,7 +1,7 @@
 /** Creates the subject that file rules receive for each file of a model. */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
-import type { CassandraVersion } from '../catalog/release.ts'
+import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { type Model, serializeRelease } from '../model/build-model.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { indexNodesByFile } from '../model/node/node.ts'

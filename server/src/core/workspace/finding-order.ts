@@ -1,6 +1,6 @@
 /** The sort order of findings in all front ends: by file, then by position, then by rule. */
 import type { RawFinding } from '../findings/finding.ts'
-import { compareStrings } from '../strings/text-order.ts'
+import { compareStrings } from '../strings/compare-strings.ts'
 
 /** Compares two findings. `toDisplayPath` is for lists that show other paths than the workspace uses. */
 export function compareByLocation(

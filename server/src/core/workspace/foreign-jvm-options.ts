@@ -1,8 +1,8 @@
 /** Ignores a jvm.options that does not mention Cassandra and is next to the configuration of another server. */
 
-import { memoize } from '../cache/memo.ts'
+import { memoize } from '../cache/memoize.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
-import { isOtherServerConfig } from '../syntax/jvm/recognition.ts'
+import { isOtherServerConfig } from '../syntax/jvm/detection.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 export function ignoreForeignJvmOptions(files: readonly ParsedFile[]): readonly ParsedFile[] {

@@ -3,7 +3,7 @@
  * number of nodes, although it has neither the name nor the placeholder syntax of a template.
  */
 
-import { memoizeByKey } from '../cache/memo.ts'
+import { memoizeByKey } from '../cache/memoize.ts'
 import {
   type ProvisioningScript,
   parseProvisioningScript,

@@ -1,17 +1,17 @@
 /** Snapshot: an immutable, consistent state of a workspace, with its parsed files, model and findings. */
 
-import type { CassandraVersion } from '../catalog/release.ts'
-import type { Task } from '../control-flow/in-slices.ts'
+import type { CassandraVersion } from '../catalog/cassandra-version.ts'
+import type { Task } from '../control-flow/task.ts'
 import type { Deployment } from '../deployments/deployment.ts'
-import { listDeploymentPaths } from '../deployments/paths-behind.ts'
+import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
 import type { SuppressedFinding } from '../findings/suppressions.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import type { OmittedFiles } from '../model/left-out.ts'
 import type { Mesh } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
-import type { ProjectConfigIndex } from '../model/project-config/declared-folders.ts'
+import type { OmittedFiles } from '../model/omitted-files.ts'
+import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 

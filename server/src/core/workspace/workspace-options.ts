@@ -1,6 +1,6 @@
 /** The options with which a front end configures a workspace. */
 
-import type { CassandraVersion } from '../catalog/release.ts'
+import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { SourceFile } from '../source/source-file.ts'
 
 export interface WorkspaceOptions {

@@ -7,9 +7,9 @@
  */
 
 import { GenerationalCache } from '../cache/generational-cache.ts'
-import { lazy, memoize } from '../cache/memo.ts'
-import { groupBy } from '../collections/groups.ts'
-import { runToCompletion, type Task } from '../control-flow/in-slices.ts'
+import { lazy, memoize } from '../cache/memoize.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../findings/finding.ts'
 import {
   buildModel,
@@ -20,27 +20,27 @@ import {
   type VersionOverride,
 } from '../model/build-model.ts'
 import { buildIsolatedModel } from '../model/isolated-model.ts'
-import { listOmittedFiles } from '../model/left-out.ts'
-import type { ProjectConfig } from '../model/project-config/declared.ts'
+import { listOmittedFiles } from '../model/omitted-files.ts'
+import { createEmptyProjectConfig, getProjectConfig } from '../model/project-config/foretell-yaml.ts'
+import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import {
   createProjectConfigIndex,
   createSingleConfigIndex,
   type ProjectConfigIndex,
-} from '../model/project-config/declared-folders.ts'
-import { createEmptyProjectConfig, getProjectConfig } from '../model/project-config/foretell-yaml.ts'
+} from '../model/project-config/project-config-index.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
-import { compareStrings } from '../strings/text-order.ts'
+import { compareStrings } from '../strings/compare-strings.ts'
 import { isIrrelevantFile, isSchemaCandidate, parseFile } from '../syntax/file-kind.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
+import { type BlockCache, createBlockCache } from '../syntax/yaml/block-cache.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
-import { type BlockCache, createBlockCache } from '../syntax/yaml/known-blocks.ts'
-import { isExcludedByConfig, listReferencedPaths } from './declared-file.ts'
-import { applyImageScripts } from './files-of-images.ts'
+import { type CheckedModel, checkModel } from './check-model.ts'
 import { ignoreForeignJvmOptions } from './foreign-jvm-options.ts'
-import { checkIncrementally, type FullPass } from './judge-edit.ts'
+import { applyImageScripts } from './image-files.ts'
+import { checkIncrementally, type FullPass } from './incremental-check.ts'
+import { isExcludedByConfig, listReferencedPaths } from './project-config-file.ts'
 import { applyProvisioningScripts } from './provisioned-files.ts'
-import { type CheckedModel, checkModel } from './run-rules.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 

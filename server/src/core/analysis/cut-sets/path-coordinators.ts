@@ -5,13 +5,13 @@
 
 import { getTunnelEnds, getTunnelKey, listChainTunnels, routeKind } from '../network/reachability.ts'
 import type { RouteClasses } from '../network/route-classes.ts'
-import { getRoute } from '../network/routes.ts'
+import { getRoute } from '../network/route-table.ts'
 import type { Operation } from '../requests/consistency-level.ts'
-import { countNeededReplicas } from '../requests/request-answer.ts'
-import type { Requirement } from '../requests/request-checks.ts'
-import type { ClusterTopology } from '../ring/cluster-shape.ts'
-import type { PathCoordinator, PathThreshold } from './fatal-path-search.ts'
-import { type FailureUnitKind, isDatacenterCounted, listReplicaThresholds } from './unit-rows.ts'
+import type { Requirement } from '../requests/request-requirements.ts'
+import { countNeededReplicas } from '../requests/request-result.ts'
+import type { ClusterTopology } from '../ring/cluster-topology.ts'
+import type { PathCoordinator, PathThreshold } from './cut-set-search.ts'
+import { type FailureUnitKind, isDatacenterCounted, listReplicaThresholds } from './failure-units.ts'
 
 export interface PatternReplica {
   readonly node: number

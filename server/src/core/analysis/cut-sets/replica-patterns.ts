@@ -5,7 +5,7 @@
  * that occur. For unknown tokens, it lists the patterns that some token assignment could produce.
  */
 
-import { memoizeWithKey } from '../../cache/memo.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import { boundReplicasPerRack } from '../failure/token-free-bounds.ts'
 import { refinePartition } from '../replicas/range-states.ts'
 import type { PlacementPart } from '../replicas/replica-placement.ts'
@@ -14,7 +14,7 @@ import {
   getDatacenterRf,
   getReplicationKey,
   type RingReplication,
-} from '../ring/cluster-shape.ts'
+} from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 import type { PatternReplica } from './path-coordinators.ts'
 

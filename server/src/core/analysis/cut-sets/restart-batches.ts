@@ -6,10 +6,10 @@
  * gives few batches, but not necessarily the minimum.
  */
 
-import { type ResolvedRequest, resolveRequest } from '../failure/asked-request.ts'
-import type { SimulatedCluster, SimulatedKeyspace } from '../failure/cluster-view.ts'
 import { isCertainlyAvailable, isCertainlyUnavailable } from '../failure/failure-simulation.ts'
-import { createRequestEvaluator } from '../failure/request-judge.ts'
+import { createRequestEvaluator } from '../failure/request-evaluator.ts'
+import { type ResolvedRequest, resolveRequest } from '../failure/resolved-request.ts'
+import type { SimulatedCluster, SimulatedKeyspace } from '../failure/simulated-cluster.ts'
 import { noFailure } from '../network/reachability.ts'
 import { getRouteClasses } from '../network/route-classes.ts'
 import type { ConsistencyLevel, Operation } from '../requests/consistency-level.ts'
@@ -20,14 +20,14 @@ import {
   getTotalRf,
   ownsTokens,
   type RingNode,
-} from '../ring/cluster-shape.ts'
+} from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import { findUnitCutSets } from './co-occurrence.ts'
-import type { CutCondition } from './cut-set-rows.ts'
-import { createPathContext, needsPathAnalysis } from './fatal-paths.ts'
-import { findNodeCutSize, getBlockId } from './node-co-occurrence.ts'
+import { buildCutCondition, listReplicaThresholds } from './failure-units.ts'
+import { findNodeCutSize, getBlockId } from './node-cut-sets.ts'
+import { createPathContext, needsPathAnalysis } from './path-cut-sets.ts'
+import type { CutCondition } from './replica-matrix.ts'
 import { createRestartConflicts, type RestartConflicts } from './restart-conflicts.ts'
-import { buildCutCondition, listReplicaThresholds } from './unit-rows.ts'
+import { findUnitCutSets } from './unit-cut-sets.ts'
 
 export interface RestartWorkload {
   readonly keyspace: string

@@ -6,8 +6,8 @@
  */
 
 import type { TokenRing } from '../ring/token-ring.ts'
-import type { CutCondition, ReplicaBlock, ReplicaMatrix } from './cut-set-rows.ts'
-import { findRowsWithUnit } from './node-co-occurrence.ts'
+import { findRowsWithUnit } from './node-cut-sets.ts'
+import type { CutCondition, ReplicaBlock, ReplicaMatrix } from './replica-matrix.ts'
 
 interface BatchCondition {
   readonly cut: CutCondition

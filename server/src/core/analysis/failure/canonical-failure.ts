@@ -2,8 +2,8 @@
  * A canonical form for failures that differ only in which of several interchangeable nodes or racks are down. Sampled
  * rings are evaluated against it, so that identical nodes get identical estimates instead of different sampling noise.
  */
-import type { CoordinatorClass } from '../requests/verdict-of-ranges.ts'
-import { type ClusterTopology, groupInterchangeableRacks } from '../ring/cluster-shape.ts'
+import type { CoordinatorClass } from '../requests/range-evaluation.ts'
+import { type ClusterTopology, groupInterchangeableRacks } from '../ring/cluster-topology.ts'
 
 /** Only valid when no token is known and `group` is the only class of coordinators. */
 export function canonicalizeFailure(topology: ClusterTopology, group: CoordinatorClass): CoordinatorClass {

@@ -4,9 +4,10 @@
  * With random tokens, the replica walk from any key meets the nodes in a random order weighted by their token counts.
  * That gives the exact distribution of live replicas per datacenter, and the datacenters are independent of each other.
  */
-import { type CoordinatorView, evaluateRequirements } from '../requests/request-answer.ts'
-import type { CoordinatorClass } from '../requests/verdict-of-ranges.ts'
-import { type ClusterTopology, getDatacenterRf, type RingReplication } from '../ring/cluster-shape.ts'
+
+import type { CoordinatorClass } from '../requests/range-evaluation.ts'
+import { type CoordinatorView, evaluateRequirements } from '../requests/request-result.ts'
+import { type ClusterTopology, getDatacenterRf, type RingReplication } from '../ring/cluster-topology.ts'
 import type { BoundedRequest } from './token-free-bounds.ts'
 
 /** Beyond this many states of the walk, or combinations of datacenters, the caller's sampled mean is used. */

@@ -7,18 +7,10 @@
 
 import type { Failure } from '../network/reachability.ts'
 import { isLocalLevel } from '../requests/consistency-level.ts'
-import { isForwardedWrite } from '../requests/request-checks.ts'
-import type { CoordinatorClass } from '../requests/verdict-of-ranges.ts'
-import { getReplicationKey, type RingReplication } from '../ring/cluster-shape.ts'
-import {
-  hasScatteredEmptyReplicas,
-  type RequestFilter,
-  type ResolvedRequest,
-  resolveRequest,
-  resolveRequests,
-} from './asked-request.ts'
-import type { SimulatedCluster, SimulatedKeyspace } from './cluster-view.ts'
-import { getLiveCoordinators } from './coordinators-after-loss.ts'
+import type { CoordinatorClass } from '../requests/range-evaluation.ts'
+import { isForwardedWrite } from '../requests/request-requirements.ts'
+import { getReplicationKey, type RingReplication } from '../ring/cluster-topology.ts'
+import { getLiveCoordinators } from './live-coordinators.ts'
 import type { FailureOutcome } from './outcome.ts'
 import {
   createCertainAvailability,
@@ -27,7 +19,15 @@ import {
   precomputeSampledRings,
   type RequestEvaluator,
   type RequestOutcome,
-} from './request-judge.ts'
+} from './request-evaluator.ts'
+import {
+  hasScatteredEmptyReplicas,
+  type RequestFilter,
+  type ResolvedRequest,
+  resolveRequest,
+  resolveRequests,
+} from './resolved-request.ts'
+import type { SimulatedCluster, SimulatedKeyspace } from './simulated-cluster.ts'
 
 export interface SimulationFilter extends RequestFilter {
   readonly clientDatacenters?: readonly string[]

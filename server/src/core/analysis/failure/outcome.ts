@@ -3,8 +3,8 @@
  * and no text for users.
  */
 import type { ConsistencyLevel, Operation } from '../requests/consistency-level.ts'
-import type { Requirement } from '../requests/request-checks.ts'
-import type { RangeEvaluation, RequirementCount } from '../requests/verdict-of-ranges.ts'
+import type { RangeEvaluation, RequirementCount } from '../requests/range-evaluation.ts'
+import type { Requirement } from '../requests/request-requirements.ts'
 
 /** Whether all (`survives`), some (`partial`) or no (`fails`) token ranges are available. */
 export type Verdict = 'survives' | 'partial' | 'fails' | 'unknown'

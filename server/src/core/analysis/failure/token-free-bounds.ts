@@ -6,21 +6,21 @@
  * R' = min(RF, nodes), a rack of n nodes holds between max(1, R' - nodes in other racks) and min(n, R' - racks + 1).
  */
 
-import { memoizeWithKey } from '../../cache/memo.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import type { Operation } from '../requests/consistency-level.ts'
-import { type CoordinatorView, evaluateRequirements } from '../requests/request-answer.ts'
-import type { Requirement } from '../requests/request-checks.ts'
-import { type CoordinatorClass, getRequirementCounts, type RequirementCount } from '../requests/verdict-of-ranges.ts'
+import { type CoordinatorClass, getRequirementCounts, type RequirementCount } from '../requests/range-evaluation.ts'
+import type { Requirement } from '../requests/request-requirements.ts'
+import { type CoordinatorView, evaluateRequirements } from '../requests/request-result.ts'
 import {
   type ClusterTopology,
   getDatacenterRf,
   getReplicationKey,
   type ReplicationFactor,
   type RingReplication,
-} from '../ring/cluster-shape.ts'
+} from '../ring/cluster-topology.ts'
+import { boundForwardedWrite, countMinReceivers } from './forwarded-write-bounds.ts'
 import type { Interval } from './interval.ts'
 import type { OutcomeReason } from './outcome.ts'
-import { boundForwardedWrite, countMinReceivers } from './passed-on-bounds.ts'
 
 /** A request's requirements, and the replication that places its replicas. */
 export interface BoundedRequest {

@@ -5,8 +5,8 @@
  * communicate only if the routes of both the request and the response are intact. Without a network model, every node
  * reaches every other.
  */
-import type { ClusterTopology } from '../ring/cluster-shape.ts'
-import { createGroupRoutes, filterUsedRoutes, getRoute, type RouteTable } from './routes.ts'
+import type { ClusterTopology } from '../ring/cluster-topology.ts'
+import { createGroupRoutes, filterUsedRoutes, getRoute, type RouteTable } from './route-table.ts'
 
 /**
  * The kinds of route from one host to another: none, over the underlay, or through one direct tunnel. Any other route

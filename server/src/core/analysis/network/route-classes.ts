@@ -3,10 +3,10 @@
  *
  * Swapping two nodes of a class changes no route, so a result for one replica set also holds for all symmetric ones.
  */
-import { memoizeWithKey } from '../../cache/memo.ts'
-import type { ClusterTopology } from '../ring/cluster-shape.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
+import type { ClusterTopology } from '../ring/cluster-topology.ts'
 import { listGateways, listUsedTunnels, type Network, routeKind } from './reachability.ts'
-import { filterUsedRoutes, getDistinctRoutes, type RouteTable } from './routes.ts'
+import { filterUsedRoutes, getDistinctRoutes, type RouteTable } from './route-table.ts'
 
 export interface RouteClasses {
   readonly network: Network

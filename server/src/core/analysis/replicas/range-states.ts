@@ -5,8 +5,8 @@
  * Partition refinement reduces 256,000 ranges to a handful of states, on which every consistency level is then
  * evaluated.
  */
-import { type CoordinatorReach, countMissedReplicas } from '../network/passed-on-writes.ts'
-import type { ClusterTopology } from '../ring/cluster-shape.ts'
+import { type CoordinatorReach, countMissedReplicas } from '../network/forwarded-writes.ts'
+import type { ClusterTopology } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 import type { PlacementPart } from './replica-placement.ts'
 

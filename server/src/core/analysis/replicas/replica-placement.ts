@@ -6,13 +6,13 @@
  * accepts a node from a new rack, and at most RF - racks nodes from repeated racks. This code instead makes one
  * backward pass with a move-to-front list of the racks that come next, so that a distant rack costs nothing.
  */
-import { memoizeByKey, memoizeWithKey } from '../../cache/memo.ts'
+import { memoizeByKey, memoizeWithKey } from '../../cache/memoize.ts'
 import {
   type ClusterTopology,
   getReplicationKey,
   type ReplicationFactor,
   type RingReplication,
-} from '../ring/cluster-shape.ts'
+} from '../ring/cluster-topology.ts'
 import { findTokenPosition, type TokenRing } from '../ring/token-ring.ts'
 
 export interface ReplicaPlacement {

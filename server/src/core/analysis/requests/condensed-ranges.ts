@@ -6,16 +6,16 @@
  * state, and a few coordinators represent all.
  */
 
-import { memoizeWithKey } from '../../cache/memo.ts'
-import { countMissedReplicas, type ForwarderReach } from '../network/passed-on-writes.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
+import { countMissedReplicas, type ForwarderReach } from '../network/forwarded-writes.ts'
 import type { RangeState } from '../replicas/range-states.ts'
 import type { PlacementPart } from '../replicas/replica-placement.ts'
-import type { ClusterTopology } from '../ring/cluster-shape.ts'
+import type { ClusterTopology } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
+import { type AffectedNodes, getAffectedNodes } from './affected-nodes.ts'
 import { createRangeClassifier, getReachDeviations, type ReachDeviations } from './deviating-coordinators.ts'
-import { isForwardedWrite } from './request-checks.ts'
-import { type AffectedNodes, getAffectedNodes } from './touched-nodes.ts'
-import type { CoordinatorClass, RangeRequest } from './verdict-of-ranges.ts'
+import type { CoordinatorClass, RangeRequest } from './range-evaluation.ts'
+import { isForwardedWrite } from './request-requirements.ts'
 
 export interface CondensedRanges {
   readonly states: readonly RangeState[]

@@ -1,5 +1,5 @@
 /** Consistency levels, the operations that accept them, and the number of replicas that each level requires. */
-import { getDatacenterRf, getTotalRf, type RingReplication } from '../ring/cluster-shape.ts'
+import { getDatacenterRf, getTotalRf, type RingReplication } from '../ring/cluster-topology.ts'
 
 export const consistencyLevels = [
   'ANY',

@@ -2,9 +2,9 @@
  * Sparse representation of reachability: the majority view of each node, and the coordinator groups that deviate from
  * it. Also identifies the token ranges that this makes equivalent.
  */
-import { memoizeWithKey } from '../../cache/memo.ts'
-import type { ClusterTopology } from '../ring/cluster-shape.ts'
-import type { CoordinatorClass } from './verdict-of-ranges.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
+import type { ClusterTopology } from '../ring/cluster-topology.ts'
+import type { CoordinatorClass } from './range-evaluation.ts'
 
 export interface ReachDeviations {
   /** 1 for each node that the majority of groups reach. */

@@ -1,8 +1,8 @@
 /** The error messages that clients and logs show when a request fails, as measured for each Cassandra version. */
-import { createSeriesLookup } from '../../catalog/release.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import type { RequestResult } from './request-answer.ts'
-import type { ClientRequest } from './request-checks.ts'
+import { createSeriesLookup } from '../../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import type { ClientRequest } from './request-requirements.ts'
+import type { RequestResult } from './request-result.ts'
 
 interface MessageStyle {
   /** Whether a plain Unavailable message ends with the required and live replica counts. */

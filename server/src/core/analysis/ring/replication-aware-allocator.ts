@@ -5,7 +5,7 @@
  * The midpoint of every range is a candidate token. A greedy algorithm repeatedly takes the candidate that most reduces
  * the variance of ownership. Ties and rounding match Cassandra, so that a plan predicts what a bootstrap will do.
  */
-import { createJavaMaxHeap } from './java-random.ts'
+import { createJavaMaxHeap } from './java-util.ts'
 import { computeMidpoint, computeRangeSize } from './token-arithmetic.ts'
 
 interface Group {

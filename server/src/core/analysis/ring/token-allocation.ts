@@ -7,9 +7,9 @@
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { computeEffectiveOwnership, placeReplicas } from '../replicas/replica-placement.ts'
-import { formatTokenTakenError, formatTooFewRacksError } from './allocation-words.ts'
-import { createTopology, type RingNode } from './cluster-shape.ts'
-import { createJavaMaxHeap, createJavaRandom } from './java-random.ts'
+import { formatTokenTakenError, formatTooFewRacksError } from './allocation-messages.ts'
+import { createTopology, type RingNode } from './cluster-topology.ts'
+import { createJavaMaxHeap, createJavaRandom } from './java-util.ts'
 import { allocateReplicationAwareTokens } from './replication-aware-allocator.ts'
 import { compareTokens, computeRangeSize, sortTokens, splitRange } from './token-arithmetic.ts'
 import { buildTokenRing } from './token-ring.ts'

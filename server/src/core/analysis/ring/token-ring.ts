@@ -2,7 +2,7 @@
  * The token ring: the owner of each position and the width of each range. Ranges are (previous token, token], and the
  * first one wraps around.
  */
-import { type ClusterTopology, createTopology, type Partitioner, type RingNode } from './cluster-shape.ts'
+import { type ClusterTopology, createTopology, type Partitioner, type RingNode } from './cluster-topology.ts'
 import { compareTokens } from './token-arithmetic.ts'
 
 export interface TokenRing {

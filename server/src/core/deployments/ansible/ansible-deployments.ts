@@ -9,16 +9,16 @@ import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.
 import { readWithinNodeLimit } from '../node-limit.ts'
 import { buildHostNode } from './host-nodes.ts'
 import { type AnsibleFiles, collectAnsibleFiles, getTemplateRoot } from './inventory/ansible-files.ts'
-import { matchHostPattern } from './inventory/host-choice.ts'
+import { matchHostPattern } from './inventory/host-patterns.ts'
 import type { Inventory, InventoryHost } from './inventory/inventory.ts'
 import { type InventorySource, listInventorySources, readInventory } from './inventory/inventory-sources.ts'
-import { createVariableStore, type VariableStore } from './inventory/site.ts'
-import { renderValue } from './jinja/filling.ts'
+import { createVariableStore, type VariableStore } from './inventory/variable-store.ts'
 import { undefinedValue } from './jinja/value.ts'
+import { renderValue } from './jinja/value-rendering.ts'
 import { guessNodeHosts, inferFileTasks } from './plays/conventions.ts'
+import { collectFileTasks, type FileTask } from './plays/file-tasks.ts'
 import { type Play, parsePlaybook } from './plays/playbooks.ts'
 import type { AnsibleRepository } from './plays/roles.ts'
-import { collectFileTasks, type FileTask } from './plays/written-files.ts'
 
 export function readAnsibleDeployments(sources: DeploymentSources): readonly Deployment[] {
   const files = collectAnsibleFiles(sources)

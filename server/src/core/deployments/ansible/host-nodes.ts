@@ -9,10 +9,10 @@ import { located } from '../../source/span.ts'
 import type { DeployedNode } from '../deployment.ts'
 import { areReadsUnchanged, createHostContext, type HostScope, type VariableReads } from './inventory/host-variables.ts'
 import type { InventoryHost } from './inventory/inventory.ts'
-import type { VariableStore } from './inventory/site.ts'
+import type { VariableStore } from './inventory/variable-store.ts'
+import type { FileTask } from './plays/file-tasks.ts'
 import { findCassandraVersion, type HostFile, renderTaskFiles } from './plays/host-file.ts'
 import type { AnsibleRepository } from './plays/roles.ts'
-import type { FileTask } from './plays/written-files.ts'
 
 /**
  * Evaluation step budgets: for the templates of one host, which may refer to every other host, and for all hosts of an

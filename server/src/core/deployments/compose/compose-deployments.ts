@@ -1,17 +1,17 @@
 /** Reads Compose projects as deployments, along with images that are built next to their configuration files. */
 
-import { memoizeByKey } from '../../cache/memo.ts'
-import type { MappedText } from '../../source/placed-text.ts'
+import { memoizeByKey } from '../../cache/memoize.ts'
+import type { MappedText } from '../../source/mapped-text.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
-import { toSchemaFiles } from '../cql-inside/schemas-in-scripts.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
+import { toSchemaFiles } from '../embedded-cql/schemas-in-scripts.ts'
 import { readWithinNodeLimit } from '../node-limit.ts'
 import { type ComposeProject, findComposeProjects, loadProjectFiles } from './compose-projects.ts'
 import { collectComposeServices } from './compose-service.ts'
-import { cacheWithFileReads, type WorkspaceFiles } from './files-around.ts'
 import { readImageDeployments } from './image-deployments.ts'
 import { readServiceLinks } from './service-networks.ts'
 import { buildServiceNodes } from './service-nodes.ts'
+import { cacheWithFileReads, type WorkspaceFiles } from './tracked-sources.ts'
 
 export function readComposeDeployments(sources: DeploymentSources): readonly Deployment[] {
   const projects = readWithinNodeLimit(findComposeProjects(sources), project => {

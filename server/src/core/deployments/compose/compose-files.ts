@@ -1,14 +1,14 @@
 /** Loads a Compose file with its context: the base folder for relative paths, and the variables for interpolation. */
 
-import { memoize } from '../../cache/memo.ts'
-import type { MappedText } from '../../source/placed-text.ts'
+import { memoize } from '../../cache/memoize.ts'
+import type { MappedText } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { parseYamlDocument } from '../../syntax/yaml/yaml-document.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { parseEnvFile } from './environment-file.ts'
-import type { WorkspaceFiles } from './files-around.ts'
+import { parseEnvFile } from './env-file.ts'
 import type { ComposeEnvironment } from './interpolation.ts'
-import { buildStableComposeTree } from './settled-tree.ts'
+import { buildStableComposeTree } from './stable-tree.ts'
+import type { WorkspaceFiles } from './tracked-sources.ts'
 
 export interface ComposeFile {
   readonly root: YamlMapping

@@ -6,9 +6,9 @@
 import { dirName, joinPath } from '../../source/source-file.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { type ComposeFile, getSequenceItems, loadComposeFile, loadDotEnv } from './compose-files.ts'
-import { readComposeScalar } from './compose-value.ts'
-import type { WorkspaceFiles } from './files-around.ts'
+import { readComposeScalar } from './compose-scalar.ts'
 import type { ComposeEnvironment } from './interpolation.ts'
+import type { WorkspaceFiles } from './tracked-sources.ts'
 
 /** Returns the given files, preceded by all files that they include, which have lower precedence. */
 export function resolveIncludes(sources: WorkspaceFiles, files: readonly ComposeFile[]): readonly ComposeFile[] {

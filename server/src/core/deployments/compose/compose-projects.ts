@@ -3,7 +3,7 @@
  * with another name that defines complete services and that no other file extends or includes.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../deployment.ts'
@@ -17,8 +17,8 @@ import {
   parseComposeRoot,
 } from './compose-files.ts'
 import { parseInclude, resolveIncludes } from './compose-includes.ts'
-import { readComposeScalar } from './compose-value.ts'
-import type { WorkspaceFiles } from './files-around.ts'
+import { readComposeScalar } from './compose-scalar.ts'
+import type { WorkspaceFiles } from './tracked-sources.ts'
 
 export interface ComposeProject {
   readonly folder: string

@@ -3,13 +3,13 @@
  * layer keeps its file, so that values keep their spans, interpolation variables and base folder.
  */
 
-import type { MappedText } from '../../source/placed-text.ts'
+import type { MappedText } from '../../source/mapped-text.ts'
 import { dirName, joinPath } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { type ComposeFile, findChildMapping, loadComposeFile } from './compose-files.ts'
-import { readComposeScalar } from './compose-value.ts'
-import type { WorkspaceFiles } from './files-around.ts'
+import { readComposeScalar } from './compose-scalar.ts'
+import type { WorkspaceFiles } from './tracked-sources.ts'
 
 export interface ServiceLayer {
   readonly mapping: YamlMapping

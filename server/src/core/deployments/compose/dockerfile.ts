@@ -1,5 +1,5 @@
 /** Parser for Dockerfile instructions and for their arguments in exec form and shell form. Spans are preserved. */
-import { concatMapped, type MappedText, sliceMapped, wholeFileText } from '../../source/placed-text.ts'
+import { concatMapped, type MappedText, sliceMapped, wholeFileText } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { joinSegments, scanWord } from '../../syntax/shell/shell-words.ts'
 

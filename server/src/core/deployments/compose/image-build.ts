@@ -1,14 +1,14 @@
 /** Models the image that a Dockerfile builds: its base image, files, variables, entrypoint and command. */
 
-import { computedText, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
+import { computedText, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import { findWrittenSettings } from '../../syntax/image-script.ts'
 import type { Container, ContainerMount, ContainerVariable } from '../image/container.ts'
 import { identifyCassandraImage } from '../image/image-name.ts'
 import { type DockerInstruction, parseDockerfile, parseExecForm, splitShellForm } from './dockerfile.ts'
-import type { WorkspaceFiles } from './files-around.ts'
 import { interpolateCompose } from './interpolation.ts'
+import type { WorkspaceFiles } from './tracked-sources.ts'
 
 export interface BuildOptions {
   readonly dockerfile: SourceFile

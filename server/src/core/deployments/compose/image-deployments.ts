@@ -5,8 +5,8 @@
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { analyzeStartCommand } from '../image/start-command.ts'
-import { cacheWithFileReads, type WorkspaceFiles } from './files-around.ts'
 import { type BuiltImage, simulateImageBuild } from './image-build.ts'
+import { cacheWithFileReads, type WorkspaceFiles } from './tracked-sources.ts'
 
 const isDockerfile = (path: string): boolean =>
   /^(?:dockerfile|containerfile)(?:[.-][\w.-]+)?$|\.dockerfile$/i.test(baseName(path))

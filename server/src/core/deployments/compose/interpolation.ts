@@ -10,7 +10,7 @@ import {
   findMappedSpan,
   type MappedText,
   sliceMapped,
-} from '../../source/placed-text.ts'
+} from '../../source/mapped-text.ts'
 import type { Span } from '../../source/span.ts'
 
 /** The known variables, by name. */

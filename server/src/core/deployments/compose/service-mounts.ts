@@ -1,15 +1,15 @@
 /** Reads the mounts of a Compose service: `volumes`, `configs` and `secrets`, in short and long syntax. */
 
-import { findMappedSpan, toRenderedFile } from '../../source/placed-text.ts'
+import { findMappedSpan, toRenderedFile } from '../../source/mapped-text.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
-import { trimEndChars } from '../../strings/text-ends.ts'
+import { trimEndChars } from '../../strings/trim.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerMount } from '../image/container.ts'
 import { type ComposeFile, findChildMapping, getSequenceItems } from './compose-files.ts'
+import { readComposeScalar } from './compose-scalar.ts'
 import { type ComposeService, getLayeredValues } from './compose-service.ts'
-import { readComposeScalar } from './compose-value.ts'
-import type { WorkspaceFiles } from './files-around.ts'
+import type { WorkspaceFiles } from './tracked-sources.ts'
 
 export function readServiceMounts(
   sources: WorkspaceFiles,

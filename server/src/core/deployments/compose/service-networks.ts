@@ -1,11 +1,11 @@
 /** Reads the host names and addresses that other containers reach a Compose service by. */
 
-import type { MappedText } from '../../source/placed-text.ts'
+import type { MappedText } from '../../source/mapped-text.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { findYamlEntry, type YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import { getSequenceItems } from './compose-files.ts'
+import { readComposeScalar } from './compose-scalar.ts'
 import { type ComposeService, getLayeredValues, getServiceScalar } from './compose-service.ts'
-import { readComposeScalar } from './compose-value.ts'
 import type { ServiceInProject } from './service-in-project.ts'
 
 export interface ServiceNetworks {

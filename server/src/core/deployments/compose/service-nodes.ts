@@ -1,23 +1,23 @@
 /** Builds one node for each replica of a Compose service, or gives the reason why the service is not a node. */
 
-import { emptyMappedText, findMappedSpan, type MappedText } from '../../source/placed-text.ts'
+import { emptyMappedText, findMappedSpan, type MappedText } from '../../source/mapped-text.ts'
 import { joinPath } from '../../source/source-file.ts'
 import { joinSegments, scanWord } from '../../syntax/shell/shell-words.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { findCqlInArgv } from '../cql-inside/cql-in-shell.ts'
 import type { DeployedNode, NonNode } from '../deployment.ts'
+import { findCqlInArgv } from '../embedded-cql/cql-in-shell.ts'
 import type { Container } from '../image/container.ts'
 import { simulateContainerStart } from '../image/start-container.ts'
 import { getSequenceItems } from './compose-files.ts'
+import { readComposeScalar } from './compose-scalar.ts'
 import { type ComposeService, getLayeredValues, getServiceScalar } from './compose-service.ts'
-import { readComposeScalar } from './compose-value.ts'
-import type { WorkspaceFiles } from './files-around.ts'
 import { type BuiltImage, simulateImageBuild } from './image-build.ts'
+import { getServiceExposure, listContainerPorts } from './service-exposure.ts'
 import type { ServiceInProject } from './service-in-project.ts'
 import { readServiceMounts } from './service-mounts.ts'
 import { readServiceNetworks } from './service-networks.ts'
-import { getServiceExposure, listContainerPorts } from './service-reach.ts'
 import { parseVariableEntries, readServiceVariables } from './service-variables.ts'
+import type { WorkspaceFiles } from './tracked-sources.ts'
 
 export interface ServiceNodes {
   readonly nodes: readonly DeployedNode[]

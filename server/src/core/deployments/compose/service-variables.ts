@@ -3,17 +3,17 @@
  * which overrides the image's variables.
  */
 
-import { computedText, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
+import { computedText, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerVariable } from '../image/container.ts'
 import { getSequenceItems } from './compose-files.ts'
+import { readComposeScalar } from './compose-scalar.ts'
 import { type ComposeService, getLayeredValues, type LayeredValue } from './compose-service.ts'
-import { readComposeScalar } from './compose-value.ts'
-import { parseEnvFile } from './environment-file.ts'
-import type { WorkspaceFiles } from './files-around.ts'
+import { parseEnvFile } from './env-file.ts'
 import type { ComposeEnvironment } from './interpolation.ts'
+import type { WorkspaceFiles } from './tracked-sources.ts'
 
 export interface ServiceVariables {
   readonly variables: ReadonlyMap<string, ContainerVariable>

@@ -2,10 +2,10 @@
  * Simulates the entrypoint of the Bitnami image. It has its own variables and defaults, quotes the values that it
  * writes, and does not modify a cassandra.yaml that is mounted in its configuration folder.
  */
-import { concatMapped, defaultText, type MappedText } from '../../source/placed-text.ts'
-import { type EditedFile, type LineSubstitution, substituteLines } from './changed-lines.ts'
+import { concatMapped, defaultText, type MappedText } from '../../source/mapped-text.ts'
 import type { Container } from './container.ts'
-import { findNonEmptyVariable, getContainerAddress, getSelfSeed } from './variables.ts'
+import { findNonEmptyVariable, getContainerAddress, getSelfSeed } from './container-variables.ts'
+import { type EditedFile, type LineSubstitution, substituteLines } from './line-substitution.ts'
 
 /** Settings that are commented out in the image's cassandra.yaml and that the entrypoint writes. */
 const commentedSettings = ['data_file_directories', 'commitlog_directory', 'hints_directory', 'cdc_raw_directory']

@@ -3,9 +3,9 @@
  * mounts that cover them.
  */
 
-import { parseVersion } from '../../catalog/release.ts'
-import { latestStableSeries, type VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { getDefaultYamlFiles } from '../../catalog/shipped-files.ts'
+import { parseVersion } from '../../catalog/cassandra-version.ts'
+import { getDefaultYamlFiles } from '../../catalog/default-config-files.ts'
+import { latestStableSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import {
   computedText,
   concatMapped,
@@ -13,7 +13,7 @@ import {
   emptyMappedText,
   type MappedText,
   wholeFileText,
-} from '../../source/placed-text.ts'
+} from '../../source/mapped-text.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { Container, ContainerMount } from './container.ts'

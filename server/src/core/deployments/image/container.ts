@@ -2,7 +2,7 @@
  * The specification of a container, independent of where it is declared. Compose files and Kubernetes manifests are
  * read into a `Container`, and the simulated entrypoint of its image produces the files that Cassandra starts with.
  */
-import type { MappedText } from '../../source/placed-text.ts'
+import type { MappedText } from '../../source/mapped-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'

@@ -1,5 +1,5 @@
 /** Identifies Cassandra images by name: which entrypoint an image has, and which version its tag implies. */
-import { isVersionSeries, parseVersion } from '../../catalog/release.ts'
+import { isVersionSeries, parseVersion } from '../../catalog/cassandra-version.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { Located } from '../../source/span.ts'
 

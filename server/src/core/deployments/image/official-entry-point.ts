@@ -2,10 +2,10 @@
  * Simulates docker-entrypoint.sh of the official image. It uses sed to write variables, unquoted, into cassandra.yaml
  * and cassandra-rackdc.properties, on every line that starts with the setting's name.
  */
-import { defaultText, emptyMappedText, type MappedText } from '../../source/placed-text.ts'
-import { type EditedFile, type LineSubstitution, substituteLines } from './changed-lines.ts'
+import { defaultText, emptyMappedText, type MappedText } from '../../source/mapped-text.ts'
 import type { Container } from './container.ts'
-import { findContainerVariable, findNonEmptyVariable, getContainerAddress, getSelfSeed } from './variables.ts'
+import { findContainerVariable, findNonEmptyVariable, getContainerAddress, getSelfSeed } from './container-variables.ts'
+import { type EditedFile, type LineSubstitution, substituteLines } from './line-substitution.ts'
 
 const seedsLinePattern = /(?<kept>- seeds:)[^\n]*/g
 const settingLinePattern = /(?<![^\n])(# )?(?<kept>(?<key>\w+):)[^\n]*/g

@@ -10,7 +10,7 @@ import {
   findMappedSpan,
   type MappedText,
   sliceMapped,
-} from '../../source/placed-text.ts'
+} from '../../source/mapped-text.ts'
 import type { Container, ContainerVariable } from './container.ts'
 
 type Variables = Map<string, ContainerVariable>

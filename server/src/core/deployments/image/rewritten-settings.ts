@@ -1,6 +1,6 @@
 /** Marks cassandra.yaml settings as unknown when a script modifies them in a way that cannot be analyzed. */
-import { getLatestSettingName } from '../../catalog/settings-catalogue.ts'
-import { concatMapped, defaultText, type MappedText, sliceMapped } from '../../source/placed-text.ts'
+import { getLatestSettingName } from '../../catalog/settings-catalog.ts'
+import { concatMapped, defaultText, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
 import type { Span } from '../../source/span.ts'
 
 /**

@@ -2,7 +2,7 @@
  * Simulates how GNU sed interprets a value that a script pastes into `s/…/VALUE/`. `&` and `\1` expand to the matched
  * text, and a slash ends the value early.
  */
-import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
+import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
 
 /**
  * The expanded value. `stops` means that sed rejects the script; `unknown` covers case conversion and numeric escapes.

@@ -2,8 +2,8 @@
  * Determines what a container runs: the image's entrypoint, which writes the configuration; Cassandra directly, with
  * unmodified files; or a program that is not a server.
  */
-import { isSince, parseVersion } from '../../catalog/release.ts'
-import { findMappedSpan, type MappedText, wholeFileText } from '../../source/placed-text.ts'
+import { isSince, parseVersion } from '../../catalog/cassandra-version.ts'
+import { findMappedSpan, type MappedText, wholeFileText } from '../../source/mapped-text.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'

@@ -2,15 +2,14 @@
  * Simulates the start of a container to get the files that Cassandra starts with: the image's files, the mounts that
  * cover them, and the entrypoint's edits to both.
  */
-import { defaultRackdcText } from '../../catalog/shipped-files.ts'
-import { concatMapped, defaultText, type MappedText, toRenderedFile, wholeFileText } from '../../source/placed-text.ts'
+import { defaultRackdcText } from '../../catalog/default-config-files.ts'
+import { concatMapped, defaultText, type MappedText, toRenderedFile, wholeFileText } from '../../source/mapped-text.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { trimEndChars } from '../../strings/text-ends.ts'
+import { trimEndChars } from '../../strings/trim.ts'
 import { findWrittenSettings } from '../../syntax/image-script.ts'
 import type { DeploymentFault, SettingsLocation } from '../deployment.ts'
 import { buildBitnamiYaml, writeBitnamiRackdc, writeBitnamiYaml } from './bitnami-entry-point.ts'
-import type { EditedFile } from './changed-lines.ts'
 import {
   type ContainerFile,
   createUnknownFile,
@@ -19,8 +18,10 @@ import {
   getInitialText,
 } from './configuration-files.ts'
 import type { CassandraContainer, Container, ContainerStartResult } from './container.ts'
+import { findIgnoredVariables } from './ignored-variables.ts'
 import { type CassandraImage, identifyCassandraImage, isScyllaImage } from './image-name.ts'
 import { getSettingsWithVariables } from './image-variables.ts'
+import type { EditedFile } from './line-substitution.ts'
 import { runOfficialEntryPoint, writeExplicitVariables } from './official-entry-point.ts'
 import {
   maskLoopbackAddresses,
@@ -31,7 +32,6 @@ import {
 import { markSettingsUnknown } from './rewritten-settings.ts'
 import { runsApplication } from './server-evidence.ts'
 import { analyzeStartCommand, type StartCommand } from './start-command.ts'
-import { findIgnoredVariables } from './variables-without-effect.ts'
 
 type FileLookup = ContainerFile | 'image' | undefined
 

@@ -1,11 +1,14 @@
 /** Reads the CassandraDatacenter resources of cass-operator, and reproduces the validation of its webhook. */
-import { parseVersion } from '../../catalog/release.ts'
-import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
+import { parseVersion } from '../../catalog/cassandra-version.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Located, Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
-import { parseImplicitSettings } from './brought-settings.ts'
-import type { OperatorDatacenter } from './datacenter.ts'
+import { parseImplicitSettings } from './implicit-settings.ts'
+import { mergeMappings } from './merge-mappings.ts'
+import type { KubernetesObject } from './objects.ts'
+import type { OperatorDatacenter } from './operator-datacenter.ts'
+import { readJvmOptionLines } from './option-lines.ts'
 import {
   findField,
   findMappingField,
@@ -13,10 +16,7 @@ import {
   readCountField,
   readListField,
   readStringField,
-} from './fields.ts'
-import { mergeMappings } from './merged-yaml.ts'
-import type { KubernetesObject } from './objects.ts'
-import { readJvmOptionLines } from './option-lines.ts'
+} from './resource-fields.ts'
 
 const newBuilderAnnotation = 'cassandra.datastax.com/use-new-config-builder'
 

@@ -9,13 +9,13 @@ import type { Located, Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, Deployment, DeploymentFault } from '../deployment.ts'
 import { mapWithinNodeLimit } from '../node-limit.ts'
-import { parseImplicitSettings, trackImplicitSettings } from './brought-settings.ts'
-import { findField, findMappingField, readCountField, readListField, readStringField } from './fields.ts'
-import { isGoZeroValue, mergeMappings } from './merged-yaml.ts'
+import { parseImplicitSettings, trackImplicitSettings } from './implicit-settings.ts'
+import { isGoZeroValue, mergeMappings } from './merge-mappings.ts'
 import type { KubernetesObject } from './objects.ts'
 import { renderJvmOptionFiles, renderRackdcFile } from './option-files.ts'
 import { readJvmOptionLines } from './option-lines.ts'
-import { printYamlEntries } from './printed-yaml.ts'
+import { findField, findMappingField, readCountField, readListField, readStringField } from './resource-fields.ts'
+import { printYamlEntries } from './yaml-printer.ts'
 
 interface Rack {
   readonly datacenter: Located<string>

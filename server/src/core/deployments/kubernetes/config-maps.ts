@@ -1,13 +1,13 @@
 /** Resolves the ConfigMaps that pods take variables and files from. */
 
-import { memoize } from '../../cache/memo.ts'
-import { type MappedText, toRenderedFile } from '../../source/placed-text.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { type MappedText, toRenderedFile } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import { toMappedScalar } from '../../syntax/yaml/placed-scalar.ts'
+import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlEntry, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { findMappingField, readStringField } from './fields.ts'
 import { type KubernetesObject, type Manifest, parseManifest } from './objects.ts'
+import { findMappingField, readStringField } from './resource-fields.ts'
 
 export interface ConfigMapEntry {
   readonly key: Span

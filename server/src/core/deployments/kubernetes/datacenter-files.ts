@@ -2,17 +2,17 @@
  * Renders the files that cass-operator pods start with. The operator's config builder merges the resource's settings
  * over the image's, and sets the values that only it can know.
  */
-import { isSince, parseVersion } from '../../catalog/release.ts'
-import { latestStableSeries } from '../../catalog/releases/release-lines.ts'
-import { getDefaultYamlFiles } from '../../catalog/shipped-files.ts'
+import { isSince, parseVersion } from '../../catalog/cassandra-version.ts'
+import { getDefaultYamlFiles } from '../../catalog/default-config-files.ts'
+import { latestStableSeries } from '../../catalog/versions/version-series.ts'
 import { createRenderedFileBuilder, type RenderedFile, type RenderedFileBuilder } from '../../source/rendered-file.ts'
 import { getSpanText, type Located } from '../../source/span.ts'
 import { resolveImplicitType } from '../../syntax/yaml/snake-yaml.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { parseImplicitSettings, trackImplicitSettings } from './brought-settings.ts'
-import { getSeedServices, type OperatorDatacenter } from './datacenter.ts'
-import { isGoZeroValue, mergeMappings } from './merged-yaml.ts'
-import { printYamlEntries } from './printed-yaml.ts'
+import { parseImplicitSettings, trackImplicitSettings } from './implicit-settings.ts'
+import { isGoZeroValue, mergeMappings } from './merge-mappings.ts'
+import { getSeedServices, type OperatorDatacenter } from './operator-datacenter.ts'
+import { printYamlEntries } from './yaml-printer.ts'
 
 /** Settings that the builder sets, whatever the resource specifies. */
 const overwrittenSettings = new Set([

@@ -1,17 +1,17 @@
 /** Builds a node, with its rendered files, for each pod of a cass-operator datacenter. */
-import { parseVersion } from '../../catalog/release.ts'
+import { parseVersion } from '../../catalog/cassandra-version.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { DeployedNode, DeploymentFault } from '../deployment.ts'
 import { findSizeFaults } from './cass-operator.ts'
+import { isOverwrittenByBuilder, renderDatacenterYaml, startsFromImageConfig } from './datacenter-files.ts'
 import {
   getAllPodsService,
   getSeedServices,
   listOperatorPods,
   type OperatorDatacenter,
   type OperatorPod,
-} from './datacenter.ts'
-import { isOverwrittenByBuilder, renderDatacenterYaml, startsFromImageConfig } from './datacenter-files.ts'
+} from './operator-datacenter.ts'
 import { renderJvmOptionFiles, renderRackdcFile } from './option-files.ts'
 
 /**

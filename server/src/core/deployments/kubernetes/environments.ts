@@ -2,7 +2,7 @@
  * Detects environments such as `staging` and `production` from copies of one object in several folders. Objects in
  * different environments never interact.
  */
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 
 export interface ObjectLocation {
   /** Kind, namespace and name, which are unique in a Kubernetes cluster. */

@@ -7,9 +7,9 @@ import { joinPath } from '../../source/source-file.ts'
 import type { Located } from '../../source/span.ts'
 import type { YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, Deployment } from '../deployment.ts'
-import { findMappingField, readCountField, readListField, readStringField } from './fields.ts'
 import type { KubernetesObject } from './objects.ts'
 import { renderRackdcFile } from './option-files.ts'
+import { findMappingField, readCountField, readListField, readStringField } from './resource-fields.ts'
 
 const maxNodes = 1000
 

@@ -2,14 +2,18 @@
  * Reads k8ssandra-operator clusters. The operator merges the cluster-wide and per-datacenter specifications, adds its
  * own defaults, and passes the result to cass-operator.
  */
-import { parseVersion } from '../../catalog/release.ts'
-import { allVersionSeries, type VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { parseVersion } from '../../catalog/cassandra-version.ts'
+import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Located } from '../../source/span.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
-import { parseImplicitSettings } from './brought-settings.ts'
 import { addNodePortSettings, findIncompleteSettings, isExposedOnHosts, readRackNames } from './cass-operator.ts'
-import type { OperatorDatacenter } from './datacenter.ts'
+import { parseImplicitSettings } from './implicit-settings.ts'
+import { readK8ssandraJvmOptions } from './k8ssandra-options.ts'
+import { isGoZeroValue, mergeMappings } from './merge-mappings.ts'
+import { isDnsLabel } from './object-names.ts'
+import type { KubernetesObject } from './objects.ts'
+import type { OperatorDatacenter } from './operator-datacenter.ts'
 import {
   findField,
   findMappingField,
@@ -18,11 +22,7 @@ import {
   readCountField,
   readListField,
   readStringField,
-} from './fields.ts'
-import { readK8ssandraJvmOptions } from './k8ssandra-options.ts'
-import { isGoZeroValue, mergeMappings } from './merged-yaml.ts'
-import { isDnsLabel } from './object-names.ts'
-import type { KubernetesObject } from './objects.ts'
+} from './resource-fields.ts'
 
 /** Reads the datacenters in order, omitting those whose size or name is unknown. */
 export function readK8ssandraDatacenters(object: KubernetesObject): readonly OperatorDatacenter[] {

@@ -2,11 +2,11 @@
  * Translates k8ssandra-operator's JVM options to cass-operator's configuration sections, as the operator does. The
  * oldest version series uses different sections.
  */
-import { allVersionSeries, type VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { findField, readListField } from './fields.ts'
 import { type JvmOptionLine, translateNamedOption, translateRawOption } from './option-lines.ts'
 import { parseKubernetesQuantity } from './quantities.ts'
+import { findField, readListField } from './resource-fields.ts'
 
 interface OptionMapping {
   /** The name of the option in cass-operator. */

@@ -3,19 +3,19 @@
  * CQL next to them.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
 import { mapWithinNodeLimit } from '../node-limit.ts'
 import { resolveConfigMaps } from './config-maps.ts'
 import { detectEnvironments } from './environments.ts'
-import { findMappingField } from './fields.ts'
-import { generateConfigMaps } from './kustomize/generated-maps.ts'
+import { generateConfigMaps } from './kustomize/config-map-generator.ts'
 import { applyKustomizations } from './kustomize/kustomizations.ts'
+import { mergeScopesBySeeds } from './linked-environments.ts'
 import { findObjectsByKind, isListKind, type KubernetesObject, listManifests, type Manifest } from './objects.ts'
 import { createPodNameResolver, isInternalPod } from './pod-host-names.ts'
-import { mergeScopesBySeeds } from './tied-environments.ts'
+import { findMappingField } from './resource-fields.ts'
 import { readWorkloadPods, type WorkloadNode, type WorkloadPods, workloadKinds } from './workloads.ts'
 
 const serviceKinds: ReadonlySet<string> = new Set(['Service'])

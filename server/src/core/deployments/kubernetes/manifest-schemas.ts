@@ -1,15 +1,15 @@
 /** Extracts CQL from manifests: ConfigMap values, scripts, and container commands that pass it to cqlsh. */
 
-import { findMappedSpan, type MappedText, toRenderedFile } from '../../source/placed-text.ts'
+import { findMappedSpan, type MappedText, toRenderedFile } from '../../source/mapped-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { isSqlOrText } from '../../syntax/cql/schema-candidates.ts'
-import { isCqlScript } from '../../syntax/cql/script-recognition.ts'
-import { toMappedScalar } from '../../syntax/yaml/placed-scalar.ts'
+import { isCqlScript } from '../../syntax/cql/script-detection.ts'
+import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { findCqlInArgv, findCqlInShell } from '../cql-inside/cql-in-shell.ts'
+import { findCqlInArgv, findCqlInShell } from '../embedded-cql/cql-in-shell.ts'
 import { getConfigMapData } from './config-maps.ts'
-import { readListField } from './fields.ts'
 import { findObjectsByKind, type KubernetesObject, type Manifest } from './objects.ts'
+import { readListField } from './resource-fields.ts'
 import { findPodTemplate, workloadKinds } from './workloads.ts'
 
 const kindsWithSchemas: ReadonlySet<string> = new Set(['ConfigMap', ...workloadKinds])

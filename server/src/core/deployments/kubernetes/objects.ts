@@ -3,13 +3,13 @@
  * a text scan decides which documents are parsed.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Located, type Span } from '../../source/span.ts'
 import { parseYamlDocument, splitYamlDocuments, type YamlDocumentRange } from '../../syntax/yaml/yaml-document.ts'
 import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { readListField, readStringField } from './fields.ts'
+import { readListField, readStringField } from './resource-fields.ts'
 
 export interface KubernetesObject {
   readonly kind: string

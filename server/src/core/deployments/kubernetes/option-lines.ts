@@ -5,7 +5,7 @@
 
 import type { Span } from '../../source/span.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { findField, readListField } from './fields.ts'
+import { findField, readListField } from './resource-fields.ts'
 
 export interface JvmOptionLine {
   /** The target file, such as `jvm-server.options` or `cassandra-env.sh`. */

@@ -3,11 +3,11 @@
  * used to refer to the pod is accepted.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode } from '../deployment.ts'
-import { findField, findMappingField, readBooleanField, readListField, readStringField } from './fields.ts'
 import type { KubernetesObject } from './objects.ts'
+import { findField, findMappingField, readBooleanField, readListField, readStringField } from './resource-fields.ts'
 import type { WorkloadNode } from './workloads.ts'
 
 /**

@@ -4,11 +4,11 @@
  */
 
 import type { SourceFile } from '../../source/source-file.ts'
-import { trimEndChars } from '../../strings/text-ends.ts'
+import { trimEndChars } from '../../strings/trim.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerMount } from '../image/container.ts'
 import { type ConfigMaps, getConfigMapData, toConfigMapFile } from './config-maps.ts'
-import { findField, readListField, readStringField } from './fields.ts'
+import { findField, readListField, readStringField } from './resource-fields.ts'
 
 export function readPodMounts(container: YamlNode, spec: YamlNode, configMaps: ConfigMaps): readonly ContainerMount[] {
   const volumes = new Map(

@@ -10,14 +10,14 @@ import {
   findMappedSpan,
   type MappedText,
   sliceMapped,
-} from '../../source/placed-text.ts'
+} from '../../source/mapped-text.ts'
 import type { Span } from '../../source/span.ts'
-import { toMappedScalar } from '../../syntax/yaml/placed-scalar.ts'
+import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerVariable } from '../image/container.ts'
 import { type ConfigMap, type ConfigMaps, getConfigMapData } from './config-maps.ts'
-import { findField, readBooleanField, readListField, readStringField } from './fields.ts'
 import type { KubernetesObject } from './objects.ts'
+import { findField, readBooleanField, readListField, readStringField } from './resource-fields.ts'
 
 export interface PodInstance {
   readonly name: string

@@ -6,7 +6,7 @@ import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { createRenderedFileBuilder, type RenderedFile } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import type { OperatorDatacenter } from './datacenter.ts'
+import type { OperatorDatacenter } from './operator-datacenter.ts'
 
 const maxReplicationFactor = 3
 

@@ -6,17 +6,17 @@
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Located } from '../../source/span.ts'
-import { toMappedScalar } from '../../syntax/yaml/placed-scalar.ts'
+import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, NonNode } from '../deployment.ts'
 import type { Container } from '../image/container.ts'
 import { simulateContainerStart } from '../image/start-container.ts'
 import type { ConfigMaps } from './config-maps.ts'
-import { findField, readCountField, readListField, readStringField } from './fields.ts'
 import { isKustomization } from './kustomize/kustomizations.ts'
 import { type KubernetesObject, listManifests } from './objects.ts'
 import { readPodMounts } from './pod-mounts.ts'
 import { type PodInstance, readPodVariables } from './pod-variables.ts'
+import { findField, readCountField, readListField, readStringField } from './resource-fields.ts'
 
 export interface WorkloadPods {
   readonly nodes: readonly WorkloadNode[]

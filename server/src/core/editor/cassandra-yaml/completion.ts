@@ -3,10 +3,9 @@
  * units, names from the workspace and block snippets.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { type CassandraVersion, isSince } from '../../catalog/cassandra-version.ts'
 import { listClassParameters, listFreeFormKeys } from '../../catalog/nested-settings-prose.ts'
-import { type CassandraVersion, isSince } from '../../catalog/release.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import {
   acceptsDottedKeys,
   findClassSchema,
@@ -15,19 +14,20 @@ import {
   listSettingAliases,
   rootConfigClass,
   type SettingsCatalog,
-} from '../../catalog/settings-catalogue.ts'
+} from '../../catalog/settings-catalog.ts'
 import { findSettingDoc } from '../../catalog/settings-prose.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
+import { findSettingCompletionContext, type SettingCompletionContext } from './completion-context.ts'
 import { describeComputedDefault } from './computed-defaults.ts'
-import { findSettingCompletionContext, type SettingCompletionContext } from './cursor.ts'
+import { resolveYamlVersion } from './file-version.ts'
 import { renderSettingDocs } from './hover.ts'
-import { type BlockSchema, findBlockSchema, type KeyPathSegment, resolveKeyPath } from './place.ts'
-import { resolveYamlVersion } from './release-of-file.ts'
+import { type BlockSchema, findBlockSchema, type KeyPathSegment, resolveKeyPath } from './key-path.ts'
+import { describeSettingDefault, describeSettingType, isSecretSetting } from './setting-messages.ts'
 import { getSettingSnippet } from './snippets.ts'
-import { completeSettingValue, suggestSeedList } from './values.ts'
-import { describeSettingDefault, describeSettingType, isSecretSetting } from './words.ts'
+import { completeSettingValue, suggestSeedList } from './value-completion.ts'
 
 /** The context in which the keys of a block are suggested. */
 interface KeyCompletionContext {

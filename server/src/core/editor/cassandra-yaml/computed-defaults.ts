@@ -2,7 +2,7 @@
  * Defaults that Cassandra computes from the machine at startup when cassandra.yaml omits a setting. Each has a
  * description of the formula, and a value if the machine facts are known.
  */
-import { formatBytes } from '../../format/words.ts'
+import { formatBytes } from '../../format/text-format.ts'
 
 interface ComputedDefault {
   readonly description: string

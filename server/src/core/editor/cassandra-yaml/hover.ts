@@ -3,38 +3,38 @@
  * versions and other names, and the values on the cluster's nodes. Never shows the value of a secret.
  */
 
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import {
   findOptionDescription,
   findParameterDescription,
   findPathDescription,
 } from '../../catalog/nested-settings-prose.ts'
-import type { CassandraVersion } from '../../catalog/release.ts'
-import { allVersionSeries, type VersionSeries } from '../../catalog/releases/release-lines.ts'
 import {
   findSettingNameInSeries,
   getLatestSettingName,
   listSettingAliases,
   type ResolvedProperty,
   rootConfigClass,
-} from '../../catalog/settings-catalogue.ts'
+} from '../../catalog/settings-catalog.ts'
 import { findSettingDoc } from '../../catalog/settings-prose.ts'
+import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
-import { settingRanges } from '../../validation/cassandra-yaml/start/ranges.ts'
-import { describeSettingRange } from '../../validation/cassandra-yaml/start/start-words.ts'
+import { settingRanges } from '../../validation/cassandra-yaml/startup/ranges.ts'
+import { describeSettingRange } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
 import { describeComputedDefault } from './computed-defaults.ts'
-import { describeSettingOnNodes } from './of-nodes.ts'
+import { resolveYamlVersion } from './file-version.ts'
 import {
   findSettingAtOffset,
   type KeyPathSegment,
   type ResolvedKey,
   resolveKeyPath,
   translateKeyPath,
-} from './place.ts'
-import { resolveYamlVersion } from './release-of-file.ts'
-import { describeSettingDefault, describeSettingType, isSecretSetting } from './words.ts'
+} from './key-path.ts'
+import { describeSettingOnNodes } from './node-values.ts'
+import { describeSettingDefault, describeSettingType, isSecretSetting } from './setting-messages.ts'
 
 /** Returns the hover at an offset, or undefined outside keys and values and for keys that no Cassandra version has. */
 export function getCassandraYamlHover(

@@ -2,7 +2,7 @@
  * Known facts about a node's machine: heap size (configured, or derived from its memory), cores and data directories.
  */
 import { computeDefaultHeap } from '../../analysis/failure/heap-sizing.ts'
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'

@@ -1,8 +1,8 @@
 /**
  * Snippets for the cassandra.yaml settings whose values are blocks. `$1`, `${2:word}` and `${3|a,b|}` are tab stops.
  */
-import { isBefore } from '../../catalog/release.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { isBefore } from '../../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 
 type Snippet = readonly string[] | ((series: VersionSeries, seeds: string) => readonly string[])
 

@@ -4,7 +4,7 @@
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { YamlEntry, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DocumentSymbol } from '../editor-types.ts'
-import { formatSettingValue } from './words.ts'
+import { formatSettingValue } from './setting-messages.ts'
 
 export function getCassandraYamlSymbols(yaml: ParsedCassandraYaml): readonly DocumentSymbol[] {
   return (yaml.root?.entries ?? []).map(createSymbol)

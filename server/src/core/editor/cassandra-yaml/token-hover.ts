@@ -3,9 +3,9 @@
  * their nodes.
  */
 import { computeRangeSize } from '../../analysis/ring/token-arithmetic.ts'
-import { memoize } from '../../cache/memo.ts'
-import { formatBold } from '../../format/names-as-data.ts'
-import { formatDecimal } from '../../format/words.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { formatBold } from '../../format/escape.ts'
+import { formatDecimal } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'

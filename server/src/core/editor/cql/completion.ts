@@ -3,22 +3,21 @@
  * of the workspace.
  */
 
+import { isBefore } from '../../catalog/cassandra-version.ts'
+import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { listKeyspaceProperties, usableStrategies } from '../../catalog/cql-replication.ts'
 import {
   findTableMapOptions,
   legacyCompressionNames,
   listCompressors,
   type MapOptionType,
-} from '../../catalog/cql-table-maps.ts'
+} from '../../catalog/cql-table-map-options.ts'
 import { findTableOption, listCompactionStrategies, listTableOptionNames } from '../../catalog/cql-table-options.ts'
-import { formatCqlIdentifier } from '../../catalog/cql-words.ts'
-import { isBefore } from '../../catalog/release.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { pluralize } from '../../format/words.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { pluralize } from '../../format/text-format.ts'
 import type { Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem, CompletionKind } from '../editor-types.ts'
-import { suggestNextCqlWords } from './names-to-write.ts'
 import {
   findCqlFile,
   findKeyspaceAtOffset,
@@ -27,7 +26,8 @@ import {
   listCandidateDatacenters,
   type MapLiteralContext,
   type StatementPrefix,
-} from './places.ts'
+} from './cursor-context.ts'
+import { suggestNextCqlWords } from './statement-completion.ts'
 
 /** The consistency levels of cqlsh's CONSISTENCY command, most useful first. */
 const consistencyLevels = [

@@ -1,14 +1,14 @@
 /** Hovers for CQL other than keyspace and datacenter names, such as consistency levels and replication factors. */
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { computeQuorum, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
-import { formatBold } from '../../format/names-as-data.ts'
-import { pluralize } from '../../format/words.ts'
+import { formatBold } from '../../format/escape.ts'
+import { pluralize } from '../../format/text-format.ts'
 import { describeLevelRequirements } from '../../reports/keyspace-hover.ts'
-import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/file.ts'
+import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { findKeyspaceAtOffset, findStatementAtOffset } from './places.ts'
-import { getCqlPropertyHover, getTableHover } from './word-hover.ts'
+import { findKeyspaceAtOffset, findStatementAtOffset } from './cursor-context.ts'
+import { getCqlPropertyHover, getTableHover } from './schema-hover.ts'
 
 /** Based on org.apache.cassandra.db.ConsistencyLevel. */
 const levelDescriptions: { readonly [L in ConsistencyLevel]: string } = {

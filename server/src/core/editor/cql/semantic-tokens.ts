@@ -2,13 +2,13 @@
  * Semantic tokens for CQL keyspace, table and role statements: keywords, keyspaces, tables, properties, datacenters and
  * numbers.
  */
-import { classifyCqlWord } from '../../catalog/cql-words.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { classifyCqlWord } from '../../catalog/cql-keywords.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { createSpan } from '../../source/span.ts'
-import type { CqlStatement, ParsedCql } from '../../syntax/cql/file.ts'
 import { tokenizeCql } from '../../syntax/cql/lexer.ts'
+import type { CqlStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { SemanticToken, SemanticTokenKind } from '../editor-types.ts'
-import { getCqlOccurrences } from './mentions.ts'
+import { getCqlOccurrences } from './occurrences.ts'
 
 /** Returns the tokens in source order. Data statements are left to the editor's grammar. */
 export function getCqlSemanticTokens(parsed: ParsedCql, series: VersionSeries): readonly SemanticToken[] {

@@ -8,7 +8,7 @@ import {
   findMapLiteralContext,
   getStatementPrefix,
   listCandidateDatacenters,
-} from './places.ts'
+} from './cursor-context.ts'
 
 /** Returns the signature help at an offset, or undefined outside a replication map. */
 export function getCqlSignatureHelp(snapshot: Snapshot, path: string, offset: number): SignatureHelp | undefined {

@@ -1,9 +1,9 @@
 /** Document symbols (keyspaces and tables) and folding ranges for CQL files. */
 
 import { createSpan, type Span } from '../../source/span.ts'
-import type { CqlName, CqlStatement, ParsedCql } from '../../syntax/cql/file.ts'
+import type { CqlName, CqlStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { DocumentSymbol, FoldingRange } from '../editor-types.ts'
-import { resolveKeyspaceName } from './places.ts'
+import { resolveKeyspaceName } from './cursor-context.ts'
 
 /**
  * Returns a symbol for each statement that creates or alters a keyspace, or creates a table or view, in source order.

@@ -3,18 +3,18 @@
  * the nodes.
  */
 
-import { addToGroup } from '../../collections/groups.ts'
-import { escapeMarkdownText, formatCodeSpan } from '../../format/names-as-data.ts'
-import { formatList } from '../../format/words.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { escapeMarkdownText, formatCodeSpan } from '../../format/escape.ts'
+import { formatList } from '../../format/text-format.ts'
 import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
-import { redactLine } from '../../source/hidden-secret.ts'
 import { getLineText, offsetToPosition } from '../../source/line-index.ts'
+import { redactLine } from '../../source/redact-secrets.ts'
 import { findDerivedOffsets, isRendered, isRenderedFrom, type RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { findVariableAssignment } from './written-value.ts'
+import { findVariableAssignment } from './variable-assignment.ts'
 
 const maxListedLines = 8
 

@@ -1,16 +1,23 @@
 /** Completion for foretell.yaml: the keys that are valid at the cursor, and the values of each key. */
-import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { allRules } from '../../rules/all-rules.ts'
 import { createSpan } from '../../source/span.ts'
-import { takeSuffixWhile } from '../../strings/text-ends.ts'
+import { takeSuffixWhile } from '../../strings/trim.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
-import { type ConfigCompletionContext, findConfigCompletionContext } from './cursor.ts'
-import { describeKeyType, findKeySchema, getItemSchema, isListSchema, type KeySchema, listSchemaUnits } from './keys.ts'
-import { type ConfigNameKind, findNameKind, toKeyPattern } from './names-by-place.ts'
-import { suggestAssertionWords } from './promise-completion.ts'
+import { suggestAssertionWords } from './assertion-completion.ts'
+import { type ConfigCompletionContext, findConfigCompletionContext } from './completion-context.ts'
+import { type ConfigNameKind, findNameKind, toKeyPattern } from './config-names.ts'
+import {
+  describeKeyType,
+  findKeySchema,
+  getItemSchema,
+  isListSchema,
+  type KeySchema,
+  listSchemaUnits,
+} from './key-schema.ts'
 import { getConfigKeySnippet } from './snippets.ts'
 
 type Suggestion = Omit<CompletionItem, 'replace'>

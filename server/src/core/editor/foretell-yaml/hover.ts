@@ -3,23 +3,23 @@
  * assertion, evaluated in the same way as in a check.
  */
 
-import { evaluateAssertion } from '../../assertions/promise-kept.ts'
-import { escapeMarkdownText, formatBold } from '../../format/names-as-data.ts'
-import { msg } from '../../format/say.ts'
-import { pluralize } from '../../format/words.ts'
-import { getRuleDocsUrl } from '../../help/documentation-address.ts'
+import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
+import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
+import { msg } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
+import { getRuleDocsUrl } from '../../help/documentation-url.ts'
 import { findRuleById } from '../../help/rule-page.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { parseAssertion, type ValidAssertion } from '../../model/project-config/assertion.ts'
-import { listRequestsDelayedByLink } from '../../simulation/time/keyspace-floors.ts'
+import { listRequestsDelayedByLink } from '../../simulation/estimates/keyspace-latencies.ts'
 import { getSpanText, located } from '../../source/span.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { findConfigCompletionContext } from './cursor.ts'
-import { describeKeyType, findKeySchema } from './keys.ts'
-import { getConfigNames } from './mentions.ts'
-import type { ConfigName } from './names-by-place.ts'
+import { findConfigCompletionContext } from './completion-context.ts'
+import type { ConfigName } from './config-names.ts'
+import { describeKeyType, findKeySchema } from './key-schema.ts'
+import { getConfigNames } from './occurrences.ts'
 
 /**
  * Returns the hover at an offset. `entityHover` is the hover of the name at that offset, which is the same in every

@@ -3,7 +3,7 @@
  * are not renamed, so the new address must be in the same networks as the old one.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import {
   classifyIpAddress,
@@ -17,10 +17,10 @@ import { getSpanText } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { getInterfacesByPath } from '../wireguard/place.ts'
-import { listFilesInSameClusters } from './files-of-clusters.ts'
-import { type AddressLiteral, findAddressLiterals, getLiteralNetwork } from './literal-addresses.ts'
-import { formatFileAndLine, type RenameTarget } from './renaming.ts'
+import { getInterfacesByPath } from '../wireguard/cursor-context.ts'
+import { type AddressLiteral, findAddressLiterals, getLiteralNetwork } from './address-literals.ts'
+import { listFilesInSameClusters } from './cluster-files.ts'
+import { formatFileAndLine, type RenameTarget } from './rename-target.ts'
 
 /** Prepares the rename of the address at an offset. Returns undefined if there is no address of a node or a tunnel. */
 export function prepareAddressRename(

@@ -4,10 +4,10 @@
  * of them.
  */
 
-import { memoizeByKey } from '../../cache/memo.ts'
+import { memoizeByKey } from '../../cache/memoize.ts'
 import { createSpan, type Span } from '../../source/span.ts'
-import type { ParsedCql } from '../../syntax/cql/file.ts'
 import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 
 /**
  * The keywords that precede a table name in data statements. Elsewhere in those statements, `a.b` is a field of a

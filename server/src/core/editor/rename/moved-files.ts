@@ -8,8 +8,8 @@ import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { getUnquotedScalarSpan, toKeyPattern } from '../foretell-yaml/names-by-place.ts'
-import { getOccurrences } from '../names/mentions.ts'
+import { getUnquotedScalarSpan, toKeyPattern } from '../foretell-yaml/config-names.ts'
+import { getOccurrences } from '../occurrences/occurrences.ts'
 
 /** The old and new path of a file or folder. */
 export interface FileMove {

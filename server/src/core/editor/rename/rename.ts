@@ -3,16 +3,16 @@
  * change a node in any other way or introduce a new problem, the rename is rejected with the reason.
  */
 
-import type { Task } from '../../control-flow/in-slices.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
+import type { Task } from '../../control-flow/task.ts'
 import type { Finding } from '../../findings/finding.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { prepareAddressRename } from './address.ts'
-import { prepareEntityRename } from './named-thing.ts'
+import { findUnexpectedChange } from './consistency-check.ts'
+import { prepareEntityRename } from './entity.ts'
 import { preparePublicKeyRename } from './public-key.ts'
-import type { RenameTarget } from './renaming.ts'
-import { findUnexpectedChange } from './shape.ts'
+import type { RenameTarget } from './rename-target.ts'
 
 export interface RenameResult {
   readonly edits: readonly TextEdit[]

@@ -1,14 +1,14 @@
 /** Inlay hints, code lenses, document symbols and semantic tokens for WireGuard files. */
 
-import { formatHostPair, formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { formatHostPair, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { knownValue } from '../../source/fact.ts'
-import { isSecretValue } from '../../source/hidden-secret.ts'
+import { isSecretValue } from '../../source/redact-secrets.ts'
 import { createSpan, type Span } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardPeer, WireGuardSetting } from '../../syntax/wireguard/file.ts'
+import type { ParsedWireGuard, WireGuardPeer, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CodeLens, DocumentSymbol, InlayHint, SemanticToken } from '../editor-types.ts'
-import { getInterfacesByPath } from './place.ts'
+import { getInterfacesByPath } from './cursor-context.ts'
 
 /** Returns a hint with the host name after each `[Peer]`, unless a comment on that line already gives the name. */
 export function getWireGuardInlayHints(snapshot: Snapshot, path: string): readonly InlayHint[] {

@@ -12,13 +12,13 @@ import {
   formatInterfaceName,
   isLinkLocal,
   suggestPeerSection,
-} from '../../model/mesh/mesh-facts.ts'
+} from '../../model/mesh/mesh-queries.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { knownValue } from '../../source/fact.ts'
 import { createSpan } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
-import { findWireGuardContext, type WireGuardContext } from './place.ts'
+import { findWireGuardContext, type WireGuardContext } from './cursor-context.ts'
 
 /** More hosts would make the list too long to read. */
 const maxSuggestedHosts = 500

@@ -5,11 +5,11 @@
 
 import { type parseIpAddress, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { isSameAddress } from '../../model/mesh/mesh-facts.ts'
+import { isSameAddress } from '../../model/mesh/mesh-queries.ts'
 import type { Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Definition } from '../editor-types.ts'
-import { findWireGuardContext, getInterfacesByPath } from './place.ts'
+import { findWireGuardContext, getInterfacesByPath } from './cursor-context.ts'
 
 interface InterfaceReference {
   readonly originSpan: Span

@@ -5,11 +5,10 @@
 
 import { getTunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
 import { wireguardKeyDocs } from '../../catalog/wireguard-keys-prose.ts'
-import { escapeMarkdownText, formatBold } from '../../format/names-as-data.ts'
-import { formatTruncatedList, pluralize } from '../../format/words.ts'
+import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
+import { formatTruncatedList, pluralize } from '../../format/text-format.ts'
 import { formatIpAddress, formatIpPrefix } from '../../ip/ip-network.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { findUncoveredAddresses, formatInterfaceName, getOuterFamily } from '../../model/mesh/mesh-facts.ts'
 import {
   defaultUnderlayMtu,
   findConfiguredUnderlayMtu,
@@ -17,13 +16,14 @@ import {
   getEffectiveMtu,
   usesSmallestLinkMtu,
 } from '../../model/mesh/mesh-mtu.ts'
+import { findUncoveredAddresses, formatInterfaceName, getOuterFamily } from '../../model/mesh/mesh-queries.ts'
 import { canTunnelComeUp } from '../../model/mesh/mesh-routes.ts'
 import { doPresharedKeysMatch, formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
-import { describeNodeLocation } from '../../reports/losable-things.ts'
+import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { findWireGuardContext } from './place.ts'
+import { findWireGuardContext } from './cursor-context.ts'
 
 export function getWireGuardHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
   const context = findWireGuardContext(snapshot, path, offset)

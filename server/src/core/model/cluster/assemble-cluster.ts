@@ -3,18 +3,18 @@
  * the workspace.
  */
 
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { getAddressWidth, type IpPrefix, isLoopback, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { redactKeysInName } from '../../source/hidden-secret.ts'
+import { redactKeysInName } from '../../source/redact-secrets.ts'
 import { getCommonFolder } from '../../source/source-file.ts'
-import type { ParsedCql } from '../../syntax/cql/file.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
-import type { ProjectConfig } from '../project-config/declared.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { Cluster, Datacenter, Keyspace, Rack } from './cluster.ts'
 import { defaultClusterName } from './cluster-name.ts'
 import { countCommonFolders, getNodePath } from './node-layout.ts'

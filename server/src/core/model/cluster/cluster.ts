@@ -1,15 +1,15 @@
 /** The cluster and its datacenters, racks and keyspaces. They refer to each other, so they are declared together. */
 
-import type { CassandraVersion } from '../../catalog/release.ts'
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
-import type { CqlKeyspaceStatement, CqlTableStatement } from '../../syntax/cql/file.ts'
+import type { CqlKeyspaceStatement, CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
+import type { GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import type { Replication } from '../../validation/cql/replication.ts'
-import type { GatedFeatureUse } from '../../validation/cql/switched-feature.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
-import type { DatacenterConfig, ProjectConfig } from '../project-config/declared.ts'
+import type { DatacenterConfig, ProjectConfig } from '../project-config/project-config.ts'
 
 export interface Cluster {
   readonly kind: 'cluster'

@@ -1,6 +1,6 @@
 /** Proposes one seed list for a whole cluster, based on the nodes' existing seed lists. */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster, Datacenter } from './cluster.ts'

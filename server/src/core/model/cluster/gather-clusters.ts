@@ -3,7 +3,7 @@
  * deployment, seed lists, and finally the cluster name. docs/clusters.md describes the rules.
  */
 
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 import { mergeByName } from './merge-by-name.ts'

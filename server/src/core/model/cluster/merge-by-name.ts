@@ -3,7 +3,7 @@
  * partly in the workspace. Showing it as several healthy clusters would hide that.
  */
 
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { hasNetworkEndpoint, hasOnlyLoopbackSeeds, isLocalOnly } from '../node/loopback-seeds.ts'

@@ -1,6 +1,6 @@
 /** Puts each node into the same cluster as the nodes that its seed list names. */
 
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { dirName } from '../../source/source-file.ts'

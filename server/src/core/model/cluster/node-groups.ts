@@ -1,6 +1,6 @@
 /** A union-find structure over nodes that does not merge groups with conflicting claims. */
 
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isLocalOnly } from '../node/loopback-seeds.ts'

@@ -3,8 +3,8 @@
  * workspace.
  */
 
-import { memoize } from '../../cache/memo.ts'
-import { addToGroup } from '../../collections/groups.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'

@@ -1,5 +1,5 @@
 /** Indexes that map the entries of a seed list to the nodes that they refer to. */
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import type { Node } from '../node/node.ts'
 
 /** Indexes nodes by their addresses. Loopback addresses are not indexed. */

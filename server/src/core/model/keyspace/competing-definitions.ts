@@ -3,11 +3,11 @@
  * about a keyspace, its replication is unknown.
  */
 
-import { formatList } from '../../format/words.ts'
+import { formatList } from '../../format/text-format.ts'
 import { unknown } from '../../source/fact.ts'
 import { getEmbedding, listOriginFiles } from '../../source/rendered-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
-import type { CqlKeyspaceStatement } from '../../syntax/cql/file.ts'
+import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
 import type { Replication } from '../../validation/cql/replication.ts'
 import { findCqlMapValue, findCqlProperty } from '../../validation/cql/replication-map.ts'
 import type { RunStatement } from '../cluster/cluster.ts'

@@ -3,7 +3,8 @@
  * defined each.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import {
   cqlFalseValues,
   cqlTrueValues,
@@ -11,12 +12,12 @@ import {
   findSystemKeyspace,
   replicatedSystemKeyspaces,
 } from '../../catalog/cql-replication.ts'
-import type { CassandraVersion } from '../../catalog/release.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
-import { redactKeysInName } from '../../source/hidden-secret.ts'
+import { redactKeysInName } from '../../source/redact-secrets.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { getSpanText, type Located, located, type Span } from '../../source/span.ts'
+import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import {
   type CqlConstant,
   type CqlDropOrUse,
@@ -27,12 +28,11 @@ import {
   type CqlTableStatement,
   isTableStatement,
   type ParsedCql,
-} from '../../syntax/cql/file.ts'
-import { isInternalKeyspace } from '../../syntax/cql/schema-record.ts'
-import { isKeyspaceStatementValid } from '../../validation/cql/keyspace-statement.ts'
+} from '../../syntax/cql/syntax-tree.ts'
+import { findGatedFeatureUse, type GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import type { Replication } from '../../validation/cql/replication.ts'
 import { findCqlProperty, readReplication, resolveReplication } from '../../validation/cql/replication-map.ts'
-import { findGatedFeatureUse, type GatedFeatureUse } from '../../validation/cql/switched-feature.ts'
+import { isKeyspaceStatementValid } from '../../validation/cql/validate-keyspace.ts'
 import type { Cluster, Keyspace, RunStatement, Table } from '../cluster/cluster.ts'
 import { toKeyspaceName } from '../names.ts'
 import { resolveCompetingDefinitions } from './competing-definitions.ts'

@@ -3,7 +3,7 @@
  * unknown if the nodes disagree.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'

@@ -3,9 +3,9 @@
  * only as available as that keyspace (CassandraRoleManager.consistencyForRoleRead).
  */
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { isBefore, isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
 import { systemKeyspaces } from '../../catalog/cql-replication.ts'
-import { isBefore, isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { getJvmFacts } from '../node/jvm-facts.ts'

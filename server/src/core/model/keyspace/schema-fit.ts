@@ -5,7 +5,7 @@
 
 import { knownValue } from '../../source/fact.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
-import type { ParsedCql } from '../../syntax/cql/file.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty, readReplication } from '../../validation/cql/replication-map.ts'
 import { countCommonFolders, getNodePath } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'

@@ -5,11 +5,11 @@
  * EXISTS` is then a fallback for development.
  */
 
-import { memoize } from '../../cache/memo.ts'
-import { redactKeysInName } from '../../source/hidden-secret.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { redactKeysInName } from '../../source/redact-secrets.ts'
 import { getEmbedding, listOriginFiles } from '../../source/rendered-file.ts'
-import type { CqlName, ParsedCql } from '../../syntax/cql/file.ts'
-import { isInternalKeyspace } from '../../syntax/cql/schema-record.ts'
+import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
+import type { CqlName, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 
 export interface SchemaCandidate {
   readonly schema: ParsedCql

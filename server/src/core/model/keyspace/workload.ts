@@ -5,12 +5,12 @@
  */
 
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
-import { getReplicationKey, type RingReplication } from '../../analysis/ring/cluster-shape.ts'
-import { memoize } from '../../cache/memo.ts'
+import { getReplicationKey, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { memoize } from '../../cache/memoize.ts'
 import type { Span } from '../../source/span.ts'
 import { getEffectiveFactors } from '../../validation/cql/replication-map.ts'
 import type { Keyspace } from '../cluster/cluster.ts'
-import type { WorkloadConfig } from '../project-config/declared.ts'
+import type { WorkloadConfig } from '../project-config/project-config.ts'
 
 export type WorkloadOperation = 'read' | 'write' | 'serial'
 

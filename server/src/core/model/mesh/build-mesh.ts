@@ -3,15 +3,15 @@
  * to a mesh. Uses maps, so that one pass over the peers is enough.
  */
 
-import { addToGroup, groupBy } from '../../collections/groups.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { formatIpAddress, getPrefixKey, type IpPrefix } from '../../ip/ip-network.ts'
-import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
-import type { ProjectConfig } from '../project-config/declared.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { Mesh, MeshInterface, MeshTunnel } from './mesh.ts'
-import { createInterfaceDrafts, groupIntoHosts, type InterfaceDraft, isSharedNetwork } from './mesh-ends.ts'
+import { createInterfaceDrafts, groupIntoHosts, type InterfaceDraft, isSharedNetwork } from './mesh-interfaces.ts'
 import { findMisdirectedPeers } from './misdirected-peers.ts'
-import { areInSameCluster, type PeersByInterface, resolvePeers } from './peer-drafts.ts'
+import { areInSameCluster, type PeersByInterface, resolvePeers } from './resolve-peers.ts'
 
 /**
  * Builds every mesh of a workspace, ordered by the path of its first file. A file that no other file refers to is a

@@ -13,8 +13,8 @@ import {
 } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
-import { findEndpointHost, formatEndpoint, indexPeersByEndpointHost, isInTunnelNetwork } from './mesh-facts.ts'
 import { findExplicitMtu, findTightestMtuBudget } from './mesh-mtu.ts'
+import { findEndpointHost, formatEndpoint, indexPeersByEndpointHost, isInTunnelNetwork } from './mesh-queries.ts'
 import { findPeerForAddress } from './mesh-routes.ts'
 import {
   findInterfaceDatacenter,

@@ -3,14 +3,14 @@
  * interface accepts.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { getPrefixKey, type IpAddress, type IpPrefix, parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
-import { type AddressIndex, createAddressIndex } from './address-ranges.ts'
+import { type AddressIndex, createAddressIndex } from './address-index.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
-import { getMeshAddressKeys, hasUnknownAllowedIps, toHostPrefix } from './mesh-facts.ts'
+import { getMeshAddressKeys, hasUnknownAllowedIps, toHostPrefix } from './mesh-queries.ts'
 import { listInterfaceRoutes, mayHaveCustomRouting } from './mesh-routes.ts'
 import { isInterfaceRejected } from './node-faults.ts'
 

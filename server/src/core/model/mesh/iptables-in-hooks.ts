@@ -4,8 +4,8 @@
  */
 
 import { type IpAddress, parseIpPrefix, prefixContains } from '../../ip/ip-network.ts'
-import type { ParsedWireGuard, WireGuardHook } from '../../syntax/wireguard/file.ts'
-import { getInterfaceName } from './mesh-ends.ts'
+import type { ParsedWireGuard, WireGuardHook } from '../../syntax/wireguard/syntax-tree.ts'
+import { getInterfaceName } from './mesh-interfaces.ts'
 
 export type FirewallVerdict =
   | { readonly kind: 'passes' }

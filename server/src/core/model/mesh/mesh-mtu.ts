@@ -12,9 +12,9 @@ import {
 import { classifyIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isWgToolsAtLeast } from '../../validation/wireguard/wg-setconf.ts'
-import type { ProjectConfig } from '../project-config/declared.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
-import { getOuterFamily, isSameAddress } from './mesh-facts.ts'
+import { getOuterFamily, isSameAddress } from './mesh-queries.ts'
 
 /** The MTU of internet links, assumed unless foretell.yaml sets another. */
 export const defaultUnderlayMtu = 1500

@@ -7,15 +7,15 @@
  */
 
 import { type GatewayChain, getTunnelKey, type Network, routeKind } from '../../analysis/network/reachability.ts'
-import { createGroupRoutes, isolateNodes, type RouteTable } from '../../analysis/network/routes.ts'
-import { addToGroup } from '../../collections/groups.ts'
+import { createGroupRoutes, isolateNodes, type RouteTable } from '../../analysis/network/route-table.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { getAddressWidth, getPrefixKey, type IpAddress, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { findDuplicateEndpoints } from '../cluster/shared-endpoints.ts'
+import { findDuplicateEndpoints } from '../cluster/duplicate-endpoints.ts'
 import type { Node } from '../node/node.ts'
 import { type ForwardingTables, findInternodeAddress, getForwardingTables } from './forwarding-tables.ts'
 import type { Mesh, MeshHost } from './mesh.ts'
-import { getNodeInterfaces } from './mesh-facts.ts'
+import { getNodeInterfaces } from './mesh-queries.ts'
 import { createNetworkNoteCollector, type NetworkNote, type NetworkNoteCollector } from './network-notes.ts'
 import {
   findBlockedStoragePort,
@@ -23,7 +23,7 @@ import {
   findUnboundBroadcastAddress,
   isInterfaceRejected,
 } from './node-faults.ts'
-import { createRouteFinder, type Place } from './way-finder.ts'
+import { createRouteFinder, type Place } from './route-finder.ts'
 
 export interface MeshNetwork {
   readonly network: Omit<Network, 'assumptions'>

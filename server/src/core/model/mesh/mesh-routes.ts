@@ -3,10 +3,10 @@
  * tunnel can come up.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { type IpAddress, type IpPrefix, PrefixTable, parseIpPrefix } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { haveSamePresharedKey } from '../../syntax/wireguard/key.ts'
+import { haveSamePresharedKey } from '../../syntax/wireguard/keys.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
 
 /**

@@ -5,9 +5,14 @@
 
 import type { IpAddress, IpPrefix } from '../../ip/ip-network.ts'
 import type { Span } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardEndpoint, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/file.ts'
+import type {
+  ParsedWireGuard,
+  WireGuardEndpoint,
+  WireGuardPeer,
+  WireGuardPrefix,
+} from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
-import type { ProjectConfig } from '../project-config/declared.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
 
 /** A machine: a Cassandra node, or a host that has only WireGuard files, such as a gateway or a laptop. */
 export interface MeshHost {

@@ -1,12 +1,12 @@
 /** Finds [Peer] sections whose key matches no interface, and the interface that each was clearly intended for. */
 
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { getAddressWidth, getPrefixKey, toIpPrefix } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { createPrivateKeyLookup } from '../../syntax/wireguard/key.ts'
+import { createPrivateKeyLookup } from '../../syntax/wireguard/keys.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
-import type { InterfaceDraft } from './mesh-ends.ts'
-import { areInSameCluster, type PeersByInterface } from './peer-drafts.ts'
+import type { InterfaceDraft } from './mesh-interfaces.ts'
+import { areInSameCluster, type PeersByInterface } from './resolve-peers.ts'
 
 /**
  * Finds two kinds of sections:

@@ -6,15 +6,15 @@
 import { type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import type { WireGuardHook } from '../../syntax/wireguard/file.ts'
-import { findWgQuickUpErrors } from '../../validation/wireguard/refused-at-up.ts'
+import type { WireGuardHook } from '../../syntax/wireguard/syntax-tree.ts'
+import { findWgQuickUpErrors } from '../../validation/wireguard/wg-quick-up.ts'
 import { validateWgSetconf } from '../../validation/wireguard/wg-setconf.ts'
 import type { Node } from '../node/node.ts'
 import { getBooleanSetting } from '../node/setting.ts'
 import { findInternodePort } from '../node/storage-port.ts'
 import { evaluateFirewall } from './iptables-in-hooks.ts'
 import type { Mesh, MeshInterface } from './mesh.ts'
-import { getNodeInterfaces, isInTunnelNetwork, isSameAddress } from './mesh-facts.ts'
+import { getNodeInterfaces, isInTunnelNetwork, isSameAddress } from './mesh-queries.ts'
 
 /**
  * Checks whether every possible version of wireguard-tools rejects the file, in which case the interface does not

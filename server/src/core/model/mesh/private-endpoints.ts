@@ -1,7 +1,7 @@
 /** Detects private endpoints that cannot be reached from the datacenter that uses them. */
 
-import { memoize } from '../../cache/memo.ts'
-import { addToGroup } from '../../collections/groups.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { classifyIpAddress, type IpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'

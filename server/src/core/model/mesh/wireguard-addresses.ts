@@ -1,15 +1,15 @@
 /** Assigns WireGuard files to nodes by their addresses. This is the last resort, after folders and names. */
 
-import { memoize } from '../../cache/memo.ts'
-import { latestStableSeries } from '../../catalog/releases/release-lines.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { latestStableSeries } from '../../catalog/versions/version-series.ts'
 import { formatIpAddress, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
-import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import { getRawSetting } from '../../validation/cassandra-yaml/setting/as-written.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
+import { getRawSetting } from '../../validation/cassandra-yaml/settings/raw-setting.ts'
 import type { Node } from '../node/node.ts'
 import type { CompanionFile, NodeDraft } from '../node/node-draft.ts'
-import { getInterfaceAddresses, getInterfaceName } from './mesh-ends.ts'
+import { getInterfaceAddresses, getInterfaceName } from './mesh-interfaces.ts'
 
 /** Lists the addresses of the interface in normalized form. */
 export function listWireGuardAddresses(file: ParsedWireGuard): readonly string[] {

@@ -2,8 +2,9 @@
  * The information about WireGuard keys that rules may access: public keys, whether preshared keys are equal, and an
  * abbreviated form for display.
  */
-import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/file.ts'
-import * as keys from '../../syntax/wireguard/key.ts'
+
+import * as keys from '../../syntax/wireguard/keys.ts'
+import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
 import { isWgToolsAtLeast } from '../../validation/wireguard/wg-setconf.ts'
 
 /** Returns the base64 public key derived from a file's PrivateKey, or undefined if that is absent or unknown. */

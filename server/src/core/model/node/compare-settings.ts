@@ -1,18 +1,18 @@
 /** Finds settings that differ between nodes that should agree. Compares effective values, including defaults. */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
-import { memoize, memoizeByKey } from '../../cache/memo.ts'
-import { getLatestSettingName } from '../../catalog/settings-catalogue.ts'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { getLatestSettingName } from '../../catalog/settings-catalog.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
-import { compareStrings } from '../../strings/text-order.ts'
+import { compareStrings } from '../../strings/compare-strings.ts'
 import { getEntryTable, type MappingKeys, type YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { findLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
-import { findDefaultClass } from '../../validation/cassandra-yaml/setting/as-started.ts'
-import { findRawDefault } from '../../validation/cassandra-yaml/setting/as-written.ts'
-import { groupByValue, type NodeWithValue, type ValueGroup } from './agreement.ts'
+import { findDefaultClass } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
+import { findRawDefault } from '../../validation/cassandra-yaml/settings/raw-setting.ts'
 import type { Node } from './node.ts'
 import { getClassSetting, getSetting } from './setting.ts'
+import { groupByValue, type NodeWithValue, type ValueGroup } from './value-groups.ts'
 
 /** Maps each setting in the node's file, by its newest name, to its source text. */
 function collectSettingTexts(node: Node): ReadonlyMap<string, string> {

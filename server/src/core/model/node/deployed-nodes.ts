@@ -3,14 +3,14 @@
  * inventories declare.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
 import { parseFile } from '../../syntax/file-kind.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import type { NodeConfig, ProjectConfig } from '../project-config/declared.ts'
+import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
 import { addCompanionFile, isCompanionFile, type NodeDraft } from './node-draft.ts'
-import { isTestResource } from './standing.ts'
+import { isTestResource } from './node-role.ts'
 
 const emptyNodeConfig: NodeConfig = {}
 

@@ -3,8 +3,8 @@
  * query every node after each edit.
  */
 
-import { memoize } from '../../cache/memo.ts'
-import { isCertainlySince } from '../../catalog/release.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { isCertainlySince } from '../../catalog/cassandra-version.ts'
 import { type Fact, known, knownValue } from '../../source/fact.ts'
 import type { Node } from './node.ts'
 import { getBooleanSetting, getNumberSetting, getStringSetting } from './setting.ts'

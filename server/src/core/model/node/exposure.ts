@@ -1,6 +1,6 @@
 /** Infers from a node's addresses where clients can reach it from. */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { classifyIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from './node.ts'

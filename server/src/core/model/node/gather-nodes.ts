@@ -3,15 +3,15 @@
  * names in the path, and addresses.
  */
 
-import { memoizeByKey } from '../../cache/memo.ts'
-import { addToGroup } from '../../collections/groups.ts'
+import { memoizeByKey } from '../../cache/memoize.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName, getCommonFolder, isInFolder, joinPath } from '../../source/source-file.ts'
-import { takeSuffixWhile } from '../../strings/text-ends.ts'
+import { takeSuffixWhile } from '../../strings/trim.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import type { ParsedProperties } from '../../syntax/properties/properties.ts'
-import type { NodeConfig, ProjectConfig } from '../project-config/declared.ts'
 import { matchesAnyPathPattern, matchPathPattern, parsePathPattern } from '../project-config/path-pattern.ts'
+import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
 import {
   addCompanionFile,
   type CompanionFile,
@@ -20,8 +20,8 @@ import {
   isCompanionFile,
   type NodeDraft,
 } from './node-draft.ts'
+import { isTestResource, type NodeRole } from './node-role.ts'
 import { resolveTokenFilePath } from './node-tokens.ts'
-import { isTestResource, type NodeRole } from './standing.ts'
 
 const emptyNodeConfig: NodeConfig = {}
 

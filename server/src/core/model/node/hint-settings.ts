@@ -1,6 +1,6 @@
 /** Reads the datacenters for which a node stores no hints. */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import type { Located } from '../../source/span.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { Node } from './node.ts'

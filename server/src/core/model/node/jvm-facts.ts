@@ -4,8 +4,8 @@
  */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
-import { memoize } from '../../cache/memo.ts'
-import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
 import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'

@@ -1,13 +1,13 @@
 /** Determines a node's datacenter and rack as its snitch would, or in 6.0 its initial location provider. */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { trimLikeJava } from '../../strings/text-ends.ts'
+import { trimLikeJava } from '../../strings/trim.ts'
 import { findPropertyEntry, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
 import { type DatacenterName, type RackName, toDatacenterName, toRackName } from '../names.ts'
-import type { NodeConfig } from '../project-config/declared.ts'
+import type { NodeConfig } from '../project-config/project-config.ts'
 import type { NodeLocation } from './node.ts'
 import { parseTopologyKey } from './topology-hosts.ts'
 

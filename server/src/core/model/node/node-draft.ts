@@ -1,13 +1,13 @@
 /** A node draft: the files of one node, collected but not yet interpreted. */
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
-import { trimChars } from '../../strings/text-ends.ts'
+import { trimChars } from '../../strings/trim.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import type { ParsedProperties } from '../../syntax/properties/properties.ts'
-import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import type { NodeConfig } from '../project-config/declared.ts'
-import type { NodeRole } from './standing.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
+import type { NodeConfig } from '../project-config/project-config.ts'
+import type { NodeRole } from './node-role.ts'
 
 export interface NodeDraft {
   name: string

@@ -3,9 +3,9 @@
  * unknown number of nodes and is not counted.
  */
 
-import { memoize } from '../../cache/memo.ts'
-import type { CassandraVersion } from '../../catalog/release.ts'
-import { addToGroup } from '../../collections/groups.ts'
+import { memoize } from '../../cache/memoize.ts'
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -13,11 +13,11 @@ import type { Located, Span } from '../../source/span.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { ParsedProperties } from '../../syntax/properties/properties.ts'
-import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { DatacenterName, NodeName, RackName } from '../names.ts'
-import type { NodeConfig } from '../project-config/declared.ts'
+import type { NodeConfig } from '../project-config/project-config.ts'
 import type { NodeDraft } from './node-draft.ts'
-import type { NodeRole } from './standing.ts'
+import type { NodeRole } from './node-role.ts'
 
 export interface SeedEntry {
   /** The trimmed text between the commas. Empty for an empty entry. */

@@ -3,12 +3,12 @@
  * files.
  */
 
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { dirName, isInFolder } from '../../source/source-file.ts'
 import { defaultClusterName } from '../cluster/cluster-name.ts'
 import type { Node } from './node.ts'
-import type { NodeRole } from './standing.ts'
+import type { NodeRole } from './node-role.ts'
 
 /** Finds the nodes that turn out not to be nodes once all files are known, with their actual roles. */
 export function findNonNodeRoles(nodes: readonly Node[]): ReadonlyMap<Node, NodeRole> {

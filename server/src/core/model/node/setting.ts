@@ -5,16 +5,16 @@
  * the file. If the version is not specified, a value is known only if it is the same in every candidate version.
  */
 
-import { memoizeByKey } from '../../cache/memo.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { memoizeByKey } from '../../cache/memoize.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { absent, type Fact, known, knownValue, unknown } from '../../source/fact.ts'
-import { getEffectiveSetting, type SettingValue } from '../../validation/cassandra-yaml/setting/as-started.ts'
+import { getEffectiveSetting, type SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import {
   getRawClassName,
   getRawSetting,
   toSimpleClassName,
-} from '../../validation/cassandra-yaml/setting/as-written.ts'
-import { getSettingDisplayName } from '../../validation/cassandra-yaml/setting/written-setting.ts'
+} from '../../validation/cassandra-yaml/settings/raw-setting.ts'
+import { getSettingDisplayName } from '../../validation/cassandra-yaml/settings/setting-entries.ts'
 import type { Node } from './node.ts'
 
 /** The parts of a node that are needed to read its settings. */

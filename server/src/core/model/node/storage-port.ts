@@ -1,7 +1,7 @@
 /** The port on which other nodes connect to a node. */
 
-import { memoize } from '../../cache/memo.ts'
-import { isCertainlySince } from '../../catalog/release.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { isCertainlySince } from '../../catalog/cassandra-version.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getInternodeEncryption } from './encryption.ts'
 import type { Node } from './node.ts'

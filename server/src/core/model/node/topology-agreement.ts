@@ -1,10 +1,10 @@
 /** Checks whether the nodes of a cluster that uses PropertyFileSnitch agree on the location of each node. */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
-import { groupByValue, type ValueGroup } from './agreement.ts'
 import { getTopologyTable } from './location.ts'
 import type { Node } from './node.ts'
+import { groupByValue, type ValueGroup } from './value-groups.ts'
 
 /**
  * Groups nodes by the contents of their topology files, largest group first. If they agree, there is at most one group.

@@ -1,6 +1,6 @@
 /** Finds cassandra.yaml files that look like nodes but that no node reads. */
 
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, getCommonFolder } from '../../source/source-file.ts'
 import { findCustomClusterName } from '../cluster/cluster-name.ts'

@@ -19,8 +19,8 @@ import {
   listAllowedLevels,
 } from '../../analysis/requests/consistency-level.ts'
 import { createSpan, type Located, located, type Span } from '../../source/span.ts'
-import { findClosestName } from '../../strings/nearest-name.ts'
-import { applyTransition, assertionGrammar } from './promise-grammar.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
+import { applyTransition, assertionGrammar } from './assertion-grammar.ts'
 import {
   type AssertedEndpoint,
   type AssertedFailure,
@@ -30,9 +30,9 @@ import {
   createAssertionDraft,
   type GrammarState,
   type GrammarTransition,
-} from './promise-steps.ts'
+} from './assertion-transitions.ts'
 
-export type { AssertedEndpoint, AssertedFailure, AssertedOperation, AssertedUnit } from './promise-steps.ts'
+export type { AssertedEndpoint, AssertedFailure, AssertedOperation, AssertedUnit } from './assertion-transitions.ts'
 
 export interface SurvivalAssertion {
   readonly kind: 'survives'

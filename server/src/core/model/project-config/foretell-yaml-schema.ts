@@ -5,8 +5,8 @@
 
 import * as z from 'zod/mini'
 import { consistencyLevels } from '../../analysis/requests/consistency-level.ts'
-import { parseVersion } from '../../catalog/release.ts'
-import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
+import { parseVersion } from '../../catalog/cassandra-version.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { datePattern, durationPattern, ratePattern, sizePattern } from './foretell-yaml-values.ts'
 import { validatePathPattern } from './path-pattern.ts'
 

@@ -3,15 +3,15 @@
  * still applies, so that one mistyped key does not disable the whole file.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
-import { findClosestName } from '../../strings/nearest-name.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { type InvalidAssertion, parseAssertion } from './assertion.ts'
-import type { ProjectConfig, ProjectConfigProblem } from './declared.ts'
-import { buildProjectConfig } from './declared-values.ts'
+import { buildProjectConfig } from './build-project-config.ts'
 import { type ForetellYaml, foretellYamlSchema } from './foretell-yaml-schema.ts'
+import type { ProjectConfig, ProjectConfigProblem } from './project-config.ts'
 
 type YamlPath = readonly PropertyKey[]
 type PlainValue = string | number | boolean | null | PlainValue[] | { [key: string]: PlainValue }

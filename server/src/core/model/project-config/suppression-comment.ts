@@ -2,7 +2,7 @@
  * Parser for suppression comments, such as `# foretell: ignore seeds/too-few until 2027-01-31 second seed is ordered`.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { getLineStarts, getLineText } from '../../source/line-index.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'

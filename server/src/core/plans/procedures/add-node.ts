@@ -4,11 +4,11 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { msg } from '../../format/say.ts'
+import { msg } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { createFileDrafts } from '../file-drafts.ts'
-import { type NewNode, validateReferenceNode, writeNodeFiles } from '../new-host-files.ts'
+import { type NewNode, validateReferenceNode, writeNodeFiles } from '../new-node-files.ts'
 import { nodetool } from '../operator-commands.ts'
 import type { Precondition, Procedure, Step } from '../procedure.ts'
 import { createTunnelStep } from './add-site.ts'

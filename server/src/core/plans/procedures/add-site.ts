@@ -5,7 +5,7 @@
 import { err, ok } from '../../control-flow/result.ts'
 import type { Node } from '../../model/node/node.ts'
 import { createFileDrafts } from '../file-drafts.ts'
-import { type NewNode, validateReferenceNode } from '../new-host-files.ts'
+import { type NewNode, validateReferenceNode } from '../new-node-files.ts'
 import { buildTunnelCommands, findFullMeshInterfaces, writeTunnels } from '../new-tunnels.ts'
 import type { ClusterState, Procedure, Step } from '../procedure.ts'
 

@@ -9,10 +9,10 @@ import { createUnknownNameError } from '../../help/unknown-name.ts'
 import { knownValue } from '../../source/fact.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { createFileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import { buildOutagePrecondition, listRecoveryActions } from '../lost-meanwhile.ts'
 import { getReloadSeedsCommand, nodetool } from '../operator-commands.ts'
 import type { ClusterState, Procedure, Step, StepAction } from '../procedure.ts'
 import { buildRestartActions } from '../rolling-restart.ts'
+import { buildOutagePrecondition, listRecoveryActions } from '../step-outage.ts'
 import { buildTunnelSyncActions } from '../sync-tunnels.ts'
 
 export const changeAddress: Procedure = {

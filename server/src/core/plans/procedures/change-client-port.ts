@@ -3,9 +3,9 @@
  * at a time, while that datacenter has no clients.
  */
 
-import { isCertainlySince } from '../../catalog/release.ts'
+import { isCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'

@@ -4,13 +4,13 @@
  */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError, formatUnknownName } from '../../help/unknown-name.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { createFileDrafts } from '../file-drafts.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplication } from '../keyspace-maps.ts'
 import { nodetool } from '../operator-commands.ts'
 import type { ClusterState, PlanRequest, Procedure, Step } from '../procedure.ts'
+import { buildAlterAction, findRfByDatacenter, writeReplication } from '../replication-edits.ts'
 
 interface PlanParameters {
   readonly keyspace: string

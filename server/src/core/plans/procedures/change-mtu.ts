@@ -5,7 +5,7 @@
 
 import { err, ok } from '../../control-flow/result.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
-import { getOuterFamily } from '../../model/mesh/mesh-facts.ts'
+import { getOuterFamily } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { createFileDrafts } from '../file-drafts.ts'
 import { quoteShellWord } from '../operator-commands.ts'

@@ -4,7 +4,7 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { formatList } from '../../format/words.ts'
+import { formatList } from '../../format/text-format.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { createFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import type { Procedure, Step } from '../procedure.ts'

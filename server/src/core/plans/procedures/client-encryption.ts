@@ -7,7 +7,7 @@ import { getClientEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { validateClusterEditable, writeSetting } from '../file-drafts.ts'
-import { listMissingStoreSettings } from '../key-stores.ts'
+import { listMissingStoreSettings } from '../keystore-settings.ts'
 import type { Procedure, Step } from '../procedure.ts'
 import { createRollingStep } from '../rolling-restart.ts'
 

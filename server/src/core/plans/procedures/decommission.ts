@@ -4,15 +4,15 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { msg } from '../../format/say.ts'
+import { msg } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { createFileDrafts, type FileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import { findRfByDatacenter } from '../keyspace-maps.ts'
-import { includesSeed, removeFromSeedLists, removeNodeFiles, removeTunnels } from '../leaving-nodes.ts'
+import { includesSeed, removeFromSeedLists, removeNodeFiles, removeTunnels } from '../node-removal.ts'
 import { nodetool } from '../operator-commands.ts'
 import type { ClusterState, Precondition, Procedure, Step, StepAction } from '../procedure.ts'
+import { findRfByDatacenter } from '../replication-edits.ts'
 import { buildSeedReloadActions } from '../seed-lists.ts'
 import { buildTunnelSyncActions } from '../sync-tunnels.ts'
 

@@ -4,15 +4,15 @@
  * connections.
  */
 
-import { isCertainlySince } from '../../catalog/release.ts'
+import { isCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { formatList } from '../../format/words.ts'
+import { formatList } from '../../format/text-format.ts'
 import { getInternodeEncryption, type InternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { validateClusterEditable, writeSetting } from '../file-drafts.ts'
-import { defaultKeystorePath, listMissingStoreSettings } from '../key-stores.ts'
+import { defaultKeystorePath, listMissingStoreSettings } from '../keystore-settings.ts'
 import type { Procedure, Step } from '../procedure.ts'
 import { createRollingStep, type RollingChange } from '../rolling-restart.ts'
 

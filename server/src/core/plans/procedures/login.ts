@@ -4,17 +4,17 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { createFileDrafts, validateNodesEditable, writeSetting } from '../file-drafts.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplication } from '../keyspace-maps.ts'
-import { buildOutagePrecondition } from '../lost-meanwhile.ts'
 import { nodetool } from '../operator-commands.ts'
 import type { ClusterState, Procedure, Step } from '../procedure.ts'
+import { buildAlterAction, findRfByDatacenter, writeReplication } from '../replication-edits.ts'
 import { buildRestartActions, createRollingStep } from '../rolling-restart.ts'
+import { buildOutagePrecondition } from '../step-outage.ts'
 
 const hasAuthenticator = (node: Node) => knownValue(getClassSetting(node, 'authenticator')) !== 'AllowAllAuthenticator'
 const hasAuthorizer = (node: Node) => knownValue(getClassSetting(node, 'authorizer')) !== 'AllowAllAuthorizer'

@@ -5,14 +5,14 @@
 
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import { createFileDrafts, type FileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplication } from '../keyspace-maps.ts'
-import { includesSeed } from '../leaving-nodes.ts'
+import { includesSeed } from '../node-removal.ts'
 import { getClientStatsCommand, nodetool } from '../operator-commands.ts'
 import type { ClusterState, Procedure, Step } from '../procedure.ts'
-import { removeDatacenterLinks, writeWorkloadClients } from '../workload-clients.ts'
+import { removeDatacenterLinks, writeWorkloadClients } from '../project-config-edits.ts'
+import { buildAlterAction, findRfByDatacenter, writeReplication } from '../replication-edits.ts'
 import { createDecommissionStep, createSeedRemovalStep } from './decommission.ts'
 
 export const removeDatacenter: Procedure = {

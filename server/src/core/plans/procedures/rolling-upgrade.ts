@@ -3,14 +3,14 @@
  * version. The steps that require every node to be upgraded come last.
  */
 
-import { lazy } from '../../cache/memo.ts'
-import { type CassandraVersion, isBefore, isSince, parseVersion } from '../../catalog/release.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { lazy } from '../../cache/memoize.ts'
+import { type CassandraVersion, isBefore, isSince, parseVersion } from '../../catalog/cassandra-version.ts'
 import { findCompatibilityMode, findIntermediateSeries } from '../../catalog/upgrade-path.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { computeMigration } from '../../editor/cassandra-yaml/release-migration.ts'
-import { joinSentences } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { computeMigration } from '../../editor/cassandra-yaml/version-migration.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeFilePaths } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'

@@ -8,10 +8,10 @@ import { createUnknownNameError } from '../../help/unknown-name.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { createFileDrafts } from '../file-drafts.ts'
-import { buildOutagePrecondition, listRecoveryActions } from '../lost-meanwhile.ts'
 import { formatHostPlaceholder } from '../new-tunnels.ts'
 import { quoteShellWord } from '../operator-commands.ts'
 import type { ClusterState, Procedure, Step } from '../procedure.ts'
+import { buildOutagePrecondition, listRecoveryActions } from '../step-outage.ts'
 import { buildTunnelSyncActions, findPrivateKeyFile } from '../sync-tunnels.ts'
 
 export const rotateKey: Procedure = {

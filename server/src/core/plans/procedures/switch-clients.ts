@@ -3,16 +3,16 @@
  * the meantime.
  */
 
-import { isSince } from '../../catalog/release.ts'
+import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
-import type { WorkloadConfig } from '../../model/project-config/declared.ts'
+import type { WorkloadConfig } from '../../model/project-config/project-config.ts'
 import { createFileDrafts } from '../file-drafts.ts'
-import { findRfByDatacenter } from '../keyspace-maps.ts'
-import { buildOutagePrecondition, getOutageDeadlines, listRecoveryActions } from '../lost-meanwhile.ts'
 import { nodetool } from '../operator-commands.ts'
 import type { ClusterState, Precondition, Procedure, Step, StepAction } from '../procedure.ts'
-import { writeWorkloadClients } from '../workload-clients.ts'
+import { writeWorkloadClients } from '../project-config-edits.ts'
+import { findRfByDatacenter } from '../replication-edits.ts'
+import { buildOutagePrecondition, getOutageDeadlines, listRecoveryActions } from '../step-outage.ts'
 
 export const switchClients: Procedure = {
   name: 'switch-clients',

@@ -1,8 +1,8 @@
 /** Reports a datacenter, rack or address in foretell.yaml that contradicts the node's own files. */
 
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import { settingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingEntity } from '../../model/thing.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'

@@ -1,8 +1,8 @@
 /** Reports an assertion in foretell.yaml that fails. */
 
-import { evaluateAssertion } from '../../assertions/promise-kept.ts'
+import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
+import { datacenterEntity, keyspaceEntity, workloadEntity } from '../../model/entity.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
-import { datacenterEntity, keyspaceEntity, workloadEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -5,14 +5,14 @@ import {
   checkEntityExists,
   listAssertableNames,
   listAssertedEntities,
-} from '../../assertions/things-of-a-promise.ts'
-import { joinSentences } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+} from '../../assertions/assertion-result.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { missingEntity } from '../../model/entity.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
-import type { ProjectConfig } from '../../model/project-config/declared.ts'
-import { missingEntity } from '../../model/thing.ts'
+import type { ProjectConfig } from '../../model/project-config/project-config.ts'
 import { getSpanText } from '../../source/span.ts'
-import { findClosestName } from '../../strings/nearest-name.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
 import { defineRule, type Fix } from '../rule.ts'
 
 export default defineRule({

@@ -1,13 +1,13 @@
 /** Reports an assertion or a workload that cannot be evaluated because the files leave a fact unknown. */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { evaluateAssertion } from '../../assertions/promise-kept.ts'
-import { type AssertedEntity, checkEntityExists, listAssertedEntities } from '../../assertions/things-of-a-promise.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { type AssertedEntity, checkEntityExists, listAssertedEntities } from '../../assertions/assertion-result.ts'
+import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { workloadEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
 import { parseAssertion, type ValidAssertion } from '../../model/project-config/assertion.ts'
-import { workloadEntity } from '../../model/thing.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({

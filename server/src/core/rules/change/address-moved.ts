@@ -1,9 +1,9 @@
 /** Reports files that still refer to the old address of a node whose address has changed. */
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
+import { addressEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { addressEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'

@@ -1,8 +1,8 @@
 /** Reports nodes that will bootstrap in a new datacenter, where there is no data to stream yet. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { getSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'

@@ -2,12 +2,12 @@
  * Reports client TLS that is turned on or off in one step, without a phase in which nodes accept both kinds of client.
  */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { describeNodeCapitalized, getSettingSpan } from './change-words.ts'
+import { describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
 export default defineRule({
   id: 'change/client-encryption-at-once',

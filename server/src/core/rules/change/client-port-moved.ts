@@ -1,12 +1,12 @@
 /** Reports a change of `native_transport_port`, after which clients that use the old port cannot connect. */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
-import { createSettingRevertFixes, getSettingSpan } from './change-words.ts'
+import { createSettingRevertFixes, getSettingSpan } from './change-messages.ts'
 
 const settingName = 'native_transport_port'
 

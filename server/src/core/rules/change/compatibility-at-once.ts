@@ -3,12 +3,12 @@
  * moves on to the next.
  */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { createSettingRevertFixes, describeNodeCapitalized } from './change-words.ts'
+import { createSettingRevertFixes, describeNodeCapitalized } from './change-messages.ts'
 
 const settingName = 'storage_compatibility_mode'
 

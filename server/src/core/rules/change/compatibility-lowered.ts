@@ -1,14 +1,14 @@
 /**
  * Reports a change to a `storage_compatibility_mode` that cannot read the SSTables that the node has already written.
  */
-import { getSstableFormatGeneration } from '../../catalog/sstable-generation.ts'
-import { joinSentences } from '../../format/say.ts'
+import { getSstableFormatGeneration } from '../../catalog/sstable-format.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { appendLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { createSettingRevertFixes, describeNodeCapitalized } from './change-words.ts'
+import { createSettingRevertFixes, describeNodeCapitalized } from './change-messages.ts'
 
 const settingName = 'storage_compatibility_mode'
 

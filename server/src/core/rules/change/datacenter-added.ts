@@ -3,10 +3,10 @@
  */
 import { computeBlockFor, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { type ChangedFactor, listChangedFactors } from '../../changes/changed-factors.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { datacenterEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
-import { datacenterEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -3,12 +3,12 @@
  */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { listChangedFactors } from '../../changes/changed-factors.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { datacenterEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
-import { datacenterEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
-import { createRevertFixes } from './change-words.ts'
+import { createRevertFixes } from './change-messages.ts'
 
 export default defineRule({
   id: 'change/datacenter-dropped',

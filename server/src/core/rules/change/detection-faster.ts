@@ -1,12 +1,12 @@
 /** Reports a lowered `phi_convict_threshold`, which makes a node mark unresponsive nodes down sooner. */
 import { computeConvictionSeconds } from '../../analysis/failure/failure-detection.ts'
-import { joinSentences } from '../../format/say.ts'
-import { formatDecimal } from '../../format/words.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatDecimal } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-words.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
 const settingName = 'phi_convict_threshold'
 

@@ -1,12 +1,12 @@
 /** Reports a changed data, commit log or hints directory. The node no longer finds the files in the old directory. */
-import type { Pair } from '../../changes/pair-up.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import type { Pair } from '../../changes/match-by-keys.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
-import { trimEndChars } from '../../strings/text-ends.ts'
+import { trimEndChars } from '../../strings/trim.ts'
 import { defineRule } from '../rule.ts'
-import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-words.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
 export default defineRule({
   id: 'change/directory-moved',

@@ -2,15 +2,15 @@
  * Reports a change of internode encryption that prevents restarted nodes from connecting to the remaining nodes during
  * a rolling restart.
  */
-import { isCertainlyBefore } from '../../catalog/release.ts'
-import { joinSentences } from '../../format/say.ts'
+import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { describeNodeCapitalized, getSettingSpan } from './change-words.ts'
+import { describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
 const settingName = 'server_encryption_options.internode_encryption'
 

@@ -1,13 +1,13 @@
 /** Reports an edit that has no effect because the node keeps the values that it saved when it joined the cluster. */
-import { getSettingActivation } from '../../catalog/taking-effect.ts'
-import type { Pair } from '../../changes/pair-up.ts'
+import { getSettingActivation } from '../../catalog/setting-activation.ts'
+import type { Pair } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { datacenterLocationEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { datacenterLocationEntity, nodeSettingEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
-import { describeNodeCapitalized, getSettingSpan } from './change-words.ts'
+import { describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
 /** Not reported, because `auto_bootstrap` is meant to be removed once a datacenter is built. */
 const exemptSettings: ReadonlySet<string> = new Set(['auto_bootstrap'])

@@ -1,12 +1,12 @@
 /** Reports an edit of a value that a node saved when it joined the cluster and checks at every start. */
-import type { Pair } from '../../changes/pair-up.ts'
+import type { Pair } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from '../../changes/saved-state.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { datacenterLocationEntity, type Entity, nodeSettingEntity, rackLocationEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { datacenterLocationEntity, type Entity, nodeSettingEntity, rackLocationEntity } from '../../model/thing.ts'
 import { appendLines } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { createRevertFixes, describeNodeCapitalized } from './change-words.ts'
+import { createRevertFixes, describeNodeCapitalized } from './change-messages.ts'
 
 export default defineRule({
   id: 'change/immutable-setting',

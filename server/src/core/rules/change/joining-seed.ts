@@ -1,9 +1,9 @@
 /** Reports a new node that is in its own seed list, and therefore joins without streaming its data. */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { formatSeedAddress, getSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

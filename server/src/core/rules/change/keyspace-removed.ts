@@ -1,5 +1,5 @@
 /** Reports a keyspace that is removed from the files, which does not drop it from the cluster. */
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

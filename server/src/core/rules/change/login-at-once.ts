@@ -2,12 +2,12 @@
  * Reports an edit that enables authentication, so that each node rejects clients without credentials once it restarts.
  */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-words.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
 const allowAllAuthenticator = 'AllowAllAuthenticator'
 

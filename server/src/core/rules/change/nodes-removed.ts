@@ -1,9 +1,9 @@
 /** Reports nodes whose files are deleted. A node stays in the ring until it is decommissioned. */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

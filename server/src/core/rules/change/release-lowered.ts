@@ -1,7 +1,7 @@
 /** Reports a downgrade of Cassandra. A version can read older SSTable formats, but not newer ones. */
-import { getSstableFormatGeneration } from '../../catalog/sstable-generation.ts'
-import { listVersionChanges } from '../../changes/release-changes.ts'
-import { joinSentences } from '../../format/say.ts'
+import { getSstableFormatGeneration } from '../../catalog/sstable-format.ts'
+import { listVersionChanges } from '../../changes/version-changes.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'

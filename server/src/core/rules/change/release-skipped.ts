@@ -1,7 +1,7 @@
 /** Reports an upgrade that skips a required intermediate version of Cassandra. */
 import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
-import { listVersionChanges } from '../../changes/release-changes.ts'
-import { joinSentences } from '../../format/say.ts'
+import { listVersionChanges } from '../../changes/version-changes.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

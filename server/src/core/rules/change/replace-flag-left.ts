@@ -2,11 +2,11 @@
  * Reports `cassandra.replace_address` on a node that has already joined the cluster and cannot replace another node.
  */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { deleteLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { describeNodeCapitalized } from './change-words.ts'
+import { describeNodeCapitalized } from './change-messages.ts'
 
 const propertyName = 'cassandra.replace_address'
 

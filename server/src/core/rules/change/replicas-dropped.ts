@@ -3,10 +3,10 @@
  */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { listChangedFactors } from '../../changes/changed-factors.ts'
-import { joinSentences } from '../../format/say.ts'
-import { pluralize } from '../../format/words.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
 import { defineRule } from '../rule.ts'
-import { createRevertFixes } from './change-words.ts'
+import { createRevertFixes } from './change-messages.ts'
 
 export default defineRule({
   id: 'change/replicas-dropped',

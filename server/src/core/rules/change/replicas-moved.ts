@@ -5,15 +5,15 @@
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { listChangedFactors } from '../../changes/changed-factors.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
+import type { Pair } from '../../changes/match-by-keys.ts'
 import { computeMovedData } from '../../changes/moved-data.ts'
-import type { Pair } from '../../changes/pair-up.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { datacenterEntity } from '../../model/thing.ts'
+import { datacenterEntity } from '../../model/entity.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { createRevertFixes } from './change-words.ts'
+import { createRevertFixes } from './change-messages.ts'
 
 export default defineRule({
   id: 'change/replicas-moved',

@@ -2,13 +2,13 @@
  * Reports an AllowedIPs prefix that moves from one peer to another. A prefix belongs to only one peer of an interface,
  * so the old peer loses it immediately.
  */
-import { listChangedInterfaces } from '../../changes/changed-ends.ts'
-import type { Pair } from '../../changes/pair-up.ts'
-import { joinSentences } from '../../format/say.ts'
+import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
+import type { Pair } from '../../changes/match-by-keys.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { getPrefixKey } from '../../ip/ip-network.ts'
+import { interfaceTunnelEntity, peerEntity, prefixEntity } from '../../model/entity.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
-import { interfaceTunnelEntity, peerEntity, prefixEntity } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'

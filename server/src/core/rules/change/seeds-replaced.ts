@@ -2,17 +2,17 @@
  * Reports a seed list in which every seed is replaced, or that no longer names a known node. A node contacts its seeds
  * at every start and needs a response from one of them.
  */
-import { isSince } from '../../catalog/release.ts'
-import { listRunningSeries } from '../../changes/candidate-lines.ts'
+import { isSince } from '../../catalog/cassandra-version.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import type { Pair } from '../../changes/pair-up.ts'
-import { joinSentences } from '../../format/say.ts'
+import type { Pair } from '../../changes/match-by-keys.ts'
+import { listRunningSeries } from '../../changes/running-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
-import { createRevertFixes, describeNodeCapitalized } from './change-words.ts'
+import { createRevertFixes, describeNodeCapitalized } from './change-messages.ts'
 
 export default defineRule({
   id: 'change/seeds-replaced',

@@ -2,12 +2,12 @@
  * Reports a change of `storage_port`. During a rolling restart, nodes that have not restarted still connect to the old
  * port.
  */
-import { isCertainlyBefore } from '../../catalog/release.ts'
-import { joinSentences } from '../../format/say.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-words.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
 export default defineRule({
   id: 'change/storage-port-moved',

@@ -4,8 +4,8 @@
  */
 import { formatKeyspaceReplication } from '../../changes/list-changes.ts'
 import { listResilienceChanges, type ResilienceChange } from '../../changes/resilience-changes.ts'
-import { joinSentences } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import { listKeyspaceRequests } from '../../simulation/workload-requests.ts'
 import { defineRule } from '../rule.ts'
 

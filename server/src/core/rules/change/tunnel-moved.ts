@@ -2,12 +2,12 @@
  * Reports a changed ListenPort of a WireGuard interface. Even if all files are updated, the hosts do not apply them at
  * the same moment.
  */
-import { listChangedInterfaces } from '../../changes/changed-ends.ts'
+import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { hostEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
-import { hostEntity } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

@@ -2,10 +2,10 @@
  * Reports a changed key of a WireGuard interface. Even if all files are updated, the hosts do not apply them at the
  * same moment.
  */
-import { listChangedInterfaces } from '../../changes/changed-ends.ts'
-import { joinSentences } from '../../format/say.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
-import { hostEntity } from '../../model/thing.ts'
+import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { hostEntity } from '../../model/entity.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,11 +1,11 @@
 /** Reports a `compaction_throughput` that is too low for the number of compactors, which all share the limit. */
 
-import { formatBytes } from '../../format/words.ts'
+import { formatBytes } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../yields.ts'
+import { outOfRangeRule } from '../shared-supersessions.ts'
 
 /** In bytes per second. */
 const minRatePerCompactor = 8 * 2 ** 20

@@ -1,11 +1,11 @@
 /** Reports operational requests whose consistency level may make them wait for an analytics or search datacenter. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
-import { workloadEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
-import { capitalize, createLevelFixes, describeUse, locateLevel, toLocalLevel } from '../workload-words.ts'
+import { capitalize, createLevelFixes, describeUse, locateLevel, toLocalLevel } from '../workload-messages.ts'
 
 const nonLocalLevels = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'])
 

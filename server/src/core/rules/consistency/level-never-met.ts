@@ -1,19 +1,19 @@
 /** Reports a consistency level that needs more replicas than exist. */
 
-import type { ReplicaShortage } from '../../analysis/failure/single-loss.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { datacenterEntity, workloadEntity } from '../../model/thing.ts'
 import {
   evaluateWorkloadUses,
   findHealthyUseShortage,
   isNonexistentDatacenter,
   type UseTolerance,
-} from '../../simulation/workload-losses.ts'
+} from '../../simulation/workload-tolerance.ts'
 import { adviseOnUnmetLevel } from '../replica-advice.ts'
 import { defineRule } from '../rule.ts'
-import { assumedLevelNote, capitalize, describeUse, formatClientClause, locateUse } from '../workload-words.ts'
-import { locationNameRules } from '../yields.ts'
+import { locationNameRules } from '../shared-supersessions.ts'
+import { assumedLevelNote, capitalize, describeUse, formatClientClause, locateUse } from '../workload-messages.ts'
 
 /** Describes a shortage, such as `2 replicas in dc1 must respond, and there is only 1`. */
 function describeMissingReplicas({ datacenter, needed, remaining }: ReplicaShortage): string {

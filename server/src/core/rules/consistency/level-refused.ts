@@ -1,14 +1,14 @@
 /** Reports a consistency level that Cassandra rejects for an operation, regardless of which nodes are up. */
 
-import { memoize } from '../../cache/memo.ts'
-import { isCertainlyBefore } from '../../catalog/release.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { workloadEntity } from '../../model/entity.ts'
 import { isLevelRejected, type WorkloadOperation } from '../../model/keyspace/workload.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
-import type { WorkloadConfig } from '../../model/project-config/declared.ts'
-import { workloadEntity } from '../../model/thing.ts'
+import type { WorkloadConfig } from '../../model/project-config/project-config.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 

@@ -1,12 +1,12 @@
 /** Reports conditional updates at LOCAL_SERIAL from several datacenters, each of which runs Paxos independently. */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
-import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-shape.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
-import { datacenterEntity, workloadEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
-import { createLevelFixes, locateLevel } from '../workload-words.ts'
+import { createLevelFixes, locateLevel } from '../workload-messages.ts'
 
 export default defineRule({
   id: 'consistency/local-serial-in-two-datacenters',

@@ -1,11 +1,11 @@
 /** Reports a consistency level that may make requests wait for another datacenter. */
-import type { RingReplication } from '../../analysis/ring/cluster-shape.ts'
+import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
-import { workloadEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 import {
   capitalize,
@@ -14,7 +14,7 @@ import {
   findLinkWithRoundTrip,
   locateLevel,
   toLocalLevel,
-} from '../workload-words.ts'
+} from '../workload-messages.ts'
 
 const nonLocalLevels = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'ALL', 'SERIAL'])
 

@@ -9,15 +9,15 @@ import {
   isLocalLevel,
   isStronglyConsistent,
 } from '../../analysis/requests/consistency-level.ts'
-import type { RingReplication } from '../../analysis/ring/cluster-shape.ts'
-import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-shape.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
-import { workloadEntity } from '../../model/thing.ts'
-import { isNonexistentDatacenter } from '../../simulation/workload-losses.ts'
+import { isNonexistentDatacenter } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
-import { locateLevel } from '../workload-words.ts'
+import { locateLevel } from '../workload-messages.ts'
 
 export default defineRule({
   id: 'consistency/read-may-miss-write',

@@ -3,11 +3,11 @@
  * datacenter.
  */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
-import { datacenterEntity, workloadEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
-import { locateLevel } from '../workload-words.ts'
+import { locateLevel } from '../workload-messages.ts'
 
 export default defineRule({
   id: 'consistency/stale-after-failover',

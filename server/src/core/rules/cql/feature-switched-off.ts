@@ -1,13 +1,13 @@
 /** Reports a schema that uses a feature that is disabled on every node. */
 
-import { addToGroup } from '../../collections/groups.ts'
-import { joinSentences } from '../../format/say.ts'
-import { pluralize } from '../../format/words.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getNodeSettingName } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import type { GatedFeature, GatedFeatureUse } from '../../validation/cql/switched-feature.ts'
+import type { GatedFeature, GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
 interface FeatureText {

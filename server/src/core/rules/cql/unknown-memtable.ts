@@ -1,6 +1,6 @@
 /** Reports a table whose `memtable` option names a configuration that no node defines. */
-import { listSeriesBetween } from '../../catalog/release.ts'
-import { joinSentences } from '../../format/say.ts'
+import { listSeriesBetween } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'

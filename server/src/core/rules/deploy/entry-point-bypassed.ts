@@ -1,5 +1,5 @@
 /** Reports a container command that bypasses the image's entrypoint, so that no environment variable has an effect. */
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 

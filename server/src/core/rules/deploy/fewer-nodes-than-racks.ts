@@ -1,5 +1,5 @@
 /** Reports an operator resource with a datacenter that has fewer nodes than racks. */
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 

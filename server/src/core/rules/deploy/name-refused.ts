@@ -1,5 +1,5 @@
 /** Reports a name that an operator rejects because it cannot derive Kubernetes object names from it. */
-import { msg } from '../../format/say.ts'
+import { msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 

@@ -1,5 +1,5 @@
 /** Reports a datacenter's override that k8ssandra-operator treats as unset. */
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 

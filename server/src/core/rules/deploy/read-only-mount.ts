@@ -1,6 +1,6 @@
 /** Reports a read-only mount of a file that the image's entrypoint must write to. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { baseName } from '../../source/source-file.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'

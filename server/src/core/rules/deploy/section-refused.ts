@@ -1,5 +1,5 @@
 /** Reports a section of an operator resource that is meant for other Cassandra versions or for another server type. */
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 

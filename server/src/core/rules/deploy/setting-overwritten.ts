@@ -1,5 +1,5 @@
 /** Reports a setting that the operator overwrites, whatever the resource specifies. */
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 

@@ -1,5 +1,5 @@
 /** Reports an environment variable whose value the image's entrypoint corrupts when it writes the value into a file. */
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 

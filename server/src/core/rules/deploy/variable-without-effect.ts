@@ -1,5 +1,5 @@
 /** Reports an environment variable that belongs to another image and that this image does not read. */
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 

@@ -3,15 +3,15 @@
  * keepalive, the tunnel stalls for up to about 16 seconds.
  */
 
-import { memoize } from '../../cache/memo.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatDecimal } from '../../format/words.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatDecimal } from '../../format/text-format.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../yields.ts'
+import { outOfRangeRule } from '../shared-supersessions.ts'
 
 /** The longest measured stall of a restarted tunnel without keepalive. */
 const maxStallSeconds = 16.1

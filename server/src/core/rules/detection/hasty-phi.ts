@@ -3,17 +3,17 @@
  * normal on a WAN.
  */
 
-import { memoize } from '../../cache/memo.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatDecimal } from '../../format/words.ts'
-import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatDecimal } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { areOnOneMachine } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { misspelledKeyRule, outOfRangeRule } from '../yields.ts'
+import { misspelledKeyRule, outOfRangeRule } from '../shared-supersessions.ts'
 
 /** A node is marked down after phi × ln 10 × its mean heartbeat interval, which is one second in a healthy cluster. */
 const secondsPerPhi = Math.LN10

@@ -1,9 +1,10 @@
 /** Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible. */
+
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
 
 export default defineRule({
   id: 'disk/auto-snapshot-off',

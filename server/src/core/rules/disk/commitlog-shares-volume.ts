@@ -3,15 +3,15 @@
  * files is not.
  */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getRawNodeSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { trimEndChars } from '../../strings/text-ends.ts'
+import { trimEndChars } from '../../strings/trim.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
 
 export default defineRule({
   id: 'disk/commitlog-shares-volume',

@@ -1,13 +1,13 @@
 /** Reports a `disk_failure_policy` of `ignore`, which keeps a node with a failed disk in the cluster. */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { appendLines } from '../line-edits.ts'
-import { findNeighborLines } from '../neighbour-values.ts'
+import { findNeighborLines } from '../neighbor-values.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
-import { misspelledKeyRule } from '../yields.ts'
+import { misspelledKeyRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'disk/failures-ignored',

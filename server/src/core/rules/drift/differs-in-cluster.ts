@@ -1,7 +1,7 @@
 /** Reports a cluster-wide setting or a cassandra-topology.properties file that differs between nodes. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import type { ValueGroup } from '../../model/node/agreement.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import {
   createMajorityEdit,
   defineComparedSettings,
@@ -10,9 +10,9 @@ import {
 } from '../../model/node/compare-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
-import { fileEntity, nodeSettingEntity } from '../../model/thing.ts'
+import type { ValueGroup } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { driftRootCauseRules } from '../yields.ts'
+import { driftRootCauseRules } from '../shared-supersessions.ts'
 
 const clusterWideSettings = new Set([
   'authenticator',

@@ -1,10 +1,10 @@
 /** Reports a performance setting that differs from the value on most nodes of the same datacenter. */
 
-import { memoize } from '../../cache/memo.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatBytes, formatList } from '../../format/words.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatBytes, formatList } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
-import { groupByValue, type ValueGroup } from '../../model/node/agreement.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import {
   createMajorityEdit,
   defineComparedSettings,
@@ -13,10 +13,10 @@ import {
 } from '../../model/node/compare-settings.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { groupByValue, type ValueGroup } from '../../model/node/value-groups.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { driftRootCauseRules } from '../yields.ts'
+import { driftRootCauseRules } from '../shared-supersessions.ts'
 
 const includedSettingPattern =
   /^(?:phi_convict_threshold|max_hint_window|native_transport_port)$|^(?:concurrent|memtable|commitlog)_|throughput|_cache_|_(?:timeout|throttle|failure_policy)$/

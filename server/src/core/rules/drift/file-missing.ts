@@ -1,9 +1,9 @@
 /** Reports a node that lacks a rackdc or WireGuard file that every other node has. */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { defineRule } from '../rule.ts'
-import { driftRootCauseRules } from '../yields.ts'
+import { driftRootCauseRules } from '../shared-supersessions.ts'
 
 const fileKinds: readonly {
   readonly name: string

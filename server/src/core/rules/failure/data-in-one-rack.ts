@@ -1,15 +1,15 @@
 /** Reports a keyspace that keeps all replicas of some data in one rack, although the cluster has other racks. */
 
-import { findRacksWithAllReplicas } from '../../analysis/failure/copies-in-units.ts'
-import { getTotalRf } from '../../analysis/ring/cluster-shape.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { findRacksWithAllReplicas } from '../../analysis/failure/replica-concentration.ts'
+import { getTotalRf } from '../../analysis/ring/cluster-topology.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { datacenterEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { datacenterEntity } from '../../model/thing.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { formatShare } from '../workload-words.ts'
-import { failedAssertionRule, locationNameRules } from '../yields.ts'
+import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
+import { formatShare } from '../workload-messages.ts'
 
 export default defineRule({
   id: 'failure/data-in-one-rack',

@@ -1,11 +1,12 @@
 /** Reports a workload whose consistency level depends on another datacenter being available. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
-import { describeShortage } from '../../simulation/shortage-words.ts'
-import type { UseTolerance } from '../../simulation/workload-losses.ts'
-import { evaluateWorkloadUses } from '../../simulation/workload-losses.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { describeShortage } from '../../simulation/shortage-messages.ts'
+import type { UseTolerance } from '../../simulation/workload-tolerance.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
+import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
   capitalize,
@@ -15,8 +16,7 @@ import {
   groupBySmallestFailure,
   locateUse,
   toLocalLevel,
-} from '../workload-words.ts'
-import { failedAssertionRule, locationNameRules } from '../yields.ts'
+} from '../workload-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-datacenter',

@@ -1,11 +1,12 @@
 /** Reports a workload that fails while a single gateway is down. */
 
-import { filterUsedRoutes } from '../../analysis/network/routes.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { filterUsedRoutes } from '../../analysis/network/route-table.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
-import { evaluateWorkloadUses } from '../../simulation/workload-losses.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
+import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
   describeUse,
@@ -13,9 +14,8 @@ import {
   getFailureEntities,
   groupBySmallestFailure,
   locateUse,
-} from '../workload-words.ts'
-import { failedAssertionRule, locationNameRules } from '../yields.ts'
-import { describeUnreachableReplicas } from './loss-words.ts'
+} from '../workload-messages.ts'
+import { describeUnreachableReplicas } from './failure-messages.ts'
 
 /** Fixture files for three nodes that reach each other only through `hub`. */
 const hubAndSpokes = `

@@ -1,12 +1,13 @@
 /** Reports a consistency level that fails while a single node is down. */
 
-import type { ReplicaShortage } from '../../analysis/failure/single-loss.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { describeShortage } from '../../simulation/shortage-words.ts'
-import { evaluateWorkloadUses } from '../../simulation/workload-losses.ts'
+import { describeShortage } from '../../simulation/shortage-messages.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { adviseOnNodeFailure, findWeakerLevel, type ReplicatedRequest } from '../replica-advice.ts'
 import { defineRule } from '../rule.ts'
+import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
   describeUse,
@@ -14,8 +15,7 @@ import {
   getFailureEntities,
   groupBySmallestFailure,
   locateUse,
-} from '../workload-words.ts'
-import { failedAssertionRule, locationNameRules } from '../yields.ts'
+} from '../workload-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-node',

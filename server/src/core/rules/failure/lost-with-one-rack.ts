@@ -1,11 +1,12 @@
 /** Reports a workload that fails while a single rack is down, because the rack holds too many replicas of some data. */
 
-import type { SinglePointOfFailure } from '../../analysis/failure/single-loss.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
-import { describeShortage } from '../../simulation/shortage-words.ts'
-import { evaluateWorkloadUses } from '../../simulation/workload-losses.ts'
+import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { describeShortage } from '../../simulation/shortage-messages.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
+import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
   capitalize,
@@ -15,8 +16,7 @@ import {
   getFailureEntities,
   groupBySmallestFailure,
   locateUse,
-} from '../workload-words.ts'
-import { failedAssertionRule, locationNameRules } from '../yields.ts'
+} from '../workload-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-rack',

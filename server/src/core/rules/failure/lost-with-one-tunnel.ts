@@ -1,8 +1,9 @@
 /** Reports a workload that fails while a single tunnel between gateways is down. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { evaluateWorkloadUses } from '../../simulation/workload-losses.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
+import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
   describeUse,
@@ -10,9 +11,8 @@ import {
   getFailureEntities,
   groupBySmallestFailure,
   locateUse,
-} from '../workload-words.ts'
-import { failedAssertionRule, locationNameRules } from '../yields.ts'
-import { describeUnreachableReplicas } from './loss-words.ts'
+} from '../workload-messages.ts'
+import { describeUnreachableReplicas } from './failure-messages.ts'
 
 /** Fixture files for one tunnel that carries all traffic between dc1 and dc2. */
 const twoGateways = `

@@ -1,11 +1,11 @@
 /** Reports a `max_hints_size_per_host` limit that an outage reaches before `max_hint_window` ends. */
-import { listSeriesSince } from '../../catalog/release.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/say.ts'
-import { formatEstimate } from '../../format/told-number.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
-import { forecastDatacenterOutages } from '../../simulation/time/hint-forecast.ts'
+import { forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -4,13 +4,13 @@
  * A hint lives no longer than the `gc_grace_seconds` of its table, so hints expire before the window ends.
  */
 
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { tableEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
-import { tableEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

@@ -1,8 +1,8 @@
 /** Reports a datacenter for which some coordinators store hints and others do not. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
-import { datacenterEntity, nodeSettingEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

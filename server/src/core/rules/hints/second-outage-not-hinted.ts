@@ -4,11 +4,11 @@
  * Since Cassandra 4.1, a coordinator stores no new hints for a node while hints older than the hint window await
  * delivery.
  */
-import { listSeriesSince } from '../../catalog/release.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/say.ts'
-import { formatEstimate } from '../../format/told-number.ts'
-import { findSignificantHintGap, forecastDatacenterOutages } from '../../simulation/time/hint-forecast.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { findSignificantHintGap, forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

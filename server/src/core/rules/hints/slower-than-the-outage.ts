@@ -1,11 +1,11 @@
 /** Reports hints that take longer to deliver than the outage lasted. */
 
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/say.ts'
-import { formatEstimate } from '../../format/told-number.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
-import { forecastDatacenterOutages } from '../../simulation/time/hint-forecast.ts'
+import { forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

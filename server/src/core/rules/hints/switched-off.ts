@@ -4,13 +4,13 @@
  * Without hints, even a short outage leaves replicas with missing writes until the next repair.
  */
 
-import { memoize } from '../../cache/memo.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
-import { datacenterEntity, nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

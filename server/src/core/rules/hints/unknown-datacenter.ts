@@ -1,13 +1,13 @@
 /** Reports a name in `hinted_handoff_disabled_datacenters` that matches no datacenter and therefore has no effect. */
 
-import { joinSentences } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
-import { datacenterEntity, nodeSettingEntity } from '../../model/thing.ts'
-import { findClosestName } from '../../strings/nearest-name.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../yields.ts'
+import { locationNameRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'hints/unknown-datacenter',

@@ -1,8 +1,8 @@
 /** Reports two nodes of a cluster that have the same address. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { findDuplicateEndpoints } from '../../model/cluster/shared-endpoints.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { findDuplicateEndpoints } from '../../model/cluster/duplicate-endpoints.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

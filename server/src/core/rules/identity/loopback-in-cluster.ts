@@ -1,14 +1,14 @@
 /** Reports a node of a multi-node cluster that announces a loopback address to other nodes or to clients. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { listWireGuardAddresses } from '../../model/mesh/wireguard-addresses.ts'
-import { findFactSpan, listSpansByFile, type SharedSpan } from '../../model/node/agreement.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan, listSpansByFile, type SharedSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { entrypointBypassedRule } from '../yields.ts'
+import { entrypointBypassedRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'identity/loopback-in-cluster',

@@ -1,8 +1,8 @@
 /** Reports a node whose partitioner differs from that of the other nodes, which prevents gossip between them. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { groupByValue } from '../../model/node/agreement.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { groupByValue } from '../../model/node/value-groups.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 

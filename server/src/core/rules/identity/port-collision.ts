@@ -1,15 +1,15 @@
 /** Reports two listeners of one node that use the same port. */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
+import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { getClientEncryption, getInternodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
 
 export default defineRule({
   id: 'identity/port-collision',

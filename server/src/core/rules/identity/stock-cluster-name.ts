@@ -1,9 +1,9 @@
 /** Reports a multi-node cluster that keeps the default name, "Test Cluster". */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { entrypointBypassedRule } from '../yields.ts'
+import { entrypointBypassedRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'identity/stock-cluster-name',

@@ -1,11 +1,11 @@
 /** Reports nodes with different storage ports before Cassandra 4.0, where all nodes must listen on the same port. */
 
-import { listSeriesBefore } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { groupByValue } from '../../model/node/agreement.ts'
+import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { groupByValue } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

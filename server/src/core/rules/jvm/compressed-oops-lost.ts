@@ -4,7 +4,7 @@
  * A heap slightly above 32 GiB holds fewer objects than one slightly below.
  */
 
-import { formatBytes } from '../../format/words.ts'
+import { formatBytes } from '../../format/text-format.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getSpanText } from '../../source/span.ts'

@@ -1,7 +1,7 @@
 /** Reports a system property that is meant for a single emergency start but remains in a configuration file. */
 
+import { settingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
-import { settingEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 import { dangerousProperties } from './dangerous-properties-table.ts'
 

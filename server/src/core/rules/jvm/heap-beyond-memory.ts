@@ -1,11 +1,11 @@
 /** Reports a heap that takes more than half of the node's memory. Cassandra also needs memory outside the heap. */
 
-import { joinSentences } from '../../format/say.ts'
-import { formatBytes } from '../../format/words.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatBytes } from '../../format/text-format.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
 
 export default defineRule({
   id: 'jvm/heap-beyond-memory',

@@ -1,5 +1,5 @@
 /** Combinations of heap sizes and garbage collectors that the startup script or the JVM rejects. */
-import { isCertainlySince } from '../../catalog/release.ts'
+import { isCertainlySince } from '../../catalog/cassandra-version.ts'
 import { type GarbageCollector, type JvmFlag, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Span } from '../../source/span.ts'

@@ -1,13 +1,13 @@
 /** Reports lines in JVM option files that have no effect. */
 
-import { isCertainlySince } from '../../catalog/release.ts'
-import { joinSentences } from '../../format/say.ts'
+import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { getJvmFacts, isReadByServer, redactJvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { fileEntity, settingEntity } from '../../model/thing.ts'
 import { baseName } from '../../source/source-file.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { getJavaOptionName } from './flag-words.ts'
+import { getJavaOptionName } from './option-name-messages.ts'
 
 export default defineRule({
   id: 'jvm/ignored-option',

@@ -1,11 +1,11 @@
 /** Reports a heap above 16 GiB with a garbage collector that has stop-the-world pauses. */
 
-import { joinSentences } from '../../format/say.ts'
-import { formatBytes } from '../../format/words.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatBytes } from '../../format/text-format.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
 import { largeHeapBytes } from './heap-table.ts'
 
 export default defineRule({

@@ -1,11 +1,11 @@
 /** Reports `-Dcassandra.replace_address`, which is valid for one start only and makes the next restart fail. */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
-import { settingEntity } from '../../model/thing.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
-import { getJavaOptionName } from './flag-words.ts'
+import { getJavaOptionName } from './option-name-messages.ts'
 
 export default defineRule({
   id: 'jvm/replace-address-left',

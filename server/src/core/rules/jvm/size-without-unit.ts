@@ -1,8 +1,9 @@
 /** Reports a small JVM size without a unit, which the JVM reads as bytes. */
+
+import { settingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
-import { settingEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
-import { getJavaOptionName } from './flag-words.ts'
+import { getJavaOptionName } from './option-name-messages.ts'
 
 /** Matches commonly set size options whose value has no unit. */
 const unitlessSizePattern =

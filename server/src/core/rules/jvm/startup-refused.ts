@@ -1,26 +1,26 @@
 /** Reports JVM options that the JVM or cassandra-env.sh rejects, so that the node will not start. */
 
-import { addToGroup } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { settingEntity } from '../../model/entity.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingEntity } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
 import type { JavaOptionError } from '../../validation/java/java-option.ts'
 import { insertAbove } from '../line-edits.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { describeNode } from '../words.ts'
-import { getJavaOptionName } from './flag-words.ts'
 import { findHeapConflicts } from './heap-conflicts-table.ts'
-import { findJavaSupport } from './java-of-release-table.ts'
+import { findJavaSupport } from './java-support-table.ts'
 import {
   describeJavaOptionError,
   describeRemovedOptions,
   describeSplitOption,
   getUnlockFlag,
-} from './option-refusal-words.ts'
-import { findSystemPropertyErrors } from './property-refusals-table.ts'
-import { findRejectedJavaOptions, type RejectedJavaOption } from './refused-options-table.ts'
+} from './option-error-messages.ts'
+import { getJavaOptionName } from './option-name-messages.ts'
+import { findSystemPropertyErrors } from './property-errors-table.ts'
+import { findRejectedJavaOptions, type RejectedJavaOption } from './rejected-options-table.ts'
 
 export default defineRule({
   id: 'jvm/startup-refused',

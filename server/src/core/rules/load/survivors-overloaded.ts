@@ -1,9 +1,9 @@
 /** Reports a datacenter whose remaining nodes cannot handle the read load after a failure. */
 import { type FailureUnit, noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
-import { computeReadsPerNode } from '../../simulation/time/read-growth.ts'
+import { computeReadsPerNode } from '../../simulation/estimates/read-growth.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

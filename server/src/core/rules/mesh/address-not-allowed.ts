@@ -3,15 +3,15 @@
  * address.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
+import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
 import type { InterfaceAddress, Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
-import { findUncoveredAddresses, formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
-import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/thing.ts'
+import { findUncoveredAddresses, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { insertBelow } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { prefixConflictRules, unmatchedPeerRules } from '../yields.ts'
-import { downgradeIfUncertain } from './likely-words.ts'
+import { prefixConflictRules, unmatchedPeerRules } from '../shared-supersessions.ts'
+import { downgradeIfUncertain } from './uncertain-match-messages.ts'
 
 export default defineRule({
   id: 'mesh/address-not-allowed',

@@ -1,6 +1,6 @@
 /** Reports a WireGuard interface address that two hosts use. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import {
   formatIpAddress,
   getPrefixKey,
@@ -9,13 +9,13 @@ import {
   parseIpAddress,
   prefixContains,
 } from '../../ip/ip-network.ts'
+import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
 import type { InterfaceAddress, Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName, getMeshAddressKeys, isLinkLocal, toHostPrefix } from '../../model/mesh/mesh-facts.ts'
-import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/thing.ts'
+import { formatInterfaceName, getMeshAddressKeys, isLinkLocal, toHostPrefix } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { unmatchedPeerRules } from '../yields.ts'
+import { unmatchedPeerRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/duplicate-address',

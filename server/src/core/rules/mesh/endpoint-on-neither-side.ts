@@ -1,15 +1,15 @@
 /** Reports two hosts that list each other as peers, both without an Endpoint. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { prefixContains } from '../../ip/ip-network.ts'
+import { interfaceTunnelEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
 import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
-import { interfaceTunnelEntity } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { addWithKeepalive, needsKeepalive } from '../peer-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { unmatchedPeerRules } from '../yields.ts'
-import { downgradeIfUncertain } from './likely-words.ts'
+import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { downgradeIfUncertain } from './uncertain-match-messages.ts'
 
 export default defineRule({
   id: 'mesh/endpoint-on-neither-side',

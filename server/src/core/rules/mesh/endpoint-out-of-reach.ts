@@ -1,15 +1,15 @@
 /** Reports a private or container bridge endpoint that the connecting host cannot reach. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
+import { interfaceTunnelEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { findPublicAlternative, isContainerBridge } from '../../model/mesh/private-endpoints.ts'
-import { interfaceTunnelEntity } from '../../model/thing.ts'
 import { getSpanText } from '../../source/span.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { unmatchedPeerRules } from '../yields.ts'
+import { unmatchedPeerRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/endpoint-out-of-reach',

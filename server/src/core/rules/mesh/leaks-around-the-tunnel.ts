@@ -1,10 +1,10 @@
 /** Reports `Table = off` when traffic for a node then bypasses the tunnel and takes the default route unencrypted. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { hostEntity } from '../../model/entity.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { findLongestRouteLength, findPeerForAddress, mayHaveCustomRouting } from '../../model/mesh/mesh-routes.ts'
-import { hostEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { insertBelow } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'

@@ -1,20 +1,20 @@
 /** Reports two nodes in the same cluster and tunnel network that do not list each other as peers. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { prefixContains } from '../../ip/ip-network.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
-import { isSharedNetwork } from '../../model/mesh/mesh-ends.ts'
+import { isSharedNetwork } from '../../model/mesh/mesh-interfaces.ts'
 import {
   areAllPeerKeysKnown,
   coversAddress,
   formatInterfaceName,
   hasUnknownAllowedIps,
-} from '../../model/mesh/mesh-facts.ts'
-import { hostEntity, interfaceTunnelEntity } from '../../model/thing.ts'
+} from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { addBothPeers } from '../peer-edits.ts'
 import { defineRule } from '../rule.ts'
-import { unmatchedPeerRules } from '../yields.ts'
+import { unmatchedPeerRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/missing-pair',
@@ -158,12 +158,10 @@ PersistentKeepalive = 25
           'and no other peer carries the traffic.',
           'Add a [Peer] section on both sides.',
         ),
-        related: missing
-          .slice(0, 20)
-          .map(other => ({
-            span: other.span,
-            message: msg`no [Peer] section for ${formatInterfaceName(iface)} here either`,
-          })),
+        related: missing.slice(0, 20).map(other => ({
+          span: other.span,
+          message: msg`no [Peer] section for ${formatInterfaceName(iface)} here either`,
+        })),
         entities: [hostEntity(iface)],
         relatedEntities:
           missing.length > 50 ? [] : missing.flatMap(other => [interfaceTunnelEntity(iface, other), hostEntity(other)]),

@@ -1,12 +1,12 @@
 /** Reports an AllowedIPs prefix that lies inside a wider prefix of another peer. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, getAddressWidth, type IpPrefix, PrefixTable, prefixContains } from '../../ip/ip-network.ts'
+import { peerEntity, prefixEntity } from '../../model/entity.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName, isSameAddress } from '../../model/mesh/mesh-facts.ts'
-import { peerEntity, prefixEntity } from '../../model/thing.ts'
+import { formatInterfaceName, isSameAddress } from '../../model/mesh/mesh-queries.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { prefixConflictRules } from '../yields.ts'
+import { prefixConflictRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/nested-prefix',

@@ -1,12 +1,12 @@
 /** Reports a host that lists a peer whose file does not list the host in return. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { areAllPeerKeysKnown, formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
-import { hostEntity, interfaceTunnelEntity } from '../../model/thing.ts'
+import { areAllPeerKeysKnown, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { addReversePeer } from '../peer-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { downgradeIfUncertain } from './likely-words.ts'
+import { downgradeIfUncertain } from './uncertain-match-messages.ts'
 
 export default defineRule({
   id: 'mesh/one-sided-peer',

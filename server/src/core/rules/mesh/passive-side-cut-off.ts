@@ -4,14 +4,14 @@
  * After a restart, the side without an Endpoint must wait until the initiator has traffic to send.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshPeer, MeshTunnel } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
-import { interfaceTunnelEntity } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { insertBelow, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { unmatchedPeerRules } from '../yields.ts'
+import { unmatchedPeerRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/passive-side-cut-off',

@@ -1,9 +1,9 @@
 /** Reports an AllowedIPs prefix that contains no node of the mesh and so opens the mesh to other machines. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, getAddressWidth, getPrefixKey, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
-import { findUncoveredAddresses, formatInterfaceName, getMeshAddressKeys } from '../../model/mesh/mesh-facts.ts'
-import { hostEntity, prefixEntity } from '../../model/thing.ts'
+import { hostEntity, prefixEntity } from '../../model/entity.ts'
+import { findUncoveredAddresses, formatInterfaceName, getMeshAddressKeys } from '../../model/mesh/mesh-queries.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,14 +1,14 @@
 /** Reports a tunnel whose preshared keys differ, or that has a preshared key on one side only. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { doPresharedKeysMatch } from '../../model/mesh/wireguard-keys.ts'
-import { interfaceTunnelEntity } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { unmatchedPeerRules } from '../yields.ts'
-import { downgradeIfUncertain } from './likely-words.ts'
+import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { downgradeIfUncertain } from './uncertain-match-messages.ts'
 
 export default defineRule({
   id: 'mesh/preshared-key-mismatch',

@@ -1,13 +1,13 @@
 /** Reports two hosts that have the same WireGuard private key. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
-import { hostEntity, interfaceTunnelEntity } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { unmatchedPeerRules } from '../yields.ts'
+import { unmatchedPeerRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/shared-private-key',

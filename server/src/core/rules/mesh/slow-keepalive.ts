@@ -1,13 +1,13 @@
 /** Reports a keepalive interval that is too long for NAT, and missing keepalives between Cassandra nodes. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
-import { hostEntity, interfaceTunnelEntity } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { insertBelow, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { unmatchedPeerRules } from '../yields.ts'
+import { unmatchedPeerRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/slow-keepalive',

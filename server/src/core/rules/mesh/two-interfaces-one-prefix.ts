@@ -1,11 +1,11 @@
 /** Reports two WireGuard interfaces of one host that need the same route. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, getPrefixKey, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
+import { hostEntity, prefixEntity } from '../../model/entity.ts'
 import type { MeshHost, MeshInterface } from '../../model/mesh/mesh.ts'
-import { isSharedNetwork } from '../../model/mesh/mesh-ends.ts'
+import { isSharedNetwork } from '../../model/mesh/mesh-interfaces.ts'
 import { routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
-import { hostEntity, prefixEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'

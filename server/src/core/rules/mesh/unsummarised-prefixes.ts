@@ -1,6 +1,6 @@
 /** Reports many AllowedIPs prefixes of one peer that a single prefix can replace exactly. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import {
   aggregatePrefixes,
   formatIpPrefix,
@@ -9,8 +9,8 @@ import {
   prefixContains,
   prefixesOverlap,
 } from '../../ip/ip-network.ts'
+import { prefixEntity } from '../../model/entity.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { prefixEntity } from '../../model/thing.ts'
 import { deleteLines, replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 

@@ -2,7 +2,7 @@
  * Reports an endpoint that is the local host, is not a host address, or lies inside the tunnel that it should carry.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import {
   classifyIpAddress,
   formatIpAddress,
@@ -10,13 +10,13 @@ import {
   type IpAddress,
   prefixContains,
 } from '../../ip/ip-network.ts'
+import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { isSharedNetwork } from '../../model/mesh/mesh-ends.ts'
-import { formatInterfaceName, isSameAddress } from '../../model/mesh/mesh-facts.ts'
+import { isSharedNetwork } from '../../model/mesh/mesh-interfaces.ts'
+import { formatInterfaceName, isSameAddress } from '../../model/mesh/mesh-queries.ts'
 import { findPeerForAddress, routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
-import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
-import { unmatchedPeerRules } from '../yields.ts'
+import { unmatchedPeerRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/unusable-endpoint',

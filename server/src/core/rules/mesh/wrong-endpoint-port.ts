@@ -1,13 +1,13 @@
 /** Reports an endpoint port on which the peer does not listen. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { findEndpointHost, formatInterfaceName, indexPeersByEndpointHost } from '../../model/mesh/mesh-facts.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
-import { interfaceTunnelEntity } from '../../model/thing.ts'
+import { findEndpointHost, formatInterfaceName, indexPeersByEndpointHost } from '../../model/mesh/mesh-queries.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { unmatchedPeerRules } from '../yields.ts'
+import { unmatchedPeerRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/wrong-endpoint-port',

@@ -1,8 +1,8 @@
 /** Reports a [Peer] section that is meant for a known host but does not have that host's public key. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
-import { hostEntity, interfaceTunnelEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 

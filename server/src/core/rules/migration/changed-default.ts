@@ -1,16 +1,16 @@
 /** Reports a setting that cassandra.yaml does not set and whose default changes with the planned upgrade. */
 
-import { isBefore, listSeriesSince } from '../../catalog/release.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { findSettingNameInSeries, getLatestSettingName } from '../../catalog/settings-catalogue.ts'
+import { isBefore, listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { findSettingNameInSeries, getLatestSettingName } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { validateNodeSettings } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { validateNodeSettings } from '../../model/node/settings-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { getDefaultSetting, type SettingValue } from '../../validation/cassandra-yaml/setting/as-started.ts'
+import { getDefaultSetting, type SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import { appendLines } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
 

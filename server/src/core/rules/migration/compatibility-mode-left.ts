@@ -1,8 +1,8 @@
 /** Reports a cluster that runs Cassandra 5.0 on all nodes but is still in storage compatibility mode for 4.x. */
 
-import { memoize } from '../../cache/memo.ts'
-import { isBetween, listSeriesBetween } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { isBetween, listSeriesBetween } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'

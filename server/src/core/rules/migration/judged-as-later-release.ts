@@ -2,7 +2,7 @@
  * Reports that Cassandra 3.0 is validated as 3.11, once per cluster, so that the results are not mistaken for those of
  * 3.0.
  */
-import { listSeriesBefore } from '../../catalog/release.ts'
+import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

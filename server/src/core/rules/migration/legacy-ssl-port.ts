@@ -4,11 +4,11 @@
  * Since Cassandra 4.0, one port accepts both plain and TLS connections, but 3.x nodes still connect to the separate TLS
  * port.
  */
-import { isBefore, isBetween } from '../../catalog/release.ts'
-import { joinSentences } from '../../format/say.ts'
+import { isBefore, isBetween } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

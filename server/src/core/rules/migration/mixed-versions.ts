@@ -1,8 +1,8 @@
 /** Reports a cluster whose nodes are configured with different Cassandra versions. */
-import { isBefore, isSince } from '../../catalog/release.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { addToGroup } from '../../collections/groups.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { isBefore, isSince } from '../../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'

@@ -1,7 +1,7 @@
 /** Reports a planned upgrade that skips a required intermediate version. */
 
 import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

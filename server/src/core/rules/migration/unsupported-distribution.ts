@@ -1,7 +1,7 @@
 /** Reports a configuration file of a product that shares Cassandra's file names but not its settings. */
 
-import { formatList } from '../../format/words.ts'
-import { fileEntity } from '../../model/thing.ts'
+import { formatList } from '../../format/text-format.ts'
+import { fileEntity } from '../../model/entity.ts'
 import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
 import { defineRule } from '../rule.ts'
 

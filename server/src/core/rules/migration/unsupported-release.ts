@@ -1,7 +1,7 @@
 /** Reports a Cassandra version that has reached its end of life and no longer receives fixes. */
-import { endOfSupport } from '../../catalog/release-support.ts'
-import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
-import { joinSentences } from '../../format/say.ts'
+import { endOfSupport } from '../../catalog/end-of-support.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -16,7 +16,7 @@ export default defineRule({
     'The project mends three release lines at a time. Mistakes and holes that are found later may stay in the older ones for ever.',
   remedy: 'Plan the upgrade: with upgradeTo in foretell.yaml the files are judged for the new release, too.',
   sources: [
-    'Foretell: catalog/release-support.ts, the dates',
+    'Foretell: catalog/end-of-support.ts, the dates',
     'Apache Cassandra: End-of-Life Announcement for 3.0.x and 3.11.x',
   ],
   invalid: `

@@ -1,12 +1,12 @@
 /**
  * Reports the steps that a planned upgrade needs in addition to file changes, in the order in which to perform them.
  */
-import { isBefore, isSince } from '../../catalog/release.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { joinSentences } from '../../format/say.ts'
+import { isBefore, isSince } from '../../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { findJavaSupport } from '../jvm/java-of-release-table.ts'
+import { findJavaSupport } from '../jvm/java-support-table.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,10 +1,10 @@
 /** Reports a cassandra.yaml that is evidently written for a different Cassandra version than the configured one. */
 
-import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
-import { acceptsSetting } from '../../catalog/settings-catalogue.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { validateNodeSettings } from '../../model/node/settings-verdict.ts'
-import { fileEntity, nodeSettingEntity } from '../../model/thing.ts'
+import { acceptsSetting } from '../../catalog/settings-catalog.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
+import { validateNodeSettings } from '../../model/node/settings-validation.ts'
 import { findLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
 import { defineRule } from '../rule.ts'
 

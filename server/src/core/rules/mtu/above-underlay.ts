@@ -1,9 +1,9 @@
 /** Reports a tunnel MTU whose encrypted packets do not fit the underlay. */
 import { computeOuterPacketLength } from '../../analysis/network/tunnel-mtu.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, settingEntity } from '../../model/entity.ts'
 import { findExplicitMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
-import { hostEntity, settingEntity } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 

@@ -1,10 +1,10 @@
 /** Reports a TCP MSS clamp that leaves no room for WireGuard's padding. */
 import { computeSafeSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, settingEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
 import { findExplicitMtu, findTightestMtuBudget, type MtuBudget } from '../../model/mesh/mesh-mtu.ts'
-import { hostEntity, settingEntity } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { createSpan } from '../../source/span.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'

@@ -1,11 +1,11 @@
 /** Reports a tunnel whose two interfaces have different MTUs. */
 import { computePathMtuForUnequalEnds } from '../../analysis/network/tunnel-mtu.ts'
-import { addToGroup } from '../../collections/groups.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, interfaceTunnelEntity, settingEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName, getOuterFamily } from '../../model/mesh/mesh-facts.ts'
 import { findConfiguredUnderlayMtu, findExplicitMtu } from '../../model/mesh/mesh-mtu.ts'
-import { hostEntity, interfaceTunnelEntity, settingEntity } from '../../model/thing.ts'
+import { formatInterfaceName, getOuterFamily } from '../../model/mesh/mesh-queries.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
 

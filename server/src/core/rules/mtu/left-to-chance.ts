@@ -2,11 +2,11 @@
  * Reports a Cassandra node's WireGuard interface that sets no MTU, so that wg-quick guesses one from the local link.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, settingEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
 import { computeInterfaceAutoMtu, findConfiguredUnderlayMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
-import { hostEntity, settingEntity } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { insertBelow } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
 

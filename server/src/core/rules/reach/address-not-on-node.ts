@@ -1,13 +1,13 @@
 /** Reports a node that is configured to listen on a tunnel address that it does not have. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
-import { getNodeInterfaces, isSameAddress } from '../../model/mesh/mesh-facts.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeInterfaces, isSameAddress } from '../../model/mesh/mesh-queries.ts'
 import { findUnbindableAddresses } from '../../model/mesh/node-faults.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/address-not-on-node',

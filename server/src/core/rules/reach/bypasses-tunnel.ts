@@ -1,16 +1,16 @@
 /** Reports a node in a WireGuard mesh whose broadcast address sends internode traffic outside the tunnel. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { classifyIpAddress, formatIpAddress, type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { InterfaceAddress, Mesh } from '../../model/mesh/mesh.ts'
-import { coversAddress, findEndpointHost, getNodeInterfaces, isInTunnelNetwork } from '../../model/mesh/mesh-facts.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
+import { coversAddress, findEndpointHost, getNodeInterfaces, isInTunnelNetwork } from '../../model/mesh/mesh-queries.ts'
 import type { Node } from '../../model/node/node.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { insertBelow, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/bypasses-tunnel',

@@ -1,12 +1,12 @@
 /** Reports an IPv6 listen or broadcast address on a node whose JVM runs with `-Djava.net.preferIPv4Stack=true`. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { deleteLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/ipv6-on-ipv4-only-java',

@@ -2,16 +2,16 @@
  * Reports a node that cannot reach another node because the AllowedIPs of its peers do not cover that node's address.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
+import { tunnelEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { findMissingPeerGroups, type MeshMember, type MissingPeerGroup } from '../../model/mesh/missing-paths.ts'
-import { tunnelEntity } from '../../model/thing.ts'
+import { findMissingPeerGroups, type MeshMember, type MissingPeerGroup } from '../../model/mesh/missing-peers.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { insertBelow } from '../line-edits.ts'
 import { addBothPeers, addReversePeer } from '../peer-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { loopbackRule, unmatchedPeerRules } from '../yields.ts'
+import { loopbackRule, unmatchedPeerRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/missing-path',

@@ -1,9 +1,9 @@
 /** Reports nodes that broadcast a tunnel address that Cassandra does not listen on. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { findUnboundBroadcastAddress } from '../../model/mesh/node-faults.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { insertBelow } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'

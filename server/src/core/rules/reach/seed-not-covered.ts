@@ -1,18 +1,18 @@
 /** Reports a seed in the tunnel network that the AllowedIPs of the node's peers do not cover. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import {
   areAllPeerKeysKnown,
   coversAddress,
   getNodeInterfaces,
   hasUnknownAllowedIps,
   isInTunnelNetwork,
-} from '../../model/mesh/mesh-facts.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+} from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/seed-not-covered',

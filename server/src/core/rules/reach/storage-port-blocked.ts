@@ -1,11 +1,11 @@
 /** Reports a firewall command in a WireGuard hook that blocks the storage port. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { findBlockedStoragePort } from '../../model/mesh/node-faults.ts'
 import { insertBelow } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/storage-port-blocked',

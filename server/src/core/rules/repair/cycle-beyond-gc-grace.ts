@@ -8,15 +8,15 @@ import {
   computeRepairMargin,
   computeValidationRate,
   estimateRepairCycleSeconds,
-} from '../../analysis/time/repair-cycle.ts'
+} from '../../analysis/estimates/repair-cycle.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatEstimate } from '../../format/told-number.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { tableEntity } from '../../model/entity.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { tableEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

@@ -6,17 +6,17 @@ import {
   nonCassandraTableClasses,
   nonCassandraTableOptions,
 } from '../../catalog/cql-table-options.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { statementEntity } from '../../model/thing.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { statementEntity } from '../../model/entity.ts'
 import { createSpan } from '../../source/span.ts'
-import { findClosestName } from '../../strings/nearest-name.ts'
-import type { CqlTableStatement, ParsedCql } from '../../syntax/cql/file.ts'
-import { validateCqlSyntax } from '../../validation/cql/grammar/statement.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
+import type { CqlTableStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
 import { findCqlMapValue } from '../../validation/cql/replication-map.ts'
-import { type TableError, validateTableStatement } from '../../validation/cql/table-statement.ts'
-import { formatServerName } from '../replication/replication-words.ts'
+import { type TableError, validateTableStatement } from '../../validation/cql/validate-table.ts'
+import { formatServerName } from '../replication/replication-messages.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { describeTableError, suggestMapOption } from './table-refusal-words.ts'
+import { describeTableError, suggestMapOption } from './table-error-messages.ts'
 
 export default defineRule({
   id: 'repair/removed-table-option',

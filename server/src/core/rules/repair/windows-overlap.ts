@@ -1,8 +1,8 @@
 /** Reports overlapping repair windows of two datacenters, whose repairs would share the link between them. */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { datacenterEntity } from '../../model/entity.ts'
 import { parseWeeklyWindows } from '../../model/keyspace/repair-window.ts'
-import { datacenterEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 
 const dayNames = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']

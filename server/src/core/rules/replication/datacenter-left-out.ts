@@ -1,13 +1,13 @@
 /** Reports a keyspace that has no replicas in an operational datacenter of its cluster. */
 
-import { formatList } from '../../format/words.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
-import { datacenterEntity } from '../../model/thing.ts'
+import { formatList } from '../../format/text-format.ts'
+import { datacenterEntity } from '../../model/entity.ts'
+import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { createSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../yields.ts'
-import { findReplicationMap, listOperationalDatacenters } from './replication-words.ts'
+import { locationNameRules } from '../shared-supersessions.ts'
+import { findReplicationMap, listOperationalDatacenters } from './replication-messages.ts'
 
 export default defineRule({
   id: 'replication/datacenter-left-out',

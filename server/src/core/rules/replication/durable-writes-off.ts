@@ -1,7 +1,7 @@
 /** Reports a keyspace with `durable_writes = false`, whose writes skip the commit log. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -4,17 +4,17 @@
  * Cassandra does not create the extra replicas, but consistency levels still count them.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { pluralize } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
-import { countNodesByDatacenter, isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
-import { keyspaceDatacenterEntities } from '../../model/thing.ts'
+import { keyspaceDatacenterEntities } from '../../model/entity.ts'
+import { countNodesByDatacenter, isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../yields.ts'
-import { findDatacenterEntry } from './replication-words.ts'
+import { locationNameRules } from '../shared-supersessions.ts'
+import { findDatacenterEntry } from './replication-messages.ts'
 
 export default defineRule({
   id: 'replication/factor-exceeds-nodes',

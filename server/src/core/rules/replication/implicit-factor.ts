@@ -4,20 +4,20 @@
  * Cassandra expands an implicit factor only to the datacenters that exist when the statement runs.
  */
 
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
-import { listSeriesSince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import { getKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
 import {
   findReplicationStatement,
   isReplicationApplied,
   listKnownDatacenterNames,
-} from '../../model/keyspace/keyspace-situation.ts'
+} from '../../model/keyspace/keyspace-validation.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { findReplicationMap, formatNetworkTopologyMap } from './replication-words.ts'
+import { findReplicationMap, formatNetworkTopologyMap } from './replication-messages.ts'
 
 export default defineRule({
   id: 'replication/implicit-factor',

@@ -1,12 +1,12 @@
 /** Reports a user keyspace with SimpleStrategy, which ignores datacenters and racks. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
+import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { formatNetworkTopologyMap } from './replication-words.ts'
+import { formatNetworkTopologyMap } from './replication-messages.ts'
 
 export default defineRule({
   id: 'replication/simple-strategy',

@@ -1,8 +1,8 @@
 /** Reports a keyspace with replication factor 1. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { countNodesByDatacenter, isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
+import { countNodesByDatacenter, isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEffectiveFactors } from '../../validation/cql/replication-map.ts'

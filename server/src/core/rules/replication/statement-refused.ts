@@ -1,18 +1,22 @@
 /** Reports a syntactically valid CREATE or ALTER KEYSPACE statement that Cassandra rejects or ignores. */
 
+import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { cqlFalseValues, cqlTrueValues, replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
-import { isCertainlyBefore } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace, RunStatement } from '../../model/cluster/cluster.ts'
-import { findKeyspaceErrors, getServerState, isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
+import { findKeyspaceErrors, getServerState, isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { authKeyspaceName, findLogins } from '../../model/keyspace/logins.ts'
 import { createSpan } from '../../source/span.ts'
-import { validateCqlSyntax } from '../../validation/cql/grammar/statement.ts'
-import { validateKeyspaceStatement } from '../../validation/cql/keyspace-statement.ts'
+import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
 import { findCqlProperty, getEffectiveFactors } from '../../validation/cql/replication-map.ts'
+import { validateKeyspaceStatement } from '../../validation/cql/validate-keyspace.ts'
 import { recommendedRf } from '../replica-advice.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { buildKeyspaceErrorFixes, describeKeyspaceError, errorKindsReportedElsewhere } from './refusal-words.ts'
+import {
+  buildKeyspaceErrorFixes,
+  describeKeyspaceError,
+  errorKindsReportedElsewhere,
+} from './keyspace-error-messages.ts'
 
 export default defineRule({
   id: 'replication/statement-refused',

@@ -1,22 +1,22 @@
 /** Reports replication of `system_auth` that can prevent users from logging in during an outage. */
 
-import type { ReplicaShortage } from '../../analysis/failure/single-loss.ts'
-import { findSinglePointsOfFailure } from '../../analysis/failure/single-loss-search.ts'
+import { findSinglePointsOfFailure } from '../../analysis/failure/failure-point-search.ts'
+import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
 import { type ConsistencyLevel, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-shape.ts'
+import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { isCertainlySince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
-import { isCertainlySince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
+import { keyspaceEntity } from '../../model/entity.ts'
+import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { authKeyspaceName, findLogins, type Logins, superuserReadLevel } from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
-import { keyspaceEntity } from '../../model/thing.ts'
-import { buildFailureQuery, findHealthyUseShortage, listUseRequirements } from '../../simulation/workload-losses.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { buildFailureQuery, findHealthyUseShortage, listUseRequirements } from '../../simulation/workload-tolerance.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { createSpan } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -28,7 +28,7 @@ import {
   recommendedRf,
 } from '../replica-advice.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { formatNetworkTopologyMap } from './replication-words.ts'
+import { formatNetworkTopologyMap } from './replication-messages.ts'
 
 export default defineRule({
   id: 'replication/system-keyspace-not-per-datacenter',

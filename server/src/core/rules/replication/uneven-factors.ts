@@ -1,11 +1,11 @@
 /** Reports a keyspace whose replication factor differs between operational datacenters. */
 
-import { formatList } from '../../format/words.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
+import { formatList } from '../../format/text-format.ts'
+import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../yields.ts'
-import { listOperationalDatacenters } from './replication-words.ts'
+import { locationNameRules } from '../shared-supersessions.ts'
+import { listOperationalDatacenters } from './replication-messages.ts'
 
 export default defineRule({
   id: 'replication/uneven-factors',

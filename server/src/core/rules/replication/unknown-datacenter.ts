@@ -1,12 +1,12 @@
 /** Reports a keyspace that replicates to a datacenter that has no nodes. */
 
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
-import { formatList } from '../../format/words.ts'
-import { countNodesByDatacenter } from '../../model/keyspace/keyspace-situation.ts'
-import { keyspaceDatacenterEntities } from '../../model/thing.ts'
-import { findClosestName } from '../../strings/nearest-name.ts'
+import { formatList } from '../../format/text-format.ts'
+import { keyspaceDatacenterEntities } from '../../model/entity.ts'
+import { countNodesByDatacenter } from '../../model/keyspace/keyspace-validation.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../yields.ts'
+import { locationNameRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'replication/unknown-datacenter',

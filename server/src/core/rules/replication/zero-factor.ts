@@ -3,11 +3,11 @@
  * since.
  */
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
-import { keyspaceDatacenterEntities } from '../../model/thing.ts'
+import { keyspaceDatacenterEntities } from '../../model/entity.ts'
+import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { createSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { findReplicationMap } from './replication-words.ts'
+import { findReplicationMap } from './replication-messages.ts'
 
 export default defineRule({
   id: 'replication/zero-factor',

@@ -1,16 +1,16 @@
 /** Reports nodes that accept unencrypted client connections. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
-import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
 import { getClientExposure } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { misspelledKeyRule } from '../yields.ts'
+import { misspelledKeyRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'security/client-plaintext',

@@ -1,10 +1,10 @@
 /** Reports WireGuard private and preshared keys that are written in a shared configuration file. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { settingEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/file.ts'
+import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
 import { deleteLines, insertBelow, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
 

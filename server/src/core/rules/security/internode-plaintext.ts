@@ -1,19 +1,19 @@
 /** Reports traffic between datacenters that neither TLS nor a tunnel encrypts. */
 
 import { routeKind } from '../../analysis/network/reachability.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { areOnOneMachine, hasOverlayAddress } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
 import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { misspelledKeyRule } from '../yields.ts'
+import { misspelledKeyRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'security/internode-plaintext',

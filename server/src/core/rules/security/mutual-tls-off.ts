@@ -1,12 +1,12 @@
 /** Reports TLS that does not require a certificate from the connecting node or client. */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClientEncryption, getInternodeEncryption } from '../../model/node/encryption.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
 
 export default defineRule({
   id: 'security/mutual-tls-off',

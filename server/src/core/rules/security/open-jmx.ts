@@ -1,14 +1,14 @@
 /** Reports remote JMX without authentication, which amounts to a remote shell. */
 
-import { joinSentences } from '../../format/say.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
 
 function describeOpenJmx(node: Node, port: string | undefined): string {
   const portText = port === undefined ? 'the JMX port' : `port ${port}`

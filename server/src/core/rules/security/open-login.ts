@@ -1,15 +1,15 @@
 /** Reports a cluster that accepts clients without authentication. */
 
-import { memoize } from '../../cache/memo.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClientExposure } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting, getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { misspelledKeyRule } from '../yields.ts'
+import { misspelledKeyRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'security/open-login',

@@ -1,8 +1,8 @@
 /** Reports a plaintext password in a configuration file, which many people and machines can read. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { findLiteralPasswords } from '../../model/node/password-settings.ts'
-import { settingEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

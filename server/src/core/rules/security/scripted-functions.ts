@@ -1,12 +1,12 @@
 /** Reports JavaScript user-defined functions that run in the server's own threads (CVE-2021-44521). */
-import { listSeriesBefore } from '../../catalog/release.ts'
-import { joinSentences } from '../../format/say.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
+import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
 
 export default defineRule({
   id: 'security/scripted-functions',

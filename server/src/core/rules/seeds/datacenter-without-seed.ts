@@ -1,7 +1,7 @@
 /** Reports a datacenter whose seeds are all in other datacenters. */
 
-import { isBefore, isCertainlySince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { isBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import {
   collectSeedNodes,
@@ -9,11 +9,11 @@ import {
   listSeedCandidates,
   rewriteSeedLists,
 } from '../../model/cluster/seed-map.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
 import { findTopologyEntry, parseTopologyLocation } from '../../model/node/location.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, loopbackRule } from '../yields.ts'
+import { locationNameRules, loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/datacenter-without-seed',

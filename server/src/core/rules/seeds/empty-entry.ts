@@ -2,12 +2,12 @@
  * Reports an empty entry in a seed list, such as a trailing comma, which Cassandra before 4.0 resolves to 127.0.0.1.
  */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/empty-entry',

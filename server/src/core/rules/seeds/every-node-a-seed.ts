@@ -4,12 +4,12 @@
  * A seed does not bootstrap, so none of these nodes can be replaced.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
 import { getSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/every-node-a-seed',

@@ -1,17 +1,17 @@
 /** Reports seed lists that split a cluster into groups of nodes that cannot discover each other. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
 import { getSeedMap, getSeedNodes, type ResolvedSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
 import { findSeedsScalar } from '../../model/node/identity-settings.ts'
 import { broadcastsLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
 import type { Node } from '../../model/node/node.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { findYamlEntry, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/islands',

@@ -1,15 +1,15 @@
 /** Reports nodes of one cluster that have different seed lists. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
 import { getSeedMap, getSeedNodes, normalizeSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
-import { findFactSpan, groupByValue, type ValueGroup } from '../../model/node/agreement.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan, groupByValue, type ValueGroup } from '../../model/node/value-groups.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/lists-differ',

@@ -3,16 +3,16 @@
  * 4.0.
  */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { getSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/port-mismatch',

@@ -1,16 +1,16 @@
 /** Reports a seed address that belongs to no node, in a list that also names known nodes. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getSeedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { findClosestName } from '../../strings/nearest-name.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { loopbackRule } from '../yields.ts'
+import { loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/seed-is-no-node',

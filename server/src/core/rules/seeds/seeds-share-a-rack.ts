@@ -1,6 +1,6 @@
 /** Reports a datacenter whose seeds are all in one rack, so that they fail together. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import {
   collectSeedNodes,
   formatSeedAddress,
@@ -9,7 +9,7 @@ import {
 } from '../../model/cluster/seed-map.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, loopbackRule } from '../yields.ts'
+import { locationNameRules, loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/seeds-share-a-rack',

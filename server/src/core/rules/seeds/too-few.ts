@@ -1,15 +1,15 @@
 /** Reports a datacenter that has only one seed, which is a single point of failure for joining nodes. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import {
   collectSeedNodes,
   formatSeedAddress,
   listSeedCandidates,
   rewriteSeedLists,
 } from '../../model/cluster/seed-map.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, loopbackRule } from '../yields.ts'
+import { locationNameRules, loopbackRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/too-few',

@@ -1,11 +1,11 @@
 /** Reports seeds that are separated by spaces or semicolons. Cassandra splits the list only at commas. */
 
-import { isCertainlySince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { findSeedsScalar } from '../../model/node/identity-settings.ts'
 import type { Node, SeedEntry } from '../../model/node/node.ts'
-import { getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { createSpan, getSpanText, type Located, type Span } from '../../source/span.ts'

@@ -1,10 +1,10 @@
 /** Reports a setting that is deprecated in the node's Cassandra version. */
 
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
-import { joinSentences } from '../../format/say.ts'
-import { validateNodeSettings } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { validateNodeSettings } from '../../model/node/settings-validation.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { deleteYamlEntry } from '../line-edits.ts'

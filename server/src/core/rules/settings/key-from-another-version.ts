@@ -1,23 +1,23 @@
 /** Reports a key that the node's Cassandra version rejects but another version accepts. */
 
+import { isSince } from '../../catalog/cassandra-version.ts'
 import { listUnits, toBaseAmount } from '../../catalog/quantity.ts'
-import { isSince } from '../../catalog/release.ts'
-import { allVersionSeries, type VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { acceptsSetting, listSettingAliases, rootConfigClass } from '../../catalog/settings-catalogue.ts'
+import { acceptsSetting, listSettingAliases, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import { findFirstPatchWithSetting } from '../../catalog/settings-since-patch.ts'
-import { joinSentences } from '../../format/say.ts'
+import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNodeLoadErrors, validateNodeSettings } from '../../model/node/settings-verdict.ts'
-import { fileEntity, nodeSettingEntity } from '../../model/thing.ts'
+import { getNodeLoadErrors, validateNodeSettings } from '../../model/node/settings-validation.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
-import { findLegacyUnit } from '../../validation/cassandra-yaml/load/convert-old-name.ts'
+import { findLegacyUnit } from '../../validation/cassandra-yaml/load/legacy-converters.ts'
 import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { findEntryByPath } from './entry-words.ts'
-import { listSeriesAcceptingKey } from './meant-key-words.ts'
+import { findEntryByPath } from './entry-lookup.ts'
+import { listSeriesAcceptingKey } from './key-suggestions.ts'
 
 export default defineRule({
   id: 'settings/key-from-another-version',

@@ -1,18 +1,18 @@
 /** Reports a cassandra.yaml that lacks a setting required for startup. */
-import { isSince } from '../../catalog/release.ts'
-import { listSettingAliases } from '../../catalog/settings-catalogue.ts'
-import { formatList } from '../../format/words.ts'
+import { isSince } from '../../catalog/cassandra-version.ts'
+import { listSettingAliases } from '../../catalog/settings-catalog.ts'
+import { formatList } from '../../format/text-format.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNodeStartupErrors, type WithVersionSuffix } from '../../model/node/settings-verdict.ts'
-import { fileEntity, nodeSettingEntity } from '../../model/thing.ts'
+import { getNodeStartupErrors, type WithVersionSuffix } from '../../model/node/settings-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
-import type { StartupError } from '../../validation/cassandra-yaml/start/start-refusal.ts'
+import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { appendLines } from '../line-edits.ts'
-import { findNeighborLines } from '../neighbour-values.ts'
+import { findNeighborLines } from '../neighbor-values.ts'
 import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
-import { getMisspelledSettings } from './meant-key-words.ts'
+import { getMisspelledSettings } from './key-suggestions.ts'
 
 function isEmptyConfig({ root, keysMayBeElsewhere, problems }: ParsedCassandraYaml): boolean {
   return !root && !keysMayBeElsewhere && problems.length === 0

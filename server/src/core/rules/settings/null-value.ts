@@ -1,15 +1,15 @@
 /** Reports a key that has no value although the setting requires one. */
 
-import { findPropertyPath } from '../../catalog/settings-catalogue.ts'
-import { joinSentences } from '../../format/say.ts'
-import { getNodeLoadErrors } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findPropertyPath } from '../../catalog/settings-catalog.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeLoadErrors } from '../../model/node/settings-validation.ts'
 import type { Span } from '../../source/span.ts'
-import { getDefaultSetting } from '../../validation/cassandra-yaml/setting/as-started.ts'
+import { getDefaultSetting } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import { deleteYamlEntry, isFirstOnLine } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { findEntryByPath } from './entry-words.ts'
-import { quoteSettingValue } from './setting-words.ts'
+import { findEntryByPath } from './entry-lookup.ts'
+import { quoteSettingValue } from './setting-messages.ts'
 
 export default defineRule({
   id: 'settings/null-value',

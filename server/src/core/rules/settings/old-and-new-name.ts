@@ -1,17 +1,17 @@
 /** Reports a setting that is present under both its legacy name and its new name. */
 
+import { isBetween, listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
-import { isBetween, listSeriesSince } from '../../catalog/release.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
-import { joinSentences } from '../../format/say.ts'
+import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNodeLoadErrors, validateNodeSettings } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { getNodeLoadErrors, validateNodeSettings } from '../../model/node/settings-validation.ts'
 import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { findEntryByPath, findLegacyNameEntries } from './entry-words.ts'
-import { suggestQuantity } from './meant-amount-words.ts'
+import { findEntryByPath, findLegacyNameEntries } from './entry-lookup.ts'
+import { suggestQuantity } from './quantity-suggestions.ts'
 
 export default defineRule({
   id: 'settings/old-and-new-name',

@@ -1,12 +1,12 @@
 /** Reports a number outside the range that the node's Cassandra version accepts. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { getNodeLoadErrors, getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
-import { describeExpectedSetting } from '../../validation/cassandra-yaml/start/start-words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { describeExpectedType, quoteSettingValue } from './setting-words.ts'
+import { describeExpectedType, quoteSettingValue } from './setting-messages.ts'
 
 export default defineRule({
   id: 'settings/out-of-range',

@@ -1,12 +1,12 @@
 /** Reports a legacy setting name that Cassandra still accepts but warns about at every start. */
 
-import { listSeriesSince } from '../../catalog/release.ts'
-import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
-import { validateNodeSettings } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { validateNodeSettings } from '../../model/node/settings-validation.ts'
 import { defineRule } from '../rule.ts'
-import { findLegacyNameEntries } from './entry-words.ts'
-import { buildLegacyRenameEdits } from './setting-words.ts'
+import { findLegacyNameEntries } from './entry-lookup.ts'
+import { buildLegacyRenameEdits } from './setting-messages.ts'
 
 export default defineRule({
   id: 'settings/renamed-key',

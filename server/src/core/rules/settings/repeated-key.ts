@@ -1,14 +1,14 @@
 /** Reports a key that appears twice in one mapping. By default, Cassandra silently uses the last value. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { rejectsDuplicateKeys, validateNodeSettings } from '../../model/node/settings-verdict.ts'
-import { fileEntity, nodeSettingEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
+import { rejectsDuplicateKeys, validateNodeSettings } from '../../model/node/settings-validation.ts'
 import type { YamlEntry, YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import { createEntrySearch, getEntryTable } from '../../syntax/yaml/yaml-tree.ts'
 import { deleteYamlEntry } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { collectYamlMappings } from './entry-words.ts'
-import { quoteSettingValue } from './setting-words.ts'
+import { collectYamlMappings } from './entry-lookup.ts'
+import { quoteSettingValue } from './setting-messages.ts'
 
 /** This many duplicates are not separate mistakes: the file was appended to itself or to another file. */
 const bulkDuplicateThreshold = 10

@@ -1,11 +1,11 @@
 /** Reports a combination of settings that Cassandra rejects at startup. */
 
-import { joinSentences } from '../../format/say.ts'
-import { getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { defineRule } from '../rule.ts'
-import { buildConflictFixes } from './conflict-repairs-table.ts'
-import { describeStartupConflict } from './conflict-words.ts'
+import { buildConflictFixes } from './conflict-fixes-table.ts'
+import { describeStartupConflict } from './conflict-messages.ts'
 
 export default defineRule({
   id: 'settings/startup-conflict',

@@ -1,9 +1,9 @@
 /** Reports settings that Cassandra adjusts, ignores or only warns about at startup. */
 
-import { isBetween, isCertainlySince, isSince } from '../../catalog/release.ts'
+import { isBetween, isCertainlySince, isSince } from '../../catalog/cassandra-version.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { findStartupConfig } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findStartupConfig } from '../../model/node/settings-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import {
   getConfigAmount,
@@ -14,7 +14,7 @@ import {
   getConfigValue,
   isSetInFile,
   type StartupConfig,
-} from '../../validation/cassandra-yaml/start/start-config.ts'
+} from '../../validation/cassandra-yaml/startup/startup-config.ts'
 import type { Effect, Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 

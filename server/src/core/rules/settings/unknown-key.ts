@@ -1,23 +1,23 @@
 /** Reports a key that no Cassandra version has, which makes Cassandra reject the whole file. */
 
+import { isSince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
-import { isSince } from '../../catalog/release.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { acceptsSetting, findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
-import { joinSentences } from '../../format/say.ts'
+import { acceptsSetting, findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNodeLoadErrors } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { getNodeLoadErrors } from '../../model/node/settings-validation.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { findProductByKey } from '../../validation/cassandra-yaml/other-products.ts'
 import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { findEntryByPath } from './entry-words.ts'
-import { findMistakenKey, type MistakenKey } from './impostors-table.ts'
-import { suggestQuantity } from './meant-amount-words.ts'
-import { getRejectedKey, isKeyInAnyVersion, type KeySuggestions, suggestSettingKeys } from './meant-key-words.ts'
+import { findEntryByPath } from './entry-lookup.ts'
+import { getRejectedKey, isKeyInAnyVersion, type KeySuggestions, suggestSettingKeys } from './key-suggestions.ts'
+import { findMistakenKey, type MistakenKey } from './mistaken-keys-table.ts'
+import { suggestQuantity } from './quantity-suggestions.ts'
 
 export default defineRule({
   id: 'settings/unknown-key',

@@ -1,17 +1,18 @@
 /** Reports a value that does not have the type of its setting. */
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { findEnumConstants } from '../../catalog/settings-catalogue.ts'
-import { joinSentences } from '../../format/say.ts'
-import { getNodeLoadErrors, getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+
+import { findEnumConstants } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { getSpanText } from '../../source/span.ts'
-import { computeEditDistance } from '../../strings/nearest-name.ts'
+import { computeEditDistance } from '../../strings/closest-name.ts'
 import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
-import type { StartupError } from '../../validation/cassandra-yaml/start/start-refusal.ts'
-import { describeExpectedSetting } from '../../validation/cassandra-yaml/start/start-words.ts'
+import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { describeExpectedType, quoteSettingValue } from './setting-words.ts'
+import { describeExpectedType, quoteSettingValue } from './setting-messages.ts'
 
 export default defineRule({
   id: 'settings/wrong-type',

@@ -1,15 +1,15 @@
 /** Reports a duration, size or rate that has no unit, or a unit that Cassandra does not accept. */
 
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, type QuantityError } from '../../catalog/quantity.ts'
-import { listSeriesSince } from '../../catalog/release.ts'
-import { joinSentences } from '../../format/say.ts'
-import { getNodeLoadErrors } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeLoadErrors } from '../../model/node/settings-validation.ts'
 import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { suggestQuantity } from './meant-amount-words.ts'
-import { describeExpectedType, quoteSettingValue } from './setting-words.ts'
+import { suggestQuantity } from './quantity-suggestions.ts'
+import { describeExpectedType, quoteSettingValue } from './setting-messages.ts'
 
 export default defineRule({
   id: 'settings/wrong-unit',

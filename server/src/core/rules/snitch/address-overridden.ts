@@ -1,8 +1,8 @@
 /** Reports a broadcast or tunnel address that Ec2MultiRegionSnitch overrides with the node's public address. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

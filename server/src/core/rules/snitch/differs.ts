@@ -1,10 +1,10 @@
 /** Reports nodes of one cluster that use different snitches. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { groupByValue } from '../../model/node/agreement.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { groupByValue } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { entrypointBypassedRule } from '../yields.ts'
+import { entrypointBypassedRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'snitch/differs',

@@ -1,18 +1,18 @@
 /** Reports a configured datacenter and rack that have no effect, because the snitch reads another file or none. */
 
-import { isCertainlyBefore } from '../../catalog/release.ts'
-import { addToGroup } from '../../collections/groups.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
+import { fileEntity } from '../../model/entity.ts'
 import { getTopologyTable, locationSources, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
-import { fileEntity } from '../../model/thing.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
 import { findPropertyEntry, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { isFromContainerVariable } from './variable-words.ts'
+import { isFromContainerVariable } from './container-variables.ts'
 
 export default defineRule({
   id: 'snitch/file-ignored',

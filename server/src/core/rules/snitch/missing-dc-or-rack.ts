@@ -1,11 +1,11 @@
 /** Reports a cassandra-rackdc.properties without `dc` or `rack`, both of which GossipingPropertyFileSnitch requires. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { datacenterLocationEntity, fileEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { locationSources } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
-import { datacenterLocationEntity, fileEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
 import { findPropertyEntry, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'

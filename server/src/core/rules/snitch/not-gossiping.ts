@@ -4,7 +4,7 @@
  * One file per node is easier to keep correct than one file that describes every node.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

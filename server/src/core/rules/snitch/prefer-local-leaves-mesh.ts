@@ -1,6 +1,6 @@
 /** Reports `prefer_local=true` where it moves the traffic within a datacenter out of the WireGuard tunnels. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
 import { locationSources } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'

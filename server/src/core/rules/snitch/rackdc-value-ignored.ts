@@ -1,8 +1,8 @@
 /** Reports lines of cassandra-rackdc.properties that have no effect. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { locationSources } from '../../model/node/location.ts'
-import { fileEntity, settingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

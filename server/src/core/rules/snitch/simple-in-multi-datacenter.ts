@@ -4,16 +4,16 @@
  * SimpleSnitch puts every node in datacenter1, so the other datacenters get no replicas.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
+import { datacenterEntity } from '../../model/entity.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
-import { datacenterEntity } from '../../model/thing.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import type { Located } from '../../source/span.ts'
 import { findPropertyEntry } from '../../syntax/properties/properties.ts'
 import { defineRule } from '../rule.ts'
-import { isFromContainerVariable } from './variable-words.ts'
+import { isFromContainerVariable } from './container-variables.ts'
 
 export default defineRule({
   id: 'snitch/simple-in-multi-datacenter',

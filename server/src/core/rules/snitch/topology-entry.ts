@@ -4,12 +4,12 @@
  * PropertyFileSnitch looks up every node in this file, starting with its own.
  */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { findTopologyEntry, locationSources, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { parseTopologyKey } from '../../model/node/topology-hosts.ts'
-import { fileEntity, settingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { ParsedProperties, PropertyEntry } from '../../syntax/properties/properties.ts'
 import { defineRule, type Violation } from '../rule.ts'

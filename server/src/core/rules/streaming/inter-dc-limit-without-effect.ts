@@ -3,9 +3,9 @@
  * applies first.
  */
 
-import { formatBytes } from '../../format/words.ts'
+import { formatBytes } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,15 +1,15 @@
 /** Reports a rebuild or node replacement that cannot finish within its planned time window. */
 
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/say.ts'
-import { formatEstimate } from '../../format/told-number.ts'
-import { pluralize } from '../../format/words.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import {
   forecastRebuild,
   forecastReplacement,
   type StreamingForecast,
-} from '../../simulation/time/streaming-forecast.ts'
+} from '../../simulation/estimates/streaming-forecast.ts'
 import type { Located } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 

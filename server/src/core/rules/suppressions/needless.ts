@@ -4,7 +4,7 @@
  * The check runs where suppressions are applied (findings/suppressions.ts).
  */
 
-import { formatList } from '../../format/words.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 

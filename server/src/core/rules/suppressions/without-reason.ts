@@ -1,7 +1,8 @@
 /** Reports a suppression without a reason, which later readers need to decide whether it still applies. */
+
+import { fileEntity } from '../../model/entity.ts'
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
 import { getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
-import { fileEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,8 +1,8 @@
 /** Reports a consistency level inside a CQL statement, which CQL 3 does not allow. */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { createSpan } from '../../source/span.ts'
-import { findConsistencyClauses, mayContainConsistencyClause } from '../../syntax/cql/consistency.ts'
+import { findConsistencyClauses, mayContainConsistencyClause } from '../../syntax/cql/consistency-clauses.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,11 +1,11 @@
 /** Reports keyspace and table statements that Cassandra's CQL parser rejects. */
 
-import { statementEntity } from '../../model/thing.ts'
+import { statementEntity } from '../../model/entity.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-import { findConsistencyClauses } from '../../syntax/cql/consistency.ts'
-import type { CqlStatement } from '../../syntax/cql/file.ts'
-import { type CqlSyntaxResult, validateCqlSyntax } from '../../validation/cql/grammar/statement.ts'
+import { findConsistencyClauses } from '../../syntax/cql/consistency-clauses.ts'
+import type { CqlStatement } from '../../syntax/cql/syntax-tree.ts'
+import { type CqlSyntaxResult, validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
 import { defineRule, type Fix } from '../rule.ts'
 
 type CqlSyntaxError = Extract<CqlSyntaxResult, { accepted: false }>

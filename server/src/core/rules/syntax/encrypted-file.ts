@@ -1,7 +1,7 @@
 /** Reports a file that cannot be analyzed because it is encrypted or is a pointer to content stored elsewhere. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { fileEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
 import type { Encryption } from '../../syntax/encrypted-file.ts'
 import { defineRule } from '../rule.ts'
 

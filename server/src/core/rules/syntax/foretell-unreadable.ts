@@ -4,14 +4,14 @@
  * An assertion that cannot be read is not checked, so it cannot count as passed.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import type { ProjectConfigProblem } from '../../model/project-config/declared.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
-import { settingEntity } from '../../model/thing.ts'
+import type { ProjectConfigProblem } from '../../model/project-config/project-config.ts'
 import { fileNotFoundError } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { describeYamlProblem } from './yaml-problem-words.ts'
+import { describeYamlProblem } from './yaml-problem-messages.ts'
 
 /** Finds the likely replacement for the text at the problem's span. */
 function findSuggestion(problem: ProjectConfigProblem): string | undefined {

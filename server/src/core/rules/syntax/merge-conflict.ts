@@ -1,6 +1,6 @@
 /** Reports unresolved merge conflict markers. */
 
-import { fileEntity } from '../../model/thing.ts'
+import { fileEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,7 +1,7 @@
 /** Reports an integer that YAML 1.1 may read as a different number because of a leading zero, `_` or `:`. */
 
-import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
-import { settingEntity } from '../../model/thing.ts'
+import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { parseYamlInteger } from '../../syntax/yaml/snake-yaml.ts'
 import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { replaceSpan } from '../line-edits.ts'

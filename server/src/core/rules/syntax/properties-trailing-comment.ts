@@ -1,6 +1,6 @@
 /** Reports a trailing comment in a properties file, which Java reads as part of the value. */
 
-import { joinSentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import {
   datacenterLocationEntity,
   type FileEntity,
@@ -8,7 +8,7 @@ import {
   type LocationEntity,
   rackLocationEntity,
   settingEntity,
-} from '../../model/thing.ts'
+} from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,8 +1,8 @@
 /** Reports YAML that SnakeYAML cannot parse. Cassandra will not start, and the rest of the file cannot be checked. */
 
-import { fileEntity } from '../../model/thing.ts'
+import { fileEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
-import { describeYamlProblem } from './yaml-problem-words.ts'
+import { describeYamlProblem } from './yaml-problem-messages.ts'
 
 /** Enough to show what is wrong. Later errors follow from the first ones. */
 const maxReportedProblems = 20

@@ -1,10 +1,10 @@
 /** Reports `cross_node_timeout: true`, which depends on synchronized clocks. */
-import { listSeriesBefore } from '../../catalog/release.ts'
+import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { describeNode } from '../words.ts'
 
 export default defineRule({
   id: 'timeouts/clock-dependent',

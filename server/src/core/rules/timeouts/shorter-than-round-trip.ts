@@ -1,19 +1,19 @@
 /** Reports a timeout of which a cross-datacenter round trip uses half or more. */
 
 import { computeQuorum, getLevelClauses } from '../../analysis/requests/consistency-level.ts'
-import type { RingReplication } from '../../analysis/ring/cluster-shape.ts'
-import { getDatacenterRf } from '../../analysis/ring/cluster-shape.ts'
+import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type WorkloadOperation } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { datacenterEntity, nodeSettingEntity } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { findLinkWithRoundTrip } from '../workload-words.ts'
+import { findLinkWithRoundTrip } from '../workload-messages.ts'
 
 /** The timeout settings that apply to each operation. Every operation is also subject to the connection timeout. */
 const timeoutsByOperation: { readonly [K in WorkloadOperation]: readonly string[] } = {

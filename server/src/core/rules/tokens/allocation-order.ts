@@ -2,18 +2,18 @@
  * Reports new nodes that token allocation rejects if they join in the wrong order, while the ring has too few racks.
  */
 
-import { listSeriesSince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
-import { findTokenAllocationRf, tokenAllocationRfSetting } from '../../model/node/allocation-factor.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findTokenAllocationRf, tokenAllocationRfSetting } from '../../model/node/token-allocation-rf.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, outOfRangeRule } from '../yields.ts'
+import { locationNameRules, outOfRangeRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/allocation-order',

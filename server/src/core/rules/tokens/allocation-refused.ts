@@ -4,18 +4,18 @@
  * Allocation needs either a single rack or at least as many racks as the factor.
  */
 
-import { listSeriesSince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
-import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
-import { findTokenAllocationRf, tokenAllocationRfSetting } from '../../model/node/allocation-factor.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findTokenAllocationRf, tokenAllocationRfSetting } from '../../model/node/token-allocation-rf.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, outOfRangeRule } from '../yields.ts'
+import { locationNameRules, outOfRangeRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/allocation-refused',

@@ -1,11 +1,11 @@
 /** Reports nodes of one datacenter with different num_tokens, which gives them different shares of the data. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatDecimal } from '../../format/words.ts'
-import { groupByValue } from '../../model/node/agreement.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatDecimal } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { groupByValue } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../yields.ts'
+import { outOfRangeRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/count-differs',

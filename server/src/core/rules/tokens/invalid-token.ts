@@ -1,11 +1,11 @@
 /** Reports an initial token that is not valid for the partitioner. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
-import { describeExpectedSetting } from '../../validation/cassandra-yaml/start/start-words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../yields.ts'
+import { outOfRangeRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/invalid-token',

@@ -1,14 +1,14 @@
 /** Reports nodes with many tokens, which makes each node share token ranges with many others. */
 
-import { listSeriesSince } from '../../catalog/release.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList } from '../../format/words.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
-import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../yields.ts'
+import { outOfRangeRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/many-tokens',

@@ -1,17 +1,17 @@
 /** Reports nodes that pick a small number of random tokens, which distributes data unevenly. */
 
-import { memoize } from '../../cache/memo.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
-import { acceptsSetting } from '../../catalog/settings-catalogue.ts'
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatList, pluralize } from '../../format/words.ts'
-import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { acceptsSetting } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList, pluralize } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../yields.ts'
+import { outOfRangeRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/random-tokens',

@@ -1,10 +1,10 @@
 /** Reports a token that two nodes claim. Tokens must be unique across the whole cluster. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../yields.ts'
+import { outOfRangeRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/repeated-token',

@@ -1,13 +1,13 @@
 /** Reports a datacenter whose tokens are all known and divide the ring unevenly. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatDecimal } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatDecimal } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { ignoredEditRule, nodeJoiningRule, outOfRangeRule } from '../yields.ts'
+import { ignoredEditRule, nodeJoiningRule, outOfRangeRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/uneven-ownership',

@@ -2,8 +2,8 @@
  * Reports availability zones of one region that are configured as datacenters instead of as racks of one datacenter.
  */
 
-import { addToGroup } from '../../collections/groups.ts'
-import { joinSentences, msg } from '../../format/say.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -4,10 +4,10 @@
  * Cassandra compares names exactly, so each spelling is a separate datacenter or rack.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
-import { findFactSpan } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
 

@@ -1,11 +1,11 @@
 /** Reports a datacenter with fewer racks than replicas, so that one rack holds several replicas of the same data. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { pluralize } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../yields.ts'
+import { locationNameRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'topology/racks-fewer-than-factor',

@@ -1,10 +1,10 @@
 /** Reports a datacenter whose nodes are all configured in one rack. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../yields.ts'
+import { locationNameRules } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'topology/single-rack',

@@ -1,11 +1,11 @@
 /** Reports racks with different numbers of nodes. Each rack gets a replica, however few nodes it has. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { formatDecimal, pluralize } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatDecimal, pluralize } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, nodeJoiningRule } from '../yields.ts'
+import { locationNameRules, nodeJoiningRule } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'topology/uneven-racks',

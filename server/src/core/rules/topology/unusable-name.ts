@@ -1,8 +1,8 @@
 /** Reports a datacenter or rack name that is read differently than intended, or that other tools cannot express. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { datacenterLocationEntity, rackLocationEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { datacenterLocationEntity, rackLocationEntity } from '../../model/thing.ts'
 import type { Fact } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

@@ -1,7 +1,7 @@
 /** Reports an all-zero key, which WireGuard treats as no key. */
 
-import { joinSentences } from '../../format/say.ts'
-import { settingEntity } from '../../model/thing.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 
 const allZeroKey = `${'A'.repeat(43)}=`

@@ -1,8 +1,8 @@
 /** Reports AllowedIPs that route all traffic of a Cassandra node into the tunnel. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
-import { prefixEntity } from '../../model/thing.ts'
+import { prefixEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 

@@ -1,7 +1,7 @@
 /** Reports lines that wg-quick silently ignores. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { settingEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { deleteLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 

@@ -1,11 +1,16 @@
 /** Reports values that WireGuard accepts but interprets differently from how they look. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, formatIpPrefix, getAddressWidth, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
+import { prefixEntity, settingEntity } from '../../model/entity.ts'
 import type { FileSubject } from '../../model/file-subject.ts'
-import { prefixEntity, settingEntity } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardEndpoint, WireGuardKey, WireGuardPrefix } from '../../syntax/wireguard/file.ts'
+import type {
+  ParsedWireGuard,
+  WireGuardEndpoint,
+  WireGuardKey,
+  WireGuardPrefix,
+} from '../../syntax/wireguard/syntax-tree.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 

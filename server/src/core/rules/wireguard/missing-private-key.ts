@@ -1,7 +1,7 @@
 /** Reports an interface that gets no private key from the file or from a hook. */
 
-import { joinSentences } from '../../format/say.ts'
-import { settingEntity } from '../../model/thing.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { insertBelow } from '../line-edits.ts'

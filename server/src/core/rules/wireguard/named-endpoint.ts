@@ -1,7 +1,7 @@
 /** Reports an endpoint given as a host name, which wg resolves only once while the whole interface waits. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { settingEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { isUnfilledAddress } from '../../validation/wireguard/unfilled-values.ts'
 import { defineRule } from '../rule.ts'
 

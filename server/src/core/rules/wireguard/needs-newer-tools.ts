@@ -1,8 +1,8 @@
 /** Reports lines that work only with newer versions of wireguard-tools. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { hasToolsVersion } from '../../model/mesh/wireguard-keys.ts'
-import { settingEntity } from '../../model/thing.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 

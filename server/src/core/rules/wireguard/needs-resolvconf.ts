@@ -1,7 +1,7 @@
 /** Reports a `DNS` server on a Cassandra node, which makes the interface depend on resolvconf being installed. */
 
-import { joinSentences } from '../../format/say.ts'
-import { settingEntity } from '../../model/thing.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { deleteLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 

@@ -1,7 +1,7 @@
 /** Reports a file with AmneziaWG keys, which standard WireGuard rejects. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { fileEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,9 +1,9 @@
 /** Reports a peer that has the host's own public key, or the host's own address in AllowedIPs. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, getAddressWidth, isSamePrefix, toIpPrefix } from '../../ip/ip-network.ts'
+import { peerEntity, settingEntity } from '../../model/entity.ts'
 import { findFilePublicKey } from '../../model/mesh/wireguard-keys.ts'
-import { peerEntity, settingEntity } from '../../model/thing.ts'
 import { deleteLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 

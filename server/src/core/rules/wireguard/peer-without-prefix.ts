@@ -1,7 +1,7 @@
 /** Reports a peer without AllowedIPs, which can neither send nor receive traffic. */
 
-import { joinSentences } from '../../format/say.ts'
-import { settingEntity } from '../../model/thing.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,13 +1,13 @@
 /** Reports a line that wg does not recognize. wg stops at that line and leaves the interface unconfigured. */
 
-import { joinSentences } from '../../format/say.ts'
-import { fileEntity, settingEntity } from '../../model/thing.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardError } from '../../syntax/wireguard/file.ts'
+import type { ParsedWireGuard, WireGuardError } from '../../syntax/wireguard/syntax-tree.ts'
 import { isUnfilledValue } from '../../validation/wireguard/unfilled-values.ts'
 import { deleteLines, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { describeRejectedLine, suggestWireGuardKey } from './refused-line-words.ts'
+import { describeRejectedLine, suggestWireGuardKey } from './rejected-line-messages.ts'
 
 export default defineRule({
   id: 'wireguard/refused-line',

@@ -1,13 +1,13 @@
 /** Reports values that wg, wg-quick or ip(8) reject. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { fileEntity, settingEntity } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/file.ts'
-import { findWgQuickUpErrors, type WgQuickUpError } from '../../validation/wireguard/refused-at-up.ts'
+import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/syntax-tree.ts'
 import { isUnfilledAddress, isUnfilledValue } from '../../validation/wireguard/unfilled-values.ts'
+import { findWgQuickUpErrors, type WgQuickUpError } from '../../validation/wireguard/wg-quick-up.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 

@@ -3,9 +3,9 @@
  * section.
  */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { settingEntity } from '../../model/thing.ts'
-import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/file.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import { deleteLines, getLineNumber } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
 

@@ -1,10 +1,10 @@
 /** Reports two [Peer] sections with the same public key, which wg treats as one peer. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { peerEntity } from '../../model/entity.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
-import { peerEntity } from '../../model/thing.ts'
 import { getSpanText } from '../../source/span.ts'
-import type { WireGuardPeer } from '../../syntax/wireguard/file.ts'
+import type { WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
 import { deleteLines, getLineNumber, insertBelow } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 

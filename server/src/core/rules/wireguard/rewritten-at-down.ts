@@ -1,7 +1,7 @@
 /** Reports `SaveConfig = true`, with which wg-quick overwrites the file when the interface goes down. */
 
-import { joinSentences } from '../../format/say.ts'
-import { settingEntity } from '../../model/thing.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { deleteLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 

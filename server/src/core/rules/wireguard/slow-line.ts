@@ -1,6 +1,6 @@
 /** Reports lines so long that wg-quick can take seconds to parse them. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { hasToolsVersion } from '../../model/mesh/wireguard-keys.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'

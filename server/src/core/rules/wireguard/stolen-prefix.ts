@@ -1,6 +1,6 @@
 /** Reports a prefix that several peers list, of which only the last one gets it. */
 
-import { joinSentences, msg } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import {
   formatIpAddress,
   formatIpPrefix,
@@ -9,9 +9,9 @@ import {
   hasHostBits,
   toIpPrefix,
 } from '../../ip/ip-network.ts'
+import { peerEntity, prefixEntity } from '../../model/entity.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
-import { peerEntity, prefixEntity } from '../../model/thing.ts'
-import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/file.ts'
+import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 

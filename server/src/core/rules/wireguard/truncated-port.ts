@@ -1,8 +1,8 @@
 /** Reports a port that does not fit in 16 bits, which wg silently truncates, and an endpoint with port 0. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { settingEntity } from '../../model/thing.ts'
-import type { WireGuardSetting } from '../../syntax/wireguard/file.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import type { WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -1,8 +1,8 @@
 /** Reports a file whose keys or addresses have not been filled in yet. */
 
-import { joinSentences, msg } from '../../format/say.ts'
-import { fileEntity } from '../../model/thing.ts'
-import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import { findUnfilledValues, type UnfilledValue } from '../../validation/wireguard/unfilled-values.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'

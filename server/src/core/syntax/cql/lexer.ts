@@ -5,8 +5,8 @@
  * they depend on the Cassandra version (see catalog/cql-keywords.ts).
  */
 
-import { classifyCqlWord } from '../../catalog/cql-words.ts'
-import { latestSeries } from '../../catalog/releases/release-lines.ts'
+import { classifyCqlWord } from '../../catalog/cql-keywords.ts'
+import { latestSeries } from '../../catalog/versions/version-series.ts'
 
 export type CqlTokenKind =
   /** A letter followed by letters, digits and `_`. */

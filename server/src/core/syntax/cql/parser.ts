@@ -2,10 +2,10 @@
 import { containsControlStructure, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
-import type { ParsedCql } from './file.ts'
-import { parseCqlStatement } from './reader.ts'
-import { isFullSchemaDump } from './schema-record.ts'
-import { splitCqlStatements } from './statements.ts'
+import { isFullSchemaDump } from './schema-dump.ts'
+import { parseCqlStatement } from './statement-parser.ts'
+import { splitCqlStatements } from './statement-splitter.ts'
+import type { ParsedCql } from './syntax-tree.ts'
 
 /**
  * The delimiters of template control structures. Checking for a pair of them first avoids a full search of a large

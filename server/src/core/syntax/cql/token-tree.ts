@@ -6,7 +6,7 @@
  * million nested brackets need no recursion and no extra objects. That array is built on demand, because most
  * statements have no nesting.
  */
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { type CqlComment, type CqlToken, createCqlLexer, scanTo } from './lexer.ts'
 
 export interface CqlTokenTree {

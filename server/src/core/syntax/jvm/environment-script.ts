@@ -5,7 +5,7 @@
 import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
-import { substringBefore } from '../../strings/text-ends.ts'
+import { substringBefore } from '../../strings/trim.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import { type ShellOperator, tokenizeShell } from '../shell/shell-lexer.ts'
 import type { ShellWord } from '../shell/shell-words.ts'

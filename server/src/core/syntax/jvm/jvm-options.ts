@@ -12,7 +12,7 @@ import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
 import { advanceTemplateDepth } from '../yaml/template-depth.ts'
-import { isCassandraJvmOptions } from './recognition.ts'
+import { isCassandraJvmOptions } from './detection.ts'
 
 export interface JvmOptionLine {
   /** The trimmed text of the line. Comment lines are omitted. */

@@ -3,10 +3,10 @@
  * records spans.
  */
 
-import { isInUnresolvedBranch } from '../../source/open-branches.ts'
 import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
+import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
 import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
 
 export interface PropertyEntry {

@@ -1,5 +1,5 @@
 /** Groups shell tokens into simple commands, each with its input. Conditions and loops are not evaluated. */
-import type { MappedText } from '../../source/placed-text.ts'
+import type { MappedText } from '../../source/mapped-text.ts'
 import { type ShellRedirection, tokenizeShell } from './shell-lexer.ts'
 import { joinSegments, unescapeHereDocument } from './shell-words.ts'
 

@@ -2,7 +2,7 @@
  * The word scanner of the shell lexer. It removes quotes and escapes. Expansions stay as written, so that callers can
  * treat them as unknown values.
  */
-import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
+import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
 
 /**
  * - `shell`: a POSIX shell or Bash script.

@@ -10,6 +10,15 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Located, located, type Span } from '../../source/span.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import {
+  type HeaderLine,
+  isPlaceholderValue,
+  isWhitespace,
+  type LineOffsets,
+  parseWireGuardLine,
+  type RejectedLine,
+} from './line-parser.ts'
+import { extractPeerName } from './peer-name.ts'
+import {
   applySetting,
   createInterfaceBuilder,
   createPeerBuilder,
@@ -17,7 +26,7 @@ import {
   finishPeer,
   type InterfaceBuilder,
   type PeerBuilder,
-} from './drafts.ts'
+} from './section-builders.ts'
 import type {
   ParsedWireGuard,
   WireGuardError,
@@ -25,16 +34,7 @@ import type {
   WireGuardSection,
   WireGuardSetting,
   WireGuardWarning,
-} from './file.ts'
-import {
-  type HeaderLine,
-  isPlaceholderValue,
-  isWhitespace,
-  type LineOffsets,
-  parseWireGuardLine,
-  type RejectedLine,
-} from './lines.ts'
-import { extractPeerName } from './peer-name.ts'
+} from './syntax-tree.ts'
 
 /** Together with the next pattern, matches a secret key that was commented out instead of removed. */
 const secretNamePattern = /(?:private|pre-?shared) ?key/gi

@@ -1,5 +1,5 @@
 /** Extracts the name of a peer from a comment above or below `[Peer]`, where generators and people usually write it. */
-import { trimEndChars } from '../../strings/text-ends.ts'
+import { trimEndChars } from '../../strings/trim.ts'
 
 const labelPattern =
   /^(?:friendly_name|(?:client|peer|node|host|server|machine)(?:[ _-]?name)?|name|hostname)\s*[:=]\s*(\S+)/i

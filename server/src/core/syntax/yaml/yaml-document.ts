@@ -7,12 +7,12 @@
  */
 
 import type { SourceFile } from '../../source/source-file.ts'
-import { computeAliasBudget } from './alias-extent.ts'
-import { addProblem, consume, isNext, peek, UnexpectedTokenError, type YamlParserState } from './yaml-builder.ts'
+import { computeAliasBudget } from './alias-expansion.ts'
 import { findControlCharacter } from './yaml-characters.ts'
-import { parseYamlNode } from './yaml-nodes.ts'
+import { tokenizeYaml } from './yaml-lexer.ts'
+import { parseYamlNode } from './yaml-node-parser.ts'
+import { addProblem, consume, isNext, peek, UnexpectedTokenError, type YamlParserState } from './yaml-parser-state.ts'
 import type { YamlProblem } from './yaml-problem.ts'
-import { tokenizeYaml } from './yaml-scan.ts'
 import type { YamlNode } from './yaml-tree.ts'
 
 export interface YamlDocument {

@@ -3,9 +3,9 @@
  * are ignored.
  */
 
-import { isInUnresolvedBranch } from '../../source/open-branches.ts'
 import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
 
 export interface MaskedYaml {
   /** The masked text, which has the same length as the file's text. */

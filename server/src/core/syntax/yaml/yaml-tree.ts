@@ -4,7 +4,7 @@
  * Scalars are stored as text. The code that reads a plain scalar decides its type.
  */
 import { memoizeByText } from '../../cache/lru-cache.ts'
-import { memoize } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
 import type { Span } from '../../source/span.ts'
 
 export type YamlNode = YamlMapping | YamlSequence | YamlScalar

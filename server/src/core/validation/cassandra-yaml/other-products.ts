@@ -3,10 +3,10 @@
  * ScyllaDB, or Cassandra before 3.0.
  */
 
-import { memoize } from '../../cache/memo.ts'
-import { isSince } from '../../catalog/release.ts'
-import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
-import { acceptsSetting, listSeriesWithSetting } from '../../catalog/settings-catalogue.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { isSince } from '../../catalog/cassandra-version.ts'
+import { acceptsSetting, listSeriesWithSetting } from '../../catalog/settings-catalog.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'

@@ -1,5 +1,5 @@
 /** Validates the value of an option in a table's map, such as `compaction`, as Cassandra's validators parse it. */
-import type { MapOptionType } from '../../catalog/cql-table-maps.ts'
+import type { MapOptionType } from '../../catalog/cql-table-map-options.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { parseJavaDouble, parseJavaInteger } from '../../strings/java-number.ts'
 

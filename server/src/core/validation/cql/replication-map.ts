@@ -4,12 +4,12 @@
  */
 
 import { getSimpleStrategyName, hasReplicationBehavior, maxReplicationFactor } from '../../catalog/cql-replication.ts'
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
-import { redactKeysInName } from '../../source/hidden-secret.ts'
+import { redactKeysInName } from '../../source/redact-secrets.ts'
 import { located } from '../../source/span.ts'
-import type { CqlConstant, CqlMap, CqlProperty } from '../../syntax/cql/file.ts'
+import type { CqlConstant, CqlMap, CqlProperty } from '../../syntax/cql/syntax-tree.ts'
 import type { Replication, ReplicationFactor } from './replication.ts'
 
 /** The reason why the text of a replication factor is rejected. */

@@ -2,7 +2,7 @@
  * The known state of the server when a CQL statement runs: its version, datacenters, existing replication and
  * guardrails.
  */
-import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import type { Replication } from './replication.ts'
 

@@ -4,7 +4,7 @@
  */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
-import { lazy, memoize } from '../../cache/memo.ts'
+import { lazy, memoize } from '../../cache/memoize.ts'
 import {
   findFirstJavaWithFlag,
   getJavaFlagStatus,
@@ -13,9 +13,9 @@ import {
   listJavaFlagNames,
   listNearestProbedJavas,
 } from '../../catalog/java-flags.ts'
-import { addToGroup } from '../../collections/groups.ts'
-import { computeEditDistance } from '../../strings/nearest-name.ts'
-import { type LauncherOptionError, validateLauncherOption } from './plain-option.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { computeEditDistance } from '../../strings/closest-name.ts'
+import { type LauncherOptionError, validateLauncherOption } from './launcher-option.ts'
 
 export type JavaOptionError =
   /** No Java version has the option, but one has a similar name. */

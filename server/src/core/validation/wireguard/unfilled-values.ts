@@ -4,7 +4,7 @@
  */
 
 import { getSpanText, type Span } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardError, WireGuardKey } from '../../syntax/wireguard/file.ts'
+import type { ParsedWireGuard, WireGuardError, WireGuardKey } from '../../syntax/wireguard/syntax-tree.ts'
 
 export interface UnfilledValue {
   readonly key: string

@@ -2,7 +2,7 @@
  * Predicts the result of `wg-quick strip FILE | wg setconf` for a version of wireguard-tools, from the errors that the
  * parser recorded.
  */
-import type { ParsedWireGuard, WireGuardError, WireGuardWarning } from '../../syntax/wireguard/file.ts'
+import type { ParsedWireGuard, WireGuardError, WireGuardWarning } from '../../syntax/wireguard/syntax-tree.ts'
 
 /** The version of wireguard-tools that is assumed if none is specified. Debian 12 and OpenWrt 24.10 ship it. */
 export const defaultWgToolsVersion = '1.0.20210914'

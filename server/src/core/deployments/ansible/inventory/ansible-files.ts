@@ -3,8 +3,8 @@
  * workspace has a template for a Cassandra or WireGuard file.
  */
 
-import { memoize } from '../../../cache/memo.ts'
-import { addToGroup } from '../../../collections/groups.ts'
+import { memoize } from '../../../cache/memoize.ts'
+import { addToGroup } from '../../../collections/group-by.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, dirName, getCommonFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import type { DeploymentSources } from '../../deployment.ts'

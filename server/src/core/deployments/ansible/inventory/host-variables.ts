@@ -3,11 +3,12 @@
  * and `hostvars`. Ansible facts are unknown. A variable that no file sets is undefined, unless an unreadable file may
  * set it.
  */
-import { renderValue } from '../jinja/filling.ts'
-import type { EvaluationBudget, EvaluationContext } from '../jinja/filter.ts'
+
+import type { EvaluationBudget, EvaluationContext } from '../jinja/evaluation-context.ts'
 import { integerValue, type JinjaValue, listValue, stringValue, undefinedValue, unknownValue } from '../jinja/value.ts'
+import { renderValue } from '../jinja/value-rendering.ts'
 import type { InventoryHost } from './inventory.ts'
-import type { VariableStore } from './site.ts'
+import type { VariableStore } from './variable-store.ts'
 
 /**
  * The variables that were read to render a host's files. The files are rendered again when one of these is a different

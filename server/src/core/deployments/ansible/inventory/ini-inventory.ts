@@ -4,13 +4,13 @@
  */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
-import { memoize } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memoize.ts'
 import { createExcerptFactory, getExcerptSpan } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
 import { integerValue, type JinjaValue } from '../jinja/value.ts'
 import { parseHostRange } from './host-range.ts'
-import type { HostEntry, InventoryEntry } from './inventory-parts.ts'
+import type { HostEntry, InventoryEntry } from './inventory-entries.ts'
 import { parseIniValue } from './python-literal.ts'
 
 const sectionPattern = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/

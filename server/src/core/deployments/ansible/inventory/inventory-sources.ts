@@ -4,7 +4,7 @@
  */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
-import { addToGroup } from '../../../collections/groups.ts'
+import { addToGroup } from '../../../collections/group-by.ts'
 import { baseName, dirName, type SourceFile } from '../../../source/source-file.ts'
 import { looksLikeIniInventory, parseIniInventory } from './ini-inventory.ts'
 import { assembleInventory, type Inventory } from './inventory.ts'

@@ -1,10 +1,10 @@
 /** The hosts and groups of an Ansible inventory, assembled from its files in the order that Ansible uses. */
 
-import { addToGroup } from '../../../collections/groups.ts'
+import { addToGroup } from '../../../collections/group-by.ts'
 import type { Span } from '../../../source/span.ts'
 import type { JinjaValue } from '../jinja/value.ts'
 import { maxInventoryHosts } from './host-range.ts'
-import type { HostEntry, InventoryEntry } from './inventory-parts.ts'
+import type { HostEntry, InventoryEntry } from './inventory-entries.ts'
 
 export interface InventoryHost {
   readonly name: string

@@ -1,8 +1,8 @@
 /** Parser for values in an INI inventory. A value is a Python literal if it parses as one, and a string otherwise. */
 import type { Span } from '../../../source/span.ts'
-import { trimChars } from '../../../strings/text-ends.ts'
+import { trimChars } from '../../../strings/trim.ts'
+import type { JinjaExpression } from '../jinja/expression-ast.ts'
 import { parseJinjaExpression } from '../jinja/expression-parser.ts'
-import type { JinjaExpression } from '../jinja/expression-tree.ts'
 import { dictValue, integerValue, type JinjaValue, listValue, noneValue } from '../jinja/value.ts'
 import { toStringOrTemplate } from './variables-file.ts'
 

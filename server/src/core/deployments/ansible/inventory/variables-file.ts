@@ -4,14 +4,14 @@
  */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
-import { memoize } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memoize.ts'
 import { createExcerptFactory, type ExcerptFactory } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
 import { parseYamlBoolean, parseYamlInteger } from '../../../syntax/yaml/snake-yaml.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { resolvePyYamlType } from '../jinja/python-yaml.ts'
+import { resolvePyYamlType } from '../jinja/pyyaml-types.ts'
 import {
   booleanValue,
   dictValue,

@@ -1,14 +1,14 @@
 /** Parser for YAML inventories, which consist of groups with `hosts`, `children` and `vars`. */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
-import { memoize } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memoize.ts'
 import { createExcerptFactory, type ExcerptFactory, getExcerptSpan } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlEntry, YamlMapping, YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import { integerValue, type JinjaValue } from '../jinja/value.ts'
 import { parseHostRange } from './host-range.ts'
-import type { HostEntry, InventoryEntry } from './inventory-parts.ts'
+import type { HostEntry, InventoryEntry } from './inventory-entries.ts'
 import { readVariableMapping } from './variables-file.ts'
 
 const groupKeys: ReadonlySet<string> = new Set(['hosts', 'children', 'vars'])

@@ -3,12 +3,13 @@
  * anything that depends on facts, secrets or unsupported features is unknown. Evaluation has a step budget and never
  * throws.
  */
-import { getAttribute, getItem, toDictKey } from './access.ts'
-import type { ArgumentNode, JinjaExpression } from './expression-tree.ts'
-import { chargeForSize, type EvaluationContext } from './filter.ts'
+
+import { chargeForSize, type EvaluationContext } from './evaluation-context.ts'
+import type { ArgumentNode, JinjaExpression } from './expression-ast.ts'
 import { jinjaFilters } from './filters.ts'
+import { getAttribute, getItem, toDictKey } from './member-access.ts'
 import { applyArithmetic, applyComparison, containsValue } from './operators.ts'
-import { toStringValue } from './python-text.ts'
+import { toStringValue } from './python-format.ts'
 import { jinjaTests } from './tests.ts'
 import {
   booleanValue,

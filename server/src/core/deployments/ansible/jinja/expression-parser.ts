@@ -3,8 +3,8 @@
  * reject, or that is nested too deeply, produces no tree.
  */
 import { createSpan, type Span } from '../../../source/span.ts'
-import { type JinjaSource, type JinjaToken, tokenizeJinjaExpression } from './expression-tokens.ts'
-import type { ArgumentNode, BinaryOperator, ComparisonOperator, JinjaExpression } from './expression-tree.ts'
+import type { ArgumentNode, BinaryOperator, ComparisonOperator, JinjaExpression } from './expression-ast.ts'
+import { type JinjaSource, type JinjaToken, tokenizeJinjaExpression } from './expression-lexer.ts'
 import { booleanValue, integerValue, type JinjaValue, noneValue, stringValue } from './value.ts'
 
 /** An expression node without its span. */

@@ -1,15 +1,10 @@
 /** The Jinja and Ansible filters that Cassandra and WireGuard templates use. Any other filter evaluates to unknown. */
-import { chargeForSize, defineFilter, getArgument, type JinjaFilter } from './filter.ts'
-import { dictFilters } from './filters-of-dictionaries.ts'
-import {
-  defineListFilter,
-  dropArguments,
-  type ListFilter,
-  listFilters,
-  resolveAttributePath,
-} from './filters-of-lists.ts'
-import { stringFilters } from './filters-of-texts.ts'
-import { toStringValue } from './python-text.ts'
+
+import { dictFilters } from './dict-filters.ts'
+import { chargeForSize, defineFilter, getArgument, type JinjaFilter } from './evaluation-context.ts'
+import { defineListFilter, dropArguments, type ListFilter, listFilters, resolveAttributePath } from './list-filters.ts'
+import { toStringValue } from './python-format.ts'
+import { stringFilters } from './string-filters.ts'
 import {
   booleanValue,
   integerValue,

@@ -1,5 +1,5 @@
 /** The methods of Python strings, lists and dictionaries that templates call. */
-import { toStringValue } from './python-text.ts'
+import { toStringValue } from './python-format.ts'
 import {
   booleanValue,
   type CallArguments,

@@ -1,7 +1,7 @@
 /**
  * Python's operators on Jinja values. The result is unknown if an operand is unknown or Python would raise an error.
  */
-import type { BinaryOperator, ComparisonOperator } from './expression-tree.ts'
+import type { BinaryOperator, ComparisonOperator } from './expression-ast.ts'
 import {
   areValuesEqual,
   concatStrings,

@@ -3,14 +3,14 @@
  * output verbatim, so that parsers of the output know that its content may or may not be present.
  */
 import type { Span } from '../../../source/span.ts'
-import { findMutations } from './changes-in-place.ts'
 import { evaluateCondition, evaluateExpression, toOutputString } from './evaluation.ts'
-import type { JinjaSource } from './expression-tokens.ts'
-import type { JinjaExpression } from './expression-tree.ts'
-import { chargeForSize, type EvaluationContext } from './filter.ts'
-import { getIterableItems } from './filters-of-lists.ts'
+import { chargeForSize, type EvaluationContext } from './evaluation-context.ts'
+import type { JinjaExpression } from './expression-ast.ts'
+import type { JinjaSource } from './expression-lexer.ts'
+import { getIterableItems } from './list-filters.ts'
+import { findMutations } from './mutations.ts'
+import type { IfBranch, JinjaStatement, TemplateRange } from './template-ast.ts'
 import { listAssignedNames } from './template-parser.ts'
-import type { IfBranch, JinjaStatement, TemplateRange } from './template-tree.ts'
 import {
   booleanValue,
   concatStrings,

@@ -1,5 +1,5 @@
 /** Parses a whole file as a Jinja template, once per file, and handles trailing newlines. */
-import { memoize } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memoize.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { toJinjaSource } from './expression-parser.ts'
 import type { JinjaTemplate } from './rendering.ts'

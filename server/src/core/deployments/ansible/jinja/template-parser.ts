@@ -3,7 +3,8 @@
  * newline at the end of the template is kept. Never throws; text that cannot be parsed is left unchanged.
  */
 
-import { findMutations } from './changes-in-place.ts'
+import type { JinjaExpression } from './expression-ast.ts'
+import type { JinjaSource } from './expression-lexer.ts'
 import {
   acceptToken,
   createTokenStream,
@@ -20,10 +21,9 @@ import {
   takeToken,
   tryParse,
 } from './expression-parser.ts'
-import type { JinjaSource } from './expression-tokens.ts'
-import type { JinjaExpression } from './expression-tree.ts'
+import { findMutations } from './mutations.ts'
+import type { IfBranch, JinjaStatement, TemplateRange } from './template-ast.ts'
 import { findNextTag, type JinjaTag, parseTemplateOptions, type TemplateOptions } from './template-tags.ts'
-import type { IfBranch, JinjaStatement, TemplateRange } from './template-tree.ts'
 
 interface TemplateParser {
   readonly source: JinjaSource

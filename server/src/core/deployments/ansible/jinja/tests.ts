@@ -2,7 +2,7 @@
  * Jinja and Ansible tests, such as `is defined` and `is version(…)`. A test returns undefined if its result is unknown.
  */
 import { applyComparison, containsValue } from './operators.ts'
-import { matchesPythonRegex } from './patterns.ts'
+import { matchesPythonRegex } from './python-regex.ts'
 import {
   areValuesEqual,
   type CallArguments,
@@ -11,7 +11,7 @@ import {
   type JinjaValue,
   toPythonNumber,
 } from './value.ts'
-import { evaluateVersionTest } from './versions.ts'
+import { evaluateVersionTest } from './version-comparison.ts'
 
 type JinjaTest = (value: JinjaValue, args: CallArguments) => boolean | undefined
 

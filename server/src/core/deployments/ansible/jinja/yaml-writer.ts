@@ -2,8 +2,8 @@
  * Emits YAML like PyYAML does for Ansible's `to_nice_yaml`: block style, quotes only where needed, and long strings
  * folded. Each key and value keeps its span, and an unknown value becomes a placeholder.
  */
-import { formatPythonFloat } from './python-text.ts'
-import { resolvePyYamlType } from './python-yaml.ts'
+import { formatPythonFloat } from './python-format.ts'
+import { resolvePyYamlType } from './pyyaml-types.ts'
 import {
   concatStrings,
   isIndeterminate,

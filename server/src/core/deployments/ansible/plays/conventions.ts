@@ -3,14 +3,14 @@
  * the names of their groups.
  */
 
-import { addToGroup } from '../../../collections/groups.ts'
+import { addToGroup } from '../../../collections/group-by.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, dirName, type SourceFile } from '../../../source/source-file.ts'
 import { getTemplateRoot } from '../inventory/ansible-files.ts'
 import type { Inventory, InventoryHost } from '../inventory/inventory.ts'
+import { createFileTasks, type FileTask } from './file-tasks.ts'
 import { type AnsibleRepository, readRole } from './roles.ts'
 import { matchTargetFile } from './target-file.ts'
-import { createFileTasks, type FileTask } from './written-files.ts'
 
 interface InferredTasks {
   readonly templates: readonly SourceFile[]

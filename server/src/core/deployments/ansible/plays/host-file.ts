@@ -6,13 +6,13 @@ import { baseName, joinPath, type SourceFile } from '../../../source/source-file
 import { createSpan } from '../../../source/span.ts'
 import { createHostContext, type HostScope } from '../inventory/host-variables.ts'
 import { evaluateCondition } from '../jinja/evaluation.ts'
+import type { EvaluationContext } from '../jinja/evaluation-context.ts'
 import { parseJinjaExpression } from '../jinja/expression-parser.ts'
-import { renderValue } from '../jinja/filling.ts'
-import type { EvaluationContext } from '../jinja/filter.ts'
 import { isTruthy, type JinjaValue, type StringValue } from '../jinja/value.ts'
-import { renderTemplateFile } from './filled-template.ts'
+import { renderValue } from '../jinja/value-rendering.ts'
+import type { FileTask } from './file-tasks.ts'
+import { renderTemplateFile } from './rendered-template.ts'
 import { matchTargetFile, renderFileName, type TargetFile } from './target-file.ts'
-import type { FileTask } from './written-files.ts'
 
 export interface HostFile {
   readonly target: TargetFile

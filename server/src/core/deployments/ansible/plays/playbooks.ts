@@ -1,6 +1,6 @@
 /** Parser for playbooks: the hosts, roles, tasks and variables of each play. */
 
-import { memoize } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memoize.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'

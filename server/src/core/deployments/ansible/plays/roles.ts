@@ -3,7 +3,7 @@
  * depend on.
  */
 
-import { memoize } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memoize.ts'
 import { baseName, isInFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import { findYamlEntry } from '../../../syntax/yaml/yaml-tree.ts'

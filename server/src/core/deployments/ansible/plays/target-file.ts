@@ -1,9 +1,9 @@
 /** Identifies which configuration file of a node a task writes, by the name of its destination. */
 
 import { toStringOrTemplate } from '../inventory/variables-file.ts'
-import { renderValue } from '../jinja/filling.ts'
-import type { EvaluationContext } from '../jinja/filter.ts'
+import type { EvaluationContext } from '../jinja/evaluation-context.ts'
 import type { JinjaValue } from '../jinja/value.ts'
+import { renderValue } from '../jinja/value-rendering.ts'
 
 export type TargetFileKind = 'yaml' | 'rackdc' | 'topology' | 'jvm-options' | 'environment' | 'wireguard'
 

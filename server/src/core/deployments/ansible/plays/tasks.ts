@@ -3,7 +3,7 @@
  * playbooks and roles, including blocks and included files.
  */
 
-import { memoize } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memoize.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'

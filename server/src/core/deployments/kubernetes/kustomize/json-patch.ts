@@ -1,6 +1,6 @@
 /** Applies the `add`, `replace` and `remove` operations of a JSON Patch to a YAML tree. */
 import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { findField, readStringField } from '../fields.ts'
+import { findField, readStringField } from '../resource-fields.ts'
 
 interface Operation {
   readonly path: readonly string[]

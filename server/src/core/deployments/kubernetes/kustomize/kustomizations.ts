@@ -3,16 +3,16 @@
  * base that an overlay builds on is not a cluster by itself, and a patch is not an object.
  */
 
-import { memoize } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memoize.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../../deployment.ts'
-import { findField, readListField, readStringField } from '../fields.ts'
 import { type KubernetesObject, listManifests, parseManifest } from '../objects.ts'
+import { findField, readListField, readStringField } from '../resource-fields.ts'
 import { applyJsonPatch } from './json-patch.ts'
-import { applyKustomizeTransformers } from './stated-fields.ts'
 import { applyStrategicMerge } from './strategic-merge.ts'
+import { applyKustomizeTransformers } from './transformers.ts'
 
 interface Kustomization {
   readonly file: SourceFile

@@ -3,7 +3,7 @@
  * known.
  */
 import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { isNullNode, readStringField } from '../fields.ts'
+import { isNullNode, readStringField } from '../resource-fields.ts'
 
 /** The merge key of each list, by the list's field name. */
 const mergeKeys: { readonly [list: string]: string } = {

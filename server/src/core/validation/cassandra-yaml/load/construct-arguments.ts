@@ -4,8 +4,8 @@
  */
 
 import { createQuantity, findQuantityType, type QuantityKind } from '../../../catalog/quantity.ts'
-import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
-import { findClassSchema, findEnumConstants } from '../../../catalog/settings-catalogue.ts'
+import { findClassSchema, findEnumConstants } from '../../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { parseYamlFloat, resolveImplicitType } from '../../../syntax/yaml/snake-yaml.ts'
 import type { YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { constructFromInteger, constructFromString } from './construct-scalar.ts'
@@ -19,7 +19,7 @@ import {
   rejectValue,
   toUntypedMapTarget,
   withTargetType,
-} from './construction.ts'
+} from './load-context.ts'
 import { isLoadedMap, type LoadedMap, type LoadedValue, toLoadedQuantity, unknownValue } from './loaded-value.ts'
 
 /** A constructor, identified by its parameter types, and the arguments to call it with. */

@@ -3,9 +3,9 @@
  * one-argument constructor.
  */
 
-import { memoize } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memoize.ts'
 import { createQuantity, findQuantityType, parseQuantity } from '../../../catalog/quantity.ts'
-import { type ClassSchema, findClassSchema, findEnumConstants } from '../../../catalog/settings-catalogue.ts'
+import { type ClassSchema, findClassSchema, findEnumConstants } from '../../../catalog/settings-catalog.ts'
 import {
   parseYamlBoolean,
   parseYamlFloat,
@@ -24,7 +24,7 @@ import {
   rejectQuantity,
   rejectValue,
   withTargetType,
-} from './construction.ts'
+} from './load-context.ts'
 import { toLoadedQuantity } from './loaded-value.ts'
 import { isRetryStrategy } from './retry-strategy.ts'
 

@@ -6,11 +6,12 @@
  */
 
 import { findQuantityType } from '../../../catalog/quantity.ts'
-import { findClassSchema, findConfigProperty, type ResolvedProperty } from '../../../catalog/settings-catalogue.ts'
+import { findClassSchema, findConfigProperty, type ResolvedProperty } from '../../../catalog/settings-catalog.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { getMappingKeys } from '../../../syntax/yaml/yaml-tree.ts'
 import { constructFromArguments } from './construct-arguments.ts'
 import { constructScalar, constructUntypedScalar, isNullNode, resolveScalarType } from './construct-scalar.ts'
+import { convertLegacyValue, hasLegacyDefault } from './legacy-converters.ts'
 import {
   createLoadError,
   isJavaPrimitive,
@@ -21,8 +22,7 @@ import {
   rejectValue,
   toUntypedMapTarget,
   withTargetType,
-} from './construction.ts'
-import { convertLegacyValue, hasLegacyDefault } from './convert-old-name.ts'
+} from './load-context.ts'
 import { type LoadedField, type LoadedValue, unknownValue } from './loaded-value.ts'
 
 const listTypes = new Set(['List', 'Collection', 'Iterable', 'ArrayList', 'CopyOnWriteArrayList'])

@@ -3,15 +3,15 @@
  * names, and every error that loading raises.
  */
 
-import { lazy, memoizeByKey } from '../../../cache/memo.ts'
-import { isSince } from '../../../catalog/release.ts'
-import { allVersionSeries, type VersionSeries } from '../../../catalog/releases/release-lines.ts'
+import { lazy, memoizeByKey } from '../../../cache/memoize.ts'
+import { isSince } from '../../../catalog/cassandra-version.ts'
 import {
   findClassSchema,
   findPropertyPath,
   type ResolvedProperty,
   rootConfigClass,
-} from '../../../catalog/settings-catalogue.ts'
+} from '../../../catalog/settings-catalog.ts'
+import { allVersionSeries, type VersionSeries } from '../../../catalog/versions/version-series.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import {
   createEntrySearch,
@@ -23,7 +23,7 @@ import {
   type YamlMapping,
 } from '../../../syntax/yaml/yaml-tree.ts'
 import { dedupeEntries, loadProperty } from './construct-value.ts'
-import { getSnakeYamlVersion, type LoadContext } from './construction.ts'
+import { getSnakeYamlVersion, type LoadContext } from './load-context.ts'
 import { isLoadedBean, type LoadError, type LoadedBean, type LoadedField } from './loaded-value.ts'
 
 export interface LoadedSettings {

@@ -1,7 +1,7 @@
 /** Grammar of CQL types: native types, collections, tuples, user-defined types and quoted Java class names. */
 import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
+import { classifyCqlWord, reservedTypeNames } from '../../../catalog/cql-keywords.ts'
 import { marshalTypes } from '../../../catalog/cql-marshal-types.ts'
-import { classifyCqlWord, reservedTypeNames } from '../../../catalog/cql-words.ts'
 import { isSymbol, peek } from '../../../syntax/cql/cursor.ts'
 import {
   consumeToken,
@@ -11,7 +11,7 @@ import {
   failWithoutResult,
   type GrammarCursor,
   parseNested,
-} from './expectations.ts'
+} from './parser-primitives.ts'
 
 const collectionArity: Readonly<Record<string, number>> = { map: 2, list: 1, set: 1 }
 

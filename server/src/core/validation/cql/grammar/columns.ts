@@ -13,7 +13,7 @@ import {
   type GrammarCursor,
   parseAndList,
   parseCommaList,
-} from './expectations.ts'
+} from './parser-primitives.ts'
 import { isConstantToken, parseFunctionCall, parseTermValue } from './terms.ts'
 
 /** The columns, clustering orders and primary key that a CREATE TABLE statement has declared so far. */

@@ -9,7 +9,7 @@ import {
   type GrammarCursor,
   isCqlName,
   parseAndList,
-} from './expectations.ts'
+} from './parser-primitives.ts'
 import { isConstantToken, isUnreservedKeyword, parseTerm } from './terms.ts'
 
 export function parseProperties(cursor: GrammarCursor): boolean {

@@ -1,6 +1,6 @@
 /** Grammar of the CQL terms that the parser accepts in properties, masks and constraints. */
 import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
-import { classifyCqlWord } from '../../../catalog/cql-words.ts'
+import { classifyCqlWord } from '../../../catalog/cql-keywords.ts'
 import { consumeSymbol, isSymbol, isWord, peek } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken, CqlTokenKind } from '../../../syntax/cql/lexer.ts'
 import { parseColumnType, parseNativeType } from './column-types.ts'
@@ -13,7 +13,7 @@ import {
   isCqlName,
   parseCommaList,
   parseNested,
-} from './expectations.ts'
+} from './parser-primitives.ts'
 
 const constantKinds: ReadonlySet<CqlTokenKind> = new Set([
   'string',

@@ -1,0 +1,175 @@
+/**
+ * The availability matrix: the result of each consistency level, by keyspace and client datacenter. It is a grid with
+ * one tab stop. A screen reader reads each cell as a sentence, and moving to a cell or clicking it selects it.
+ */
+import { isLikelyPartial } from '../../server/src/core/analysis/failure/outcome.ts'
+import { formatUnavailableShare } from '../../server/src/core/format/percent.ts'
+import { formatTruncatedList } from '../../server/src/core/format/text-format.ts'
+import type { ComparedOutcome as Outcome } from '../../server/src/core/reports/failure-report.ts'
+import { enableArrowKeyNavigation } from './arrow-keys.ts'
+import { createElement } from './create-element.ts'
+import { buildMatrixRows, getColumnLabel, type MatrixGroup } from './matrix-rows.ts'
+
+const verdictSymbols: { readonly [V in Outcome['verdict']]: string } = {
+  survives: '✓',
+  partial: '◐',
+  fails: '✗',
+  unknown: '?',
+}
+const verdictVerbs: { readonly [V in Outcome['verdict']]: string } = {
+  survives: 'succeeds',
+  partial: 'partly fails',
+  fails: 'fails',
+  unknown: 'may fail',
+}
+
+export interface MatrixCell {
+  readonly outcome: Outcome
+  /** The result as a sentence, without its period. */
+  readonly description: string
+}
+
+/** Returns whether the request has the same bad result with all nodes up, so that the failure is not its cause. */
+export const isPreexisting = ({ verdict, before }: Outcome): boolean => verdict !== 'survives' && before === verdict
+
+export const getCellKey = (outcome: Outcome): string =>
+  [outcome.keyspace, outcome.operation, getColumnLabel(outcome), outcome.clientDatacenter].join(' ')
+
+const getDisplayedVerdict = (outcome: Outcome): Outcome['verdict'] =>
+  isLikelyPartial(outcome) ? 'partial' : outcome.verdict
+
+/** The cell that the user selected before, and the consistency levels to prefer if there is none. */
+export interface CellPreference {
+  readonly key: string | undefined
+  readonly levels: readonly string[]
+}
+
+/**
+ * Returns the previously selected cell, or else a failing cell at a preferred level, or else any cell at such a level.
+ */
+function selectCell(cells: readonly MatrixCell[], { key, levels }: CellPreference): MatrixCell | undefined {
+  const preferred = cells.filter(({ outcome }) => levels.includes(outcome.level))
+  return (
+    cells.find(({ outcome }) => getCellKey(outcome) === key) ??
+    preferred.find(({ outcome }) => outcome.verdict !== 'survives' && !isPreexisting(outcome)) ??
+    preferred[0] ??
+    cells[0]
+  )
+}
+
+export function renderAvailabilityMatrix(
+  outcomes: readonly Outcome[],
+  preference: CellPreference,
+  onSelect: (cell: MatrixCell) => void,
+): { readonly table: HTMLElement; readonly selected: MatrixCell | undefined } {
+  const { columns, groups } = buildMatrixRows(outcomes)
+  const cells = new Map<Outcome | undefined, MatrixCell>()
+  for (const group of groups)
+    for (const outcome of group.rows.flatMap(row => row.cells))
+      if (outcome) cells.set(outcome, { outcome, description: describeCell(group, outcome) })
+  const selected = selectCell([...cells.values()], preference)
+  const renderOutcome = (outcome: Outcome | undefined) => {
+    const cell = cells.get(outcome)
+    return cell ? renderCell(cell, cell === selected, onSelect) : createElement('td', { role: 'gridcell' })
+  }
+  const table = createElement(
+    'table',
+    { class: 'matrix', role: 'grid', 'aria-label': 'Availability; use the arrow keys to move' },
+    createElement(
+      'thead',
+      {},
+      createElement(
+        'tr',
+        {},
+        createElement('th', { scope: 'col' }, 'Keyspace'),
+        createElement('th', { scope: 'col' }, 'Clients in'),
+        ...columns.map(column =>
+          createElement('th', { scope: 'col', class: 'level' }, createElement('span', {}, column)),
+        ),
+      ),
+    ),
+    ...groups.map(group =>
+      createElement(
+        'tbody',
+        {},
+        ...group.rows.map((row, index) =>
+          createElement(
+            'tr',
+            {},
+            index === 0
+              ? createElement(
+                  'th',
+                  {
+                    scope: 'rowgroup',
+                    rowspan: group.rows.length,
+                    class: 'keyspace',
+                    title: group.keyspaces.join(', '),
+                  },
+                  formatTruncatedList(group.keyspaces, 4),
+                )
+              : undefined,
+            createElement(
+              'th',
+              { scope: 'row', class: 'client', title: row.clients.join(', ') },
+              formatTruncatedList(row.clients, 4),
+            ),
+            ...row.cells.map(renderOutcome),
+          ),
+        ),
+      ),
+    ),
+  )
+  enableArrowKeyNavigation(table, 'td[data-id]')
+  return { table, selected }
+}
+
+/**
+ * Describes a cell. Names only the client datacenter that its explanation is about, even if the row stands for several.
+ */
+function describeCell({ keyspaces }: MatrixGroup, outcome: Outcome): string {
+  const verdict = getDisplayedVerdict(outcome)
+  const share = verdict === 'partial' && formatUnavailableShare(outcome.ring)
+  const subject = `${keyspaces.length === 1 ? 'Keyspace' : 'Keyspaces'} ${formatTruncatedList(keyspaces, 3)}`
+  const request = `${subject}, clients in ${outcome.clientDatacenter}: ${getColumnLabel(outcome)}`
+  const result =
+    verdict === 'survives' && outcome.dependsOnCoordinator ? 'fails on some coordinators' : verdictVerbs[verdict]
+  const preexistingNote = isPreexisting(outcome) ? ' even with all nodes up' : ''
+  const baseNote = outcome.onBase ? `. Without your changes it ${verdictVerbs[outcome.onBase]}` : ''
+  return `${request} ${result}${preexistingNote}${share ? ` (${share} of the data is unavailable)` : ''}${baseNote}`
+}
+
+function renderCell(cell: MatrixCell, isSelected: boolean, onSelect: (cell: MatrixCell) => void): HTMLElement {
+  const { outcome, description } = cell
+  const verdict = getDisplayedVerdict(outcome)
+  const share = verdict === 'partial' && formatUnavailableShare(outcome.ring)
+  const select = () => {
+    for (const previous of cellElement.closest('table')!.querySelectorAll('.chosen'))
+      previous.classList.remove('chosen')
+    cellElement.classList.add('chosen')
+    onSelect(cell)
+  }
+  const cellElement = createElement(
+    'td',
+    {
+      role: 'gridcell',
+      class: `${verdict}${isPreexisting(outcome) && !outcome.onBase ? ' standing' : ''}${isSelected ? ' chosen' : ''}`,
+      tabindex: isSelected ? 0 : -1,
+      'data-id': getCellKey(outcome),
+      title: description,
+      onclick: select,
+      onfocus: select,
+    },
+    createElement('span', { class: 'spoken' }, description),
+    createElement(
+      'span',
+      { 'aria-hidden': 'true' },
+      outcome.onBase && createElement('span', { class: 'on-base' }, `${verdictSymbols[outcome.onBase]}→`),
+      verdictSymbols[verdict] + (outcome.dependsOnCoordinator ? '*' : ''),
+      share ? createElement('small', {}, `${abbreviate(share)} unavailable`) : undefined,
+    ),
+  )
+  return cellElement
+}
+
+const abbreviate = (share: string): string =>
+  share.replace('about ', '~').replace('less than ', '<').replace(' ', '\u00a0')

@@ -1,0 +1,117 @@
+/** Timeline of an outage: a slider for its duration, the events up to that time, and what to do afterward. */
+import { formatDuration } from '../../server/src/core/format/duration.ts'
+import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
+import type { ClusterEstimate } from '../../server/src/core/simulation/estimates/cluster-estimate.ts'
+import type { TimelineEntry } from '../../server/src/core/simulation/failure-timeline.ts'
+import { createElement, renderInlineCode } from './create-element.ts'
+
+/** The range of the slider. Its scale is logarithmic, so each step adds a few percent. */
+const [minSeconds, maxSeconds] = [10, 30 * 86_400]
+const stepCount = 400
+const stepToSeconds = (step: number) => minSeconds * (maxSeconds / minSeconds) ** (step / stepCount)
+const secondsToStep = (seconds: number) =>
+  Math.round((stepCount * Math.log(Math.max(minSeconds, seconds) / minSeconds)) / Math.log(maxSeconds / minSeconds))
+
+/** The position of the slider, which is kept when the page is redrawn. */
+let selectedStep = secondsToStep(3600)
+
+export function renderOutageTimeline(
+  timeline: readonly TimelineEntry[],
+  advice: readonly OutageAdvice[],
+  estimates: readonly ClusterEstimate[],
+): HTMLElement {
+  const estimateDelivery = createDeliveryEstimator(timeline, estimates)
+  const bars = createElement('div', { class: 'lanes', 'aria-live': 'polite' })
+  const durationOutput = createElement('output', { class: 'lasts' })
+  const adviceList = createElement('ul', { class: 'todo', 'aria-live': 'polite' })
+  const eventItems = timeline.map(({ after, event, text }) =>
+    createElement(
+      'li',
+      { class: event },
+      createElement('time', {}, formatElapsed(after)),
+      createElement('span', {}, text),
+    ),
+  )
+  const update = () => {
+    const seconds = stepToSeconds(selectedStep)
+    durationOutput.textContent = formatElapsed(seconds)
+    slider.setAttribute('aria-valuetext', formatElapsed(seconds))
+    for (const [i, item] of eventItems.entries()) item.classList.toggle('passed', timeline[i]!.after <= seconds)
+    const deliverySeconds = estimateDelivery?.(seconds)
+    bars.replaceChildren(...(deliverySeconds ? renderDurationBars(seconds, deliverySeconds) : []))
+    const adviceLines = advice.filter(({ after }) => after <= seconds).at(-1)?.says ?? []
+    if (adviceList.textContent !== adviceLines.join('').replaceAll('`', ''))
+      adviceList.replaceChildren(...adviceLines.map(text => createElement('li', {}, ...renderInlineCode(text))))
+  }
+  const slider = createElement('input', {
+    type: 'range',
+    min: 0,
+    max: stepCount,
+    value: selectedStep,
+    'data-id': 'duration',
+    'aria-label': 'Duration of the outage',
+    oninput: () => {
+      selectedStep = Number(slider.value)
+      update()
+    },
+  })
+  update()
+  return createElement(
+    'section',
+    { class: 'clock', 'aria-label': 'Timeline' },
+    createElement('h2', {}, 'If the outage lasts ', durationOutput),
+    slider,
+    ...(estimateDelivery ? [bars] : []),
+    adviceList,
+    createElement('ol', {}, ...eventItems),
+  )
+}
+
+/** Renders a bar for the outage and, below it, a bar for hint delivery on the same scale. */
+function renderDurationBars(outageSeconds: number, deliverySeconds: number): readonly HTMLElement[] {
+  const toPercent = (seconds: number) => `${(100 * seconds) / (outageSeconds + deliverySeconds)}%`
+  const renderBar = (name: string, start: number, seconds: number, caption: string) => [
+    createElement('span', { class: 'quiet' }, name === 'away' ? 'Outage' : 'Hint delivery'),
+    createElement(
+      'span',
+      {},
+      createElement('span', {
+        class: `bar ${name}`,
+        style: `margin-left:${toPercent(start)};width:${toPercent(seconds)}`,
+      }),
+    ),
+    createElement('span', {}, caption),
+  ]
+  return [
+    ...renderBar('away', 0, outageSeconds, formatElapsed(outageSeconds)),
+    ...renderBar(
+      'back',
+      outageSeconds,
+      deliverySeconds,
+      `at least ${formatDuration(deliverySeconds * 1000, 'lowerBound')}`,
+    ),
+  ]
+}
+
+/**
+ * Returns a function from the duration of an outage to the minimum time for delivering its hints, both in seconds. The
+ * time is extrapolated from a one-hour outage, up to the point at which hints are no longer stored. Returns undefined
+ * if foretell.yaml declares no writes.
+ */
+function createDeliveryEstimator(
+  timeline: readonly TimelineEntry[],
+  estimates: readonly ClusterEstimate[],
+): ((seconds: number) => number) | undefined {
+  const oneHourEstimate = estimates.find(
+    ({ what, assuming }) => what === 'hintDelivery' && assuming.includes('The outage lasts 1 h.'),
+  )
+  if (!oneHourEstimate) return undefined
+  const hintCutoffs = timeline
+    .filter(({ event }) => event === 'hints-stop' || event === 'hints-full')
+    .map(({ after }) => after)
+  return seconds => (oneHourEstimate.value * Math.min(seconds, ...hintCutoffs)) / 3600
+}
+
+function formatElapsed(seconds: number): string {
+  return seconds === 0 ? 'at once' : formatDuration(Math.round(seconds) * 1000, 'rounded')
+}

@@ -1,0 +1,106 @@
+/**
+ * Commands for choosing the Cassandra version. *Set Cassandra Release…* writes the workspace setting, and *Migrate to
+ * Release…* first updates the files for that version.
+ */
+import * as vscode from 'vscode'
+import type { BaseLanguageClient } from 'vscode-languageclient'
+import { allVersionSeries, previewSeries } from '../../server/src/core/catalog/versions/version-series.ts'
+import { pluralize } from '../../server/src/core/format/text-format.ts'
+import type { ReportDocuments } from './report-documents.ts'
+import { type MigrateResponse, requestMigration } from './server-requests.ts'
+
+const versionItems = [
+  { label: 'From the files', version: '', description: 'foretell.yaml, a comment, or the keys that are present' },
+  ...allVersionSeries.map(series => ({
+    label: series as string,
+    version: series as string,
+    ...(previewSeries.includes(series) ? { description: 'in development' } : {}),
+  })),
+]
+
+export async function setCassandraVersion(): Promise<void> {
+  const settings = vscode.workspace.getConfiguration('foretell')
+  const currentVersion = settings.get<string>('cassandraRelease') ?? ''
+  const picked = await vscode.window.showQuickPick(
+    versionItems.map(item => ({ ...item, ...(item.version === currentVersion ? { detail: 'in use now' } : {}) })),
+    {
+      title: 'Judge this workspace as which release of Cassandra?',
+      placeHolder: 'Every key that this release refuses or renames is marked at once',
+    },
+  )
+  if (picked) await saveVersionSetting(picked.version)
+}
+
+async function saveVersionSetting(version: string): Promise<void> {
+  const settings = vscode.workspace.getConfiguration('foretell')
+  const target = vscode.workspace.workspaceFolders?.length
+    ? vscode.ConfigurationTarget.Workspace
+    : vscode.ConfigurationTarget.Global
+  await settings.update('cassandraRelease', version === '' ? undefined : version, target)
+}
+
+/** Previews a migration and applies it on confirmation, as a single edit that is undone in one step. */
+export async function migrateToVersion(client: BaseLanguageClient, reports: ReportDocuments): Promise<void> {
+  const seriesItems = versionItems.filter(({ version }) => version !== '')
+  const picked = await vscode.window.showQuickPick(seriesItems, {
+    title: 'Migrate the files of this workspace to which release of Cassandra?',
+    placeHolder: 'You see what would change before anything does',
+  })
+  if (!picked) return
+  const preview = await requestMigration(client, picked.version)
+  if (preview.problem !== undefined) {
+    void vscode.window.showWarningMessage(preview.problem)
+    return
+  }
+  const { left: remaining, release: version } = preview
+  const action = await promptForAction(preview)
+  if (action === detailsAction) await reports.show(`Migrate to ${version}`, preview.markdown)
+  if (action === undefined || action === detailsAction) return
+  // Request the migration again, because a file may have changed while the prompt was open.
+  const { edit, problem, markdown } = preview.edit ? await requestMigration(client, version) : preview
+  const changes = edit && (await client.protocol2CodeConverter.asWorkspaceEdit(edit))
+  const finalEdit = changes && action === reviewAction ? requireConfirmation(changes, version) : changes
+  const applied = problem === undefined && (!finalEdit || (await vscode.workspace.applyEdit(finalEdit)))
+  if (!applied) {
+    void vscode.window.showWarningMessage(problem ?? 'The changes could not be applied; nothing was set.')
+    return
+  }
+  await saveVersionSetting(version)
+  if (remaining.count > 0) await reports.show(`Migrate to ${version}`, markdown)
+}
+
+const applyAction = 'Apply'
+const setVersionAction = 'Judge as This Release'
+const reviewAction = 'Review Each Change…'
+const detailsAction = 'Show Details'
+
+async function promptForAction({
+  findings,
+  settled: fixableCount,
+  files,
+  left: remaining,
+  release: version,
+  edit,
+}: MigrateResponse): Promise<string | undefined> {
+  const summary =
+    findings === 0 ? 'finds nothing to change' : `has ${pluralize(findings, 'finding')} about these settings`
+  const fixableText = edit ? `${fixableCount} of them can be settled by changing ${pluralize(files, 'file')}. ` : ''
+  const verb = remaining.count === 1 ? 'is' : 'are'
+  const remainingText =
+    remaining.count > 0 ? `${remaining.count} ${verb} left for a person:\n${remaining.first.join('\n')}` : ''
+  return vscode.window.showInformationMessage(
+    `Cassandra ${version} ${summary}.`,
+    { modal: true, detail: `${fixableText}${remainingText}` },
+    ...(edit ? [applyAction, reviewAction] : [setVersionAction]),
+    detailsAction,
+  )
+}
+
+/** Copies an edit and marks it as needing confirmation, so that the editor previews each change before applying it. */
+function requireConfirmation(changes: vscode.WorkspaceEdit, version: string): vscode.WorkspaceEdit {
+  const markedEdit = new vscode.WorkspaceEdit()
+  const metadata = { needsConfirmation: true, label: `For Cassandra ${version}` }
+  for (const [uri, edits] of changes.entries())
+    for (const { range, newText } of edits) markedEdit.replace(uri, range, newText, metadata)
+  return markedEdit
+}

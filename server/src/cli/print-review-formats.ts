@@ -1,0 +1,66 @@
+/** Output formats for code review: GitHub Actions workflow commands, and Markdown for a pull request comment. */
+
+import type { Finding } from '../core/findings/finding.ts'
+import {
+  escapeMarkdownText,
+  escapeWorkflowData,
+  escapeWorkflowProperty,
+  formatCodeSpan,
+} from '../core/format/escape.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
+import type { Severity } from '../core/rules/rule.ts'
+import { toOneBasedRange } from '../core/source/one-based-range.ts'
+import { type CheckSummary, describeCheckScope } from './print-json.ts'
+import { sanitize } from './terminal-text.ts'
+
+const workflowCommands: { readonly [S in Severity]: string } = {
+  error: 'error',
+  warning: 'warning',
+  info: 'notice',
+  hint: 'notice',
+}
+
+/** Prints one GitHub Actions workflow command per finding. */
+export function printGithub(findings: readonly Finding[], formatPath: (path: string) => string): string {
+  return findings
+    .map(({ span, severity, rule, message }) => {
+      const { start, end } = toOneBasedRange(span)
+      const properties = [
+        `file=${escapeWorkflowProperty(formatPath(span.file.path))}`,
+        `line=${start.line}`,
+        `endLine=${end.line}`,
+        // Columns are valid only if the range starts and ends on the same line.
+        ...(start.line === end.line ? [`col=${start.column}`, `endColumn=${end.column}`] : []),
+        `title=${escapeWorkflowProperty(rule)}`,
+      ]
+      return `::${workflowCommands[severity]} ${properties.join(',')}::${escapeWorkflowData(sanitize(message))}\n`
+    })
+    .join('')
+}
+
+export function printMarkdown(
+  findings: readonly Finding[],
+  summary: CheckSummary,
+  formatPath: (path: string) => string,
+): string {
+  const escapeCell = (text: string) => escapeMarkdownText(sanitize(text))
+  const scope = describeCheckScope(summary)
+  if (findings.length === 0) return `### Foretell\n\nNothing found in ${scope}.\n`
+  const severities: readonly Severity[] = ['error', 'warning', 'info', 'hint']
+  const counts = severities.map(
+    severity => [severity, findings.filter(finding => finding.severity === severity).length] as const,
+  )
+  const total = counts.flatMap(([severity, number]) => (number > 0 ? [pluralize(number, severity)] : [])).join(', ')
+  const rows = severities.flatMap(severity => findings.filter(finding => finding.severity === severity))
+  const maxRows = 200
+  const table = rows.slice(0, maxRows).map(finding => {
+    const { start } = toOneBasedRange(finding.span)
+    const location = formatCodeSpan(`${formatPath(finding.span.file.path)}:${start.line}`)
+    const rule = `[${finding.rule}](${getRuleDocsUrl(finding.rule)})`
+    return `| ${finding.severity} | ${location} | ${escapeCell(finding.message)} | ${rule} |`
+  })
+  const omittedNote = rows.length > maxRows ? `\n… and ${pluralize(rows.length - maxRows, 'more finding')}.\n` : ''
+  const header = `### Foretell\n\n${total} in ${scope}.\n\n| | where | what | rule |\n|---|---|---|---|`
+  return `${header}\n${table.join('\n')}\n${omittedNote}`
+}

@@ -1,0 +1,190 @@
+/**
+ * Resilience analysis: the smallest sets of nodes, racks, datacenters, tunnels or gateways whose failure makes some
+ * token range unavailable, for every keyspace, operation, consistency level and client datacenter.
+ *
+ * Only replicas and network paths count. A datacenter without a live coordinator is left to the failure simulation, and
+ * the client's own datacenter is not a failure unit.
+ */
+
+import type { SimulationFilter } from '../failure/failure-simulation.ts'
+import { hasScatteredEmptyReplicas, type ResolvedRequest, resolveRequests } from '../failure/resolved-request.ts'
+import type { SimulatedCluster, SimulatedKeyspace } from '../failure/simulated-cluster.ts'
+import type { ConsistencyLevel, Operation } from '../requests/consistency-level.ts'
+import { isForwardedWrite } from '../requests/request-requirements.ts'
+import { getReplicationKey } from '../ring/cluster-topology.ts'
+import { findCutSetsWithoutTokens } from './cut-sets-without-tokens.ts'
+import {
+  buildNodeCondition,
+  type FailureUnitKind,
+  findRingCutSets,
+  type HostUnitKind,
+  listReplicaThresholds,
+  type MinimalCutSets,
+  nameCutSets,
+} from './failure-units.ts'
+import { type CutSetQuery, createPathContext, findPathCutSets, needsPathAnalysis } from './path-cut-sets.ts'
+import { findUnitCutSets } from './unit-cut-sets.ts'
+
+export { type FailureUnitKind, failureUnitKinds, type MinimalCutSets } from './failure-units.ts'
+
+export interface ResilienceRow {
+  readonly keyspace: string
+  readonly operation: Operation
+  readonly level: ConsistencyLevel
+  readonly commitLevel?: ConsistencyLevel
+  readonly clientDatacenter: string
+  /** The minimal cut sets for each kind of failure unit. */
+  readonly smallestFatal: { readonly [K in FailureUnitKind]: MinimalCutSets }
+  /** The tolerance for each kind of failure unit: the request succeeds with any this many units down. */
+  readonly tolerates: { readonly [K in FailureUnitKind]: number }
+}
+
+/** Returns one row for each keyspace, client datacenter with nodes, operation and consistency level in the filter. */
+export function computeResilienceRows(
+  cluster: SimulatedCluster,
+  keyspaces: readonly SimulatedKeyspace[],
+  filter: SimulationFilter = {},
+): readonly ResilienceRow[] {
+  const rows: ResilienceRow[] = []
+  const cache: CutSetCache = { byRequest: new Map(), clientIndependent: new Map() }
+  const paths = createPathContext(cluster)
+  for (const { name, replication } of keyspaces) {
+    if (filter.keyspaces && !filter.keyspaces.includes(name)) continue
+    if (replication.kind !== 'networkTopology' && replication.kind !== 'simple') continue
+    for (const clientDatacenter of cluster.topology.datacenters) {
+      if (filter.clientDatacenters && !filter.clientDatacenters.includes(clientDatacenter)) continue
+      for (const request of resolveRequests(cluster, replication, clientDatacenter, filter)) {
+        const { operation, level, commitLevel, requirements, replication } = request
+        const query = { cluster, paths, replication, clientDatacenter, requirements, operation }
+        const smallestFatal = findRequestCutSets(request, query, cache)
+        rows.push({
+          keyspace: name,
+          operation,
+          level,
+          ...(commitLevel ? { commitLevel } : {}),
+          clientDatacenter,
+          smallestFatal,
+          tolerates: computeTolerances(smallestFatal, query),
+        })
+      }
+    }
+  }
+  return rows
+}
+
+const undeterminedCutSets: MinimalCutSets = { size: null, atLeast: 0, count: null, sets: [], basis: 'bounds' }
+/** The result when some keys may be unavailable even without a failure. */
+const undeterminedResult: ResilienceRow['smallestFatal'] = {
+  nodes: undeterminedCutSets,
+  racks: undeterminedCutSets,
+  datacenters: undeterminedCutSets,
+  tunnels: undeterminedCutSets,
+  gateways: undeterminedCutSets,
+}
+
+function findRequestCutSets(
+  request: ResolvedRequest,
+  query: CutSetQuery,
+  cache: CutSetCache,
+): ResilienceRow['smallestFatal'] {
+  if (hasScatteredEmptyReplicas(request)) return undeterminedResult
+  const sets = findAllCutSets(query, cache)
+  return request.emptyRead && sets.nodes.size !== 0 ? undeterminedResult : sets
+}
+
+/**
+ * Operations with extra constraints: a scan needs one coordinator for all ranges, and one replica leads a counter
+ * write.
+ */
+const specialOperations: ReadonlySet<Operation> = new Set(['scan', 'counter'])
+
+/**
+ * Cache for one call. Many keyspaces have the same replication, and many consistency levels have the same requirements.
+ */
+interface CutSetCache {
+  readonly byRequest: Map<string, ResilienceRow['smallestFatal']>
+  /**
+   * Node and rack cut sets that do not depend on the client's datacenter. All others are only cached in `byRequest`.
+   */
+  readonly clientIndependent: Map<string, MinimalCutSets>
+}
+
+function computeTolerances(
+  sets: ResilienceRow['smallestFatal'],
+  { cluster: { topology }, paths, clientDatacenter }: CutSetQuery,
+): ResilienceRow['tolerates'] {
+  const getTolerance = (kind: FailureUnitKind, unitCount: number) => {
+    const { size, atLeast } = sets[kind]
+    const cutSize = size ?? atLeast
+    return cutSize === undefined ? unitCount : Math.max(0, cutSize - 1)
+  }
+  return {
+    nodes: getTolerance('nodes', topology.nodes.length),
+    racks: getTolerance('racks', topology.racks.length),
+    datacenters: getTolerance('datacenters', topology.datacenters.filter(name => name !== clientDatacenter).length),
+    tunnels: getTolerance('tunnels', paths.tunnelCount),
+    gateways: getTolerance('gateways', paths.gateways.length),
+  }
+}
+
+function findAllCutSets(query: CutSetQuery, cache: CutSetCache): ResilienceRow['smallestFatal'] {
+  const { paths, replication, clientDatacenter, requirements, operation } = query
+  const thresholds = listReplicaThresholds(requirements)
+  const otherKinds = [...new Set(requirements.map(requirement => requirement.kind).filter(kind => kind !== 'replicas'))]
+  const requestKey = JSON.stringify([
+    getReplicationKey(replication),
+    thresholds,
+    otherKinds,
+    specialOperations.has(operation) && operation,
+  ])
+  const key = `${clientDatacenter} ${paths.classes && isForwardedWrite(requirements) ? 'passed on ' : ''}${requestKey}`
+  const cached = cache.byRequest.get(key)
+  if (cached) return cached
+  const findForKind = (kind: FailureUnitKind): MinimalCutSets => {
+    if (otherKinds.length > 0 || needsPathAnalysis(paths, kind) || kind === 'datacenters')
+      return findCutSetsOfKind(query, kind)
+    const sharedKey = `${kind} ${requestKey}`
+    const sets = cache.clientIndependent.get(sharedKey) ?? findCutSetsOfKind(query, kind)
+    cache.clientIndependent.set(sharedKey, sets)
+    return sets
+  }
+  const cutSets = {
+    nodes: findForKind('nodes'),
+    racks: findForKind('racks'),
+    datacenters: findForKind('datacenters'),
+    tunnels: findForKind('tunnels'),
+    gateways: findForKind('gateways'),
+  }
+  cache.byRequest.set(key, cutSets)
+  return cutSets
+}
+
+function findCutSetsOfKind(query: CutSetQuery, kind: FailureUnitKind): MinimalCutSets {
+  const isHostKind = kind === 'nodes' || kind === 'racks' || kind === 'datacenters'
+  // A failed replica is down in any network, so these cut sets are an upper bound.
+  const withoutPaths = isHostKind ? findReplicaCutSets(query, kind) : undefined
+  if (needsPathAnalysis(query.paths, kind)) return findPathCutSets(query, kind, withoutPaths)
+  if (withoutPaths) return withoutPaths
+  const nodeCutSets = findReplicaCutSets(query, 'nodes')
+  // If some keys may be unavailable without a failure, they also may be with any tunnel or gateway down.
+  const mayAlreadyFail = nodeCutSets.size === 0 || nodeCutSets.atLeast === 0
+  return mayAlreadyFail ? nodeCutSets : { size: null, count: 0, sets: [], basis: 'exact' }
+}
+
+/** Finds the cut sets from replica failures alone, assuming full connectivity. */
+function findReplicaCutSets(
+  { cluster: { topology, ring }, replication, clientDatacenter, requirements }: CutSetQuery,
+  kind: HostUnitKind,
+): MinimalCutSets {
+  const query = { topology, replication, kind, clientDatacenter }
+  const thresholds = listReplicaThresholds(requirements)
+  const nodeCondition = buildNodeCondition(query, requirements)
+  if (ring) return nameCutSets(query, findRingCutSets({ ...query, ring }, thresholds, nodeCondition))
+  const replicaCutSets = findCutSetsWithoutTokens(query, thresholds)
+  const conditionCutSets = nodeCondition && nameCutSets(query, findUnitCutSets([nodeCondition]))
+  return conditionCutSets &&
+    conditionCutSets.size !== null &&
+    (replicaCutSets.size === null || conditionCutSets.size < replicaCutSets.size)
+    ? conditionCutSets
+    : replicaCutSets
+}

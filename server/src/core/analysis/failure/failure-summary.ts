@@ -1,0 +1,83 @@
+/**
+ * Summarizes a failure in as few names as possible. A datacenter or rack that is completely down replaces its nodes.
+ */
+
+import { type Failure, formatTunnelName, getHostNames, type Network } from '../network/reachability.ts'
+import { type ClusterTopology, compareCodeUnits, unknownDatacenter } from '../ring/cluster-topology.ts'
+
+/**
+ * The extent of a failure, which determines the recovery. `way` means that only tunnels or hosts without Cassandra are
+ * down, and that the nodes at both ends are up.
+ */
+export type FailureExtent = 'node' | 'nodes' | 'datacenter' | 'way'
+
+export interface FailureSummary {
+  readonly kind: FailureExtent
+  /**
+   * For example `datacenter us-east`, `rack us-east/r1`, `db1`, `gateway gw1` or `tunnel db1/db2`. Datacenters come
+   * first.
+   */
+  readonly names: readonly string[]
+  readonly datacenters: readonly string[]
+}
+
+export function summarizeFailure(
+  topology: ClusterTopology,
+  network: Network | undefined,
+  failure: Failure,
+): FailureSummary {
+  const covered = new Set<number>()
+  const datacenters: string[] = []
+  const racks: string[] = []
+  const coverIfDown = (members: readonly number[], list: string[], name: string) => {
+    const uncovered = members.filter(node => !covered.has(node))
+    // A rack with a single node is clearer under the node's name.
+    if (uncovered.length < 2 || members.some(node => !failure.hosts.has(node))) return
+    for (const node of members) covered.add(node)
+    list.push(name)
+  }
+  topology.datacenters.forEach((name, datacenter) => {
+    if (name !== unknownDatacenter && isDatacenterDown(topology, failure, name)) {
+      for (const node of topology.nodesByDatacenter[datacenter]!) covered.add(node)
+      datacenters.push(name)
+    }
+  })
+  topology.racks.forEach((rack, rackIndex) => {
+    if (rack.name === '') return
+    const members = topology.nodes.flatMap((_, node) => (topology.rackByNode[node] === rackIndex ? [node] : []))
+    coverIfDown(members, racks, `rack ${topology.datacenters[rack.datacenter]}/${rack.name}`)
+  })
+  const names = getHostNames(topology, network)
+  const nodes: string[] = []
+  const links: string[] = []
+  for (const host of failure.hosts) {
+    if (covered.has(host) || names[host] === undefined) continue
+    if (host < topology.nodes.length) nodes.push(names[host])
+    else links.push(`gateway ${names[host]}`)
+  }
+  for (const key of failure.tunnels) links.push(`tunnel ${formatTunnelName(names, key)}`)
+  return {
+    kind: classifyExtent(datacenters.length, racks.length * 2 + nodes.length),
+    names: [datacenters.map(name => `datacenter ${name}`), racks, nodes, links].flatMap(list =>
+      [...list].sort(compareCodeUnits),
+    ),
+    datacenters,
+  }
+}
+
+/** Returns whether a datacenter has nodes and all of them are down. */
+export function isDatacenterDown(topology: ClusterTopology, failure: Failure, datacenter: string): boolean {
+  const members = topology.nodesByDatacenter[topology.datacenters.indexOf(datacenter)] ?? []
+  return members.length > 0 && members.every(node => failure.hosts.has(node))
+}
+
+/** Returns whether only tunnels or gateways have failed, and every node is up. */
+export function isNetworkOnlyFailure(topology: ClusterTopology, { hosts, tunnels }: Failure): boolean {
+  return hosts.size + tunnels.size > 0 && [...hosts].every(host => host >= topology.nodes.length)
+}
+
+function classifyExtent(datacenterCount: number, nodeCount: number): FailureExtent {
+  if (datacenterCount > 0) return nodeCount > 0 ? 'nodes' : 'datacenter'
+  if (nodeCount === 0) return 'way'
+  return nodeCount === 1 ? 'node' : 'nodes'
+}

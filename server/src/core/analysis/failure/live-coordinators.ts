@@ -1,0 +1,44 @@
+/** Finds the live coordinators of a datacenter during a failure, and the nodes that they can reach. */
+
+import { memoizeWithKey } from '../../cache/memoize.ts'
+import { groupCoordinators } from '../network/coordinator-groups.ts'
+import { getForwarderReach } from '../network/forwarded-writes.ts'
+import type { Failure } from '../network/reachability.ts'
+import type { CoordinatorClass } from '../requests/range-evaluation.ts'
+import type { SimulatedCluster } from './simulated-cluster.ts'
+
+/** Returns the live coordinators, grouped by reachability. Empty if all are down or the datacenter has no nodes. */
+export function getLiveCoordinators(
+  { topology, network }: Pick<SimulatedCluster, 'topology' | 'network'>,
+  failure: Failure,
+  datacenter: string,
+): readonly CoordinatorClass[] {
+  const index = topology.datacenters.indexOf(datacenter)
+  if (index < 0) return []
+  return network
+    ? memoizedClassesAfter({ topology, network }, failure, index)
+    : buildCoordinatorClasses({ topology }, failure, index)
+}
+
+const memoizedClassesAfter = memoizeWithKey(buildCoordinatorClasses, ({ network }, failure, index) => [
+  network!,
+  failure,
+  index,
+])
+
+function buildCoordinatorClasses(
+  { topology, network }: Pick<SimulatedCluster, 'topology' | 'network'>,
+  failure: Failure,
+  datacenter: number,
+): readonly CoordinatorClass[] {
+  const owners = topology.ownersByDatacenter[datacenter]!
+  const forwarderReach = getForwarderReach({ topology, network }, failure, datacenter)
+  return groupCoordinators(topology, network, failure, datacenter).map(group => ({
+    coordinators: group.coordinators,
+    reaches: group.reaches,
+    ...(forwarderReach ? { forwarderReach } : {}),
+    localNodes: owners.length,
+    localAlive: owners.reduce((sum, node) => sum + group.reaches[node]!, 0),
+    reachesAllNodes: !group.reaches.includes(0),
+  }))
+}

@@ -1,0 +1,365 @@
+/**
+ * Evaluates requests against the replicas that a datacenter's live coordinators can reach in each token range.
+ *
+ * With known tokens the result is exact. With unknown tokens it comes from bounds that hold for every token assignment
+ * or, if those are inconclusive, from sampled rings (Monte Carlo).
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import type { ForwarderReach } from '../network/forwarded-writes.ts'
+import { noFailure } from '../network/reachability.ts'
+import {
+  canDistinguishNodes,
+  computeRangeStates,
+  createRangeStateCache,
+  type RangeState,
+  type RangeStateCache,
+} from '../replicas/range-states.ts'
+import { computeUncachedParts, getPlacementParts } from '../replicas/replica-placement.ts'
+import { condenseRanges, maxUncondensedGroups } from '../requests/condensed-ranges.ts'
+import {
+  type CoordinatorClass,
+  evaluateRanges,
+  getWorstCounts,
+  type RangeEvaluation,
+  type RequirementCount,
+} from '../requests/range-evaluation.ts'
+import { isForwardedWrite } from '../requests/request-requirements.ts'
+import { type ClusterTopology, getReplicationKey, type RingReplication } from '../ring/cluster-topology.ts'
+import { sampleRings } from '../ring/sampled-rings.ts'
+import type { TokenRing } from '../ring/token-ring.ts'
+import { canonicalizeFailure } from './canonical-failure.ts'
+import { computeExpectedAvailability } from './expected-availability.ts'
+import { getLiveCoordinators } from './live-coordinators.ts'
+import type { FailureOutcome, RingAvailability } from './outcome.ts'
+import { type EmptyRead, hasScatteredEmptyReplicas, type ResolvedRequest } from './resolved-request.ts'
+import {
+  evaluateSampledRings,
+  groupSampledRings,
+  type SampledEvaluation,
+  type SampledRingGroup,
+} from './sampled-evaluations.ts'
+import type { SimulatedCluster } from './simulated-cluster.ts'
+import { evaluateBounds } from './token-free-bounds.ts'
+
+export type RequestOutcome = Pick<FailureOutcome, 'verdict' | 'ring' | 'required' | 'dependsOnCoordinator' | 'reason'>
+
+/** A request's requirements and the replicas that count for it. */
+export type EvaluatorRequest = Pick<ResolvedRequest, 'operation' | 'requirements' | 'replication'> &
+  Partial<Pick<ResolvedRequest, 'emptyDatacenters' | 'emptyRead'>>
+
+/** Evaluates one request. `groups` holds the live coordinators and must not be empty. */
+export type RequestEvaluator = (groups: readonly CoordinatorClass[], request: EvaluatorRequest) => RequestOutcome
+
+/**
+ * Returns the outcome only if it is certain, without sampling any rings. `evaluate` must belong to the same cluster.
+ */
+export function findCertainOutcome(
+  { ring, topology }: SimulatedCluster,
+  evaluate: RequestEvaluator,
+  groups: readonly CoordinatorClass[],
+  request: EvaluatorRequest,
+): RequestOutcome | undefined {
+  if (hasScatteredEmptyReplicas(request)) return undefined
+  if (ring) {
+    const outcome = evaluate(groups, request)
+    return outcome.verdict === 'unknown' ? undefined : outcome
+  }
+  const bounded = evaluateBounds(topology, groups, request)
+  const { emptyRead } = request
+  if (!bounded || (bounded.verdict !== 'fails' && emptyRead && !isNeverAvailable(topology, groups, emptyRead)))
+    return undefined
+  return { ...bounded, ring: createCertainAvailability(bounded.verdict === 'survives' ? 1 : 0, 'bounds') }
+}
+
+const isNeverAvailable = (topology: ClusterTopology, groups: readonly CoordinatorClass[], request: EmptyRead) =>
+  evaluateBounds(topology, groups, request)?.verdict === 'fails'
+
+/** Creates an evaluator for one cluster. It caches the work that several keyspaces and client datacenters share. */
+export function createRequestEvaluator(cluster: SimulatedCluster, seed = 1): RequestEvaluator {
+  const evaluateCounts = createCountEvaluator(cluster, seed)
+  const evaluate: RequestEvaluator = (groups, request) => {
+    const outcome = evaluateCounts(groups, request)
+    const { emptyRead } = request
+    if (!emptyRead || outcome.verdict === 'fails') return outcome
+    return evaluateCounts(groups, emptyRead).verdict === 'fails' ? outcome : toEmptyReadOutcome(outcome)
+  }
+  return (groups, request) => {
+    if (hasScatteredEmptyReplicas(request)) return createScatteredOutcome(request)
+    return evaluate(selectCoordinators(groups, request), request)
+  }
+}
+
+/** Drops the forwarder data unless the request is a forwarded write, because it would only create more range states. */
+function selectCoordinators(
+  groups: readonly CoordinatorClass[],
+  { requirements }: EvaluatorRequest,
+): readonly CoordinatorClass[] {
+  return !groups[0]?.forwarderReach || isForwardedWrite(requirements) ? groups : dropForwarders(groups)
+}
+
+/** Returns the same coordinators without forwarder data, for requests that contact every replica directly. */
+const dropForwarders = memoize((groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] =>
+  groups.map(({ forwarderReach: _, ...group }) => group),
+)
+
+/**
+ * Returns the coordinators of the same datacenter without a failure, with forwarder data only if `groups` has it.
+ * Returns undefined if there are too few coordinator classes to condense.
+ */
+function getHealthyCoordinators(
+  cluster: SimulatedCluster,
+  groups: readonly CoordinatorClass[],
+): readonly CoordinatorClass[] | undefined {
+  const [first] = groups
+  if (!first || !cluster.network || groups.length <= maxUncondensedGroups) return undefined
+  const { datacenter } = cluster.topology.nodes[first.coordinators[0]!]!
+  const healthyGroups = getLiveCoordinators(cluster, noFailure, datacenter)
+  return first.forwarderReach ? healthyGroups : dropForwarders(healthyGroups)
+}
+
+/** Makes the outcome unknown, because there is no way to tell how often the empty replicas serve the read. */
+function toEmptyReadOutcome({ ring, required, dependsOnCoordinator }: RequestOutcome): RequestOutcome {
+  return {
+    verdict: 'unknown',
+    // An estimate from sampled rings is not an upper bound.
+    ring: { fraction: null, basis: 'bounds', lower: 0, upper: ring.basis === 'exact' ? ring.upper : 1 },
+    required,
+    dependsOnCoordinator,
+    reason: { kind: 'empty copies possible' },
+  }
+}
+
+function createScatteredOutcome({ requirements }: EvaluatorRequest): RequestOutcome {
+  const clause = requirements.flatMap(requirement => (requirement.kind === 'replicas' ? requirement.clauses : []))[0]
+  const needed = typeof clause?.needed === 'number' ? clause.needed : 1
+  return {
+    verdict: 'unknown',
+    ring: { fraction: null, basis: 'bounds', lower: 0, upper: 1 },
+    required: [{ datacenter: clause?.datacenter ?? null, needed, alive: 0 }],
+    dependsOnCoordinator: false,
+    reason: { kind: 'empty copies anywhere' },
+  }
+}
+
+function createCountEvaluator(cluster: SimulatedCluster, seed: number): RequestEvaluator {
+  const { ring, topology } = cluster
+  const getStates = createRangeStateLookup()
+  const sampleCache = new Map<string, readonly SampledRingGroup[]>()
+  if (ring)
+    return (groups, request) => {
+      const parts = getPlacementParts(ring, request.replication)
+      const condensed = condenseRanges(
+        ring,
+        parts,
+        { groups, healthyGroups: getHealthyCoordinators(cluster, groups) },
+        request,
+      )
+      const evaluation = condensed
+        ? evaluateRanges(topology, condensed.states, condensed.groups, toPlainWrite(request))
+        : evaluateRanges(topology, getStates(ring, request.replication, getViews(request, groups)), groups, request)
+      const hasShare = ring.shares !== undefined || evaluation.verdict !== 'partial'
+      return toOutcome(
+        evaluation,
+        hasShare ? createCertainAvailability(evaluation.fraction, 'exact') : unknownAvailability,
+      )
+    }
+  const hasNoTokens = topology.nodes.every(({ tokens }) => !tokens?.length)
+  const evaluateWithoutTokens: RequestEvaluator = (actualGroups, request) => {
+    const certain = findCertainOutcome(cluster, evaluateWithoutTokens, actualGroups, request)
+    if (certain) return certain
+    const condensed = evaluateCondensedRings(cluster, seed, actualGroups, request)
+    if (condensed) return summarizeSamples(condensed, cluster.partitioner !== 'other')
+    const isSymmetric = hasNoTokens && actualGroups.length === 1 && !actualGroups[0]!.forwarderReach
+    const groups = isSymmetric ? [canonicalizeFailure(topology, actualGroups[0]!)] : actualGroups
+    const views = getViews(request, groups)
+    const key = `${getReplicationKey(request.replication)} ${getStates.getViewsKey(views)}`
+    let rings = sampleCache.get(key)
+    if (!rings) {
+      const distinguished = topology.datacenters.map((_, datacenter) =>
+        canDistinguishNodes(topology, datacenter, views),
+      )
+      const isDistinguished = (datacenter: number) => distinguished[datacenter]!
+      const states = sampleRings(topology, cluster.allocation, seed).map(ring =>
+        computeRangeStates(ring, computeUncachedParts(ring, request.replication, isDistinguished), views),
+      )
+      rings = groupSampledRings(topology, states, views)
+      sampleCache.set(key, rings)
+    }
+    const mean = isSymmetric ? computeExpectedAvailability(topology, groups[0]!, request) : undefined
+    return summarizeSamples(
+      evaluateSampledRings(topology, rings, groups, request),
+      cluster.partitioner !== 'other',
+      mean,
+    )
+  }
+  return evaluateWithoutTokens
+}
+
+/**
+ * Treats a counter write as a plain write. Condensed coordinators are only representatives, and do not show which
+ * coordinators are replicas of the counter.
+ */
+function toPlainWrite(request: EvaluatorRequest): EvaluatorRequest {
+  return request.operation === 'counter' ? { ...request, operation: 'write' } : request
+}
+
+/** Returns the views that distinguish ranges. For a counter write, it also matters which coordinators are replicas. */
+function getViews({ operation }: EvaluatorRequest, groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] {
+  return operation !== 'counter' || groups.length === 1 ? groups : withLeaderViews(groups)
+}
+
+const withLeaderViews = memoize((groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] => {
+  const leaders = groups.map(({ forwarderReach: _, ...group }) => {
+    const reaches = new Uint8Array(group.reaches.length)
+    for (const node of group.coordinators) reaches[node] = 1
+    return { ...group, reaches }
+  })
+  return [...groups, ...leaders]
+})
+
+/** Fewer rings are sampled when there are many coordinator classes, because each ring costs more. */
+const condensedRingCount = 20
+/** This many rings take about 0.1 s for 1,000 nodes. */
+const ringsPerStep = 4
+
+/**
+ * Fills the cache of condensed ranges that the evaluator will need for sampled rings with many coordinator classes.
+ * Works on a few rings at a time, and yields a progress label before each step.
+ */
+export function* precomputeSampledRings(
+  cluster: SimulatedCluster,
+  groups: readonly CoordinatorClass[],
+  requests: readonly EvaluatorRequest[],
+  seed = 1,
+): Generator<string> {
+  if (cluster.ring || groups.length <= maxUncondensedGroups) return
+  const prepared = new Set<readonly CoordinatorClass[]>()
+  for (const request of requests) {
+    const selected = selectCoordinators(groups, request)
+    if (prepared.has(selected) || request.operation === 'scan' || hasScatteredEmptyReplicas(request)) continue
+    if (evaluateBounds(cluster.topology, selected, request)) continue
+    prepared.add(selected)
+    const coordinators = { groups: selected, healthyGroups: getHealthyCoordinators(cluster, selected) }
+    for (const [index, ring] of sampleRings(cluster.topology, cluster.allocation, seed)
+      .slice(0, condensedRingCount)
+      .entries()) {
+      if (index % ringsPerStep === 0) yield `possible ring ${index + 1} of ${condensedRingCount}`
+      condenseRanges(ring, getPlacementParts(ring, request.replication), coordinators, request)
+    }
+  }
+}
+
+/**
+ * Evaluates a request on sampled rings with many coordinator classes. Returns undefined if condensing does not apply.
+ */
+function evaluateCondensedRings(
+  cluster: SimulatedCluster,
+  seed: number,
+  groups: readonly CoordinatorClass[],
+  request: EvaluatorRequest,
+): readonly SampledEvaluation[] | undefined {
+  if (groups.length <= maxUncondensedGroups) return undefined
+  const { topology, allocation } = cluster
+  const coordinators = { groups, healthyGroups: getHealthyCoordinators(cluster, groups) }
+  const evaluations = sampleRings(topology, allocation, seed)
+    .slice(0, condensedRingCount)
+    .flatMap(ring => {
+      const condensed = condenseRanges(ring, getPlacementParts(ring, request.replication), coordinators, request)
+      if (!condensed) return []
+      const evaluation = evaluateRanges(topology, condensed.states, condensed.groups, toPlainWrite(request))
+      return [{ evaluation, fraction: evaluation.fraction }]
+    })
+  return evaluations.length > 0 ? evaluations : undefined
+}
+
+/** The availability when the widths of the ring's ranges are unknown. */
+const unknownAvailability: RingAvailability = { fraction: null, basis: 'unknown', lower: 0, upper: 1 }
+
+export function createCertainAvailability(fraction: number, basis: 'exact' | 'bounds'): RingAvailability {
+  return { fraction, basis, lower: fraction, upper: fraction }
+}
+
+function toOutcome(evaluation: RangeEvaluation, ring: RingAvailability): RequestOutcome {
+  return {
+    verdict: evaluation.verdict,
+    ring,
+    required: getWorstCounts(evaluation),
+    dependsOnCoordinator: evaluation.dependsOnCoordinator,
+    reason: { kind: 'judged', evaluation },
+  }
+}
+
+/**
+ * Summarizes sampled rings by the mean and the middle 90% of their availability. `computedMean` replaces the sampled
+ * mean.
+ */
+function summarizeSamples(
+  evaluations: readonly SampledEvaluation[],
+  hasWidth: boolean,
+  computedMean?: number,
+): RequestOutcome {
+  const fractions = evaluations.map(({ fraction }) => fraction).sort((a, b) => a - b)
+  const mean = computedMean ?? fractions.reduce((sum, fraction) => sum + fraction, 0) / fractions.length
+  const tailSize = Math.floor(fractions.length / 20)
+  const share: RingAvailability = {
+    fraction: mean,
+    basis: 'expected',
+    lower: Math.min(mean, fractions[tailSize]!),
+    upper: Math.max(mean, fractions[fractions.length - 1 - tailSize]!),
+  }
+  const getSlack = (required: readonly RequirementCount[]) =>
+    Math.min(...required.map(({ alive, needed }) => alive - needed))
+  const required = [...new Set(evaluations.map(({ evaluation }) => evaluation))]
+    .map(getWorstCounts)
+    .reduce((a, b) => (getSlack(b) < getSlack(a) ? b : a))
+  const ring = hasWidth ? share : unknownAvailability
+  return {
+    verdict: evaluations.every(({ evaluation }) => evaluation.verdict === 'partial') ? 'partial' : 'unknown',
+    ring,
+    required,
+    dependsOnCoordinator: evaluations.some(({ evaluation }) => evaluation.dependsOnCoordinator),
+    reason: { kind: 'expected', ringCount: evaluations.length, ring },
+  }
+}
+
+interface RangeStateLookup {
+  (ring: TokenRing, replication: RingReplication, groups: readonly CoordinatorClass[]): readonly RangeState[]
+  /** Returns a key that is equal for coordinators with the same reachability. */
+  getViewsKey(groups: readonly CoordinatorClass[]): string
+}
+
+/** Creates a cache of range states, keyed by replication and by the nodes that the coordinators cannot reach. */
+function createRangeStateLookup(): RangeStateLookup {
+  const byView = new Map<string, RangeStateCache>()
+  const cache = new Map<string, readonly RangeState[]>()
+  const forwarderIds = new Map<ForwarderReach, number>()
+  const getForwarderKey = (forwarderReach: ForwarderReach | undefined) => {
+    if (!forwarderReach) return ''
+    if (!forwarderIds.has(forwarderReach)) forwarderIds.set(forwarderReach, forwarderIds.size)
+    return ` passed on ${forwarderIds.get(forwarderReach)}`
+  }
+  const getViewsKey = memoize(
+    (groups: readonly CoordinatorClass[]) =>
+      `${groups.map(({ reaches }) => getUnreachableKey(reaches)).join(';')}${getForwarderKey(groups[0]?.forwarderReach)}`,
+  )
+  const getStates = (ring: TokenRing, replication: RingReplication, groups: readonly CoordinatorClass[]) => {
+    const viewKey = getViewsKey(groups)
+    const key = `${getReplicationKey(replication)} ${viewKey}`
+    let states = cache.get(key)
+    if (!states) {
+      const shared = byView.get(viewKey) ?? createRangeStateCache()
+      byView.set(viewKey, shared)
+      states = computeRangeStates(ring, getPlacementParts(ring, replication), groups, shared)
+      cache.set(key, states)
+    }
+    return states
+  }
+  return Object.assign(getStates, { getViewsKey })
+}
+
+function getUnreachableKey(view: Uint8Array): string {
+  const nodes: number[] = []
+  for (let node = 0; node < view.length; node++) if (view[node] === 0) nodes.push(node)
+  return nodes.join()
+}

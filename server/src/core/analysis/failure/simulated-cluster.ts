@@ -1,0 +1,27 @@
+/** The cluster as input to the analysis: its topology, token ring, network and coordinator settings. */
+
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import type { Network } from '../network/reachability.ts'
+import type { ClusterTopology, Partitioner, Replication } from '../ring/cluster-topology.ts'
+import type { RingAllocation } from '../ring/sampled-rings.ts'
+import type { TokenRing } from '../ring/token-ring.ts'
+
+export interface SimulatedCluster {
+  readonly topology: ClusterTopology
+  /** Missing if the tokens of some token owner are unknown. */
+  readonly ring?: TokenRing
+  readonly partitioner: Partitioner
+  readonly network?: Network
+  readonly version: VersionSeries
+  /** `paxos_variant` of the coordinators. Defaults to v1. */
+  readonly paxos?: 'v1' | 'v2'
+  /** Datacenters whose nodes are up but have no data yet. Their replicas do not count for reads. */
+  readonly joiningDatacenters?: ReadonlySet<string>
+  /** The allocation method for nodes whose tokens are unknown. */
+  readonly allocation?: RingAllocation
+}
+
+export interface SimulatedKeyspace {
+  readonly name: string
+  readonly replication: Replication
+}

@@ -1,0 +1,122 @@
+/**
+ * Lists the requests that an assertion covers. Whatever the assertion leaves open is taken from the workloads of the
+ * keyspace.
+ */
+
+import {
+  type ConsistencyLevel,
+  isLocalLevel,
+  isSerialLevel,
+  listAllowedLevels,
+  type Operation,
+} from '../analysis/requests/consistency-level.ts'
+import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
+import type { LocalityAssertion, SurvivalAssertion } from '../model/project-config/assertion.ts'
+import {
+  type ClientLocations,
+  type ClientRequest,
+  getDefaultCommitLevel,
+  listReplicaDatacenters,
+  operationByUseKind,
+  resolveClientLocations,
+} from '../simulation/workload-requests.ts'
+
+/** The client requests that an assertion covers. */
+export function listAssertedRequests(
+  cluster: Cluster,
+  keyspace: Keyspace,
+  replication: RingReplication,
+  assertion: SurvivalAssertion | LocalityAssertion,
+): Result<readonly ClientRequest[]> {
+  const workloads = getWorkloads(keyspace)
+  const requests = new Map<string, ClientRequest>()
+  const located =
+    workloads.length > 0
+      ? workloads.map(workload => ({ workload, where: resolveClientLocations(cluster, replication, workload) }))
+      : [{ workload: undefined, where: locateAnywhere(listReplicaDatacenters(cluster, replication)) }]
+  for (const { workload, where: locations } of located) {
+    const resolved = resolveClients(assertion, workload, locations)
+    for (const { operation, level } of listOperations(assertion, workload)) {
+      if (
+        assertion.clientDatacenters.length === 0 &&
+        locations.clientsUnknown &&
+        isLocalLevel(level) &&
+        cluster.datacenters.length > 1
+      )
+        return err(`foretell.yaml does not say in which datacenter the clients of ${keyspace.name} are`)
+      for (const client of resolved.clients) {
+        const key = `${operation} ${level} ${client}`
+        const failover = [...(requests.get(key)?.failover ?? []), ...resolved.failover].filter(name => name !== client)
+        requests.set(key, {
+          operation,
+          level,
+          ...getDefaultCommitLevel(operation, level),
+          client,
+          failover: [...new Set(failover)],
+        })
+      }
+    }
+  }
+  if (requests.size > 0) return ok([...requests.values()])
+  const operationClause = assertion.operation ? ` with ${assertion.operation}` : ''
+  return err(`no workload of ${keyspace.name}${operationClause} is known, and the promise names no level`)
+}
+
+const locateAnywhere = (datacenters: readonly string[]): ClientLocations => ({
+  clients: datacenters,
+  failover: datacenters,
+  clientsUnknown: false,
+})
+
+/**
+ * Returns the client and failover datacenters. Clients that the assertion names use the failover datacenters of their
+ * workload.
+ */
+function resolveClients(
+  { clientDatacenters }: SurvivalAssertion | LocalityAssertion,
+  workload: Workload | undefined,
+  locations: ClientLocations,
+): Pick<ClientLocations, 'clients' | 'failover'> {
+  if (clientDatacenters.length === 0) return locations
+  return { clients: clientDatacenters.map(({ value }) => value), failover: workload?.config ? locations.failover : [] }
+}
+
+interface OperationAtLevel {
+  readonly operation: Operation
+  readonly level: ConsistencyLevel
+}
+
+/** The kind of workload use that supplies the consistency level of each operation. */
+const useKindByOperation: { readonly [O in Operation]: WorkloadOperation } = {
+  read: 'read',
+  scan: 'read',
+  write: 'write',
+  batch: 'write',
+  counter: 'write',
+  truncate: 'write',
+  lwt: 'serial',
+}
+
+function listOperations(
+  { operation, level }: SurvivalAssertion | LocalityAssertion,
+  workload: Workload | undefined,
+): readonly OperationAtLevel[] {
+  if (level) {
+    const defaults: readonly Operation[] = isSerialLevel(level) ? ['read', 'lwt'] : ['read', 'write']
+    return (operation ? [operation] : defaults)
+      .filter(candidate => listAllowedLevels(candidate).includes(level))
+      .map(candidate => ({ operation: candidate, level }))
+  }
+  const uses = workload?.uses ?? []
+  if (!operation)
+    return uses.flatMap(use => use.kinds.map(kind => ({ operation: operationByUseKind[kind], level: use.level })))
+  const matchingUses = uses.filter(({ kinds }) => kinds.includes(useKindByOperation[operation]))
+  // Lightweight transactions that foretell.yaml does not declare usually stay within one datacenter.
+  if (matchingUses.length === 0 && operation === 'lwt' && workload) return [{ operation, level: 'LOCAL_SERIAL' }]
+  return matchingUses
+    .map(use => ({ operation, level: use.level }))
+    .filter(candidate => listAllowedLevels(operation).includes(candidate.level))
+}

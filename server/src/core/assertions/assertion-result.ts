@@ -1,0 +1,119 @@
+/**
+ * The result of an assertion, and the lookups that all kinds of assertions share: the entities that an assertion names,
+ * whether they exist, and which facts are missing.
+ */
+import type { FailureUnit } from '../analysis/network/reachability.ts'
+import { findSystemKeyspace } from '../catalog/cql-replication.ts'
+import { formatList } from '../format/text-format.ts'
+import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import type { AssertedUnit, ValidAssertion } from '../model/project-config/assertion.ts'
+import type { ClusterProjection } from '../simulation/cluster-projection.ts'
+import type { Span } from '../source/span.ts'
+
+export type AssertionResult =
+  | { readonly kind: 'holds' }
+  /** `size` is the number of units in the counterexample. It is 0 if the assertion fails with all nodes up. */
+  | {
+      readonly kind: 'failed'
+      readonly size: number
+      readonly reason: string
+      readonly keyspace?: string
+      readonly datacenters: readonly string[]
+    }
+  | { readonly kind: 'undecidable'; readonly missing: string }
+  /** No known fact contradicts the assertion, but it cannot be proven either. */
+  | { readonly kind: 'unrefuted'; readonly detail: string }
+  /** The assertion names an entity that is not in this cluster. */
+  | { readonly kind: 'elsewhere' }
+
+export const passed: AssertionResult = { kind: 'holds' }
+export const undecided = (missing: string): AssertionResult => ({ kind: 'undecidable', missing })
+
+export interface AssertedEntity {
+  readonly unit: AssertedUnit | 'keyspace' | 'datacenter or node'
+  readonly name: string
+  readonly span: Span
+}
+
+/** Lists every entity that an assertion names. */
+export function listAssertedEntities(assertion: ValidAssertion): readonly AssertedEntity[] {
+  const entities: AssertedEntity[] = []
+  const add = (
+    unit: AssertedEntity['unit'],
+    { value, span }: { readonly value: string; readonly span: AssertedEntity['span'] },
+  ) => entities.push({ unit, name: value, span })
+  if (assertion.kind === 'survives' || assertion.kind === 'stays local') {
+    if (assertion.keyspace) add('keyspace', assertion.keyspace)
+    for (const name of assertion.clientDatacenters) add('datacenter', name)
+  } else if (assertion.kind === 'reaches')
+    for (const end of [assertion.clientDatacenters, assertion.to])
+      if (end.kind === 'one') add(end.unit ?? 'datacenter or node', end.name)
+  for (const { unit, name } of assertion.failure.named) add(unit, name)
+  return entities
+}
+
+/**
+ * Checks whether a cluster has an entity with this name. Returns `unknown` if the name is not found and some entities
+ * of the kind may be unknown.
+ */
+export function checkEntityExists(
+  cluster: Cluster,
+  unit: AssertedEntity['unit'],
+  name: string,
+): 'yes' | 'no' | 'unknown' {
+  const names = listAssertableNames(cluster, unit)
+  if (names.includes(name)) return 'yes'
+  // Every cluster has its system keyspaces, whether or not a schema file alters them.
+  if (unit === 'keyspace')
+    return cluster.keyspaces.length === 0 || findSystemKeyspace(name, cluster.version.series) ? 'unknown' : 'no'
+  if (unit === 'rack' && cluster.datacenters.some(({ racksUnknown }) => racksUnknown)) return 'unknown'
+  if ((unit === 'tunnel' || unit === 'gateway') && !cluster.mesh) return 'unknown'
+  return isClusterComplete(cluster) ? 'no' : 'unknown'
+}
+
+/** Lists the names of all entities of one kind, as they are spelled in assertions. */
+export function listAssertableNames(cluster: Cluster, unit: AssertedEntity['unit']): readonly string[] {
+  const datacenters = () => cluster.datacenters.map(({ name }) => name as string)
+  const nodes = () => cluster.nodes.map(({ name }) => name as string)
+  switch (unit) {
+    case 'keyspace':
+      return cluster.keyspaces.map(({ name }) => name as string)
+    case 'datacenter':
+      return datacenters()
+    case 'node':
+      return nodes()
+    case 'datacenter or node':
+      return [...datacenters(), ...nodes()]
+    case 'rack':
+      return cluster.datacenters.flatMap(({ name, racks }) => racks.map(rack => `${name}/${rack.name}`))
+    case 'gateway':
+      return [...nodes(), ...(cluster.mesh?.hosts.map(({ name }) => name) ?? [])]
+    case 'tunnel': {
+      const hosts = cluster.mesh?.tunnels.map(({ a, b }) => [a.iface.host.name, b.iface.host.name] as const) ?? []
+      return hosts.flatMap(([a, b]) => [`${a}/${b}`, `${b}/${a}`])
+    }
+  }
+}
+
+export function toFailureUnit(unit: AssertedUnit, name: string): FailureUnit {
+  const slash = name.indexOf('/')
+  if (unit === 'rack') return { kind: 'rack', datacenter: name.slice(0, slash), rack: name.slice(slash + 1) }
+  if (unit === 'tunnel') return { kind: 'tunnel', between: [name.slice(0, slash), name.slice(slash + 1)] }
+  return { kind: unit, name }
+}
+
+/** Explains why the known counts of nodes and racks may not be the real ones. */
+export function describeMissingTopology(cluster: Cluster, projection: ClusterProjection, unit: AssertedUnit): string {
+  const template = cluster.templates[0]
+  const [unknown] = projection.unknown.filter(({ fact }) => unit === 'rack' || !fact.startsWith('rack of'))
+  if (unknown) return `${unknown.fact}: ${unknown.why}`
+  if (template) return `${template.name} is a template and stands for an unknown number of nodes`
+  return 'not every node is here'
+}
+
+/** Explains why the token ring is unknown. */
+export function describeMissingTokens({ topology }: ClusterProjection): string {
+  const names = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(({ name }) => name)
+  if (names.length === 0) return 'the partitioner is not one whose ring is known'
+  return `the tokens of ${formatList(names, 4)} are not known (initial_token, or a token file in foretell.yaml)`
+}

@@ -1,0 +1,114 @@
+/**
+ * Evaluates an assertion from foretell.yaml against a cluster. A failed assertion comes with the smallest
+ * counterexample, and an undecided one with the fact that is missing.
+ */
+import { resolveFailureUnits } from '../analysis/network/reachability.ts'
+import { memoize } from '../cache/memoize.ts'
+import { formatDuration } from '../format/duration.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
+import type { SurvivalAssertion, ValidAssertion } from '../model/project-config/assertion.ts'
+import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getOutageSettings } from '../simulation/failure-timeline.ts'
+import { listAssertedRequests } from './asserted-requests.ts'
+import {
+  type AssertionResult,
+  checkEntityExists,
+  listAssertedEntities,
+  passed,
+  toFailureUnit,
+  undecided,
+} from './assertion-result.ts'
+import { evaluateReachability } from './reachability-assertion.ts'
+import { evaluateSurvival } from './survival-assertion.ts'
+import { evaluateHintDelivery, evaluateLocality, evaluateRebuild } from './time-assertions.ts'
+
+const getResultCache: (cluster: Cluster) => Map<string, AssertionResult> = memoize(() => new Map())
+
+/** Evaluates an assertion. Results are cached by cluster and by the content of the assertion, ignoring its spans. */
+export function evaluateAssertion(cluster: Cluster, assertion: ValidAssertion): AssertionResult {
+  const cache = getResultCache(cluster)
+  const key = JSON.stringify(assertion, (name, value) => (name === 'span' ? undefined : value))
+  const result = cache.get(key) ?? evaluateUncached(cluster, assertion)
+  cache.set(key, result)
+  return result
+}
+
+function evaluateUncached(cluster: Cluster, assertion: ValidAssertion): AssertionResult {
+  const hasForeignEntity = listAssertedEntities(assertion).some(
+    entity => checkEntityExists(cluster, entity.unit, entity.name) !== 'yes',
+  )
+  if (hasForeignEntity) return { kind: 'elsewhere' }
+  if (assertion.kind === 'reaches') return evaluateReachability(cluster, assertion)
+  if (assertion.kind === 'delivered') return evaluateHintDelivery(cluster, assertion)
+  if (assertion.kind === 'rebuilt') return evaluateRebuild(cluster, assertion)
+  const keyspaces = assertion.keyspace
+    ? cluster.keyspaces.filter(({ name }) => name === assertion.keyspace!.value)
+    : cluster.keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
+  if (keyspaces.length === 0) return undecided('no keyspace is in these files')
+  return findWorstResult(
+    keyspaces.map(keyspace =>
+      assertion.kind === 'survives'
+        ? evaluateKeyspace(cluster, keyspace, assertion)
+        : evaluateLocality(cluster, keyspace, assertion),
+    ),
+  )
+}
+
+/** Returns the failure with the smallest counterexample, or else the first undecided result, or else `passed`. */
+function findWorstResult(results: readonly AssertionResult[]): AssertionResult {
+  let smallest: Extract<AssertionResult, { kind: 'failed' }> | undefined
+  for (const result of results)
+    if (result.kind === 'failed' && (!smallest || result.size < smallest.size)) smallest = result
+  return smallest ?? results.find(({ kind }) => kind === 'undecidable') ?? passed
+}
+
+function evaluateKeyspace(cluster: Cluster, keyspace: Keyspace, assertion: SurvivalAssertion): AssertionResult {
+  const replication = getRingReplication(keyspace)
+  if (!replication) return undecided(`the replication of ${keyspace.name} is not known`)
+  const requests = listAssertedRequests(cluster, keyspace, replication, assertion)
+  if (!requests.ok) return undecided(requests.error)
+  const projection = projectCluster(cluster)
+  const results = requests.value.map(request =>
+    evaluateSurvival({ cluster, projection, replication, request, keyspace: keyspace.name }, assertion.failure),
+  )
+  return findWorstResult([...results, ...evaluateHintCoverage(cluster, keyspace, assertion)])
+}
+
+/**
+ * Checks a duration clause such as `for 6h`: hints must cover every write during the outage, so that no repair is
+ * needed.
+ */
+function evaluateHintCoverage(
+  cluster: Cluster,
+  { name }: Keyspace,
+  { failure: asserted, outageSeconds }: SurvivalAssertion,
+): readonly AssertionResult[] {
+  if (outageSeconds === undefined) return []
+  const { topology, network } = projectCluster(cluster)
+  const named = asserted.named.map(({ unit, name: unitName }) => toFailureUnit(unit, unitName.value))
+  // Hints may be disabled for any one datacenter, so each is checked.
+  const failures =
+    asserted.any.length > 0
+      ? topology.datacenters.map(datacenter => [toFailureUnit('datacenter', datacenter)])
+      : [named]
+  return failures.flatMap(units => {
+    const settings = getOutageSettings(cluster, resolveFailureUnits(topology, network, units).failure, [name])
+    const reason = findRepairReason(settings, outageSeconds)
+    if (reason === undefined) return []
+    return [
+      { kind: 'failed', size: 1, reason: `a repair of ${name} is owed: ${reason}`, keyspace: name, datacenters: [] },
+    ]
+  })
+}
+
+function findRepairReason(settings: ReturnType<typeof getOutageSettings>, forSeconds: number): string | undefined {
+  if (settings.noHintsReason !== undefined)
+    return `${settings.hintsEnabled ? 'some writes have no hints' : 'no hints are stored'}, because ${settings.noHintsReason}`
+  if (settings.maxHintWindow < forSeconds)
+    return `hints are stored for ${formatDuration(settings.maxHintWindow * 1000, 'rounded')} only`
+  const expired = settings.tables?.find(({ gcGraceSeconds }) => gcGraceSeconds < forSeconds)
+  if (!expired) return undefined
+  const grace = formatDuration(expired.gcGraceSeconds * 1000, 'rounded')
+  return `hints for ${expired.name} expire after its gc_grace_seconds, ${grace}`
+}

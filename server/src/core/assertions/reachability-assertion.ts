@@ -1,0 +1,146 @@
+/**
+ * Evaluates assertions that nodes or datacenters can reach each other. Routes are static and do not change after a
+ * failure, so any single unit on the route between two nodes disconnects them.
+ */
+
+import { canNodesCommunicate } from '../analysis/network/coordinator-groups.ts'
+import {
+  type Failure,
+  formatTunnelName,
+  type GatewayChain,
+  getTunnelKey,
+  listChainTunnels,
+  type Network,
+  noFailure,
+  resolveFailureUnits,
+  routeKind,
+} from '../analysis/network/reachability.ts'
+import { getRoute } from '../analysis/network/route-table.ts'
+import type { ClusterTopology } from '../analysis/ring/cluster-topology.ts'
+import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import type { AssertedEndpoint, AssertedUnit, ReachabilityAssertion } from '../model/project-config/assertion.ts'
+import { projectCluster } from '../simulation/cluster-projection.ts'
+import { type AssertionResult, describeMissingTopology, passed, toFailureUnit, undecided } from './assertion-result.ts'
+
+interface ClusterNetwork {
+  readonly topology: ClusterTopology
+  readonly network: Network
+}
+
+/** Two node indexes. */
+type NodePair = readonly [number, number]
+
+export function evaluateReachability(cluster: Cluster, assertion: ReachabilityAssertion): AssertionResult {
+  const projection = projectCluster(cluster)
+  const { topology, network } = projection
+  const { any, named } = assertion.failure
+  const units = any.map(({ unit }) => unit)
+  if (!network) {
+    const dependsOnMesh = units.length === 0 || units.some(unit => unit === 'tunnel' || unit === 'gateway')
+    return dependsOnMesh ? undecided('no WireGuard file of the cluster is here') : passed
+  }
+  const namedUnits = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
+  const { failure } = resolveFailureUnits(topology, network, namedUnits)
+  for (const pair of listNodePairs(topology, assertion)) {
+    if (pair.some(node => failure.hosts.has(node))) continue
+    const result = evaluatePair({ topology, network }, pair, failure, units)
+    if (result) return result
+  }
+  if (!isClusterComplete(cluster)) return undecided(describeMissingTopology(cluster, projection, 'node'))
+  return projection.isNetworkKnown ? passed : undecided(network.assumptions[0]!)
+}
+
+function* listNodePairs(
+  topology: ClusterTopology,
+  { clientDatacenters, to }: ReachabilityAssertion,
+): Generator<NodePair> {
+  // For "every datacenter reaches every other", pairs within one datacenter are not checked.
+  const isCrossDatacenter = isDatacenter(topology, clientDatacenters) && isDatacenter(topology, to)
+  const targets = resolveNodes(topology, to)
+  for (const a of resolveNodes(topology, clientDatacenters))
+    for (const b of targets)
+      if (a !== b && !(isCrossDatacenter && topology.datacenterByNode[a] === topology.datacenterByNode[b])) yield [a, b]
+}
+
+function isDatacenter(topology: ClusterTopology, end: AssertedEndpoint): boolean {
+  if (end.kind === 'every' || end.unit !== undefined) return end.unit === 'datacenter'
+  return topology.datacenters.includes(end.name.value)
+}
+
+function resolveNodes(topology: ClusterTopology, end: AssertedEndpoint): readonly number[] {
+  const indexes = topology.nodes.map((_, i) => i)
+  if (end.kind === 'every') return indexes
+  const datacenter = topology.datacenters.indexOf(end.name.value)
+  if (end.unit !== 'node' && datacenter >= 0) return indexes.filter(i => topology.datacenterByNode[i] === datacenter)
+  return indexes.filter(i => topology.nodes[i]!.name === end.name.value)
+}
+
+/**
+ * Returns a failed result if two nodes cannot communicate during `failure`, or during `failure` plus one more unit of
+ * the given kinds.
+ */
+function evaluatePair(
+  mesh: ClusterNetwork,
+  [a, b]: NodePair,
+  failure: Failure,
+  units: readonly AssertedUnit[],
+): AssertionResult | undefined {
+  const { topology } = mesh
+  const [from, to] = [topology.nodes[a]!, topology.nodes[b]!]
+  const problem = `${from.name} in ${from.datacenter} does not reach ${to.name} in ${to.datacenter}`
+  const datacenters = [from.datacenter, to.datacenter]
+  if (!canNodesCommunicate(mesh, failure, a, b)) {
+    const alreadyFails = !canNodesCommunicate(mesh, noFailure, a, b)
+    const reason = `${problem}${alreadyFails ? ', with nothing lost' : ''}`
+    return { kind: 'failed', size: alreadyFails ? 0 : 1, reason, datacenters }
+  }
+  for (const unit of units) {
+    const unitName = findDisconnectingUnit(mesh, unit, [a, b]) ?? findDisconnectingUnit(mesh, unit, [b, a])
+    if (unitName === undefined) continue
+    const kind = unit === 'gateway' || unit === 'node' ? '' : `${unit} `
+    return { kind: 'failed', size: 1, reason: `${problem} without ${kind}${unitName}`, datacenters }
+  }
+  return undefined
+}
+
+/**
+ * Finds a unit of the given kind whose failure cuts the route between two nodes. The unit contains neither of the two
+ * nodes.
+ */
+function findDisconnectingUnit(
+  { topology, network }: ClusterNetwork,
+  unit: AssertedUnit,
+  [from, to]: NodePair,
+): string | undefined {
+  const routeId = getRoute(network.routes, from, to)
+  const formatTunnel = (key: number) => formatTunnelName(network.hosts, key)
+  if (routeId === routeKind.tunnel && unit === 'tunnel')
+    return formatTunnel(getTunnelKey(network.hosts.length, from, to))
+  const chain = routeId < 0 ? undefined : network.chains[routeId]
+  if (!chain) return undefined
+  if (unit === 'tunnel') return listChainTunnels(network, chain, from, to).map(formatTunnel)[0]
+  if (unit === 'gateway') return chain.via.map(host => network.hosts[host]!)[0]
+  return findTransitUnit(topology, unit, chain, [from, to])
+}
+
+/**
+ * Finds a node that forwards traffic between two nodes, or its rack or datacenter if that contains neither of the two.
+ */
+function findTransitUnit(
+  topology: ClusterTopology,
+  unit: AssertedUnit,
+  { via }: GatewayChain,
+  pair: NodePair,
+): string | undefined {
+  const ends = pair.map(node => topology.nodes[node]!)
+  for (const host of via) {
+    const node = topology.nodes[host]
+    if (!node) continue
+    const { name, datacenter, rack } = node
+    if (unit === 'node') return name
+    if (unit === 'datacenter' && ends.every(end => end.datacenter !== datacenter)) return datacenter
+    if (unit === 'rack' && ends.every(end => end.datacenter !== datacenter || end.rack !== rack))
+      return `${datacenter}/${rack}`
+  }
+  return undefined
+}

@@ -1,0 +1,356 @@
+/**
+ * Evaluates whether a request survives every failure that an assertion allows. The assertion may allow any N units of a
+ * kind, including the client's own datacenter, either alone or combined with other units. A failed result reports the
+ * smallest counterexample.
+ */
+
+import {
+  computeResilienceRows,
+  type FailureUnitKind,
+  type MinimalCutSets,
+  type ResilienceRow,
+} from '../analysis/cut-sets/resilience-rows.ts'
+import { findSinglePointsOfFailure } from '../analysis/failure/failure-point-search.ts'
+import { hasScatteredEmptyReplicas, resolveRequest } from '../analysis/failure/resolved-request.ts'
+import type { SinglePointOfFailure } from '../analysis/failure/single-points-of-failure.ts'
+import {
+  type FailureUnit,
+  formatTunnelName,
+  listGateways,
+  listUsedTunnels,
+  noFailure,
+  resolveFailureUnits,
+} from '../analysis/network/reachability.ts'
+import { getRequirements } from '../analysis/requests/request-requirements.ts'
+import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
+import { memoize } from '../cache/memoize.ts'
+import { msg } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
+import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import type { AssertedFailure, AssertedUnit } from '../model/project-config/assertion.ts'
+import type { ClusterProjection } from '../simulation/cluster-projection.ts'
+import { findCriticalNetworkUnits } from '../simulation/critical-network-units.ts'
+import { operationNouns } from '../simulation/operation-nouns.ts'
+import { evaluateAvailability, type RequestInCluster } from '../simulation/request-availability.ts'
+import { describeShortage } from '../simulation/shortage-messages.ts'
+import { buildFailureQuery } from '../simulation/workload-tolerance.ts'
+import {
+  type AssertionResult,
+  describeMissingTokens,
+  describeMissingTopology,
+  passed,
+  toFailureUnit,
+  undecided,
+} from './assertion-result.ts'
+
+/** A request that an assertion covers, on one keyspace. */
+export interface AssertedRequest extends RequestInCluster {
+  readonly cluster: Cluster
+  readonly keyspace: string
+}
+
+type UnitAllowance = AssertedFailure['any'][number]
+
+export function evaluateSurvival(context: AssertedRequest, { any, named }: AssertedFailure): AssertionResult {
+  const units = [...any, ...named].map(({ unit }) => unit)
+  if (!context.projection.network && units.some(unit => unit === 'tunnel' || unit === 'gateway'))
+    return undecided('no WireGuard file of the cluster is here')
+  const fixed = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
+  const [only] = any
+  return only && any.length === 1 && fixed.length === 0
+    ? evaluateByCutSets(context, only)
+    : evaluateByEnumeration(context, any, fixed)
+}
+
+// Any N units of one kind: decided by minimal cut sets
+
+const unitKindByUnit: { readonly [U in AssertedUnit]: FailureUnitKind } = {
+  node: 'nodes',
+  rack: 'racks',
+  datacenter: 'datacenters',
+  tunnel: 'tunnels',
+  gateway: 'gateways',
+}
+
+function evaluateByCutSets(context: AssertedRequest, { count, unit }: UnitAllowance): AssertionResult {
+  const { cluster, projection, request } = context
+  const row = findResilienceRow(context)
+  if (!row) return undecided(`no node of ${request.client} is here`)
+  const cutSets = row.smallestFatal[unitKindByUnit[unit]]
+  const isFullyKnown = areUnitsKnown(cluster, unit)
+  const clientUnits = listClientUnits(projection, request.client, unit)
+  if (isFullyKnown && cutSets.size !== null && cutSets.size <= count && cutSets.basis === 'exact') {
+    const result = evaluateCutSets(context, { ...cutSets, size: cutSets.size }, unit, clientUnits)
+    return result.kind === 'holds' ? evaluateByEnumeration(context, [{ count, unit }], []) : result
+  }
+  const singleFailure = findSingleCutUnit(context, unit)
+  if (singleFailure) return reportSingleFailure(context, singleFailure)
+  if (clientUnits && clientUnits.length <= count && (isFullyKnown || unit === 'datacenter')) {
+    const rest = request.failover.length > 0 ? count - clientUnits.length : 0
+    const result = evaluateByEnumeration(context, rest > 0 ? [{ count: rest, unit }] : [], clientUnits)
+    if (result.kind !== 'holds') return result
+  }
+  if (!isFullyKnown) return undecided(describeMissingTopology(cluster, projection, unit))
+  return evaluateSearchBounds(context, cutSets, { count, unit })
+}
+
+/**
+ * Turns the minimal cut sets into a result. Returns `passed` if the clients of a failed datacenter may still be served
+ * elsewhere.
+ */
+function evaluateCutSets(
+  context: AssertedRequest,
+  { size, sets }: MinimalCutSets & { readonly size: number },
+  unit: AssertedUnit,
+  clientUnits: readonly FailureUnit[] | undefined,
+): AssertionResult {
+  const [set] = sets
+  if (set)
+    return evaluateFailure(
+      context,
+      set.map(name => toFailureUnit(unit, name)),
+    )
+  const mayFailOver = context.request.failover.length > 0 && clientUnits !== undefined && clientUnits.length <= size
+  return mayFailOver ? passed : reportUnnamedCutSet(context, size, unit)
+}
+
+/** In larger clusters, simulating one failure takes too long to enumerate many of them. */
+const maxNodesToEnumerate = 100
+
+/**
+ * Passes unless a failure of the asserted size may be a cut set, either for some token assignment or because the search
+ * stopped at a smaller size.
+ */
+function evaluateSearchBounds(
+  context: AssertedRequest,
+  { size, atLeast }: MinimalCutSets,
+  allowance: UnitAllowance,
+): AssertionResult {
+  const { topology } = context.projection
+  if (size !== null && size <= allowance.count) return undecided(describeMissingFact(context))
+  if (atLeast === undefined || atLeast > allowance.count) return passed
+  if (topology.nodes.length <= maxNodesToEnumerate) return evaluateByEnumeration(context, [allowance], [])
+  return undecided(`${topology.nodes.length} nodes with tunnels to different others have too many losses to try`)
+}
+
+/** Resilience rows, keyed by replication, operation, consistency levels and client datacenter. */
+const getRowCache: (cluster: Cluster) => Map<string, ResilienceRow | undefined> = memoize(() => new Map())
+
+function findResilienceRow({ cluster, projection, replication, request }: AssertedRequest): ResilienceRow | undefined {
+  const { operation, level, commitLevel, client } = request
+  const rows = getRowCache(cluster)
+  const key = `${getReplicationKey(replication)} ${operation} ${level} ${commitLevel ?? ''} ${client}`
+  if (!rows.has(key)) {
+    const [row] = computeResilienceRows(projection.simulated, [{ name: '', replication }], {
+      operations: [operation],
+      levels: [level],
+      ...(commitLevel ? { commitLevels: [commitLevel] } : {}),
+      clientDatacenters: [client],
+    })
+    rows.set(key, row)
+  }
+  return rows.get(key)
+}
+
+/** Returns true if the known counts of nodes and racks are the real ones. */
+function areUnitsKnown(cluster: Cluster, unit: AssertedUnit): boolean {
+  return (
+    isClusterComplete(cluster) && (unit !== 'rack' || !cluster.datacenters.some(({ racksUnknown }) => racksUnknown))
+  )
+}
+
+/**
+ * Finds a single unit whose failure breaks the request regardless of the rest of the cluster. The result is certain
+ * even if the cluster is only partly known.
+ */
+function findSingleCutUnit({ cluster, projection, replication, request }: AssertedRequest, unit: AssertedUnit) {
+  const { operation, level, commitLevel, client } = request
+  const { paxos, version } = projection.simulated
+  const resolved = getRequirements(
+    { operation, level, datacenter: client, ...(commitLevel ? { commitLevel } : {}), ...(paxos ? { paxos } : {}) },
+    replication,
+    version,
+  )
+  if (resolved.kind !== 'checks') return undefined
+  const query = buildFailureQuery(cluster, replication, resolved.requirements, client)
+  if (unit === 'tunnel' || unit === 'gateway') return findCriticalNetworkUnits(cluster, query, unit)[0]
+  return findSinglePointsOfFailure(query, unit).find(({ certainty }) => certainty !== 'possible')
+}
+
+function reportSingleFailure(
+  context: AssertedRequest,
+  { kind, datacenter, units, short }: SinglePointOfFailure,
+): AssertionResult {
+  const [name = ''] = units
+  const failedUnits = {
+    node: `any node of ${datacenter} that holds the data`,
+    rack: units.length === 1 ? `rack ${datacenter}/${name}` : `one of the racks ${formatList(units)} of ${datacenter}`,
+    datacenter,
+    tunnel: `tunnel ${name}`,
+    gateway: `gateway ${name}`,
+  }[kind]
+  return createFailedResult(context, { size: 1, failedUnits, reason: describeShortage(short) })
+}
+
+function reportUnnamedCutSet(context: AssertedRequest, size: number, unit: AssertedUnit): AssertionResult {
+  return createFailedResult(context, {
+    size,
+    failedUnits:
+      size === 1
+        ? `a ${unit} that holds the data`
+        : `${size} ${unitKindByUnit[unit]} that hold copies of the same data`,
+    reason: 'some of it is not served',
+  })
+}
+
+/**
+ * Lists the units that together contain every node of the client datacenter. Returns undefined if units of this kind
+ * cannot cover all of those nodes.
+ */
+function listClientUnits(
+  { topology, network }: ClusterProjection,
+  client: string,
+  unit: AssertedUnit,
+): FailureUnit[] | undefined {
+  const index = topology.datacenters.indexOf(client)
+  const nodes = (topology.nodesByDatacenter[index] ?? []).map(node => topology.nodes[node]!)
+  if (nodes.length === 0 || unit === 'tunnel') return undefined
+  if (unit === 'datacenter') return [{ kind: 'datacenter', name: client }]
+  if (unit === 'rack')
+    return [...new Set(nodes.map(({ rack }) => rack))].map(rack => ({ kind: 'rack', datacenter: client, rack }))
+  const gateways = new Set(unit === 'gateway' && network ? listGateways(network) : [])
+  const coversAllNodes = unit === 'node' || topology.nodesByDatacenter[index]!.every(node => gateways.has(node))
+  return coversAllNodes ? nodes.map(({ name }) => ({ kind: unit, name })) : undefined
+}
+
+// All other assertions: decided by enumerating failures
+
+/** The number of failures that can be simulated while the user is typing. */
+const maxEnumeratedFailures = 2000
+
+/**
+ * Simulates every combination of up to N units of each kind, smallest first. The `fixed` units are down in every
+ * combination.
+ */
+function evaluateByEnumeration(
+  context: AssertedRequest,
+  allowances: readonly UnitAllowance[],
+  fixed: readonly FailureUnit[],
+): AssertionResult {
+  const { cluster, projection } = context
+  const unknownAllowance = allowances.find(({ unit }) => !areUnitsKnown(cluster, unit))
+  if (unknownAllowance && unknownAllowance.unit !== 'datacenter')
+    return undecided(describeMissingTopology(cluster, projection, unknownAllowance.unit))
+  const pools = allowances.map(({ count, unit }) => ({ number: count, units: listUnits(projection, unit) }))
+  const maxSize = allowances.reduce((sum, { count }) => sum + count, 0)
+  let tried = 0
+  let firstUndecided: AssertionResult | undefined
+  for (let size = 0; size <= maxSize; size++)
+    for (const chosen of enumerateChoices(pools, size)) {
+      if (++tried > maxEnumeratedFailures)
+        return undecided(`more than ${maxEnumeratedFailures} different losses would have to be tried`)
+      const result = evaluateFailure(context, [...fixed, ...chosen])
+      if (result.kind === 'failed') return result
+      if (result.kind === 'undecidable') firstUndecided ??= result
+    }
+  return firstUndecided ?? passed
+}
+
+function listUnits({ topology, network }: ClusterProjection, unit: AssertedUnit): readonly FailureUnit[] {
+  switch (unit) {
+    case 'node':
+      return topology.nodes.map(({ name }) => ({ kind: 'node', name }))
+    case 'rack':
+      return topology.racks.map(({ datacenter, name }) => ({
+        kind: 'rack',
+        datacenter: topology.datacenters[datacenter]!,
+        rack: name,
+      }))
+    case 'datacenter':
+      return topology.datacenters.map(name => ({ kind: 'datacenter', name }))
+    case 'gateway':
+      return (network ? listGateways(network) : []).map(host => ({ kind: 'gateway', name: network!.hosts[host]! }))
+    case 'tunnel':
+      return (network ? listUsedTunnels(network) : []).map(key =>
+        toFailureUnit('tunnel', formatTunnelName(network!.hosts, key)),
+      )
+  }
+}
+
+interface UnitPool {
+  readonly number: number
+  readonly units: readonly FailureUnit[]
+}
+
+/** Generates the sets of exactly `size` units that take at most `number` units from each pool. */
+function* enumerateChoices(
+  [pool, ...otherPools]: readonly UnitPool[],
+  size: number,
+): Generator<readonly FailureUnit[]> {
+  if (!pool) {
+    if (size === 0) yield []
+    return
+  }
+  for (let taken = 0; taken <= Math.min(size, pool.number); taken++)
+    for (const chosen of enumerateSubsets(pool.units, taken))
+      for (const rest of enumerateChoices(otherPools, size - taken)) yield [...chosen, ...rest]
+}
+
+function* enumerateSubsets<T>(items: readonly T[], size: number, start = 0): Generator<readonly T[]> {
+  if (size === 0) yield []
+  else
+    for (let index = start; index <= items.length - size; index++)
+      for (const rest of enumerateSubsets(items, size - 1, index + 1)) yield [items[index]!, ...rest]
+}
+
+/** Evaluates the request during one specific failure. */
+function evaluateFailure(context: AssertedRequest, units: readonly FailureUnit[]): AssertionResult {
+  const { cluster, projection } = context
+  const { failure, unknownUnits } = resolveFailureUnits(projection.topology, projection.network, units)
+  // The failure of a tunnel that carries no traffic has no effect.
+  if (unknownUnits.some(({ kind }) => kind !== 'tunnel'))
+    return undecided(describeMissingTopology(cluster, projection, 'node'))
+  const outcome = evaluateAvailability(context, failure)
+  if (outcome.kind === 'unknown') return undecided(describeMissingFact(context))
+  if (outcome.kind === 'served') return passed
+  // If nodes are missing from the files, a request that already fails with all nodes up proves nothing about this
+  // failure.
+  if (!isClusterComplete(cluster) && evaluateAvailability(context, noFailure).kind !== 'served')
+    return undecided(describeMissingTopology(cluster, projection, 'node'))
+  return createFailedResult(context, { size: units.length, failedUnits: formatUnits(units), reason: outcome.reason })
+}
+
+/** Describes the unknown fact that would decide whether the request succeeds. */
+function describeMissingFact({ projection, replication, request }: AssertedRequest): string {
+  const { operation, level, client } = request
+  const read = resolveRequest(projection.simulated, replication, { operation, level, datacenter: client })
+  if (read?.emptyRead || (read && hasScatteredEmptyReplicas(read)))
+    return msg`${read.emptyDatacenters} [is|are] joining and may answer, and [holds|hold] no data until nodetool rebuild has ended`
+  return describeMissingTokens(projection)
+}
+
+interface Counterexample {
+  readonly size: number
+  /** The failed units, as text. */
+  readonly failedUnits: string
+  readonly reason: string
+}
+
+function createFailedResult(
+  { keyspace, request }: AssertedRequest,
+  { size, failedUnits, reason }: Counterexample,
+): AssertionResult {
+  const { operation, level, client } = request
+  const effect = `${operationNouns[operation]} of ${keyspace} at ${level} from ${client} fail`
+  const condition = size === 0 ? 'with nothing lost' : `without ${failedUnits}`
+  return { kind: 'failed', size, reason: `${condition}, ${effect}: ${reason}`, keyspace, datacenters: [client] }
+}
+
+function formatUnits(units: readonly FailureUnit[]): string {
+  const names = units.map(unit => {
+    if (unit.kind === 'rack') return `rack ${unit.datacenter}/${unit.rack}`
+    if (unit.kind === 'tunnel') return `tunnel ${unit.between.join('/')}`
+    return unit.kind === 'gateway' ? `gateway ${unit.name}` : unit.name
+  })
+  return formatList(names, 6)
+}

@@ -1,0 +1,94 @@
+/**
+ * Evaluates assertions about time: that requests stay in their datacenter, that hints are delivered in time, and that a
+ * datacenter is rebuilt in time. Only a lower bound is known for delivery and rebuild times, so those assertions can be
+ * refuted but never proven.
+ */
+
+import { computeMinLatency } from '../analysis/estimates/minimum-latency.ts'
+import { resolveFailureUnits } from '../analysis/network/reachability.ts'
+import { getSerialReadLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { formatEstimate } from '../format/estimate.ts'
+import { formatList } from '../format/text-format.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
+import type { HintDeliveryAssertion, LocalityAssertion, RebuildAssertion } from '../model/project-config/assertion.ts'
+import { projectCluster } from '../simulation/cluster-projection.ts'
+import { forecastHints } from '../simulation/estimates/hint-forecast.ts'
+import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
+import { forecastRebuild } from '../simulation/estimates/streaming-forecast.ts'
+import type { ClientRequest } from '../simulation/workload-requests.ts'
+import { listAssertedRequests } from './asserted-requests.ts'
+import { type AssertionResult, passed, toFailureUnit, undecided } from './assertion-result.ts'
+
+const createFailedResult = (reason: string, datacenters: readonly string[], keyspace?: string): AssertionResult => ({
+  kind: 'failed',
+  size: 0,
+  reason,
+  datacenters,
+  ...(keyspace === undefined ? {} : { keyspace }),
+})
+
+const formatLowerBound = (seconds: number) => formatEstimate({ value: seconds, unit: 's', relation: 'atLeast' })
+
+export function evaluateHintDelivery(
+  cluster: Cluster,
+  { failure, outageSeconds, withinSeconds }: HintDeliveryAssertion,
+): AssertionResult {
+  const { topology, network } = projectCluster(cluster)
+  const units = failure.named.map(({ unit, name }) => toFailureUnit(unit, name.value))
+  const result = forecastHints(cluster, resolveFailureUnits(topology, network, units).failure, outageSeconds)
+  if (!result.ok) return undecided(`foretell.yaml does not say ${formatList(result.error)}`)
+  const forecast = result.value
+  if (!forecast) return undecided('foretell.yaml declares no writesPerSecond and meanWriteSize of a workload')
+  const { backlog, datacenter } = forecast
+  if (backlog.needsRepair)
+    return createFailedResult('some writes of that time have no hints: only a repair brings them', [datacenter])
+  if (backlog.rate === undefined) return undecided('nothing that is declared limits the delivery')
+  const time = `their delivery takes ${formatLowerBound(backlog.deliverySeconds)}`
+  return backlog.deliverySeconds > withinSeconds
+    ? createFailedResult(time, [datacenter])
+    : { kind: 'unrefuted', detail: time }
+}
+
+export function evaluateRebuild(cluster: Cluster, { failure, withinSeconds }: RebuildAssertion): AssertionResult {
+  const name = failure.named[0]!.name.value
+  const datacenter = cluster.datacenters.find(candidate => candidate.name === name)!
+  const forecast = forecastRebuild(cluster, datacenter)
+  if (!forecast) return undecided(`foretell.yaml does not say the load of ${name}, or no other datacenter is known`)
+  const { minSeconds, limitedBy } = forecast
+  if (limitedBy === 'nothing known') return undecided('nothing that is declared limits the streams')
+  const time = `it takes ${formatLowerBound(minSeconds)}, limited by the ${limitedBy}`
+  return minSeconds > withinSeconds ? createFailedResult(time, [name]) : { kind: 'unrefuted', detail: time }
+}
+
+/**
+ * Evaluates an assertion that requests stay in the client's datacenter. Only local consistency levels guarantee that.
+ * At other levels a coordinator may contact any replica.
+ */
+export function evaluateLocality(cluster: Cluster, keyspace: Keyspace, assertion: LocalityAssertion): AssertionResult {
+  const replication = getRingReplication(keyspace)
+  if (!replication) return undecided(`the replication of ${keyspace.name} is not known`)
+  const requests = listAssertedRequests(cluster, keyspace, replication, assertion)
+  if (!requests.ok) return undecided(requests.error)
+  if (cluster.datacenters.length === 1) return passed
+  const nonLocal = requests.value.find(request => !isLocalRequest(request))
+  if (!nonLocal) return passed
+  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  const timed = toTimedRequest(nonLocal, paxos)
+  const time =
+    timed &&
+    replication.kind === 'networkTopology' &&
+    computeMinLatency(
+      { replication, failedReplicas: new Map(), localMillis: 0, getRoundTrip: () => 1, tokenAware: true },
+      timed,
+    )
+  const description = `${nonLocal.operation} at ${nonLocal.level} from ${nonLocal.client}`
+  if (time && time.minMillis > 0)
+    return createFailedResult(`${description} waits for another datacenter`, [nonLocal.client], keyspace.name)
+  return undecided(`${description} may be answered by another datacenter; LOCAL_ levels are sure to stay`)
+}
+
+function isLocalRequest({ level, commitLevel }: ClientRequest): boolean {
+  if (level === 'LOCAL_SERIAL') return isLocalLevel(commitLevel ?? getSerialReadLevel(level))
+  return isLocalLevel(level)
+}

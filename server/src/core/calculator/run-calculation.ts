@@ -1,0 +1,95 @@
+/**
+ * Entry point of the calculator: looks up a calculation by name, validates its JSON input and runs it. Invalid input is
+ * reported, never replaced with a guess.
+ */
+
+import * as z from 'zod/mini'
+import { lazy } from '../cache/memoize.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
+import { formatUnknownName } from '../help/unknown-name.ts'
+import { findClosestName } from '../strings/closest-name.ts'
+import type { Calculation, CalculationResult } from './calculation.ts'
+import { loadCalculation, repairCalculation, skewCalculation, stalenessCalculation } from './cluster-calculations.ts'
+import { batchlogCalculation, hintSizeCalculation, hintsCalculation } from './hint-calculations.ts'
+import {
+  detourCalculation,
+  failureDetectionCalculation,
+  latencyCalculation,
+  timeoutCalculation,
+} from './request-calculations.ts'
+import {
+  diskUsageCalculation,
+  streamingCalculation,
+  streamSourcesCalculation,
+  tunnelEfficiencyCalculation,
+  wanTrafficCalculation,
+} from './transfer-calculations.ts'
+
+const calculations: { readonly [name: string]: Calculation & { readonly summary: string } } = {
+  latency: { ...latencyCalculation, summary: 'Minimum latency of a request' },
+  covered: { ...timeoutCalculation, summary: 'Whether a timeout covers the minimum latency of a request' },
+  detour: { ...detourCalculation, summary: 'Round-trip time over several links' },
+  notice: { ...failureDetectionCalculation, summary: 'Time until a failed node is marked down' },
+  hints: { ...hintsCalculation, summary: 'Hints stored during an outage, and the time to deliver them' },
+  hintBytes: { ...hintSizeCalculation, summary: 'Size of one hint on disk' },
+  batchlog: { ...batchlogCalculation, summary: 'Rate and delay of batchlog replay' },
+  wan: { ...wanTrafficCalculation, summary: 'Bandwidth that writes use between datacenters' },
+  wg: { ...tunnelEfficiencyCalculation, summary: 'Overhead of a WireGuard tunnel' },
+  streaming: { ...streamingCalculation, summary: 'Time to stream data to a node' },
+  sources: { ...streamSourcesCalculation, summary: 'Maximum number of nodes that stream to a node' },
+  disk: { ...diskUsageCalculation, summary: 'Disk usage of the remaining nodes after one leaves' },
+  load: { ...loadCalculation, summary: 'Read load on the remaining nodes during an outage' },
+  staleness: { ...stalenessCalculation, summary: 'Whether a read can miss the latest write' },
+  skew: { ...skewCalculation, summary: 'Writes that clock skew can put in the wrong order' },
+  repair: { ...repairCalculation, summary: 'Whether a repair cycle finishes within gc_grace_seconds' },
+}
+
+export const calculationNames: readonly string[] = Object.keys(calculations)
+
+export interface CalculationDescription {
+  readonly name: string
+  readonly summary: string
+  readonly required: readonly string[]
+  readonly optional: readonly string[]
+}
+
+/** Lists each calculation with the input names from its schema. */
+export function describeCalculations(): readonly CalculationDescription[] {
+  return Object.entries(calculations).map(([name, { summary, getInputSchema }]) => {
+    const { shape } = getInputSchema().def
+    const names = Object.keys(shape)
+    const optional = names.filter(input => z.safeParse(shape[input]!, undefined).success)
+    return { name, summary, required: names.filter(input => !optional.includes(input)), optional }
+  })
+}
+
+/** The input names of all calculations. Each calculation accepts all of them, so one input file can serve several. */
+const getAllInputNames = lazy(
+  () => new Set(Object.values(calculations).flatMap(({ getInputSchema }) => Object.keys(getInputSchema().def.shape))),
+)
+
+/** Runs a calculation on its inputs, which `text` gives as a JSON object. */
+export function runCalculation(name: string, json: string): Result<CalculationResult> {
+  const calculation = Object.hasOwn(calculations, name) ? calculations[name]! : undefined
+  if (!calculation) return err(formatUnknownName('calculation', name, calculationNames))
+  let input: unknown
+  try {
+    input = JSON.parse(json)
+  } catch {
+    return err('the input is no JSON')
+  }
+  if (typeof input !== 'object' || input === null || Array.isArray(input)) return err('the input is no JSON object')
+  const inputNames = Object.keys(calculation.getInputSchema().def.shape)
+  const unknownKey = Object.keys(input).find(key => !getAllInputNames().has(key))
+  if (unknownKey !== undefined) {
+    const nearest = findClosestName(unknownKey, inputNames)
+    return err(
+      `${name} has no input "${unknownKey}"${nearest ? `: "${nearest}" is meant?` : `: it takes ${inputNames.join(', ')}`}`,
+    )
+  }
+  const parsed = calculation.getInputSchema().safeParse(input)
+  if (parsed.success) return ok(calculation.run(parsed.data))
+  const [issue] = parsed.error.issues
+  const path = issue!.path.join('.')
+  return err(`${name} needs ${path || 'its inputs'}: ${issue!.message}`)
+}

@@ -1,0 +1,37 @@
+/** Looks up when a changed setting takes effect on a running node, and the command that applies it immediately. */
+
+import { createSeriesLookup } from './cassandra-version.ts'
+import { liveSettings } from './live-settings-table.ts'
+import { activationOverrides } from './setting-activation-table.ts'
+import { getLatestSettingName } from './settings-catalog.ts'
+import type { VersionSeries } from './versions/version-series.ts'
+
+export interface SettingActivation {
+  readonly when: 'live' | 'restart' | 'saved' | 'ordered' | 'ignored' | 'loses-data'
+  /**
+   * The command for a `live` setting, such as `nodetool setmaxhintwindow` or `JMX:
+   * FailureDetectorMBean.setPhiConvictThreshold`.
+   */
+  readonly command?: string
+}
+
+/** Returns when a change to a setting takes effect. Accepts any name of the setting, dotted for a nested one. */
+export function getSettingActivation(series: VersionSeries, name: string): SettingActivation {
+  const [topLevelName = '', ...nested] = name.split('.')
+  const latestName = getLatestSettingName(topLevelName)
+  const dottedName = [latestName, ...nested].join('.')
+  const generatedEntry = Object.hasOwn(liveSettings, dottedName) ? liveSettings[dottedName]! : {}
+  const method =
+    createSeriesLookup(
+      Object.hasOwn(activationOverrides, latestName) ? activationOverrides[latestName]! : generatedEntry,
+    )(series) ?? 'restart'
+  switch (method) {
+    case 'restart':
+    case 'saved':
+    case 'ordered':
+    case 'ignored':
+    case 'loses-data':
+      return { when: method }
+  }
+  return { when: 'live', command: method.startsWith('nodetool') ? method : `JMX: ${method}` }
+}

@@ -1,0 +1,213 @@
+/**
+ * Compares configuration outside cassandra.yaml: JVM options, table options and WireGuard keys. As with settings,
+ * differences in order, spelling and units are ignored, and the values of secrets are never reported.
+ */
+
+import { addToGroup } from '../collections/group-by.ts'
+import { formatBytes } from '../format/text-format.ts'
+import { formatIpPrefix, parseIpPrefix } from '../ip/ip-network.ts'
+import type { Keyspace, Table } from '../model/cluster/cluster.ts'
+import type { MeshInterface, MeshPeer } from '../model/mesh/mesh.ts'
+import { getJvmFacts, parseJvmSize, redactJvmFlag } from '../model/node/jvm-facts.ts'
+import type { Node } from '../model/node/node.ts'
+import { knownValue } from '../source/fact.ts'
+import { containsSecret, redactLine } from '../source/redact-secrets.ts'
+import type { Span } from '../source/span.ts'
+import type { WireGuardKey, WireGuardSetting } from '../syntax/wireguard/syntax-tree.ts'
+import type { Change, ChangeEffect } from './change.ts'
+import { matchByKeys, type Pair } from './match-by-keys.ts'
+
+interface OptionValue {
+  /** Equal for values that are equivalent. */
+  readonly normalized: string
+  readonly display: string | undefined
+  readonly span: Span
+}
+
+type Difference = Pick<Change, 'key' | 'before' | 'after' | 'span' | 'side'>
+
+function diffOptions<T>({ before, after }: Pair<T>, read: (item: T) => ReadonlyMap<string, OptionValue>): Difference[] {
+  const [oldOptions, newOptions] = [read(before), read(after)]
+  return [...new Set([...newOptions.keys(), ...oldOptions.keys()])].flatMap(key => {
+    const [oldValue, newValue] = [oldOptions.get(key), newOptions.get(key)]
+    if (oldValue?.normalized === newValue?.normalized) return []
+    // Show both values or neither, because a hidden value next to a visible one would look as if it were not set.
+    const isShown = [oldValue, newValue].every(
+      option =>
+        !option ||
+        (option.display !== undefined && option.display.length <= 80 && !containsSecret(`${key}=${option.display}`)),
+    )
+    const values = isShown
+      ? { before: oldValue?.display, after: newValue?.display }
+      : { before: undefined, after: undefined }
+    return [
+      {
+        key: redactLine(key),
+        ...values,
+        span: (newValue ?? oldValue)!.span,
+        side: newValue ? 'after' : 'before',
+      } as const,
+    ]
+  })
+}
+
+export function listJvmOptionChanges(pair: Pair<Node>): readonly Change[] {
+  return diffOptions(pair, collectJvmOptions).map(difference => ({
+    ...difference,
+    kind: 'java-option',
+    nodes: [pair.after],
+    takesEffect: 'restart',
+  }))
+}
+
+function collectJvmOptions(node: Node): ReadonlyMap<string, OptionValue> {
+  const { flags, maxHeapBytes } = getJvmFacts(node)
+  const options = new Map<string, OptionValue>()
+  for (const { text, span, java } of flags) {
+    const [name, value] = splitJvmFlag(text)
+    const normalized = String((name.startsWith('-X') && parseJvmSize(value)) || value)
+    const key = java === undefined ? redactJvmFlag(name) : `${redactJvmFlag(name)} (Java ${java})`
+    options.set(key, { normalized, display: redactJvmFlag(text) === text ? value : undefined, span })
+  }
+  // MAX_HEAP_SIZE sets the same flag.
+  if (maxHeapBytes.kind === 'known' && maxHeapBytes.span)
+    options.set('-Xmx', {
+      normalized: String(maxHeapBytes.value),
+      display: formatBytes(maxHeapBytes.value),
+      span: maxHeapBytes.span,
+    })
+  return options
+}
+
+function splitJvmFlag(flag: string): readonly [string, string] {
+  if (/^-XX:[+-]/.test(flag)) return [`-XX:${flag.slice(5)}`, flag[4] === '+' ? 'on' : 'off']
+  if (/^-X(?:m[xsn]|ss)\d/.test(flag)) return [flag.slice(0, 4), flag.slice(4)]
+  const equals = flag.indexOf('=')
+  return equals < 0 ? [flag, 'set'] : [flag.slice(0, equals), flag.slice(equals + 1)]
+}
+
+export function listTableOptionChanges({ before, after }: Pair<Keyspace>): readonly Change[] {
+  return matchByKeys(before.tables, after.tables, [({ name }) => name.value]).pairs.flatMap(pair =>
+    diffOptions(pair, collectTableOptions).map(difference => ({
+      ...difference,
+      kind: 'table-option',
+      key: `${after.name}.${pair.after.name.value} ${difference.key}`,
+      nodes: [],
+      takesEffect: 'live',
+      command: 'ALTER TABLE',
+    })),
+  )
+}
+
+function collectTableOptions({ options, gcGraceSeconds, name }: Table): ReadonlyMap<string, OptionValue> {
+  const values = new Map<string, OptionValue>()
+  for (const [key, { value, span }] of options) {
+    const parts = value
+      .replace(/[\s'{}]/g, '')
+      .replace(/org\.apache\.cassandra\.(?:db\.compaction|io\.compress)\./g, '')
+      .toLowerCase()
+      .split(',')
+    values.set(key, { normalized: parts.sort().join(), display: value.replace(/\s+/g, ' '), span })
+  }
+  const grace = knownValue(gcGraceSeconds)?.toString()
+  if (grace)
+    values.set('gc_grace_seconds', {
+      normalized: grace,
+      display: grace,
+      span: values.get('gc_grace_seconds')?.span ?? name.span,
+    })
+  return values
+}
+
+/**
+ * The effect of changing each WireGuard key. `ordered` means that the peer must be changed too. All other keys belong
+ * to wg-quick, which reads them when the interface comes up.
+ */
+const effectByWireGuardKey: { readonly [K in WireGuardKey]?: ChangeEffect } = {
+  PrivateKey: 'ordered',
+  PublicKey: 'ordered',
+  PresharedKey: 'ordered',
+  ListenPort: 'ordered',
+  Endpoint: 'ordered',
+  AllowedIPs: 'ordered',
+  Address: 'ordered',
+  FwMark: 'live',
+  PersistentKeepalive: 'live',
+}
+
+export function listWireGuardChanges(interfaces: Pair<MeshInterface>): readonly Change[] {
+  const { node, host, interfaceName } = interfaces.after
+  const toChange = (difference: Difference, suffix = ''): Change => ({
+    ...difference,
+    kind: 'wireguard',
+    key: `${node ? '' : `${host.name} `}${interfaceName} ${difference.key}${suffix}`,
+    nodes: node ? [node] : [],
+    takesEffect:
+      difference.key === 'peer' ? 'ordered' : (effectByWireGuardKey[difference.key as WireGuardKey] ?? 'restart'),
+  })
+  const { pairs, added, removed } = matchByKeys(interfaces.before.peers, interfaces.after.peers, [
+    ({ section }) => knownValue(section.publicKey),
+    ({ section }) => section.allowedIps.map(formatIpPrefix).sort().join(),
+  ])
+  const toPeerChange = (peer: MeshPeer, side: Change['side']) =>
+    toChange(
+      { key: 'peer', before: undefined, after: undefined, [side]: 'set', span: peer.section.header, side },
+      ` ${getPeerName(peer)}`,
+    )
+  // Peers whose public key comes from a template cannot be matched.
+  const isKnown = ({ section }: MeshPeer) => section.publicKey.kind === 'known'
+  return [
+    ...diffOptions(interfaces, iface => collectWireGuardValues(iface.file.interface.settings, iface.publicKey)).map(
+      difference => toChange(difference),
+    ),
+    ...pairs.flatMap(pair =>
+      diffOptions(pair, ({ section }) => collectWireGuardValues(section.settings)).map(difference =>
+        toChange(difference, ` of ${getPeerName(pair.after)}`),
+      ),
+    ),
+    ...added.filter(isKnown).map(peer => toPeerChange(peer, 'after')),
+    ...removed.filter(isKnown).map(peer => toPeerChange(peer, 'before')),
+  ]
+}
+
+const getPeerName = ({ remote, section }: MeshPeer) =>
+  remote?.host.name ?? section.allowedIps[0]?.text ?? 'without addresses'
+
+/**
+ * Collects the values of one section. Secrets never leave the parser, so a private key is compared by its public key,
+ * and a preshared key only by its presence.
+ */
+function collectWireGuardValues(
+  settings: readonly WireGuardSetting[],
+  publicKey = '',
+): ReadonlyMap<string, OptionValue> {
+  const lines = new Map<string, WireGuardSetting[]>()
+  for (const setting of settings) addToGroup(lines, setting.key, setting)
+  return new Map(
+    [...lines].map(([key, entries]) => {
+      const text = entries.map(({ value }) => value).join(',')
+      const normalized =
+        key === 'AllowedIPs' || key === 'Address'
+          ? text
+              .split(',')
+              .map(item => normalizeAddress(key, item.trim()))
+              .sort()
+              .join(', ')
+          : text
+      const isRedacted = /(?:Key|Up|Down)$/.test(key)
+      return [
+        key,
+        {
+          normalized: key === 'PrivateKey' ? publicKey : normalized,
+          display: isRedacted ? undefined : normalized,
+          span: entries[0]!.valueSpan,
+        },
+      ]
+    }),
+  )
+}
+
+function normalizeAddress(key: string, text: string): string {
+  const prefix = key === 'AllowedIPs' ? parseIpPrefix(text) : undefined
+  return prefix ? formatIpPrefix(prefix) : text
+}

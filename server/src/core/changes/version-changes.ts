@@ -1,0 +1,52 @@
+/** Finds the nodes whose Cassandra version differs between two revisions, and the span that states the new version. */
+
+import { compareSeries } from '../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../catalog/versions/version-series.ts'
+import { addToGroup } from '../collections/group-by.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Node } from '../model/node/node.ts'
+import { createSpan, type Span } from '../source/span.ts'
+import type { ChangedCluster } from './comparison.ts'
+import type { Pair } from './match-by-keys.ts'
+
+export interface VersionChange {
+  readonly before: VersionSeries
+  readonly after: VersionSeries
+  readonly isDowngrade: boolean
+  readonly nodes: readonly Pair<Node>[]
+  readonly span: Span
+}
+
+/**
+ * Lists one change for each pair of old and new version series. Nodes whose version is only inferred in either revision
+ * are skipped.
+ */
+export function listVersionChanges({ after: cluster, nodes }: ChangedCluster): readonly VersionChange[] {
+  const groups = new Map<string, Pair<Node>[]>()
+  for (const pair of nodes) {
+    const [oldVersion, newVersion] = [pair.before.version, pair.after.version]
+    if (!oldVersion.stated || !newVersion.stated || oldVersion.series === newVersion.series) continue
+    const key = `${oldVersion.series} ${newVersion.series}`
+    addToGroup(groups, key, pair)
+  }
+  return [...groups.values()].map(pairs => {
+    const [{ before, after }] = pairs as [Pair<Node>]
+    return {
+      before: before.version.series,
+      after: after.version.series,
+      isDowngrade: compareSeries(after.version.series, before.version.series) < 0,
+      nodes: pairs,
+      span: getVersionSpan(cluster, after),
+    }
+  })
+}
+
+/** Returns the span in foretell.yaml that states the version, or else the span of the node. */
+function getVersionSpan({ config, name }: Cluster, node: Node): Span {
+  const nodeSpan = node.config.release ? node.config.span : undefined
+  const clusterConfig = config.clusters.get(name)
+  if (nodeSpan ?? clusterConfig?.release) return nodeSpan ?? clusterConfig!.span
+  const { file } = config
+  const match = file && /^cassandra[ \t]*:[ \t]*\S+/m.exec(file.text)
+  return file && match ? createSpan(file, match.index, match.index + match[0].length) : node.span
+}

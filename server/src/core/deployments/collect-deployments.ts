@@ -1,0 +1,41 @@
+/** Collects the deployments of every kind that a set of files declares. */
+
+import type { GenerationalCache } from '../cache/generational-cache.ts'
+import { isInFolder, type SourceFile } from '../source/source-file.ts'
+import { createSpan } from '../source/span.ts'
+import { readAnsibleDeployments } from './ansible/ansible-deployments.ts'
+import { readComposeDeployments } from './compose/compose-deployments.ts'
+import type { Deployment, DeploymentSources } from './deployment.ts'
+import { findEmbeddedSchemas } from './embedded-cql/embedded-schemas.ts'
+import { readScriptDeployments } from './embedded-cql/schemas-in-scripts.ts'
+import { readKubernetesDeployments } from './kubernetes/kubernetes-deployments.ts'
+import { TooManyNodesError } from './node-limit.ts'
+
+const readers = [
+  { kind: 'compose', scope: 'compose files', read: readComposeDeployments },
+  { kind: 'kubernetes', scope: 'manifests', read: readKubernetesDeployments },
+  { kind: 'ansible', scope: 'inventories', read: readAnsibleDeployments },
+  { kind: 'shell', scope: 'scripts', read: readScriptDeployments },
+  { kind: 'source', scope: 'source files', read: findEmbeddedSchemas },
+] as const
+
+/**
+ * Runs all readers. A reader that throws loses only its own deployments, and leaves a single one with `readError` set.
+ */
+export function collectDeployments(files: readonly SourceFile[], cache: GenerationalCache): readonly Deployment[] {
+  const sources = createSources(files, cache)
+  return readers.flatMap(({ kind, scope, read }): readonly Deployment[] => {
+    try {
+      return read(sources)
+    } catch (error) {
+      const span = error instanceof TooManyNodesError ? error.span : createSpan(files[0]!, 0, 0)
+      return [{ kind, scope, nodes: [], nonNodes: [], schemas: [], usedPaths: new Set(), readError: { error, span } }]
+    }
+  })
+}
+
+function createSources(files: readonly SourceFile[], cache: GenerationalCache): DeploymentSources {
+  const byPath = new Map(files.map(file => [file.path, file]))
+  const paths = [...byPath.keys()].sort()
+  return { byPath, cache, listPaths: folder => paths.filter(path => isInFolder(path, folder)) }
+}

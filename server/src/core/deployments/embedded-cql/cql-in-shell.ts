@@ -1,0 +1,93 @@
+/**
+ * Extracts the CQL that shell commands pass to cqlsh: after `-e`, in here-documents, piped from `echo` or `cat`, and in
+ * nested commands. Every character keeps its origin. Shell expansions are left as written, which parsers treat as
+ * unknown.
+ */
+
+import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
+import { baseName } from '../../source/source-file.ts'
+import { looksLikeCql } from '../../syntax/cql/detection.ts'
+import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'
+
+const maxNestingDepth = 5
+
+/** Finds the CQL in a script. Returns only texts with keyspace or table statements. */
+export function findCqlInShell(script: MappedText): readonly MappedText[] {
+  return scanScript(script, 0).filter(({ text }) => looksLikeCql(text))
+}
+
+/** Like `findCqlInShell`, for one command that is already split into words: `["cqlsh", "-e", "…"]`. */
+export function findCqlInArgv(words: readonly MappedText[]): readonly MappedText[] {
+  return scanCommand({ words }, new Map(), 0).filter(({ text }) => looksLikeCql(text))
+}
+
+function scanScript(script: MappedText, depth: number): readonly MappedText[] {
+  if (depth > maxNestingDepth || !script.text.includes('cqlsh')) return []
+  const variables = new Map<string, MappedText>()
+  return parseShellCommands(script).flatMap(command => {
+    for (const word of command.words) {
+      const assigned = /^([A-Za-z_]\w*)=/.exec(word.text)
+      if (!assigned) break
+      variables.set(assigned[1]!, sliceMapped(word, assigned[0].length))
+    }
+    return scanCommand(command, variables, depth)
+  })
+}
+
+type Variables = ReadonlyMap<string, MappedText>
+
+function scanCommand(command: ShellCommand, variables: Variables, depth: number): readonly MappedText[] {
+  const { words } = command
+  const cqlshIndex = words.findIndex(({ text }) => /^cqlsh(?:\.py|-[\w.]+)?$/.test(baseName(text)))
+  if (cqlshIndex >= 0)
+    return getCqlshInput(command, words.slice(cqlshIndex + 1)).map(text => substituteVariable(text, variables))
+  // Look into `bash -c "…"` and `ssh host '…'`, but not into text that is only printed or matched.
+  if (/^(?:echo|printf|log\w*|info|die|grep|sed|cat)$/.test(words[0]?.text ?? '')) return []
+  return words.filter(({ text }) => /cqlsh\s/.test(text)).flatMap(text => scanScript(text, depth + 1))
+}
+
+/** Returns the CQL that cqlsh receives. `--execute` takes precedence over standard input. */
+function getCqlshInput(command: ShellCommand, options: readonly MappedText[]): readonly MappedText[] {
+  for (const [index, option] of options.entries()) {
+    const prefixLength = /^--execute=/.exec(option.text)?.[0].length
+    if (prefixLength !== undefined) return [sliceMapped(option, prefixLength)]
+    if (/^(?:-e|--execute)$/.test(option.text)) return options.slice(index + 1, index + 2)
+    if (/^-e./s.test(option.text)) return [sliceMapped(option, 2)]
+  }
+  if (command.input) return [command.input]
+  return command.pipedFrom ? getCommandOutput(command.pipedFrom) : []
+}
+
+function getCommandOutput(command: ShellCommand): readonly MappedText[] {
+  const [program, ...args] = command.words
+  const name = program?.text
+  if (name === 'cat') return command.input ? [command.input] : []
+  if (name !== 'echo' && name !== 'printf') return []
+  const firstOperand = args.findIndex(({ text }) => !/^-[neE]+$/.test(text))
+  const words = firstOperand < 0 ? [] : args.slice(firstOperand)
+  const createSeparator = (word: MappedText) => computedText(' ', findMappedSpan(word) ?? findMappedSpan(program!)!)
+  const output = concatMapped(words.flatMap((word, index) => (index === 0 ? [word] : [createSeparator(word), word])))
+  return [expandEscapes(output)]
+}
+
+/**
+ * Expands `\n` and `\t` as `echo -e` and `printf` do. `\n` separates statements, and has no other meaning inside one.
+ */
+function expandEscapes(text: MappedText): MappedText {
+  const parts: MappedText[] = []
+  let offset = 0
+  for (const { 0: match, index } of text.text.matchAll(/\\[nt]/g)) {
+    parts.push(
+      sliceMapped(text, offset, index),
+      computedText(match === '\\n' ? '\n' : '\t', findMappedSpan(sliceMapped(text, index, index + 2))!),
+    )
+    offset = index + 2
+  }
+  return concatMapped([...parts, sliceMapped(text, offset)])
+}
+
+/** Substitutes a text that consists of one variable, if the script has assigned that variable. */
+function substituteVariable(text: MappedText, variables: Variables): MappedText {
+  const name = /^\$\{?([A-Za-z_]\w*)\}?\s*;?$/.exec(text.text.trim())?.[1]
+  return (name === undefined ? undefined : variables.get(name)) ?? text
+}

@@ -1,0 +1,97 @@
+/** Keyspace statements in the string literals of source code. Every character keeps its position in the file. */
+
+import {
+  computedText,
+  concatMapped,
+  findMappedSpan,
+  type MappedText,
+  sliceMapped,
+  verbatimText,
+} from '../../source/mapped-text.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan, getSpanText } from '../../source/span.ts'
+import { mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
+import { splitCqlStatements } from '../../syntax/cql/statement-splitter.ts'
+import type { Language } from '../../syntax/source-code/languages.ts'
+import type { StringPart } from '../../syntax/source-code/source-lexer.ts'
+import { findStringExpressions, type StringExpression } from '../../syntax/source-code/string-expressions.ts'
+import { extractKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
+import {
+  findReplacedMarkers,
+  makePlaceholder,
+  normalizeFormatString,
+  replaceMarkers,
+  replaceMatches,
+  toPlaceholder,
+} from './placeholders.ts'
+
+/** Functions that print, log, throw or compare a string. They do not execute it. */
+const nonExecutingCallees: readonly RegExp[] = [
+  /(?:^|\.)_?(?:log|logger|logging|logrus|slog|console)\./i,
+  /(?:^|\.)(?:f?print(?:f|ln)?|echo|log|panic|(?:trace|debug|info|warn|warning|error|fatal)(?:f|ln)?)$/i,
+  /(?:^|\.)Log(?:Trace|Debug|Information|Warning|Error|Critical)$|(?:Exception|Error)$|^errors\./,
+  /(?:^|\.)(?:assert\w{0,30}|expect|equals|equalsIgnoreCase|contains|includes|startsWith|indexOf|compile)$/i,
+]
+
+export function findStatementsInSource(file: SourceFile, language: Language): readonly MappedText[] {
+  const markers = findReplacedMarkers(file.text)
+  const statements: MappedText[] = []
+  for (const expression of findStringExpressions(file.text, language)) {
+    if (!mayBeExecuted(expression) || !hasKeyspaceText(file, expression)) continue
+    const value = concatMapped(expression.parts.map(part => evaluatePart(file, part)))
+    const cql = normalizeFormatString(replaceMarkers(value, markers))
+    for (const start of findStatementStarts(cql.text).slice(0, maxStatementsPerFile)) {
+      const statement = extractKeyspaceStatement(cql, start)
+      if (statement) statements.push(nameAfterArgument(replaceBindMarkers(statement), file, expression))
+    }
+    if (statements.length >= maxStatementsPerFile) break
+  }
+  return statements
+}
+
+function mayBeExecuted({ isDocstring, callee = '' }: StringExpression): boolean {
+  return !isDocstring && !nonExecutingCallees.some(pattern => pattern.test(callee))
+}
+
+function hasKeyspaceText({ text }: SourceFile, { parts }: StringExpression): boolean {
+  return parts.some(({ kind, start, end }) => kind === 'text' && mentionsKeyspaceStatement(text.slice(start, end)))
+}
+
+function evaluatePart(file: SourceFile, part: StringPart): MappedText {
+  const span = createSpan(file, part.start, part.end)
+  if (part.kind === 'escape') return computedText(part.value, span)
+  return part.kind === 'text' ? verbatimText(span) : makePlaceholder(getSpanText(span), span)
+}
+
+/** A statement starts the string, follows another statement, or is the argument of `cqlsh -e`. Prose is skipped. */
+function findStatementStarts(cql: string): readonly number[] {
+  const option = /\s(?:-e|--execute)[\s=]{1,9}"/.exec(cql)
+  const offset = option && cql.includes('cqlsh') ? option.index + option[0].length : 0
+  return splitCqlStatements(cql.slice(offset))
+    .statements.filter(({ kind }) => kind === 'create-keyspace' || kind === 'alter-keyspace')
+    .map(({ start }) => offset + start)
+}
+
+/** A bare word or bind marker as a value is invalid CQL, so the program must substitute it: `'dc1': RF`, `'dc1': ?`. */
+const substitutedValuePattern = /(?<=':\s{0,9})(?:\?|[:@]?[A-Z_]{2,40}@?|[:@]\w{1,40}@?)(?=\s{0,200}[,}])/g
+
+function replaceBindMarkers(statement: MappedText): MappedText {
+  return replaceMatches(statement, substitutedValuePattern, toPlaceholder)
+}
+
+const positionalNamePattern = /^\w+\s+keyspace\s+(?:if\s+not\s+exists\s+)?"?(?=\$\{value\})/i
+const firstArgumentPattern =
+  /^\s{0,99}(?:%\s{0,9}\(?|,|\(\s{0,99})\s{0,99}["']?([A-Za-z_][\w.]{0,60})["']?\s{0,99}[,)\n]/
+
+/** Names a `%s` or `{}` keyspace after its argument, so that the keyspaces of different programs can be told apart. */
+function nameAfterArgument(statement: MappedText, file: SourceFile, expression: StringExpression): MappedText {
+  const start = positionalNamePattern.exec(statement.text)?.[0].length
+  if (start === undefined) return statement
+  const end = statement.text.indexOf('}', start) + 1
+  const span = findMappedSpan(sliceMapped(statement, start, end))!
+  const literalEnd = expression.parts.at(-1)!.end
+  const following = file.text.slice(literalEnd, literalEnd + 300).replace(/^["'`]{1,3}(?:\.format(?:ted)?)?/, '')
+  const isFirstField = !/[%{]/.test(file.text.slice(expression.start, span.start)) && /^[%{]/.test(getSpanText(span))
+  const name = (isFirstField ? firstArgumentPattern.exec(following)?.[1] : undefined) ?? 'keyspace'
+  return concatMapped([sliceMapped(statement, 0, start), makePlaceholder(name, span), sliceMapped(statement, end)])
+}

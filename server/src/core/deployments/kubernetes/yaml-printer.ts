@@ -1,0 +1,102 @@
+/**
+ * Prints the settings of a resource as a standalone YAML file. Contiguous text is copied line by line, so that findings
+ * and fixes map back to it. Only merged or aliased values are reassembled.
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import type { RenderedFileBuilder } from '../../source/rendered-file.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import type { YamlEntry, YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+
+/** Nested aliases can expand without bound. No real configuration comes close to this limit. */
+const maxEntries = 2000
+
+interface Printer {
+  readonly output: RenderedFileBuilder
+  entryCount: number
+}
+
+/** Prints the entries of a mapping, each starting in the first column. */
+export function printYamlEntries(output: RenderedFileBuilder, { entries }: YamlMapping): void {
+  const printer: Printer = { output, entryCount: 0 }
+  for (const entry of entries) printEntry(printer, entry, 0)
+}
+
+function printEntry(printer: Printer, entry: YamlEntry, indent: number): void {
+  const { output } = printer
+  const { key, value, span } = entry
+  if (++printer.entryCount > maxEntries) return
+  output.appendComputed(' '.repeat(indent), key.span)
+  if (isContiguous(entry)) copyLines(output, span, indent)
+  else {
+    output.appendVerbatim(key.span)
+    output.appendComputed(':', key.span)
+    if (value) printValue(printer, value, indent)
+  }
+  output.appendComputed('\n', key.span)
+}
+
+function printValue(printer: Printer, value: YamlNode, indent: number): void {
+  const { output } = printer
+  if (value.kind === 'scalar' || (value.flow && isSelfContained(value))) {
+    output.appendComputed(' ', value.span)
+    printInline(output, value)
+  } else if (value.kind === 'mapping') {
+    output.appendComputed(value.entries.length > 0 ? '\n' : ' {}', value.span)
+    for (const entry of value.entries) printEntry(printer, entry, indent + 2)
+  } else {
+    output.appendComputed(value.items.length > 0 ? '' : ' []', value.span)
+    for (const item of value.items) {
+      if (++printer.entryCount > maxEntries) return
+      output.appendComputed(`\n${' '.repeat(indent)}-`, value.span)
+      if (item) printValue(printer, item, indent + 2)
+    }
+  }
+}
+
+/** Prints a value that needs no lines of its own. */
+function printInline(output: RenderedFileBuilder, value: YamlNode): void {
+  const isBlock = value.kind === 'scalar' && (value.style === 'literal' || value.style === 'folded')
+  if (isBlock || (value.kind === 'scalar' && getSpanText(value.span).includes('\n')))
+    output.appendComputed(JSON.stringify(value.text), value.span)
+  else output.appendVerbatim(value.span)
+}
+
+/** Copies a span line by line. Lines after the first lose the indentation of the span's start column. */
+function copyLines(output: RenderedFileBuilder, { file, start, end: blockEnd }: Span, indent: number): void {
+  const end = start + file.text.slice(start, blockEnd).trimEnd().length
+  const column = start - (file.text.lastIndexOf('\n', start - 1) + 1)
+  let offset = start
+  while (offset <= end) {
+    const next = file.text.indexOf('\n', offset)
+    const lineEnd = next < 0 || next >= end ? end : next
+    output.appendVerbatim(createSpan(file, offset, lineEnd))
+    if (lineEnd === end) return
+    offset = lineEnd + 1
+    const stop = Math.min(offset + column, end)
+    while (offset < stop && file.text[offset] === ' ') offset++
+    output.appendComputed(`\n${' '.repeat(indent)}`, createSpan(file, lineEnd, lineEnd))
+  }
+}
+
+/** Checks whether an entry can be copied verbatim, with nothing merged from elsewhere or referenced by an alias. */
+function isContiguous({ key, value, span }: YamlEntry): boolean {
+  const { file } = span
+  if (!value) return file.text[span.end - 1] === ':'
+  const between = file.text.slice(key.span.end, Math.min(value.span.start, key.span.end + 2))
+  return /^:\s/.test(between) && value.span.file === file && value.span.end <= span.end && isSelfContained(value)
+}
+
+/** Checks whether all children of a node lie inside its span, in order. */
+const isSelfContained = memoize((node: YamlNode): boolean => {
+  if (node.kind === 'scalar') return node.style !== 'plain' || !getSpanText(node.span).includes('\n')
+  const children =
+    node.kind === 'sequence' ? node.items.filter(Boolean) : node.entries.flatMap(({ key, value }) => [key, value])
+  let end = node.span.start
+  return children.every(child => {
+    if (!child) return true
+    const follows = child.span.file === node.span.file && child.span.start >= end && child.span.end <= node.span.end
+    end = child.span.end
+    return follows && isSelfContained(child)
+  })
+})

@@ -1,0 +1,172 @@
+/**
+ * Hover text for the current value of a setting: on the nodes that use the file, on the other nodes of their cluster,
+ * and the effects of that value. Never shows the value of a secret.
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import {
+  findConfigProperty,
+  findSettingNameInSeries,
+  getLatestSettingName,
+  rootConfigClass,
+} from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { escapeMarkdownText } from '../../format/escape.ts'
+import { formatList, pluralize } from '../../format/text-format.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import type { Fact } from '../../source/fact.ts'
+import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
+import { getEffectiveSetting, type SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { evaluateComputedDefault } from './computed-defaults.ts'
+import { type KeyPathSegment, resolveKeyPath } from './key-path.ts'
+import { getMachineFacts } from './machine-facts.ts'
+import { describeSettingEffects } from './setting-effects.ts'
+import { formatSettingValue, getQuantityKind, isSecretSetting } from './setting-messages.ts'
+
+export interface FileOwners {
+  readonly cluster: Cluster | undefined
+  /** The nodes or templates that read the file. */
+  readonly nodes: readonly Node[]
+}
+
+const indexOwnersByPath = memoize((snapshot: Snapshot): ReadonlyMap<string, FileOwners> => {
+  const ownersByPath = new Map<string, { cluster: Cluster | undefined; nodes: Node[] }>()
+  const add = (cluster: Cluster | undefined, node: Node) => {
+    const path = node.yaml?.file.path
+    if (path === undefined) return
+    const owners = ownersByPath.get(path)
+    if (!owners) ownersByPath.set(path, { cluster, nodes: [node] })
+    else if (!owners.nodes.includes(node)) owners.nodes.push(node)
+  }
+  for (const cluster of snapshot.clusters)
+    for (const node of [...cluster.nodes, ...cluster.templates]) add(cluster, node)
+  for (const node of [...snapshot.nodes, ...snapshot.templates]) add(undefined, node)
+  return ownersByPath
+})
+
+/** Finds the nodes that use a cassandra.yaml, and their cluster. */
+export function findFileOwners(snapshot: Snapshot, path: string): FileOwners | undefined {
+  return indexOwnersByPath(snapshot).get(path)
+}
+
+/** Matches the settings that are expected to differ on every node. */
+const perNodeSettingPattern = /^(?:listen_|broadcast_|rpc_address|rpc_interface|initial_token$)/
+
+/** A setting that a file sets or omits, resolved in the Cassandra version of the file's node. */
+interface SettingQuery {
+  readonly yaml: ParsedCassandraYaml
+  readonly series: VersionSeries
+  /** The newest name of the setting. For a nested option, the whole dotted path. */
+  readonly name: string
+  /** The newest name of the top-level setting. */
+  readonly topLevelName: string
+  /** Whether this is the top-level setting itself, not a nested option. */
+  readonly isTopLevel: boolean
+  readonly format: (value: SettingValue) => string | undefined
+}
+
+/**
+ * Describes the value of a setting on the cluster's nodes, as lines of Markdown. Returns no lines if nothing is known.
+ */
+export function describeSettingOnNodes(
+  snapshot: Snapshot,
+  yaml: ParsedCassandraYaml,
+  keys: readonly KeyPathSegment[],
+): readonly string[] {
+  const owners = findFileOwners(snapshot, yaml.file.path)
+  const node = owners?.nodes[0]
+  if (!owners || !node || keys.some(({ key }) => isSecretSetting(key))) return []
+  const query = createSettingQuery(yaml, node.version.series, keys)
+  if (!query) return []
+  const sentences = [
+    describeLocalValue(query, node),
+    owners.cluster && describeOtherNodeValues(query, owners.cluster),
+  ].filter(Boolean)
+  return [
+    ...(sentences.length > 0 ? [sentences.join(' ')] : []),
+    ...(query.isTopLevel ? describeSettingEffects(query.topLevelName, node, owners.cluster) : []),
+  ]
+}
+
+function createSettingQuery(
+  yaml: ParsedCassandraYaml,
+  series: VersionSeries,
+  keys: readonly KeyPathSegment[],
+): SettingQuery | undefined {
+  const resolved = resolveKeyPath(series, keys)
+  if (!resolved) return undefined
+  const [first = '', ...rest] = resolved.names
+  const topLevelName = getLatestSettingName(first)
+  const isTopLevel = rest.length === 0
+  const nameInSeries = isTopLevel ? findSettingNameInSeries(series, topLevelName) : undefined
+  const definition =
+    nameInSeries === undefined ? resolved.definition : findConfigProperty(series, rootConfigClass, nameInSeries)
+  const kind = definition && getQuantityKind(definition)
+  const key = keys.at(-1)!.key
+  return {
+    yaml,
+    series,
+    name: [topLevelName, ...rest].join('.'),
+    topLevelName,
+    isTopLevel,
+    format: value => formatSettingValue(value, key, kind),
+  }
+}
+
+/** Describes the value on the nodes that use the file. */
+function describeLocalValue(
+  { yaml, series, name, topLevelName, isTopLevel, format }: SettingQuery,
+  node: Node,
+): string | undefined {
+  const fact = getEffectiveSetting(yaml, series, name)
+  const computed = isTopLevel ? evaluateComputedDefault(topLevelName, getMachineFacts(node)) : undefined
+  if (computed !== undefined && isComputedAtStartup(fact)) return `Here **${computed}**, as it is not set.`
+  const text = fact.kind === 'known' ? format(fact.value) : undefined
+  return fact.kind === 'known' && text !== undefined
+    ? `Here **${escapeMarkdownText(text)}**${fact.span ? '' : ', the default'}.`
+    : undefined
+}
+
+/**
+ * Checks whether Cassandra computes the value at startup: the setting is unset, and its default is absent or a
+ * sentinel.
+ */
+function isComputedAtStartup(fact: Fact<SettingValue>): boolean {
+  if (fact.kind === 'absent') return true
+  return fact.kind === 'known' && !fact.span && (fact.value === 0 || fact.value === -1)
+}
+
+/** Describes, in one sentence, the values on the nodes that use other files. */
+function describeOtherNodeValues(query: SettingQuery, cluster: Cluster): string | undefined {
+  const otherNodes = cluster.nodes.filter(node => node.yaml && node.yaml !== query.yaml)
+  if (otherNodes.length === 0 || perNodeSettingPattern.test(query.topLevelName)) return undefined
+  const groups = new Map<string, string[]>()
+  for (const node of otherNodes) {
+    const text = formatValueOnNode(node, query)
+    if (text === undefined) continue
+    const group = groups.get(text)
+    if (group) group.push(node.name)
+    else groups.set(text, [node.name])
+  }
+  const sorted = [...groups].sort((a, b) => b[1].length - a[1].length)
+  const subject = `${pluralize(otherNodes.length, 'other node')} of ${escapeMarkdownText(cluster.name)}`
+  if (sorted.length > 4) return `${sorted.length} different values on ${subject}.`
+  if (sorted.length > 1)
+    return `On ${subject}: ${sorted.map(([text, names]) => `**${escapeMarkdownText(text)}** (${escapeMarkdownText(formatList(names))})`).join(', ')}.`
+  const [text, names] = sorted[0] ?? []
+  if (text === undefined || names === undefined) return undefined
+  if (names.length < otherNodes.length) return `${names.length} of ${subject}: ${escapeMarkdownText(text)}.`
+  const localNode = cluster.nodes.find(node => node.yaml === query.yaml)
+  if (localNode && formatValueOnNode(localNode, query) === text) return `The ${subject} agree.`
+  return `The ${subject} ${otherNodes.length === 1 ? 'has' : 'have'} **${escapeMarkdownText(text)}**.`
+}
+
+/** Formats the value on a node, or returns undefined if the value is unknown or must not be shown. */
+function formatValueOnNode(node: Node, { name, format }: SettingQuery): string | undefined {
+  const fact = getSetting(node, name)
+  if (fact.kind === 'absent') return 'not set'
+  return fact.kind === 'known' ? format(fact.value) : undefined
+}

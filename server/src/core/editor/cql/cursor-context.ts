@@ -1,0 +1,178 @@
+/** Lookups by offset in a CQL file: the enclosing statement, its keyspace, and the tokens before the cursor. */
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { createSpan, type Span } from '../../source/span.ts'
+import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
+import { parseCql } from '../../syntax/cql/parser.ts'
+import {
+  type CqlConstant,
+  type CqlName,
+  type CqlStatement,
+  isTableStatement,
+  type ParsedCql,
+} from '../../syntax/cql/syntax-tree.ts'
+import { detectFileKindByName } from '../../syntax/file-kind.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+
+/** Returns the parsed file at a path, if it is CQL. */
+export function findCqlFile(snapshot: Snapshot, path: string): ParsedCql | undefined {
+  const parsed = snapshot.findFile(path)
+  if (
+    parsed?.kind === 'unrecognised' &&
+    detectFileKindByName(path) === 'cql' &&
+    isPartialFirstStatement(parsed.file.text)
+  )
+    return parseCql(parsed.file)
+  return parsed?.kind === 'cql' ? parsed : undefined
+}
+
+/**
+ * Checks whether the text looks like the first statement of a new file, which cannot be recognized as Cassandra CQL
+ * yet.
+ */
+function isPartialFirstStatement(text: string): boolean {
+  const first = /^\s*([a-z]*)(?=\s|$)/i.exec(text.slice(0, 200))?.[1]?.toLowerCase()
+  return first !== undefined && text.length < 1000 && statementKeywords.some(word => word.startsWith(first))
+}
+
+const statementKeywords = [
+  'create',
+  'alter',
+  'drop',
+  'use',
+  'consistency',
+  'select',
+  'insert',
+  'update',
+  'delete',
+  'truncate',
+]
+
+/** Finds the statement that contains an offset. An offset after the `;` is outside the statement. */
+export function findStatementAtOffset(parsed: ParsedCql, offset: number): CqlStatement | undefined {
+  return parsed.statements.find(
+    ({ span, closed }) => span.start <= offset && (closed ? offset < span.end : offset <= span.end),
+  )
+}
+
+/** Returns the span of a name without its quotes. */
+export function getUnquotedSpan(name: CqlName | CqlConstant): Span {
+  const { file, start, end } = name.span
+  const quote = file.text[start]
+  const quoted = end - start >= 2 && (quote === "'" || quote === '"') && file.text[end - 1] === quote
+  return quoted ? createSpan(file, start + 1, end - 1) : name.span
+}
+
+/**
+ * Returns the name of the keyspace that a statement applies to: the keyspace that it names, the qualifier of its table,
+ * or the keyspace of the last preceding USE.
+ */
+export function resolveKeyspaceName(parsed: ParsedCql, statement: CqlStatement): string | undefined {
+  switch (statement.kind) {
+    case 'create-keyspace':
+    case 'alter-keyspace':
+    case 'drop-keyspace':
+    case 'use':
+      return statement.name?.text
+    default: {
+      if (!isTableStatement(statement)) return undefined
+      if (statement.keyspace) return statement.keyspace.text
+      const lastUse = parsed.statements.findLast(
+        candidate => candidate.kind === 'use' && candidate.span.start < statement.span.start,
+      )
+      return lastUse?.kind === 'use' ? lastUse.name?.text : undefined
+    }
+  }
+}
+
+/**
+ * Finds the model's keyspace for the statement at an offset. If several clusters have that keyspace, returns the first.
+ */
+export function findKeyspaceAtOffset(snapshot: Snapshot, path: string, offset: number): Keyspace | undefined {
+  const parsed = findCqlFile(snapshot, path)
+  const statement = parsed && findStatementAtOffset(parsed, offset)
+  const name = statement && resolveKeyspaceName(parsed, statement)
+  if (name === undefined) return undefined
+  return (
+    snapshot.keyspaces.find(
+      keyspace => keyspace.name === name && keyspace.statements.some(run => run.statement.span.file.path === path),
+    ) ?? snapshot.keyspaces.find(keyspace => keyspace.name === name)
+  )
+}
+
+/**
+ * Lists the datacenters that a file's keyspaces can replicate to: those of their clusters, or else those of all
+ * clusters.
+ */
+export function listCandidateDatacenters(snapshot: Snapshot, path: string): readonly string[] {
+  const ownClusters = new Set(
+    snapshot.keyspaces
+      .filter(keyspace => keyspace.statement.file.path === path)
+      .flatMap(keyspace => keyspace.cluster ?? []),
+  )
+  const clusters = ownClusters.size > 0 ? [...ownClusters] : snapshot.clusters
+  return [...new Set(clusters.flatMap(cluster => cluster.datacenters.map(({ name }) => name as string)))]
+}
+
+/** The tokens of a statement before the cursor, and the word that contains or ends at the cursor. */
+export interface StatementPrefix {
+  readonly tokens: readonly CqlToken[]
+  /** The incomplete word or string at the cursor, or an empty span if there is none. */
+  readonly word: Span
+  readonly inString: boolean
+}
+
+/** Tokenizes the text from the start of the statement to the cursor. */
+export function getStatementPrefix(parsed: ParsedCql, offset: number): StatementPrefix {
+  const { file } = parsed
+  const statement = findStatementAtOffset(parsed, offset)
+  let start = statement?.span.start ?? 0
+  if (!statement) for (const { span } of parsed.statements) if (span.end <= offset) start = Math.max(start, span.end)
+  const tokens = tokenizeCql(file.text, start, offset)
+  const last = tokens.at(-1)
+  if (last?.kind === 'refused' && /^['"]$/.test(last.text)) {
+    const restOfString = /^[^'"\r\n,:}]*/.exec(file.text.slice(offset, offset + 200))![0]
+    return {
+      tokens: tokens.slice(0, -1),
+      word: createSpan(file, last.start + 1, offset + restOfString.length),
+      inString: true,
+    }
+  }
+  if (last && last.end === offset && (last.kind === 'word' || last.kind === 'integer')) {
+    const rest = /^\w*/.exec(file.text.slice(offset, offset + 200))![0]
+    return { tokens: tokens.slice(0, -1), word: createSpan(file, last.start, offset + rest.length), inString: false }
+  }
+  return { tokens, word: createSpan(file, offset, offset), inString: false }
+}
+
+/** The position of the cursor within a map literal. */
+export interface MapLiteralContext {
+  /** The property whose value is the map, such as `replication` or `compaction`. */
+  readonly property: string
+  readonly side: 'key' | 'value'
+  /** The key before the colon, when the cursor is in a value. */
+  readonly key: string | undefined
+  /** The complete entries before the cursor. */
+  readonly entries: ReadonlyMap<string, string>
+}
+
+/** Finds the map literal that contains the cursor, if any. */
+export function findMapLiteralContext(tokens: readonly CqlToken[]): MapLiteralContext | undefined {
+  const braceIndex = tokens.findLastIndex(
+    token => token.kind === 'symbol' && (token.text === '{' || token.text === '}'),
+  )
+  if (braceIndex < 2 || tokens[braceIndex]!.text !== '{' || tokens[braceIndex - 1]!.text !== '=') return undefined
+  const property = tokens[braceIndex - 2]!
+  if (property.kind !== 'word' && property.kind !== 'quoted-name') return undefined
+  const entries = new Map<string, string>()
+  let key: string | undefined
+  let side: MapLiteralContext['side'] = 'key'
+  for (const token of tokens.slice(braceIndex + 1)) {
+    if (token.kind === 'symbol' && token.text === ':') side = 'value'
+    else if (token.kind === 'symbol' && token.text === ',') {
+      side = 'key'
+      key = undefined
+    } else if (side === 'key') key = token.text
+    else if (key !== undefined) entries.set(key, token.text)
+  }
+  return { property: property.text, side, key: side === 'value' ? key : undefined, entries }
+}

@@ -1,0 +1,210 @@
+/**
+ * Index of every occurrence of a datacenter, rack, keyspace or node address, across all file formats. Go to definition,
+ * find references and rename use it. It is built once per snapshot.
+ */
+
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { createHostNameResolver } from '../../model/cluster/seed-targets.ts'
+import { addressEntity, datacenterEntity, keyspaceEntity, type MissingEntity } from '../../model/entity.ts'
+import { parseTopologyLocation } from '../../model/node/location.ts'
+import type { Node } from '../../model/node/node.ts'
+import type { Fact } from '../../source/fact.ts'
+import { knownValue } from '../../source/fact.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import { findPropertyEntry } from '../../syntax/properties/properties.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { getCqlOccurrences } from '../cql/occurrences.ts'
+import { getConfigNames, resolveConfigNames } from '../foretell-yaml/occurrences.ts'
+import type { NamedEntity } from './named-entity.ts'
+import { findHostAtOffset } from './named-hosts.ts'
+
+export interface Occurrence {
+  readonly entity: NamedEntity
+  readonly name: string
+  readonly span: Span
+  /** Whether this occurrence defines the entity, instead of only referring to it. */
+  readonly isDefinition: boolean
+}
+
+/** Returns all occurrences, without duplicates and in no particular order. */
+export const getOccurrences = memoize((snapshot: Snapshot): readonly Occurrence[] => {
+  const occurrences: Occurrence[] = []
+  const seen = new Map<string, NamedEntity[]>()
+  const add: AddOccurrence = (entity, name, renderedSpan, isDefinition) => {
+    const span = renderedSpan && resolveOrigin(renderedSpan)
+    if (!span || span.end <= span.start) return
+    const key = `${span.start} ${span.end} ${span.file.path}`
+    const entities = seen.get(key) ?? []
+    // One span can name entities of several clusters. A missing entity is recorded only if no cluster has the name.
+    if (entities.includes(entity) || (entity.kind === 'missing' && entities.length > 0)) return
+    seen.set(key, [...entities, entity])
+    occurrences.push({ entity, name, span, isDefinition })
+  }
+  for (const cluster of snapshot.clusters) addClusterOccurrences(cluster, add)
+  const configOccurrences = snapshot.clusters.flatMap(cluster => listConfigOccurrences(snapshot, cluster))
+  const isMissing = ({ entity }: Occurrence) => entity.kind === 'missing'
+  for (const { entity, name, span, isDefinition } of [
+    ...configOccurrences.filter(occurrence => !isMissing(occurrence)),
+    ...configOccurrences.filter(isMissing),
+  ])
+    add(entity, name, span, isDefinition)
+  for (const parsed of [...snapshot.parsed.values(), ...snapshot.renderedFiles]) {
+    if (parsed.kind !== 'cql') continue
+    const resolve = createSchemaNameResolver(snapshot, parsed)
+    for (const { kind, name, span, isDefinition } of getCqlOccurrences(parsed))
+      add(resolve(kind, name), name, span, isDefinition)
+  }
+  return occurrences
+})
+
+/**
+ * Creates a resolver for the names in a schema file. Names resolve in the cluster whose keyspaces the file defines, or
+ * else in the only cluster, or else in no cluster.
+ */
+export function createSchemaNameResolver(
+  snapshot: Snapshot,
+  parsed: ParsedCql,
+): (kind: 'keyspace' | 'datacenter', name: string) => NamedEntity {
+  const definedKeyspace = snapshot.keyspaces.find(
+    keyspace => keyspace.cluster && keyspace.statements.some(({ statement }) => statement.span.file === parsed.file),
+  )
+  const cluster = definedKeyspace?.cluster ?? (snapshot.clusters.length === 1 ? snapshot.clusters[0] : undefined)
+  if (cluster)
+    return (kind, name) => (kind === 'keyspace' ? keyspaceEntity(cluster, name) : datacenterEntity(cluster, name))
+  return (kind, name) => {
+    const keyspace = snapshot.keyspaces.find(
+      candidate => kind === 'keyspace' && !candidate.cluster && candidate.name === name,
+    )
+    return keyspace ?? (kind === 'keyspace' ? getMissingKeyspace : getMissingDatacenter)(snapshot, name)
+  }
+}
+
+const createMissingFactory = (expectedKind: MissingEntity['expectedKind']) =>
+  memoizeByKey(
+    (_snapshot: Snapshot, name: string): MissingEntity => ({ kind: 'missing', expectedKind, name, cluster: undefined }),
+  )
+const getMissingKeyspace = createMissingFactory('keyspace')
+const getMissingDatacenter = createMissingFactory('datacenter')
+
+type AddOccurrence = (entity: NamedEntity, name: string, span: Span | undefined, isDefinition: boolean) => void
+
+/** Adds the occurrences of declared nodes under the names of their services, pods and hosts. */
+function addDeployedNodeOccurrences(cluster: Cluster, add: AddOccurrence): void {
+  const byHostName = createHostNameResolver(cluster.nodes)
+  for (const node of cluster.nodes) {
+    if (!node.deployed) continue
+    add(node, node.name, node.span, true)
+    for (const { value, span } of knownValue(node.seeds) ?? [])
+      if (value.address === undefined)
+        for (const seed of byHostName(node, value.host)) add(seed, value.text, span, false)
+  }
+}
+
+/** Lists the occurrences in a cluster's foretell.yaml. */
+function listConfigOccurrences(snapshot: Snapshot, cluster: Cluster): readonly Occurrence[] {
+  const { file } = cluster.config
+  const parsed = file && snapshot.parsed.get(file.path)
+  if (parsed?.kind !== 'foretell-yaml') return []
+  return resolveConfigNames(cluster, getConfigNames(parsed)).map(resolved => {
+    const { entity } = resolved
+    return { ...resolved, isDefinition: entity.kind === 'node' && isDefinedInConfig(entity, parsed.file) }
+  })
+}
+
+/** Checks whether foretell.yaml defines a node's name, which it does if it lists the node's files. */
+function isDefinedInConfig({ config }: Node, file: SourceFile): boolean {
+  return config.files !== undefined && config.span?.file === file
+}
+
+function addClusterOccurrences(cluster: Cluster, add: AddOccurrence): void {
+  addDeployedNodeOccurrences(cluster, add)
+  const clusterAddresses = new Set(cluster.nodes.flatMap(node => node.knownAddresses))
+  for (const node of [...cluster.nodes, ...cluster.templates]) {
+    addLocationOccurrences(cluster, node, add)
+    addSnitchFileOccurrences(cluster, node, add)
+    if (node.clusterName.kind === 'known')
+      add(cluster, node.clusterName.value, findNameSpan(node.clusterName.value, node.clusterName.span), true)
+    const { listen, broadcast, rpc, broadcastRpc } = node.addresses
+    for (const address of [listen, broadcast, rpc, broadcastRpc]) {
+      if (address.kind === 'known' && address.span && clusterAddresses.has(address.value)) {
+        const isDefinition = address === listen || address === broadcast
+        add(addressEntity(cluster, address.value), address.value, address.span, isDefinition)
+      }
+    }
+    for (const { address, span } of listPeerAddresses(node))
+      if (address !== undefined && clusterAddresses.has(address))
+        add(addressEntity(cluster, address), address, span, false)
+  }
+}
+
+/** Lists the addresses in a node's seed list and in its topology file. */
+function listPeerAddresses({ seeds, topology }: Node) {
+  return [
+    ...(knownValue(seeds) ?? []).map(({ value, span }) => ({ address: value.address, span })),
+    ...(topology?.entries ?? []).map(({ key, keySpan }) => ({ address: normalizeIpAddress(key), span: keySpan })),
+  ]
+}
+
+function addLocationOccurrences(cluster: Cluster, { location }: Node, add: AddOccurrence): void {
+  const { datacenter, rack } = location
+  if (datacenter.kind !== 'known') return
+  const findSpan = (fact: Fact<string>) =>
+    fact.kind === 'known' ? findNameSpan(fact.value, fact.span, fact === rack) : undefined
+  const place = datacenterEntity(cluster, datacenter.value)
+  add(place, datacenter.value, findSpan(datacenter), true)
+  if (rack.kind !== 'known' || place.kind === 'missing') return
+  const rackEntity = place.racks.find(({ name }) => name === rack.value)
+  if (rackEntity) add(rackEntity, rack.value, findSpan(rack), true)
+}
+
+/**
+ * Adds the names in rackdc and topology files, even if the node's snitch does not read them. A topology file names the
+ * datacenter and rack of every node.
+ */
+function addSnitchFileOccurrences(cluster: Cluster, { rackdc, topology }: Node, add: AddOccurrence): void {
+  const addLocation = (
+    datacenter: string,
+    rack: string | undefined,
+    datacenterSpan: Span,
+    rackSpan: Span | undefined,
+  ) => {
+    const named = datacenterEntity(cluster, datacenter)
+    add(named, datacenter, findNameSpan(datacenter, datacenterSpan), false)
+    const rackEntity = named.kind === 'missing' ? undefined : named.racks.find(({ name }) => name === rack)
+    if (rackEntity) add(rackEntity, rackEntity.name, findNameSpan(rackEntity.name, rackSpan, true), false)
+  }
+  const [datacenter, rack] = [findPropertyEntry(rackdc, 'dc'), findPropertyEntry(rackdc, 'rack')]
+  if (datacenter && !datacenter.placeholder)
+    addLocation(datacenter.value.trim(), rack?.value.trim(), datacenter.valueSpan, rack?.valueSpan)
+  for (const entry of topology?.entries ?? []) {
+    const location = parseTopologyLocation(entry)
+    if (location.isWellFormed && !entry.placeholder)
+      addLocation(location.datacenter, location.rack, entry.valueSpan, entry.valueSpan)
+  }
+}
+
+/**
+ * Narrows a span to a name, or returns undefined if the span does not contain the name. A name can also be derived from
+ * an address or from a default, and in `dc1:rack1` each name is only a part of the value.
+ */
+function findNameSpan(name: string, span: Span | undefined, fromEnd = false): Span | undefined {
+  if (!span) return undefined
+  const text = getSpanText(span)
+  const index = fromEnd ? text.lastIndexOf(name) : text.indexOf(name)
+  return index < 0 ? undefined : createSpan(span.file, span.start + index, span.start + index + name.length)
+}
+
+/** Finds the occurrence at an offset. The offset just after a name counts as part of the name. */
+export function findOccurrenceAtOffset(snapshot: Snapshot, path: string, offset: number): Occurrence | undefined {
+  const occurrence = getOccurrences(snapshot).find(
+    ({ span }) => span.file.path === path && span.start <= offset && offset <= span.end,
+  )
+  if (occurrence) return occurrence
+  const host = findHostAtOffset(snapshot, path, offset)
+  return host && { entity: host.node, name: host.node.name, span: host.span, isDefinition: false }
+}

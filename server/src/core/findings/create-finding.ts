@@ -1,0 +1,132 @@
+/** Converts the violations that rules report into the findings that every front end shows. */
+
+import { lazy, memoize } from '../cache/memoize.ts'
+import { pluralize } from '../format/text-format.ts'
+import type { Entity } from '../model/entity.ts'
+import { type AnyRule, type Fix, type FixContext, severityByEffect, type Violation } from '../rules/rule.ts'
+import { containsRedactedKey, redactMessage } from '../source/redact-secrets.ts'
+import { getSpanText } from '../source/span.ts'
+import { type EntityResolver, generalizeEntityNames } from './entity-names.ts'
+import type { Finding, Occurrence, RawFinding } from './finding.ts'
+import type { FindingGroup } from './group-by-cause.ts'
+
+/** The properties of a rule that are copied to its findings. */
+type RuleMetadata = Pick<AnyRule, 'id' | 'effects' | 'certainty' | 'appliesTo'>
+
+/**
+ * Combines a violation with the metadata of its rule. The finding is about `subject` unless the violation names its own
+ * entities.
+ */
+export function createFinding(rule: RuleMetadata, violation: Violation, subject: readonly Entity[]): RawFinding {
+  const effect = violation.effect ?? rule.effects[0]
+  const appliesTo = violation.appliesTo ?? rule.appliesTo
+  return {
+    rule: rule.id,
+    severity: severityByEffect[effect],
+    effect,
+    certainty: violation.certainty ?? rule.certainty,
+    ...(appliesTo === undefined ? {} : { appliesTo }),
+    message: sanitizeMessage(violation.message),
+    span: violation.span,
+    related: (violation.related ?? []).map(({ span, message }) => ({ span, message: sanitizeMessage(message) })),
+    entities: violation.entities && violation.entities.length > 0 ? violation.entities : subject,
+    relatedEntities: violation.relatedEntities ?? [],
+    ...(violation.cause === undefined ? {} : { cause: violation.cause }),
+    fixes: context => buildFixes(rule.id, violation, context),
+  }
+}
+
+/**
+ * Builds the fixes of a violation. An exception while building them is a bug in Foretell: it is recorded, and the
+ * finding is kept without fixes.
+ */
+function buildFixes(rule: string, { fixes }: Violation, context: FixContext): readonly Fix[] {
+  try {
+    // A fix that changes nothing would be applied endlessly.
+    const effective = (fixes?.(context) ?? []).filter(({ edits }) =>
+      edits.some(({ span, newText }) => getSpanText(span) !== newText),
+    )
+    const writable = effective.filter(({ edits }) => !edits.some(({ newText }) => containsRedactedKey(newText)))
+    return writable.map(fix => ({ ...fix, title: sanitizeMessage(fix.title) }))
+  } catch {
+    context.onFixError(rule)
+    return []
+  }
+}
+
+/**
+ * Creates one finding per group and assigns its id. Findings that would have the same id are numbered in the given
+ * order.
+ */
+export function identifyFindings(groups: readonly FindingGroup[], resolver: EntityResolver): readonly Finding[] {
+  const counts = new Map<string, number>()
+  const withFixes = (finding: RawFinding): Occurrence => ({ ...finding, fixes: lazy(() => finding.fixes(resolver)) })
+  return groups.map(({ occurrences: [primary, ...others], sharedEntity }) => {
+    const first = withFixes(primary)
+    const occurrences = [first, ...others.map(withFixes)] as const
+    const sharedName = sharedEntity && resolver.getName(sharedEntity)
+    const baseId = `${first.rule} ${sharedName ?? joinNames(listCommonNames(occurrences, resolver))}`.trimEnd()
+    const ordinal = (counts.get(baseId) ?? 0) + 1
+    counts.set(baseId, ordinal)
+    return {
+      ...first,
+      occurrences,
+      fixes: occurrences.length === 1 ? first.fixes : lazy(() => mergeFixes(occurrences)),
+      id: ordinal === 1 ? baseId : `${baseId} ${ordinal}`,
+      names: () => [...new Set(occurrences.flatMap(occurrence => listFindingEntityNames(occurrence, resolver)))],
+    }
+  })
+}
+
+/** Lists the names of a finding's entities, followed by the names of its related entities. */
+export function listFindingEntityNames(
+  { entities, relatedEntities }: RawFinding,
+  resolver: EntityResolver,
+): readonly string[] {
+  return [...resolver.listNames(entities), ...resolver.listNames(relatedEntities)]
+}
+
+/** Memoized, because a finding on a cluster may have thousands of nodes, and its id is recomputed after every edit. */
+const joinNames = memoize((names: readonly string[]) => names.join(' '))
+
+/** Returns one generalized name for the first entity of all occurrences, one for the second, and so on. */
+function listCommonNames(occurrences: readonly RawFinding[], resolver: EntityResolver): readonly string[] {
+  const lists = occurrences.map(({ entities }) => resolver.listNames(entities))
+  if (lists.length === 1) return lists[0]!
+  const minLength = Math.min(...lists.map(({ length }) => length))
+  return Array.from({ length: minLength }, (_, index) => generalizeEntityNames(lists.map(list => list[index]!)))
+}
+
+/** Merges each fix of the first occurrence with the corresponding fixes of the other occurrences. */
+function mergeFixes(occurrences: readonly Occurrence[]): readonly Fix[] {
+  const [first, ...others] = occurrences.map(occurrence => occurrence.fixes())
+  return first!.map((fix, index) => {
+    const matching = others.flatMap(fixes => {
+      const match = fixes.find(({ title }) => title === fix.title) ?? fixes[index]
+      return match && match.safe === fix.safe ? [match] : []
+    })
+    const edits = new Map(
+      [fix, ...matching].flatMap(part =>
+        part.edits.map(edit => [`${edit.span.file.path}\n${edit.span.start}`, edit] as const),
+      ),
+    )
+    const hasSameTitle = matching.every(({ title }) => title === fix.title)
+    const title = hasSameTitle ? fix.title : `${fix.title}, and likewise in ${pluralize(matching.length, 'more place')}`
+    return { title, safe: fix.safe, edits: [...edits.values()] }
+  })
+}
+
+/** Longer than any normal message. A message that quotes a file with one very long line is truncated in the middle. */
+const maxMessageLength = 1000
+
+/**
+ * Makes the text of a rule safe to show. Rules quote file contents, which may include a secret key in the wrong field.
+ */
+function sanitizeMessage(message: string): string {
+  return truncateMessage(redactMessage(message))
+}
+
+function truncateMessage(message: string): string {
+  if (message.length <= maxMessageLength) return message
+  return `${message.slice(0, maxMessageLength / 2)} … ${message.slice(-maxMessageLength / 4)}`
+}

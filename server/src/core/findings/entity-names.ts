@@ -1,0 +1,248 @@
+/**
+ * Gives each entity of a workspace one canonical name, such as `node:prod/db1`. Users write these names in `suppress`,
+ * and baselines and machine-readable output store them. `/`, `|` and `%` within a segment are percent-escaped, so that
+ * every name is unambiguous.
+ */
+
+import { memoize } from '../cache/memoize.ts'
+import type { Model } from '../model/build-model.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Entity, FileEntity, HostEntity, LocationEntity } from '../model/entity.ts'
+import type { MeshHost } from '../model/mesh/mesh.ts'
+import { indexNodesByFile, type Node } from '../model/node/node.ts'
+import type { FixContext } from '../rules/rule.ts'
+import { redactMessage } from '../source/redact-secrets.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+
+/** Resolves the entities of one model to their names, clusters and nodes. */
+export interface EntityResolver extends FixContext {
+  /** Finds the cluster that an entity belongs to, if it is known. */
+  readonly findCluster: (entity: Entity) => Cluster | undefined
+  /** Returns undefined for an entity that only refers to others: a location or the use of a keyspace. */
+  readonly getName: (entity: Entity) => string | undefined
+  /** Lists the names of those entities that have one. */
+  readonly listNames: (entities: readonly Entity[]) => readonly string[]
+  /** Returns the datacenters or racks that a location refers to. */
+  readonly resolveLocation: (location: LocationEntity) => readonly Entity[]
+  /** Lists the nodes that use the settings of a file. For a node, returns the node itself. */
+  readonly listOwners: (owner: Node | ParsedFile) => readonly Node[]
+  /** The ids of the rules that threw an exception when their fixes were requested. */
+  readonly failedFixes: ReadonlySet<string>
+}
+
+/** Supplies the names of clusters, nodes, hosts and files. For an earlier revision it returns their current names. */
+export interface NameProvider {
+  readonly cluster: (cluster: Cluster) => string
+  readonly node: (node: Node) => string
+  readonly host: (host: MeshHost) => string
+  readonly path: (path: string) => string
+}
+
+const getOwnName = ({ name }: { readonly name: string }) => name
+const defaultNameProvider: NameProvider = {
+  cluster: getOwnName,
+  node: getOwnName,
+  host: getOwnName,
+  path: path => path,
+}
+
+/**
+ * Creates the resolver for a model. One is needed per model, because the model determines which cluster each node is
+ * in.
+ */
+export function createEntityResolver(
+  model: Pick<Model, 'clusters' | 'nodes' | 'templates'>,
+  provider: NameProvider = defaultNameProvider,
+): EntityResolver {
+  const clusterByNode = new Map<Node, Cluster>()
+  for (const cluster of model.clusters) for (const node of cluster.nodes) clusterByNode.set(node, cluster)
+  const listFileNodes = (path: string): readonly Node[] => [
+    ...indexNodesByFile(model.nodes)(path),
+    ...indexNodesByFile(model.templates)(path),
+  ]
+  const getClusterName = (cluster: Cluster | undefined) => cluster && provider.cluster(cluster)
+  const getNodePath = (node: Node): string => joinSegments(getClusterName(clusterByNode.get(node)), provider.node(node))
+  const listOwners = (owner: Node | ParsedFile): readonly Node[] =>
+    owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path).filter(node => node.counted)
+  /**
+   * Returns the path of the node that owns a file's settings. For a file that belongs to several nodes or to none,
+   * returns the path of the file.
+   */
+  const getOwnerPath = (owner: Node | ParsedFile): string => {
+    if (owner.kind === 'node') return getNodePath(owner)
+    const owners = listOwners(owner)
+    return owners.length === 1 ? getNodePath(owners[0]!) : escapeNameSegment(provider.path(owner.file.path))
+  }
+  const getName = (entity: Entity) => formatEntityName({ provider, clusterByNode, getNodePath, getOwnerPath }, entity)
+  const resolveLocation = ({ owner, part }: LocationEntity): readonly Entity[] => {
+    const nodes = owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path)
+    return [...new Set(nodes.flatMap(node => findLocationEntity(node, clusterByNode.get(node), part) ?? []))]
+  }
+  const findOwnerCluster = (owner: Node | FileEntity | ParsedFile): Cluster | undefined => {
+    const nodes = owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path)
+    return nodes.flatMap(node => clusterByNode.get(node) ?? [])[0]
+  }
+  const getClusterNodes = (node: Node) => clusterByNode.get(node)?.nodes ?? []
+  const findCluster = (entity: Entity) => findEntityCluster(entity, findOwnerCluster)
+  const listNames = memoize((entities: readonly Entity[]) => entities.flatMap(entity => getName(entity) ?? []))
+  return { getName, listNames, resolveLocation, getClusterNodes, listOwners, findCluster, ...trackFailedFixes() }
+}
+
+/** The model-specific lookups that supply the parent segments of a name. */
+interface NamingContext {
+  readonly provider: NameProvider
+  readonly clusterByNode: ReadonlyMap<Node, Cluster>
+  readonly getNodePath: (node: Node) => string
+  readonly getOwnerPath: (owner: Node | ParsedFile) => string
+}
+
+function formatEntityName(
+  { provider, clusterByNode, getNodePath, getOwnerPath }: NamingContext,
+  entity: Entity,
+): string | undefined {
+  const getClusterName = (cluster: Cluster | undefined) => cluster && provider.cluster(cluster)
+  switch (entity.kind) {
+    case 'cluster':
+      return `cluster:${joinSegments(provider.cluster(entity))}`
+    case 'datacenter':
+      return `datacenter:${joinSegments(getClusterName(entity.cluster), entity.name)}`
+    case 'rack':
+      return `rack:${joinSegments(getClusterName(entity.datacenter.cluster), entity.datacenter.name, entity.name)}`
+    case 'node':
+      return `node:${getNodePath(entity)}`
+    case 'host':
+      return `host:${joinSegments(provider.host(entity))}`
+    case 'keyspace':
+      return `keyspace:${joinSegments(getClusterName(entity.cluster), entity.name)}`
+    case 'table':
+      return `table:${joinSegments(getClusterName(entity.keyspace.cluster), entity.keyspace.name, entity.table.name.value)}`
+    case 'missing':
+      return `${entity.expectedKind}:${joinSegments(getClusterName(entity.cluster), entity.name)}`
+    case 'setting':
+      return `setting:${getOwnerPath(entity.owner)}/${escapeNameSegment(entity.name)}`
+    case 'statement':
+      return `statement:${escapeNameSegment(provider.path(entity.file.file.path))}/${escapeNameSegment(entity.name)}`
+    case 'file':
+      return `file:${provider.path(entity.file.path).replaceAll('%', '%25')}`
+    case 'tunnel':
+      return `tunnel:${formatTunnelPath(entity.hosts, provider, clusterByNode)}`
+    case 'peer':
+      return `peer:${getOwnerPath(entity.file)}/${escapeNameSegment(getPeerName(entity.peer))}`
+    case 'prefix':
+      return `prefix:${getOwnerPath(entity.file)}/${escapeNameSegment(entity.text)}`
+    case 'address':
+      return `address:${joinSegments(getClusterName(entity.cluster), entity.text)}`
+    case 'location':
+    case 'use':
+      return undefined
+  }
+}
+
+function formatTunnelPath(
+  ends: readonly [HostEntity, HostEntity],
+  provider: NameProvider,
+  clusterByNode: ReadonlyMap<Node, Cluster>,
+): string {
+  const names = ends.map(end => escapeNameSegment(end.kind === 'node' ? provider.node(end) : provider.host(end))).sort()
+  const cluster = ends
+    .map(end => (end.kind === 'node' ? clusterByNode.get(end) : undefined))
+    .find(candidate => candidate !== undefined)
+  return `${cluster ? `${escapeNameSegment(provider.cluster(cluster))}/` : ''}${names.join('|')}`
+}
+
+function trackFailedFixes(): Pick<EntityResolver, 'failedFixes' | 'onFixError'> {
+  const failedFixes = new Set<string>()
+  return { failedFixes, onFixError: rule => void failedFixes.add(rule) }
+}
+
+function findEntityCluster(
+  entity: Entity,
+  findOwnerCluster: (owner: Node | FileEntity | ParsedFile) => Cluster | undefined,
+) {
+  switch (entity.kind) {
+    case 'cluster':
+      return entity
+    case 'datacenter':
+    case 'keyspace':
+    case 'missing':
+    case 'address':
+      return entity.cluster
+    case 'rack':
+      return entity.datacenter.cluster
+    case 'table':
+    case 'use':
+      return entity.keyspace.cluster
+    case 'node':
+    case 'file':
+      return findOwnerCluster(entity)
+    case 'setting':
+      return findOwnerCluster(entity.owner)
+    case 'peer':
+    case 'prefix':
+    case 'statement':
+      return findOwnerCluster(entity.file)
+    case 'location':
+      return findOwnerCluster(entity.owner)
+    case 'tunnel':
+      return entity.hosts.flatMap(end => (end.kind === 'node' ? (findOwnerCluster(end) ?? []) : []))[0]
+    case 'host':
+      return entity.node && findOwnerCluster(entity.node)
+  }
+}
+
+// `setting:prod/db1/x` and `setting:prod/db2/x` are `setting:prod/*/x`.
+/** Returns one name for several entities of the same kind, with `*` for the segment in which they differ. */
+export function generalizeEntityNames(names: readonly string[]): string {
+  const [first = ''] = names
+  if (names.every(name => name === first)) return first
+  const segmentLists = names.map(name => name.split(/(?<=:)|\//))
+  const minLength = Math.min(...segmentLists.map(({ length }) => length))
+  const isShared = (index: number) => segmentLists.every(parts => parts.at(index) === segmentLists[0]!.at(index))
+  let prefixLength = 0
+  while (prefixLength < minLength && isShared(prefixLength)) prefixLength++
+  let suffixLength = 0
+  while (suffixLength < minLength - prefixLength - 1 && isShared(-1 - suffixLength)) suffixLength++
+  const parts = segmentLists[0]!
+  const [kind = '', ...rest] = [
+    ...parts.slice(0, prefixLength),
+    '*',
+    ...(suffixLength === 0 ? [] : parts.slice(-suffixLength)),
+  ]
+  return kind + rest.join('/')
+}
+
+export function escapeNameSegment(name: string): string {
+  // Baselines are committed to version control, so anything that looks like a secret key is redacted.
+  return redactMessage(name).replace(/[%/|]/g, character => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
+}
+
+/** Returns the last segment of a name, which users know as the short name: `db1` for `node:prod/db1`. */
+export function getLastNameSegment(name: string): string {
+  return name.slice(Math.max(name.lastIndexOf('/'), name.indexOf(':')) + 1)
+}
+
+function joinSegments(...parts: readonly (string | undefined)[]): string {
+  return parts.flatMap(part => (part === undefined ? [] : escapeNameSegment(part))).join('/')
+}
+
+/** Names a peer by the start of its public key, which is unique within a file. The comment above a peer may not be. */
+function getPeerName({
+  publicKey,
+}: {
+  readonly publicKey: { readonly kind: string; readonly value?: string }
+}): string {
+  return publicKey.kind === 'known' ? (publicKey.value ?? '').slice(0, 8) : 'unknown'
+}
+
+function findLocationEntity(
+  node: Node,
+  cluster: Cluster | undefined,
+  part: LocationEntity['part'],
+): Entity | undefined {
+  const { datacenter, rack } = node.location
+  const match = cluster?.datacenters.find(
+    candidate => datacenter.kind === 'known' && candidate.name === datacenter.value,
+  )
+  if (part === 'datacenter') return match
+  return match?.racks.find(candidate => rack.kind === 'known' && candidate.name === rack.value)
+}

@@ -1,0 +1,52 @@
+/**
+ * Tagged template for user-facing messages.
+ *
+ * A message is written as the sentence that the user reads, not as a chain of conditions. Names, lists and numbers are
+ * formatted automatically, and a word that depends on a count gives its singular and plural forms.
+ *
+ *     msg`${seeds} [is|are] not [a node|nodes] of ${datacenter}.`
+ */
+import { formatList } from './text-format.ts'
+
+interface Named {
+  readonly name: string
+}
+/** A value in a message template. `false` and `undefined` produce no text. */
+type TemplateValue = string | number | Named | readonly string[] | readonly Named[] | false | undefined
+
+/**
+ * Formats a message. Named objects appear as their names, and lists as `a, b and 3 more`. `[is|are]` selects the form
+ * that agrees with the last list or number before it or, if there is none, with the first one after it.
+ */
+export function msg(strings: TemplateStringsArray, ...values: readonly TemplateValue[]): string {
+  const counts = values.map(getCount)
+  const firstCount = counts.find(count => count !== undefined)
+  let currentCount = firstCount
+  return strings
+    .map((text, index) => {
+      const precedingCount = index === 0 ? undefined : counts[index - 1]
+      if (precedingCount !== undefined) currentCount = precedingCount
+      const isSingular = currentCount === 1
+      return (
+        formatValue(values[index - 1]) +
+        text.replace(/\[([^[\]|]*)\|([^[\]|]*)\]/g, (_, singular, plural) => (isSingular ? singular : plural))
+      )
+    })
+    .join('')
+}
+
+/** Joins sentences with spaces, skipping falsy values. */
+export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ')
+}
+
+function getCount(value: TemplateValue): number | undefined {
+  if (typeof value === 'number') return value
+  return Array.isArray(value) ? value.length : undefined
+}
+
+function formatValue(value: TemplateValue): string {
+  if (value === undefined || value === false) return ''
+  if (typeof value !== 'object') return String(value)
+  return 'name' in value ? value.name : formatList(value.map(item => (typeof item === 'string' ? item : item.name)))
+}

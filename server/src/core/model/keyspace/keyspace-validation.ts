@@ -1,0 +1,98 @@
+/**
+ * Validates keyspace statements against the known state of their cluster. Only errors that occur in every candidate
+ * version are reported.
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { type Fact, known, unknown } from '../../source/fact.ts'
+import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
+import type { KeyspaceError } from '../../validation/cql/keyspace-result.ts'
+import { createUnknownServerState, type ServerState } from '../../validation/cql/server-state.ts'
+import { validateKeyspaceStatement } from '../../validation/cql/validate-keyspace.ts'
+import type { Cluster, Keyspace, RunStatement } from '../cluster/cluster.ts'
+import { getKeyspaceSettings } from './keyspace-settings.ts'
+
+/**
+ * Counts the nodes of each datacenter. Returns undefined if the cluster may have nodes or datacenters that are not in
+ * the workspace.
+ */
+export function countNodesByDatacenter(cluster: Cluster | undefined): ReadonlyMap<string, number> | undefined {
+  return cluster && computeNodeCounts(cluster)
+}
+
+/** Memoized by cluster, like the number of tokens, because every keyspace needs it. */
+const computeNodeCounts = memoize((cluster: Cluster): ReadonlyMap<string, number> | undefined => {
+  if (cluster.mayHaveExternalNodes || cluster.nodesWithoutDatacenter.length > 0 || cluster.templates.length > 0)
+    return undefined
+  return new Map(cluster.datacenters.map(({ name, nodes }) => [name as string, nodes.length]))
+})
+
+const getMinTokenCount = memoize((cluster: Cluster): Fact<number> => {
+  if (cluster.nodes.length === 0) return unknown('no nodes are known')
+  let min = Number.POSITIVE_INFINITY
+  for (const { tokenCount } of cluster.nodes) {
+    if (tokenCount.kind !== 'known') return unknown('the number of tokens is not known everywhere')
+    min = Math.min(min, tokenCount.value)
+  }
+  return known(min)
+})
+
+/** Returns the known state of the server when a statement of the keyspace runs. */
+export function getServerState(keyspace: Keyspace, execution: RunStatement, series: VersionSeries): ServerState {
+  const { cluster } = keyspace
+  if (!cluster) return { ...createUnknownServerState(series), previous: execution.before }
+  const settings = getKeyspaceSettings(cluster)
+  return {
+    series,
+    datacenters: countNodesByDatacenter(cluster),
+    previous: execution.before,
+    tokensPerNode: getMinTokenCount(cluster),
+    ...settings,
+  }
+}
+
+/**
+ * Returns the errors of a statement that occur in every version that the keyspace's cluster may run, as the displayed
+ * version reports them.
+ */
+export function findKeyspaceErrors(keyspace: Keyspace, execution: RunStatement): readonly KeyspaceError[] {
+  const { version } = keyspace
+  const validate = (series: VersionSeries) =>
+    validateKeyspaceStatement(execution.statement, getServerState(keyspace, execution, series)).errors
+  const getErrorKey = ({ kind, span }: KeyspaceError) => `${kind} ${span.start}`
+  const otherErrorKeys = version.candidates
+    .filter(series => series !== version.series)
+    .map(series => new Set(validate(series).map(getErrorKey)))
+  return validate(version.series).filter(
+    error => !predatesDatacenter(error, keyspace.cluster) && otherErrorKeys.every(keys => keys.has(getErrorKey(error))),
+  )
+}
+
+/**
+ * Checks whether the error concerns a datacenter that is only just joining. The statement ran before that datacenter
+ * existed, so nothing was missing from it at the time.
+ */
+function predatesDatacenter({ kind, text }: KeyspaceError, cluster: Cluster | undefined): boolean {
+  const datacenter = cluster?.datacenters.find(({ name }) => name === text)
+  return (
+    kind === 'system-auth-without-datacenter' &&
+    datacenter !== undefined &&
+    (datacenter.config?.state !== undefined || datacenter.nodes.every(({ config }) => config.state !== undefined))
+  )
+}
+
+/** Finds the statement that set the final replication. */
+export function findReplicationStatement(keyspace: Keyspace): CqlKeyspaceStatement | undefined {
+  return keyspace.statements.find(({ statement }) => statement.span === keyspace.statement)?.statement
+}
+
+/** Checks whether the server accepted the statement that set the final replication. */
+export function isReplicationApplied(keyspace: Keyspace): boolean {
+  return keyspace.statements.some(({ statement, applied }) => applied && statement.span === keyspace.statement)
+}
+
+/** Lists the datacenters of the keyspace's cluster. The result is empty unless all of them are known. */
+export function listKnownDatacenterNames(keyspace: Keyspace): readonly string[] {
+  return [...(countNodesByDatacenter(keyspace.cluster)?.keys() ?? [])]
+}

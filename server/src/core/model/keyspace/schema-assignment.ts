@@ -1,0 +1,272 @@
+/** Assigns schemas to clusters, and records why a schema that was found applies to none. See docs/schemas.md. */
+
+import { formatList } from '../../format/text-format.ts'
+import { redactKeysInName } from '../../source/redact-secrets.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { mayHaveExternalNodes } from '../cluster/assemble-cluster.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { countCommonFolders, getNodePath } from '../cluster/gather-clusters.ts'
+import type { Node } from '../node/node.ts'
+import { isTestResource } from '../node/node-role.ts'
+import { listSchemaDatacenters, sortByExecutionOrder } from './gather-keyspaces.ts'
+import {
+  type ClusterProfile,
+  filterByDatacenters,
+  fitSchema,
+  namesCustomDatacenter,
+  needsSeveralNodes,
+  profileCluster,
+} from './schema-fit.ts'
+import {
+  findSupersededSchemas,
+  getSchemaPath,
+  listAlteredKeyspaces,
+  listCreatedKeyspaces,
+  rankSchemaSource,
+  type SchemaCandidate,
+} from './schema-precedence.ts'
+
+/** A keyspace that a file creates and that belongs to no cluster. */
+export interface UnassignedKeyspace {
+  readonly name: string
+  /** The path in the workspace. */
+  readonly file: string
+}
+
+export interface SchemaAssignment {
+  /** The schemas of each cluster, by cluster index. */
+  readonly schemasByCluster: ReadonlyMap<number, readonly ParsedCql[]>
+  /** Schemas that are checked without a cluster. */
+  readonly standaloneSchemas: readonly ParsedCql[]
+  readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
+  readonly omitted: readonly { readonly file: string; readonly why: string }[]
+  /** For a schema that applies to several clusters, the indexes of those whose findings in it are reported. */
+  readonly reportingClusters: ReadonlyMap<SourceFile, readonly number[]>
+}
+
+/** For each schema, its clusters, each with whether the match is a guess. */
+type SchemaMatches = Map<ParsedCql, Map<ClusterProfile, boolean>>
+
+/**
+ * Assigns each schema to the clusters that it applies to. `configFolder` is the folder of the governing foretell.yaml.
+ */
+export function assignSchemas(
+  files: readonly ParsedFile[],
+  nodesByCluster: readonly (readonly Node[])[],
+  configFolder: string,
+): SchemaAssignment {
+  const schemas = files.filter((file): file is ParsedCql => file.kind === 'cql')
+  const clusters =
+    schemas.length === 0 ? [] : nodesByCluster.map((nodes, i) => profileCluster(nodes, i, mayHaveExternalNodes(nodes)))
+  const matches: SchemaMatches = new Map(schemas.map(schema => [schema, new Map()]))
+  /** The reason why each schema is omitted, unless it simply fits no cluster. */
+  const reasons = new Map<ParsedCql, string>()
+  for (const schema of schemas) {
+    const reason = explainExclusion(schema, schemas, clusters, configFolder)
+    if (reason !== undefined) reasons.set(schema, reason)
+    else {
+      const fit = fitSchema(schema, clusters)
+      for (const cluster of fit.clusters) matches.get(schema)!.set(cluster, fit.isGuess)
+    }
+  }
+  const eligible = schemas.filter(schema => !reasons.has(schema))
+  shareBeyondSingleNodes(eligible, clusters, matches)
+  for (const cluster of clusters) dropSuperseded(cluster, matches, reasons)
+  followCreatingFiles(
+    eligible.filter(schema => !reasons.has(schema)),
+    matches,
+  )
+
+  const unmatched = schemas.filter(schema => matches.get(schema)!.size === 0)
+  const misfits = unmatched.filter(schema => !reasons.has(schema))
+  for (const [schema, reason] of findSupersededSchemas(misfits.map(schema => ({ schema, isGuess: false }))))
+    reasons.set(schema, reason)
+  return {
+    schemasByCluster: new Map(
+      clusters.map(cluster => [cluster.index, listCandidates(cluster, matches).map(candidate => candidate.schema)]),
+    ),
+    standaloneSchemas: unmatched.filter(schema => !reasons.has(schema) || rankSchemaSource(schema) === 0),
+    unassignedKeyspaces: listKeyspaces(misfits.filter(schema => !reasons.has(schema))),
+    omitted: [
+      ...unmatched.filter(definesKeyspace).map(schema => ({
+        file: getSchemaPath(schema),
+        why: reasons.get(schema) ?? explainMisfit(schema, clusters),
+      })),
+      ...listUndoScripts(clusters, matches),
+    ],
+    reportingClusters: new Map(
+      [...matches].flatMap(([schema, matched]) =>
+        matched.size > 1 ? [[schema.file, chooseReportingClusters(schema, matched)]] : [],
+      ),
+    ),
+  }
+}
+
+/**
+ * Combines the assignments of the parts of a workspace, each of which has its own foretell.yaml, into the fields of the
+ * model.
+ */
+export function mergeSchemaAssignments(
+  parts: readonly { readonly assignment: SchemaAssignment; readonly clusters: readonly Cluster[] }[],
+): {
+  readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
+  readonly omittedSchemas: SchemaAssignment['omitted']
+  readonly reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>
+} {
+  return {
+    unassignedKeyspaces: parts.flatMap(({ assignment }) => assignment.unassignedKeyspaces),
+    omittedSchemas: parts.flatMap(({ assignment }) => assignment.omitted),
+    reportingClusters: new Map(
+      parts.flatMap(({ assignment, clusters }) =>
+        [...assignment.reportingClusters].map(([file, indexes]) => [file, indexes.map(i => clusters[i]!)] as const),
+      ),
+    ),
+  }
+}
+
+const definesKeyspace = (schema: ParsedCql): boolean =>
+  listCreatedKeyspaces(schema).length > 0 || listAlteredKeyspaces(schema).length > 0
+
+function listCandidates(cluster: ClusterProfile, matches: SchemaMatches): readonly SchemaCandidate[] {
+  return [...matches].flatMap(([schema, matched]) =>
+    matched.has(cluster) ? { schema, isGuess: matched.get(cluster)! } : [],
+  )
+}
+
+function explainExclusion(
+  schema: ParsedCql,
+  schemas: readonly ParsedCql[],
+  clusters: readonly ClusterProfile[],
+  configFolder: string,
+): string | undefined {
+  if (isTestResource(schema.file.path, configFolder)) return 'the schema is a test resource'
+  if (clusters.length !== 1 || rankSchemaSource(schema) > 0) return undefined
+  // A script far from the only cluster that repeats a keyspace of a closer script is intended for some other cluster.
+  const getProximity = ({ file }: ParsedCql) =>
+    clusters[0]!.nodes.reduce((max, node) => Math.max(max, countCommonFolders(file.path, getNodePath(node))), 0)
+  const names = new Set(listCreatedKeyspaces(schema).map(({ text }) => text))
+  const nearer = schemas.find(
+    other =>
+      other !== schema &&
+      rankSchemaSource(other) === 0 &&
+      listCreatedKeyspaces(other).some(({ text }) => names.has(text)) &&
+      getProximity(other) > getProximity(schema),
+  )
+  return nearer && `${getSchemaPath(nearer)} creates the same keyspace and is closer to the nodes`
+}
+
+/**
+ * Extends schemas from single-node clusters to larger ones. An application often has a one-node compose file next to
+ * its schema, and the real cluster elsewhere. A schema with several replicas is then also intended for a larger cluster
+ * that has no schema of its own.
+ */
+function shareBeyondSingleNodes(
+  schemas: readonly ParsedCql[],
+  clusters: readonly ClusterProfile[],
+  matches: SchemaMatches,
+): void {
+  const withoutSchema = clusters.filter(
+    cluster =>
+      cluster.nodes.length > 1 &&
+      listCandidates(cluster, matches).every(
+        ({ schema, isGuess }) => isGuess || listCreatedKeyspaces(schema).length === 0,
+      ),
+  )
+  for (const schema of schemas) {
+    const matched = matches.get(schema)!
+    const [onlyCluster] = matched.keys()
+    if (
+      matched.size !== 1 ||
+      onlyCluster!.nodes.length > 1 ||
+      onlyCluster!.mayHaveOtherNodes ||
+      !needsSeveralNodes(schema)
+    )
+      continue
+    const larger = filterByDatacenters(schema, withoutSchema)
+    if (larger.length > 0 && filterByDatacenters(schema, [onlyCluster!]).length === 0) matched.clear()
+    for (const cluster of larger) matched.set(cluster, true)
+  }
+}
+
+function dropSuperseded(cluster: ClusterProfile, matches: SchemaMatches, reasons: Map<ParsedCql, string>): void {
+  const candidates = listCandidates(cluster, matches)
+  const executed = new Set(sortByExecutionOrder(candidates.map(({ schema }) => schema)))
+  for (const [schema, reason] of findSupersededSchemas(candidates.filter(({ schema }) => executed.has(schema)))) {
+    const matched = matches.get(schema)!
+    matched.delete(cluster)
+    if (matched.size === 0) reasons.set(schema, reason)
+  }
+}
+
+/**
+ * Assigns a migration that only alters keyspaces to the clusters in which they are created, unless its own datacenter
+ * names are stronger evidence.
+ */
+function followCreatingFiles(schemas: readonly ParsedCql[], matches: SchemaMatches): void {
+  for (const schema of schemas) {
+    const matched = matches.get(schema)!
+    const altered = new Set(listAlteredKeyspaces(schema).map(({ text }) => text))
+    const isUndecided = [...matched.values()].every(isGuess => isGuess)
+    if (altered.size === 0 || !isUndecided || listCreatedKeyspaces(schema).length > 0 || rankSchemaSource(schema) > 1)
+      continue
+    const creators = schemas.filter(other => listCreatedKeyspaces(other).some(({ text }) => altered.has(text)))
+    const clusters = new Set(creators.flatMap(creator => [...matches.get(creator)!.keys()]))
+    // A migration that fits no cluster is treated as a mistake only if there is just one cluster that it can be
+    // intended for.
+    if (creators.length === 0 || (matched.size === 0 && clusters.size > 1)) continue
+    const followed = [...clusters].filter(cluster => matched.size === 0 || matched.has(cluster))
+    matches.set(schema, new Map(followed.map(cluster => [cluster, true])))
+  }
+}
+
+/**
+ * Chooses the clusters whose findings in a shared schema are reported. The main cluster is the production one, or else
+ * the largest. Other clusters count only if the schema names their datacenters and they are not for development.
+ */
+function chooseReportingClusters(schema: ParsedCql, matched: ReadonlyMap<ClusterProfile, boolean>): readonly number[] {
+  const getPriority = ({ environment }: ClusterProfile) =>
+    Number(environment === 'production') - Number(environment === 'development')
+  const [main, ...others] = [...matched.keys()].sort(
+    (a, b) => getPriority(b) - getPriority(a) || b.nodes.length - a.nodes.length,
+  )
+  const identified = others.filter(
+    ({ environment, nodes }) => namesCustomDatacenter(schema) && environment !== 'development' && nodes.length > 1,
+  )
+  return [main!, ...identified].map(({ index }) => index)
+}
+
+function explainMisfit(schema: ParsedCql, clusters: readonly ClusterProfile[]): string {
+  const names = [...listCreatedKeyspaces(schema), ...listAlteredKeyspaces(schema)]
+  const formatNames = (texts: readonly string[]) =>
+    formatList(
+      [...new Set(texts)].map(text => `\`${redactKeysInName(text)}\``),
+      5,
+    )
+  const subject = `the schema of ${formatNames(names.map(({ text }) => text))}`
+  if (clusters.length === 0) return `${subject} is not applied because no cluster was found`
+  const datacenters = listSchemaDatacenters(schema)
+  if (filterByDatacenters(schema, clusters).length > 0)
+    return `${subject} is not applied because no cluster that it fits has the keyspace`
+  const noun = datacenters.length === 1 ? 'datacenter' : 'the datacenters'
+  return `${subject} is not applied because no cluster has ${noun} ${formatNames(datacenters)}`
+}
+
+function listKeyspaces(schemas: readonly ParsedCql[]): readonly UnassignedKeyspace[] {
+  const keyspaces = schemas.flatMap(schema =>
+    listCreatedKeyspaces(schema).map(({ text }) => ({ name: redactKeysInName(text), file: getSchemaPath(schema) })),
+  )
+  return [...new Map(keyspaces.map(keyspace => [`${keyspace.name} ${keyspace.file}`, keyspace])).values()]
+}
+
+/** Lists the scripts that create a keyspace but are skipped because of their name, such as `drop_and_create.cql`. */
+function listUndoScripts(clusters: readonly ClusterProfile[], matches: SchemaMatches): SchemaAssignment['omitted'] {
+  return clusters.flatMap(cluster => {
+    const schemas = listCandidates(cluster, matches).map(({ schema }) => schema)
+    const executed = new Set(sortByExecutionOrder(schemas))
+    return schemas
+      .filter(schema => !executed.has(schema) && listCreatedKeyspaces(schema).length > 0)
+      .map(schema => ({ file: getSchemaPath(schema), why: 'the file name suggests a rollback or cleanup script' }))
+  })
+}

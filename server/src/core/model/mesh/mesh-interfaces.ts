@@ -1,0 +1,194 @@
+/**
+ * Turns WireGuard files into interfaces and groups them into hosts: the node that owns each interface, its addresses,
+ * and the name of its host.
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import {
+  getAddressWidth,
+  type IpAddress,
+  type IpPrefix,
+  normalizeIpAddress,
+  parseIpAddress,
+  parseIpPrefix,
+  toIpPrefix,
+} from '../../ip/ip-network.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
+import { createSpan, type Span } from '../../source/span.ts'
+import { findPublicKey } from '../../syntax/wireguard/keys.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
+import type { Node } from '../node/node.ts'
+import { getHostFolder } from '../node/node-draft.ts'
+import type { InterfaceAddress, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
+
+/** An interface while its mesh is being built. Afterward it is read-only. */
+export interface InterfaceDraft extends MeshInterface {
+  host: MeshHost
+  peers: readonly MeshPeer[]
+  readonly underlayAddresses: Set<string>
+}
+
+/** Returns the interface name of a file, such as `wg0` for `hosts/db1/wg0.conf.j2`. */
+export function getInterfaceName(path: string): string {
+  return baseName(path).split(/\.conf/i, 1)[0]!
+}
+
+const placeholderHost: MeshHost = { kind: 'host', name: '', node: undefined, interfaces: [] }
+
+/**
+ * Creates one interface for each file, in path order. Templates represent an unknown number of hosts and are skipped.
+ */
+export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: readonly Node[]): InterfaceDraft[] {
+  const owners = new Map<ParsedWireGuard, Node>()
+  for (const node of nodes) for (const file of node.wireguard) if (!owners.has(file)) owners.set(file, node)
+  return files
+    .filter(file => !file.template)
+    .map(file => {
+      const node = owners.get(file)
+      const header = file.interface.headers[0] ?? file.peers[0]?.header ?? createSpan(file.file, 0, 0)
+      return {
+        file,
+        node,
+        host: placeholderHost,
+        interfaceName: getInterfaceName(file.file.path),
+        publicKey: findPublicKey(file),
+        addresses: getInterfaceAddresses(file),
+        peers: [],
+        underlayAddresses: new Set([...(node?.knownAddresses ?? []), ...listAddressesMentionedInHooks(file)]),
+        span: header,
+      }
+    })
+    .sort((a, b) => (a.file.file.path < b.file.file.path ? -1 : 1))
+}
+
+/** Returns the addresses of an interface: those in Address, and those that hooks add with ip(8). Memoized by file. */
+export const getInterfaceAddresses: (file: ParsedWireGuard) => readonly InterfaceAddress[] = memoize(file => {
+  const configured = file.interface.addresses.map(address => ({
+    address: unmapIpv4(address),
+    network: toIpPrefix(address, address.length),
+    entry: address,
+    span: address.span,
+  }))
+  return [...configured, ...listAddressesAddedByHooks(file)]
+})
+
+/** Converts an IPv4-mapped IPv6 address to IPv4, as the rest of the code does. */
+function unmapIpv4({ family, bits }: IpAddress): IpAddress {
+  return family === 6 && bits >> 32n === 0xffffn ? { family: 4, bits: bits & 0xffffffffn } : { family, bits }
+}
+
+const addAddressPattern = /\bip\s+(?:-[46]\s+)?a(?:ddr(?:ess)?)?\s+(?:add|replace)\s+([^;&|]{1,200})/g
+
+function listAddressesAddedByHooks({ file, interface: { hooks } }: ParsedWireGuard): readonly InterfaceAddress[] {
+  return hooks
+    .filter(({ key }) => key === 'PostUp' || key === 'PreUp')
+    .flatMap(({ command, setting }) =>
+      [...command.matchAll(addAddressPattern)].flatMap(match =>
+        parseAddressArguments(match[1]!.split(/\s+/), getInterfaceName(file.path), setting.valueSpan),
+      ),
+    )
+}
+
+/** Parses the arguments after `ip address add`. Returns no addresses if the command is for another interface. */
+function parseAddressArguments(
+  args: readonly string[],
+  interfaceName: string,
+  span: Span,
+): readonly InterfaceAddress[] {
+  const device = args[args.indexOf('dev') + 1]
+  if (args.includes('dev') && device !== '%i' && device !== interfaceName) return []
+  return args.flatMap((arg, index) => {
+    const network = args[index - 1] === 'peer' ? undefined : parseIpPrefix(arg)
+    const address = network && parseIpAddress(arg.split('/', 1)[0]!)
+    return network && address ? [{ address, network, entry: undefined, span }] : []
+  })
+}
+
+function listAddressesMentionedInHooks(file: ParsedWireGuard): string[] {
+  const addresses: string[] = []
+  for (const hook of file.interface.hooks)
+    for (const match of hook.command.matchAll(
+      /(?<![\w.:/-])(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){2,7})(?![\w.:/-])/gi,
+    )) {
+      const address = normalizeIpAddress(match[0])
+      if (address !== undefined) addresses.push(address)
+    }
+  return addresses
+}
+
+/** Checks whether the hosts of a mesh can share a network: it is neither a single address nor link-local. */
+export function isSharedNetwork(network: IpPrefix): boolean {
+  return (
+    network.length < getAddressWidth(network.family) - 1 &&
+    network.length > 0 &&
+    !(network.family === 6 && network.bits >> 118n === 0x3fan)
+  )
+}
+
+const interfaceNamePattern = /^wg(?:\d+|[-_.].*|)$/i
+
+/**
+ * Groups interfaces into hosts. The interfaces of a node are one host, and so are interfaces named `wg…` in one folder.
+ * Every other interface is a host of its own. If `arePeers` is true for two interfaces, they are separate hosts
+ * regardless of their folder.
+ */
+export function groupIntoHosts(
+  interfaces: readonly InterfaceDraft[],
+  arePeers: (a: InterfaceDraft, b: InterfaceDraft) => boolean,
+): MeshHost[] {
+  const groups = new Map<unknown, InterfaceDraft[]>()
+  const put = (key: unknown, iface: InterfaceDraft) => addToGroup(groups, key, iface)
+  const byFolder = new Map<string, InterfaceDraft[]>()
+  for (const iface of interfaces) {
+    if (iface.node) put(iface.node, iface)
+    else if (interfaceNamePattern.test(iface.interfaceName)) addToGroup(byFolder, dirName(iface.file.file.path), iface)
+    else put(iface, iface)
+  }
+  const namedByFolder = new Set<InterfaceDraft>()
+  for (const [folder, siblings] of byFolder) {
+    const areSeparateHosts = siblings.some((a, i) => siblings.some((b, j) => j > i && arePeers(a, b)))
+    for (const iface of siblings) {
+      if (!areSeparateHosts && getHostFolder(`${folder}/`) !== '') namedByFolder.add(iface)
+      put(areSeparateHosts ? iface : `folder ${folder}`, iface)
+    }
+  }
+  const namedGroups = [...groups.values()].map(group => ({
+    group,
+    name: chooseHostName(group, namedByFolder.has(group[0]!)),
+  }))
+  return namedGroups.map(({ group, name }) => {
+    const isDuplicate = namedGroups.filter(other => other.name === name).length > 1
+    const host: MeshHost = {
+      kind: 'host',
+      name: isDuplicate ? `${name} (${group[0]!.file.file.path})` : name,
+      node: group[0]!.node,
+      interfaces: group,
+    }
+    for (const iface of group) iface.host = host
+    return host
+  })
+}
+
+function chooseHostName(interfaces: readonly InterfaceDraft[], useFolderName: boolean): string {
+  const first = interfaces[0]!
+  return !first.node && useFolderName ? baseName(getHostFolder(first.file.file.path)) : getHostNameFromFile(first)
+}
+
+/** Returns the node's name, or else the file name without the interface prefix: `wg-db1.conf` belongs to `db1`. */
+function getHostNameFromFile({ node, interfaceName }: MeshInterface): string {
+  if (node) return node.name
+  const stem = interfaceName.replace(/^wg\d*[-_.]|[-_.]wg\d*$/i, '')
+  return stem === '' ? interfaceName : stem
+}
+
+/**
+ * Returns the name that a comment or an endpoint would use for the host of an interface. It is available before hosts
+ * are grouped.
+ */
+export function getHostAlias(iface: MeshInterface): string {
+  const folder = baseName(getHostFolder(iface.file.file.path))
+  return !iface.node && folder !== '' && interfaceNamePattern.test(iface.interfaceName)
+    ? folder
+    : getHostNameFromFile(iface)
+}

@@ -1,0 +1,298 @@
+/**
+ * Resolves each [Peer] section to the interface that it refers to: the one whose private key matches its public key.
+ *
+ * If no file has that private key, the interface is inferred from the section's addresses, endpoint or comment, or from
+ * other sections with the same key.
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import {
+  formatIpAddress,
+  getAddressWidth,
+  getPrefixKey,
+  type IpAddress,
+  type IpPrefix,
+  isSamePrefix,
+  toIpPrefix,
+} from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
+import type { Node } from '../node/node.ts'
+import type { MeshInterface, MeshPeer } from './mesh.ts'
+import { getHostAlias, type InterfaceDraft, isSharedNetwork } from './mesh-interfaces.ts'
+
+export interface PeerDraft extends MeshPeer {
+  readonly iface: InterfaceDraft
+  remote: InterfaceDraft | undefined
+  matchedBy: MeshPeer['matchedBy']
+  reverse: PeerDraft | undefined
+}
+
+export type PeersByInterface = ReadonlyMap<InterfaceDraft, readonly PeerDraft[]>
+
+/** Resolves every section of every interface to its remote interface and to the reverse section on that side. */
+export function resolvePeers(
+  interfaces: readonly InterfaceDraft[],
+  interfacesByKey: ReadonlyMap<string, readonly InterfaceDraft[]>,
+): PeersByInterface {
+  const peersByInterface = new Map(interfaces.map(iface => [iface, createPeerDrafts(iface)]))
+  for (const [iface, peers] of peersByInterface) {
+    for (const peer of peers) {
+      const key = knownValue(peer.section.publicKey)
+      peer.remote = key === undefined ? undefined : findNearestInterface(iface, interfacesByKey.get(key) ?? [])
+      peer.matchedBy = peer.remote && 'key'
+    }
+    iface.peers = peers
+  }
+  resolveByHeuristics(interfaces, interfacesByKey, peersByInterface)
+  linkReversePeers(interfaces, peersByInterface)
+  return peersByInterface
+}
+
+function createPeerDrafts(iface: InterfaceDraft): PeerDraft[] {
+  const ownerByPrefix = new Map<string | number, WireGuardPeer>()
+  const masked = iface.file.peers.map(section =>
+    section.allowedIps.map(entry => ({ prefix: maskHostBits(entry), written: entry })),
+  )
+  for (const [index, section] of iface.file.peers.entries())
+    for (const { prefix } of masked[index]!) ownerByPrefix.set(getPrefixKey(prefix), section)
+  return iface.file.peers.map((section, index) => ({
+    iface,
+    section,
+    remote: undefined,
+    matchedBy: undefined,
+    reverse: undefined,
+    prefixes: masked[index]!.map(({ prefix, written: entry }) => ({
+      prefix,
+      entry,
+      isOverridden: ownerByPrefix.get(getPrefixKey(prefix)) !== section,
+    })),
+    endpoint: knownValue(section.endpoint),
+  }))
+}
+
+/** Returns the network of an AllowedIPs entry, with the host bits cleared. */
+function maskHostBits(entry: WireGuardPrefix): IpPrefix {
+  return entry.length === getAddressWidth(entry.family) ? entry : toIpPrefix(entry, entry.length)
+}
+
+/** Chooses among interfaces with the same key (a copied private key) the one with the longest common path. */
+function findNearestInterface(
+  iface: InterfaceDraft,
+  candidates: readonly InterfaceDraft[],
+): InterfaceDraft | undefined {
+  if (candidates.length <= 1) return candidates[0]
+  const ranked = candidates
+    .map(candidate => ({ candidate, common: countSharedFolders(iface, candidate) }))
+    .sort((a, b) => b.common - a.common)
+  return ranked[0]!.common > ranked[1]!.common || areCopies(ranked.map(({ candidate }) => candidate))
+    ? ranked[0]!.candidate
+    : undefined
+}
+
+/** Checks whether the interfaces are copies of one node's file, which means that their addresses are equal. */
+function areCopies(interfaces: readonly InterfaceDraft[]): boolean {
+  return (
+    new Set(interfaces.map(iface => iface.addresses.map(assigned => formatIpAddress(assigned.address)).join())).size ===
+    1
+  )
+}
+
+function countSharedFolders(a: MeshInterface, b: MeshInterface): number {
+  const [segmentsA, segmentsB] = [a.file.file.path.split('/'), b.file.file.path.split('/')]
+  let common = 0
+  while (common < segmentsA.length - 1 && common < segmentsB.length - 1 && segmentsA[common] === segmentsB[common])
+    common++
+  return common
+}
+
+// Heuristics for interfaces whose private key is not in the files
+
+type PeerHeuristic = (peer: PeerDraft) => readonly InterfaceDraft[]
+
+/**
+ * Resolves peers to interfaces whose key is unknown. The evidence, strongest first:
+ * - an address of the interface in AllowedIPs
+ * - other sections with the same key that are already resolved
+ * - the endpoint
+ * - the name in the comment
+ *
+ * A match must be unique and within one folder tree, because two VPNs in one repository may both use 10.0.0.2.
+ */
+function resolveByHeuristics(
+  interfaces: readonly InterfaceDraft[],
+  interfacesByKey: ReadonlyMap<string, readonly InterfaceDraft[]>,
+  peersByInterface: PeersByInterface,
+): void {
+  const keyless = interfaces.filter(iface => iface.publicKey === undefined)
+  if (keyless.length === 0) return
+  const pending = [...peersByInterface.values()].flat().filter(peer => {
+    const key = knownValue(peer.section.publicKey)
+    return !peer.remote && (key === undefined || !interfacesByKey.has(key))
+  })
+  for (const heuristic of [
+    matchByAddress(keyless),
+    matchBySharedKey(pending),
+    matchByEndpoint(keyless),
+    matchBySharedKey(pending),
+    matchByName(keyless),
+  ])
+    applyHeuristic(pending, heuristic)
+  applyHeuristic(pending, matchBySharedKey(pending))
+}
+
+function applyHeuristic(pending: readonly PeerDraft[], heuristic: PeerHeuristic): void {
+  // Evaluate the heuristic for all peers before applying any match.
+  const getResolvedKeys = memoize(indexKeysByRemote)
+  const matches = pending
+    .filter(peer => !peer.remote)
+    .map(peer => ({ peer, remote: pickCandidate(peer, heuristic(peer), getResolvedKeys(peer.iface)) }))
+  for (const { peer, remote } of matches) {
+    if (!remote) continue
+    peer.remote = remote
+    peer.matchedBy = 'likely'
+  }
+}
+
+type KeysByInterface = ReadonlyMap<MeshInterface, ReadonlySet<string | undefined>>
+
+/** Maps each interface that a file's sections are resolved to, to the keys of those sections. */
+function indexKeysByRemote({ peers }: MeshInterface): KeysByInterface {
+  const keys = new Map<MeshInterface, Set<string | undefined>>()
+  for (const { remote, section } of peers)
+    if (remote) keys.set(remote, (keys.get(remote) ?? new Set<string | undefined>()).add(knownValue(section.publicKey)))
+  return keys
+}
+
+/** Returns the only plausible candidate or, if there are several, the one that the section's comment names. */
+function pickCandidate(
+  peer: PeerDraft,
+  candidates: readonly InterfaceDraft[],
+  resolvedKeys: KeysByInterface,
+): InterfaceDraft | undefined {
+  const { iface } = peer
+  const key = knownValue(peer.section.publicKey)
+  const isTaken = (keys: ReadonlySet<string | undefined> | undefined) => keys && (keys.size > 1 || !keys.has(key))
+  const plausible = [...new Set(candidates)].filter(
+    other => other !== iface && !isTaken(resolvedKeys.get(other)) && couldBePeers(iface, other),
+  )
+  if (plausible.length <= 1) return plausible[0]
+  const named = peer.section.name === undefined ? [] : createNameLookup(plausible)(peer.section.name)
+  return named.length === 1 ? named[0] : undefined
+}
+
+function indexInterfaces<K>(
+  interfaces: readonly InterfaceDraft[],
+  getKeys: (iface: InterfaceDraft) => Iterable<K>,
+): ReadonlyMap<K, InterfaceDraft[]> {
+  const index = new Map<K, InterfaceDraft[]>()
+  for (const iface of interfaces) for (const key of getKeys(iface)) addToGroup(index, key, iface)
+  return index
+}
+
+const toAddressKey = (address: IpAddress) => getPrefixKey(toIpPrefix(address, getAddressWidth(address.family)))
+
+/**
+ * Matches by interface address. This includes an entry such as `10.0.0.2/24`: `wg` reads it as the network, but it was
+ * written for the host.
+ */
+function matchByAddress(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
+  const index = indexInterfaces(interfaces, iface => iface.addresses.map(({ address }) => toAddressKey(address)))
+  return ({ prefixes }) =>
+    prefixes.flatMap(({ prefix, entry }) =>
+      entry.length === getAddressWidth(entry.family) || !isSamePrefix(prefix, entry)
+        ? (index.get(toAddressKey(entry)) ?? [])
+        : [],
+    )
+}
+
+function matchByEndpoint(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
+  const index = indexInterfaces(interfaces, iface => iface.underlayAddresses)
+  const findByName = createNameLookup(interfaces)
+  return ({ endpoint }) => {
+    if (!endpoint) return []
+    return endpoint.address
+      ? (index.get(formatIpAddress(endpoint.address)) ?? [])
+      : findByName(endpoint.host.split('.', 1)[0]!)
+  }
+}
+
+function matchByName(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
+  const findByName = createNameLookup(interfaces)
+  return ({ section: { name } }) => (name === undefined ? [] : findByName(name))
+}
+
+function createNameLookup(interfaces: readonly InterfaceDraft[]): (name: string) => readonly InterfaceDraft[] {
+  const index = indexInterfaces(interfaces, iface => [getHostAlias(iface).toLowerCase()])
+  return name => index.get(name.trim().toLowerCase()) ?? []
+}
+
+/** Matches the interface that other sections with the same key were resolved to. */
+function matchBySharedKey(pending: readonly PeerDraft[]): PeerHeuristic {
+  let ownersByKey: Map<string, Set<InterfaceDraft>> | undefined
+  const indexOwners = () => {
+    const index = new Map<string, Set<InterfaceDraft>>()
+    for (const { section, remote } of pending) {
+      const key = knownValue(section.publicKey)
+      if (remote && key !== undefined) index.set(key, (index.get(key) ?? new Set()).add(remote))
+    }
+    return index
+  }
+  return ({ section }) => {
+    ownersByKey ??= indexOwners()
+    const key = knownValue(section.publicKey)
+    const owners = key === undefined ? undefined : ownersByKey.get(key)
+    return owners?.size === 1 ? [...owners] : []
+  }
+}
+
+/**
+ * Checks whether two interfaces could be peers: they belong to nodes of one cluster, or their files are in one folder
+ * tree and have a network in common.
+ */
+function couldBePeers(a: InterfaceDraft, b: InterfaceDraft): boolean {
+  if (a.node && b.node) return areInSameCluster(a.node, b.node) || countSharedFolders(a, b) > 0
+  const sharesNetwork = a.addresses.some(assigned =>
+    b.addresses.some(other => isSharedNetwork(assigned.network) && isSamePrefix(assigned.network, other.network)),
+  )
+  return (
+    (countSharedFolders(a, b) > 0 && (sharesNetwork || a.interfaceName === b.interfaceName)) ||
+    (sharesNetwork && haveParallelPaths(a, b))
+  )
+}
+
+/**
+ * Checks whether two files are in top-level host folders with the same layout, such as `db1/etc/wg0.conf` and
+ * `db2/etc/wg0.conf`.
+ */
+function haveParallelPaths(a: MeshInterface, b: MeshInterface): boolean {
+  const [first, second] = [a, b].map(({ file }) => file.file.path.split('/').slice(1).join('/'))
+  return first !== '' && first === second
+}
+
+/** Checks whether two nodes have the same cluster name and a seed in common. */
+export function areInSameCluster(a: Node, b: Node): boolean {
+  const [name, otherName] = [knownValue(a.clusterName), knownValue(b.clusterName)]
+  if (name === undefined || name !== otherName) return false
+  const [seeds, otherSeeds] = [knownValue(a.seeds), knownValue(b.seeds)]
+  const listsNode = (seedList: typeof seeds, node: Node) =>
+    seedList?.some(({ value }) => value.address !== undefined && node.knownAddresses.includes(value.address))
+  const sharesSeed = seeds?.some(seed =>
+    otherSeeds?.some(other => other.value.address !== undefined && other.value.address === seed.value.address),
+  )
+  return Boolean(listsNode(seeds, b) || listsNode(otherSeeds, a) || sharesSeed)
+}
+
+function linkReversePeers(interfaces: readonly InterfaceDraft[], peersByInterface: PeersByInterface): void {
+  const peersByRemote = new Map<InterfaceDraft, Map<InterfaceDraft, PeerDraft>>()
+  for (const iface of interfaces) {
+    const byRemote = new Map<InterfaceDraft, PeerDraft>()
+    // Of two sections with the same key, the last one counts, because `wg` merges them.
+    for (const peer of peersByInterface.get(iface)!) if (peer.remote) byRemote.set(peer.remote, peer)
+    peersByRemote.set(iface, byRemote)
+  }
+  for (const iface of interfaces)
+    for (const peer of peersByInterface.get(iface)!)
+      if (peer.remote) peer.reverse = peersByRemote.get(peer.remote)!.get(iface)
+}

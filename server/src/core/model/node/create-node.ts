@@ -1,0 +1,127 @@
+/**
+ * Creates a node from its draft by interpreting its files. The model reuses the node for the same files and version, so
+ * that its findings are not recomputed.
+ */
+
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
+import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
+import { listOriginFiles } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan, type Span } from '../../source/span.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { listWireGuardAddresses } from '../mesh/wireguard-addresses.ts'
+import { toNodeName } from '../names.ts'
+import { readNodeAddresses, readSeeds } from './identity-settings.ts'
+import { resolveNodeLocation } from './location.ts'
+import type { Node, NodeAddresses } from './node.ts'
+import type { NodeDraft } from './node-draft.ts'
+import { readNodeTokens } from './node-tokens.ts'
+import { getNumberSetting, getRawClassSetting, getRawNodeSetting, type NodeSettings } from './setting.ts'
+
+/** Recreates a node with one of its files replaced and everything else unchanged. */
+export function replaceNodeFile(node: Node, oldFile: ParsedFile, newFile: ParsedFile): Node {
+  const replace = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(replace)
+    return value === oldFile ? newFile : value
+  }
+  const entries = Object.entries(node.draft).map(([name, value]) => [name, replace(value)])
+  return createNode(Object.fromEntries(entries) as NodeDraft, node.version)
+}
+
+/** A node from its gathered files, judged as the given release. */
+export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
+  const { yaml, config } = draft
+  const settings: NodeSettings = { yaml, version }
+  const addresses = readNodeAddresses(settings, draft.wireguard)
+  const snitch = getRawClassSetting(settings, 'endpoint_snitch')
+  const provider = getRawClassSetting(settings, 'initial_location_provider')
+  const parsed = [yaml, draft.rackdc, draft.topology, draft.environmentScript, ...draft.jvmOptions, ...draft.wireguard]
+  const ownFiles = [...parsed.map(file => file?.file), draft.tokenFile].filter(file => file !== undefined)
+  const files = draft.deployed ? [...new Set(ownFiles.flatMap(listOriginFiles))] : ownFiles
+  const knownAddresses = listKnownAddresses(draft, addresses)
+  const tokens = readNodeTokens(draft, version, new Set([...knownAddresses, draft.name]))
+  return {
+    kind: 'node',
+    draft,
+    name: toNodeName(draft.name),
+    deployed: draft.deployed,
+    deployment: draft.deployment,
+    role: draft.role,
+    counted: draft.role === 'node',
+    version,
+    yaml,
+    yamlIsShared: draft.yamlIsShared,
+    rackdc: draft.rackdc,
+    topology: draft.topology,
+    jvmOptions: draft.jvmOptions,
+    environmentScript: draft.environmentScript,
+    wireguard: draft.wireguard,
+    files,
+    location: resolveNodeLocation({
+      snitch,
+      locationProvider: provider,
+      rackdc: draft.rackdc,
+      topology: draft.topology,
+      broadcast: addresses.effectiveBroadcast,
+      config,
+    }),
+    addresses,
+    broadcastHostName: findBroadcastHostName(settings, addresses),
+    knownAddresses,
+    seeds: readSeeds(settings),
+    clusterName: getRawNodeSetting(settings, 'cluster_name'),
+    snitch: snitch.kind === 'absent' ? provider : snitch,
+    partitioner: getRawClassSetting(settings, 'partitioner'),
+    tokenCount: readTokenCount(settings, tokens),
+    tokens,
+    storagePort: readNumber(settings, 'storage_port'),
+    config,
+    span: getNodeSpan(draft, files),
+  }
+}
+
+function findBroadcastHostName(settings: NodeSettings, addresses: NodeAddresses): string | undefined {
+  if (addresses.effectiveBroadcast.kind !== 'unknown') return undefined
+  const key = addresses.broadcast.kind === 'absent' ? 'listen_address' : 'broadcast_address'
+  return knownValue(getRawNodeSetting(settings, key))?.trim().toLowerCase() || undefined
+}
+
+/**
+ * Lists the addresses by which other files may refer to the node. Loopback and wildcard addresses are excluded, because
+ * every host has them.
+ */
+function listKnownAddresses({ config, deployed, wireguard }: NodeDraft, addresses: NodeAddresses): readonly string[] {
+  const configured = [config.address?.value, ...(deployed?.addresses ?? [])]
+  const candidates = [
+    ...[addresses.listen, addresses.broadcast, addresses.rpc, addresses.broadcastRpc].map(knownValue),
+    ...configured.map(address => address && normalizeIpAddress(address)),
+    ...wireguard.flatMap(listWireGuardAddresses),
+  ]
+  const isIdentifying = (address: string | undefined): address is string =>
+    !!address && !isLoopback(address) && address !== '0.0.0.0' && address !== '::'
+  return [...new Set(candidates.filter(isIdentifying))]
+}
+
+function readTokenCount(settings: NodeSettings, tokens: Fact<readonly bigint[]>): Fact<number> {
+  return tokens.kind === 'known' ? known(tokens.value.length, tokens.span) : readNumber(settings, 'num_tokens')
+}
+
+/** Reads a numeric setting. An empty file is about to be written, so not even the defaults are assumed for it. */
+function readNumber(settings: NodeSettings, name: string): Fact<number> {
+  return settings.yaml && !settings.yaml.root
+    ? unknown('cassandra.yaml sets nothing')
+    : getNumberSetting(settings, name)
+}
+
+function getNodeSpan(draft: NodeDraft, files: readonly SourceFile[]): Span {
+  if (draft.deployed) return draft.deployed.span
+  const rackdc = draft.yamlIsShared ? draft.rackdc?.entries[0] : undefined
+  if (rackdc) return rackdc.span
+  const root = draft.yaml?.root
+  const entry = findYamlEntry(root, 'cluster_name') ?? root?.entries[0]
+  if (entry) return entry.span
+  const file = files[0] ?? { path: draft.name, text: '' }
+  return createSpan(file, 0, 0)
+}

@@ -1,0 +1,138 @@
+/**
+ * Validates a node's cassandra.yaml as its Cassandra version would, during loading and at startup. If the version is
+ * inferred, only errors that occur in every candidate version are reported.
+ */
+
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
+import { knownValue } from '../../source/fact.ts'
+import { checkAcrossCandidates } from '../../validation/cassandra-yaml/infer-version.ts'
+import { findLoadErrors, type LoadFlags } from '../../validation/cassandra-yaml/load/load-settings.ts'
+import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
+import {
+  createStartupConfig,
+  type StartupConfig,
+  type StartupEnvironment,
+} from '../../validation/cassandra-yaml/startup/startup-config.ts'
+import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
+import { findStartupErrors } from '../../validation/cassandra-yaml/startup/validate-startup.ts'
+import { formatInferredVersionNote } from '../../validation/cassandra-yaml/version-messages.ts'
+import { getJvmFacts } from './jvm-facts.ts'
+import type { Node } from './node.ts'
+
+export interface SettingsValidation {
+  readonly loadErrors: readonly LoadError[]
+  readonly startupErrors: readonly StartupError[]
+}
+
+/**
+ * Validates a node's settings for one version series. Memoized by node. Returns undefined if there is no readable file,
+ * or if the file is for another product and no version is specified.
+ */
+export const validateSettingsForSeries = memoizeByKey(
+  (node: Node, series: VersionSeries): SettingsValidation | undefined => {
+    if (!node.yaml || !canValidate(node)) return undefined
+    const { flags, environment } = getStartupInputs(node)
+    const config = createStartupConfig(node.yaml, series, environment, flags)
+    return { loadErrors: findLoadErrors(node.yaml, series, flags), startupErrors: findStartupErrors(config) }
+  },
+)
+
+/**
+ * Returns the settings as the displayed version sees them at startup. Returns undefined whenever `validateNodeSettings`
+ * does.
+ */
+export function findStartupConfig(node: Node): StartupConfig | undefined {
+  if (!node.yaml || !canValidate(node)) return undefined
+  const { flags, environment } = getStartupInputs(node)
+  return createStartupConfig(node.yaml, node.version.series, environment, flags)
+}
+
+function canValidate({ yaml, version }: Node): boolean {
+  return yaml?.root !== undefined && (version.stated || detectOtherProduct(yaml) === undefined)
+}
+
+/** Validates a node's settings for the displayed version. */
+export function validateNodeSettings(node: Node): SettingsValidation | undefined {
+  return validateSettingsForSeries(node, node.version.series)
+}
+
+/** Returns the loader options that the node's JVM flags set, and the other inputs of its startup. */
+const getStartupInputs = memoize(
+  (node: Node): { readonly flags: LoadFlags; readonly environment: StartupEnvironment } => {
+    const facts = getJvmFacts(node)
+    const properties = new Map([...facts.properties].map(([name, flag]) => [name, flag.value]))
+    const heap = knownValue(facts.maxHeapBytes)
+    return {
+      flags: { allowNewAndOldKeys: properties.get('cassandra.allow_new_old_config_keys') === 'true' },
+      environment: {
+        properties,
+        allFlagsKnown: facts.isComplete,
+        hasHeapDumpPath: facts.flags.some(flag => flag.text.startsWith('-XX:HeapDumpPath')),
+        ...(heap === undefined ? {} : { maxHeapBytes: heap }),
+      },
+    }
+  },
+)
+
+/** Checks whether the loader rejects duplicate keys, which a JVM flag can enable since 4.1. */
+export function rejectsDuplicateKeys(node: Node): boolean {
+  return (
+    getJvmFacts(node).properties.get('cassandra.allow_duplicate_config_keys')?.value === 'false' &&
+    isCertainlySince(node.version, '4.1')
+  )
+}
+
+export type WithVersionSuffix<T> = T & {
+  /** Text to append to the message if the version was inferred and another version would not report the error. */
+  readonly suffix: string
+}
+
+/** Returns the load errors that occur in every candidate version. */
+export const getNodeLoadErrors: (node: Node) => readonly WithVersionSuffix<LoadError>[] = memoize(node =>
+  findCommonErrors(
+    node,
+    validation => validation.loadErrors,
+    error => `${getErrorGroup(error)} ${error.path} ${error.span.start}`,
+  ),
+)
+
+/** Returns the startup errors that occur in every candidate version. */
+export const getNodeStartupErrors: (node: Node) => readonly WithVersionSuffix<StartupError>[] = memoize(node =>
+  findCommonErrors(
+    node,
+    validation => validation.startupErrors,
+    error => `${error.kind} ${error.span.start} ${error.span.end}`,
+  ),
+)
+
+/** Returns one group for the error kinds that different versions may report for the same mistake. */
+function getErrorGroup(error: LoadError): string {
+  return error.kind === 'unknown-key' || error.kind === 'old-and-new-name' || error.kind === 'null-value'
+    ? error.kind
+    : 'value'
+}
+
+function findCommonErrors<T extends object>(
+  node: Node,
+  selectErrors: (validation: SettingsValidation) => readonly T[],
+  getKey: (error: T) => string,
+): readonly WithVersionSuffix<T>[] {
+  if (!canValidate(node)) return []
+  const { version } = node
+  const validate = (series: VersionSeries): readonly T[] => selectErrors(validateSettingsForSeries(node, series)!)
+  const common = checkAcrossCandidates(version, validate, getKey)
+  if (common.length === 0) return []
+  const suffix = formatInferredVersionNote(version)
+  if (suffix === '') return common.map(error => ({ ...error, suffix }))
+  const otherErrorKeys = allVersionSeries
+    .filter(series => !version.candidates.includes(series))
+    .map(series => new Set(validate(series).map(getKey)))
+  return common.map(error => ({
+    ...error,
+    suffix: otherErrorKeys.every(keys => keys.has(getKey(error))) ? '' : suffix,
+  }))
+}

@@ -1,0 +1,47 @@
+/**
+ * Creates drafts for JVM option files that have no cassandra.yaml, as when a single file is checked. The options that
+ * Java rejects can still be detected.
+ */
+
+import { addToGroup } from '../../collections/group-by.ts'
+import { dirName } from '../../source/source-file.ts'
+import type { ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
+import type { CompanionFile, NodeDraft } from './node-draft.ts'
+import { isTestResource } from './node-role.ts'
+
+/** Creates one fragment for each folder. Fragments are not counted as nodes. */
+export function createJvmOptionDrafts(
+  unowned: readonly CompanionFile[],
+  { file, java }: ProjectConfig,
+): readonly NodeDraft[] {
+  const configFolder = dirName(file?.path ?? '')
+  const byFolder = new Map<string, ParsedJvmOptions[]>()
+  for (const companion of unowned) {
+    if (
+      companion.kind !== 'jvm-options' ||
+      isTestResource(companion.file.path, configFolder) ||
+      !companion.belongsToCassandra
+    )
+      continue
+    const folder = dirName(companion.file.path)
+    addToGroup(byFolder, folder, companion)
+  }
+  return [...byFolder].map(([folder, jvmOptions]) => ({
+    name: folder,
+    hostFolder: folder,
+    role: 'fragment',
+    yaml: undefined,
+    // The draft represents any node that reads these files.
+    yamlIsShared: true,
+    rackdc: undefined,
+    topology: undefined,
+    jvmOptions,
+    environmentScript: undefined,
+    wireguard: [],
+    deployed: undefined,
+    deployment: undefined,
+    tokenFile: undefined,
+    config: java === undefined ? {} : { java },
+  }))
+}

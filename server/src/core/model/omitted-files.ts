@@ -1,0 +1,140 @@
+/**
+ * Lists the files of a workspace that are not part of any cluster, with the reasons: templates, files that are not
+ * nodes, and files that are not read.
+ */
+import type { Deployment } from '../deployments/deployment.ts'
+import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
+import { hasTemplateSuffix, stripTemplateSuffix } from '../source/placeholder.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
+import { baseName } from '../source/source-file.ts'
+import { detectEncryption } from '../syntax/encrypted-file.ts'
+import { detectFileKindByName } from '../syntax/file-kind.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { findOwnerOfLookalike } from '../syntax/yaml/cassandra-yaml-detection.ts'
+import type { Model } from './build-model.ts'
+import { listOmittedSchemas } from './keyspace/omitted-schemas.ts'
+import type { Node } from './node/node.ts'
+import { describeNonNodeRole } from './node/node-role.ts'
+
+/** A workspace path, with a short reason (`why`) for omitting the file. */
+export interface OmittedFile {
+  readonly file: string
+  readonly why: string
+}
+export interface OmittedNode extends OmittedFile {
+  /** The name that the node would have. */
+  readonly name: string
+}
+
+/** The omitted files as `foretell nodes --format json` prints them. Each list is in path order. */
+export interface OmittedFiles {
+  /** Each template represents an unknown number of nodes, hosts or keyspaces. */
+  readonly templates: readonly OmittedFile[]
+  /** Configuration that is checked but is not a node or host of its own. */
+  readonly notNodes: readonly OmittedNode[]
+  /** Files that are not checked: they are excluded, or belong to another program that uses the same file name. */
+  readonly skipped: readonly OmittedFile[]
+}
+
+/** Lists the files that a model omits. `excluded` holds the files that foretell.yaml excludes. */
+export function listOmittedFiles(
+  model: Model,
+  files: readonly ParsedFile[],
+  excluded: readonly ParsedFile[],
+): OmittedFiles {
+  const { templates: uncounted, deployments, unusedFiles } = model
+  const notNodes = uncounted.flatMap(({ name, role, yaml }) =>
+    role === 'node' || role === 'template' || !yaml
+      ? []
+      : { name, file: yaml.file.path, why: describeNonNodeRole(role) },
+  )
+  const helpers = deployments.flatMap(listHelpers)
+  // A file that nodes are rendered from is already listed among the files of those nodes.
+  const usedPaths = deployments.flatMap(deployment =>
+    deployment.nodes.length > 0 ? listDeploymentPaths(deployment) : [],
+  )
+  const listedPaths = new Set([...notNodes.map(({ file }) => file), ...usedPaths])
+  const templates = files.flatMap(file =>
+    'template' in file && file.template && !file.encryption && !listedPaths.has(file.file.path)
+      ? { file: file.file.path, why: explainTemplate(file.file.path) }
+      : [],
+  )
+  const imagePaths = new Set(deployments.flatMap(({ kind, usedPaths }) => (kind === 'image' ? [...usedPaths] : [])))
+  const imageFiles = files.flatMap(yaml =>
+    yaml.kind === 'cassandra-yaml' &&
+    !yaml.template &&
+    imagePaths.has(yaml.file.path) &&
+    !listedPaths.has(yaml.file.path)
+      ? { file: yaml.file.path, why: 'it goes into a container image, which can start any number of nodes' }
+      : [],
+  )
+  const snippets = files.flatMap(file =>
+    file.kind === 'wireguard' && file.isPeersOnly
+      ? {
+          name: baseName(file.file.path).split(/\.conf/i, 1)[0]!,
+          file: file.file.path,
+          why: 'has no [Interface]: a part of another host’s file',
+        }
+      : [],
+  )
+  const skipped = [
+    ...listOmittedSchemas(model, files),
+    ...excluded.map(({ file }) => ({ file: file.path, why: 'foretell.yaml excludes it' })),
+    ...files.flatMap(({ kind, file }) => {
+      const reason =
+        kind === 'unrecognised' && !listedPaths.has(file.path) ? explainUnrecognized(file.path, file.text) : undefined
+      return reason === undefined ? [] : { file: file.path, why: reason }
+    }),
+  ]
+  return {
+    templates: sortByPath([...templates, ...imageFiles, ...uncounted.flatMap(describeProvisioned)]),
+    notNodes: sortByPath([...notNodes, ...unusedFiles, ...helpers, ...snippets]),
+    skipped: sortByPath(skipped),
+  }
+}
+
+/** Lists the helpers that a deployment declares alongside its nodes. */
+function listHelpers({ nonNodes }: Deployment): readonly OmittedNode[] {
+  return nonNodes.map(({ name, span, reason }) => ({ name, file: resolveOrigin(span).file.path, why: reason }))
+}
+
+function describeProvisioned({ role, yaml }: Node): readonly OmittedFile[] {
+  if (role !== 'template' || !yaml?.provisioning || yaml.template) return []
+  const { script, action } = yaml.provisioning
+  const effect = action === 'fills' ? 'fills it in for each node' : 'gives it to several nodes'
+  return [{ file: yaml.file.path, why: `the script ${baseName(script)} ${effect}` }]
+}
+
+function explainTemplate(path: string): string {
+  return hasTemplateSuffix(path)
+    ? `its name ends in ${path.slice(stripTemplateSuffix(path).length)}`
+    : 'placeholders stand where a node would say who it is'
+}
+
+const lookalikeReasons = {
+  ansible: 'variables of Ansible, which no node reads directly',
+  'jmx-exporter': 'configuration of the Prometheus JMX exporter',
+  unknown: 'named like a cassandra.yaml, but holds none of its settings',
+}
+
+/**
+ * Explains why a file was not recognized. Returns undefined for names that any program may use, such as `.conf` and
+ * compose files.
+ */
+function explainUnrecognized(path: string, text: string): string | undefined {
+  if (detectEncryption(text)) return undefined
+  switch (detectFileKindByName(path)) {
+    case 'cassandra-yaml':
+      return lookalikeReasons[findOwnerOfLookalike({ path, text }) ?? 'unknown']
+    case 'jvm-options':
+      return 'options of another program'
+    case 'cql':
+      return 'holds no CQL of Cassandra'
+    default:
+      return undefined
+  }
+}
+
+function sortByPath<T extends OmittedFile>(files: readonly T[]): readonly T[] {
+  return [...files].sort((a, b) => (a.file < b.file ? -1 : Number(a.file > b.file)))
+}

@@ -1,0 +1,220 @@
+/** Converts the validated values of foretell.yaml into a project config, with normalized units and source spans. */
+import { type CassandraVersion, parseVersion } from '../../catalog/cassandra-version.ts'
+import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
+import { type Located, located, type Span } from '../../source/span.ts'
+import type { ForetellYaml } from './foretell-yaml-schema.ts'
+import { parseConfigDuration, parseConfigRate, parseConfigSize } from './foretell-yaml-values.ts'
+import type {
+  DatacenterConfig,
+  LinkConfig,
+  NodeConfig,
+  ProjectConfig,
+  ReferencedFile,
+  WorkloadConfig,
+} from './project-config.ts'
+
+/** Looks up the spans of values and keys by their path. */
+interface SpanLookup {
+  readonly file: SourceFile
+  readonly getValueSpan: (...path: readonly PropertyKey[]) => Span
+  readonly getKeySpan: (...path: readonly PropertyKey[]) => Span
+}
+
+export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<ProjectConfig, 'problems'> {
+  const { getValueSpan, getKeySpan } = spans
+  const { network = {} } = yaml
+  return {
+    file: spans.file,
+    ...optionalField('release', parseOptionalVersion(yaml.cassandra)),
+    ...optionalField('upgradeTo', parseOptionalVersion(yaml.upgradeTo)),
+    ...optionalField('java', yaml.java),
+    ...optionalField('wireguardTools', yaml.wireguardTools?.toString()),
+    clusters: new Map(
+      Object.entries(yaml.clusters ?? {}).map(([name, cluster]) => [
+        name,
+        { ...optionalField('release', parseOptionalVersion(cluster.cassandra)), span: getKeySpan('clusters', name) },
+      ]),
+    ),
+    datacenters: readDatacenters(yaml, spans),
+    nodes: readNodes(yaml, spans),
+    layout: yaml.layout ?? [],
+    exclude: yaml.exclude ?? [],
+    ...optionalField(
+      'underlayMtu',
+      network.underlayMtu && located(network.underlayMtu, getValueSpan('network', 'underlayMtu')),
+    ),
+    ...optionalField('localRoundTripMillis', parseOptional(network.localRoundTrip, parseConfigDuration)),
+    links: readLinks(yaml, spans),
+    workloads: readWorkloads(yaml, spans),
+    ...optionalField('longestOutageMillis', parseLocatedDuration(yaml.longestOutage, getValueSpan('longestOutage'))),
+    ...readRepair(yaml, spans),
+    ...optionalField('clockSkewMillis', parseLocatedDuration(yaml.clockSkew, getValueSpan('clockSkew'))),
+    assertions: (yaml.assertions ?? []).map((text, i) => located(text, getValueSpan('assertions', i))),
+    rules: new Map(
+      Object.entries(yaml.rules ?? {}).map(([id, severity]) => [
+        id,
+        located(severity as string, getKeySpan('rules', id)),
+      ]),
+    ),
+    suppress: (yaml.suppress ?? []).map((suppression, i) => ({
+      rule: suppression.rule,
+      ...optionalField('entity', suppression.entity),
+      ...optionalField('until', suppression.until),
+      ...optionalField('reason', suppression.reason),
+      span: getValueSpan('suppress', i),
+    })),
+    files: listReferencedFiles(yaml, spans),
+  }
+}
+
+function parseOptionalVersion(value: string | number | undefined): CassandraVersion | undefined {
+  return value === undefined ? undefined : parseVersion(String(value))
+}
+
+function parseOptional(text: string | undefined, parse: (text: string) => number | undefined): number | undefined {
+  return text === undefined ? undefined : parse(text)
+}
+
+/** Parses a duration into milliseconds and attaches its span. */
+function parseLocatedDuration(text: string | undefined, span: Span): Located<number> | undefined {
+  const millis = parseOptional(text, parseConfigDuration)
+  return millis === undefined ? undefined : located(millis, span)
+}
+
+function readDatacenters(
+  { datacenters = {} }: ForetellYaml,
+  { getKeySpan, getValueSpan }: SpanLookup,
+): ProjectConfig['datacenters'] {
+  return new Map(
+    Object.entries(datacenters).map(([name, datacenter]): [string, DatacenterConfig] => [
+      name,
+      {
+        ...optionalField('role', datacenter.role),
+        ...optionalField('state', datacenter.state),
+        ...optionalField('release', parseOptionalVersion(datacenter.cassandra)),
+        ...optionalField('loadBytes', parseOptional(datacenter.load, parseConfigSize)),
+        ...optionalField('readsPerSecond', datacenter.capacity?.readsPerSecond),
+        ...optionalField('writesPerSecond', datacenter.capacity?.writesPerSecond),
+        ...optionalField(
+          'rebuildMillis',
+          parseLocatedDuration(datacenter.windows?.rebuild, getValueSpan('datacenters', name, 'windows', 'rebuild')),
+        ),
+        ...optionalField(
+          'replaceMillis',
+          parseLocatedDuration(datacenter.windows?.replace, getValueSpan('datacenters', name, 'windows', 'replace')),
+        ),
+        span: getKeySpan('datacenters', name),
+      },
+    ]),
+  )
+}
+
+function readNodes({ nodes = {} }: ForetellYaml, { getKeySpan, getValueSpan }: SpanLookup): ProjectConfig['nodes'] {
+  return new Map(
+    Object.entries(nodes).map(([name, node]): [string, NodeConfig] => [
+      name,
+      {
+        ...optionalField('files', node.files),
+        ...optionalField('address', node.address && located(node.address, getValueSpan('nodes', name, 'address'))),
+        ...optionalField(
+          'datacenter',
+          node.datacenter && located(node.datacenter, getValueSpan('nodes', name, 'datacenter')),
+        ),
+        ...optionalField('rack', node.rack && located(node.rack, getValueSpan('nodes', name, 'rack'))),
+        ...optionalField('cluster', node.cluster),
+        ...optionalField('memoryBytes', node.memory && parseConfigSize(node.memory)),
+        ...optionalField('cores', node.cores),
+        ...optionalField('java', node.java),
+        ...optionalField('volumes', node.volumes),
+        ...optionalField('tokens', node.tokens),
+        ...optionalField('gateway', node.gateway),
+        ...optionalField('state', node.state),
+        ...optionalField('release', parseOptionalVersion(node.cassandra)),
+        ...optionalField('wireguardTools', node.wireguardTools?.toString()),
+        span: getKeySpan('nodes', name),
+      },
+    ]),
+  )
+}
+
+function readLinks({ network }: ForetellYaml, { getValueSpan }: SpanLookup): readonly LinkConfig[] {
+  return (network?.links ?? []).map((link, i) => ({
+    between: link.between,
+    nameSpans: [getValueSpan('network', 'links', i, 'between', 0), getValueSpan('network', 'links', i, 'between', 1)],
+    ...optionalField('roundTripMillis', link.roundTrip && parseConfigDuration(link.roundTrip)),
+    ...optionalField('rateBitsPerSecond', link.rate && parseConfigRate(link.rate)),
+    ...optionalField('mtu', link.mtu),
+    span: getValueSpan('network', 'links', i),
+  }))
+}
+
+function readWorkloads({ workloads = [] }: ForetellYaml, { getValueSpan }: SpanLookup): readonly WorkloadConfig[] {
+  return workloads.map((workload, i) => ({
+    keyspace: workload.keyspace,
+    ...optionalField('read', workload.read),
+    ...optionalField('write', workload.write),
+    ...optionalField('serial', workload.serial),
+    strong: workload.strong ?? false,
+    clients: workload.clients ?? [],
+    failover: workload.failover ?? [],
+    ...optionalField('writesPerSecond', workload.writesPerSecond),
+    ...optionalField('readsPerSecond', workload.readsPerSecond),
+    ...optionalField('meanWriteBytes', parseOptional(workload.meanWriteSize, parseConfigSize)),
+    span: getValueSpan('workloads', i),
+    spans: new Map(listWorkloadSpans(workload, (...path) => getValueSpan('workloads', i, ...path))),
+  }))
+}
+
+function listWorkloadSpans(
+  workload: object,
+  getValueSpan: (...path: readonly PropertyKey[]) => Span,
+): readonly (readonly [string, Span])[] {
+  return Object.entries(workload).flatMap(([key, value]) => {
+    const items = Array.isArray(value)
+      ? value.map((_, index) => [`${key}[${index}]`, getValueSpan(key, index)] as const)
+      : []
+    return [[key, getValueSpan(key)] as const, ...items]
+  })
+}
+
+function readRepair(
+  { repair }: ForetellYaml,
+  { getValueSpan }: SpanLookup,
+): Pick<ProjectConfig, 'repairIntervalMillis' | 'repairWindows' | 'validationBytesPerSecond'> {
+  const bitsPerSecond = parseOptional(repair?.throughput, parseConfigRate)
+  return {
+    ...optionalField(
+      'repairIntervalMillis',
+      parseLocatedDuration(repair?.interval, getValueSpan('repair', 'interval')),
+    ),
+    ...optionalField('validationBytesPerSecond', bitsPerSecond === undefined ? undefined : bitsPerSecond / 8),
+    repairWindows: new Map(
+      Object.entries(repair?.windows ?? {}).map(([name, window]) => [
+        name,
+        located(window, getValueSpan('repair', 'windows', name)),
+      ]),
+    ),
+  }
+}
+
+function listReferencedFiles(
+  { nodes = {}, baseline }: ForetellYaml,
+  { file, getValueSpan }: SpanLookup,
+): readonly ReferencedFile[] {
+  const folder = dirName(file.path)
+  const tokenFiles = Object.entries(nodes).flatMap(([name, node]): readonly ReferencedFile[] =>
+    node.tokens === undefined
+      ? []
+      : [{ purpose: 'tokens', path: joinPath(folder, node.tokens), span: getValueSpan('nodes', name, 'tokens') }],
+  )
+  return baseline === undefined
+    ? tokenFiles
+    : [...tokenFiles, { purpose: 'baseline', path: joinPath(folder, baseline), span: getValueSpan('baseline') }]
+}
+
+/** Returns `{ [key]: value }`, or an empty object if there is no value. */
+function optionalField<K extends string, V>(key: K, value: V): { readonly [P in K]?: Exclude<V, undefined | '' | 0> } {
+  return (value === undefined || value === '' ? {} : { [key]: value }) as {
+    readonly [P in K]?: Exclude<V, undefined | '' | 0>
+  }
+}

@@ -1,0 +1,136 @@
+/**
+ * Types of the project config (foretell.yaml), which supplies facts that no other file contains. Everything is
+ * optional. Durations are in milliseconds and sizes in bytes.
+ */
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Located, Span } from '../../source/span.ts'
+import type { MergeConflict } from '../../syntax/merge-conflict.ts'
+import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
+
+export interface NodeConfig {
+  /** Globs for the node's files, relative to the folder of foretell.yaml. */
+  readonly files?: readonly string[]
+  readonly address?: Located<string>
+  readonly memoryBytes?: number
+  readonly cores?: number
+  readonly java?: number
+  readonly volumes?: Readonly<Record<string, string>>
+  /** The path of a token file, relative to foretell.yaml. */
+  readonly tokens?: string
+  readonly gateway?: boolean
+  readonly state?: 'new' | 'joining'
+  readonly datacenter?: Located<string>
+  readonly rack?: Located<string>
+  readonly cluster?: string
+  readonly release?: CassandraVersion
+  readonly wireguardTools?: string
+  readonly span?: Span
+}
+
+export interface DatacenterConfig {
+  readonly role?: 'operational' | 'analytics' | 'search'
+  readonly state?: 'new' | 'joining'
+  readonly release?: CassandraVersion
+  /** The size of the data on the disks of one node. */
+  readonly loadBytes?: number
+  /** The capacity of one node, like `writesPerSecond`. */
+  readonly readsPerSecond?: number
+  readonly writesPerSecond?: number
+  /** The maximum time for a rebuild of the datacenter. `replaceMillis` is the maximum for the replacement of a node. */
+  readonly rebuildMillis?: Located<number>
+  readonly replaceMillis?: Located<number>
+  readonly span: Span
+}
+
+export interface WorkloadConfig {
+  readonly keyspace: string
+  readonly read?: string
+  readonly write?: string
+  readonly serial?: string
+  readonly strong: boolean
+  readonly clients: readonly string[]
+  readonly failover: readonly string[]
+  /** The total over all clients of the workload, like `readsPerSecond`. */
+  readonly writesPerSecond?: number
+  readonly readsPerSecond?: number
+  /** The mean size of one write as Cassandra serializes it. */
+  readonly meanWriteBytes?: number
+  readonly span: Span
+  /** The span of each key's value (`read`, `clients` and so on) and of each list item (`clients[0]`). */
+  readonly spans: ReadonlyMap<string, Span>
+}
+
+export interface LinkConfig {
+  readonly between: readonly [string, string]
+  /** The spans of the two datacenter names. */
+  readonly nameSpans: readonly [Span, Span]
+  readonly roundTripMillis?: number
+  readonly rateBitsPerSecond?: number
+  readonly mtu?: number
+  readonly span: Span
+}
+
+/** A file that foretell.yaml refers to. */
+export interface ReferencedFile {
+  readonly purpose: 'tokens' | 'baseline'
+  /** The path in the workspace. */
+  readonly path: string
+  /** The span of the reference. */
+  readonly span: Span
+}
+
+export interface SuppressionConfig {
+  readonly rule: string
+  readonly entity?: string
+  readonly until?: string
+  readonly reason?: string
+  readonly span: Span
+}
+
+/** Valid YAML with a key or value that foretell.yaml does not accept. */
+export interface ConfigSchemaProblem {
+  /** A suffix, as in `unknown-key:datacenters`, names the key that was probably intended. */
+  readonly kind: 'foretell' | 'value' | 'unknown-key' | `unknown-key:${string}`
+  /** The message, without a final period. */
+  readonly detail: string
+  readonly span: Span
+  /** The likely correction for the text at `span`. */
+  readonly replacement?: string
+  /** The affected key as a dotted path, without list indexes. */
+  readonly setting?: string
+}
+
+export type ProjectConfigProblem = ConfigSchemaProblem | YamlProblem | MergeConflict
+
+/** The contents of a foretell.yaml. `problems` holds the errors in the file itself (`syntax/foretell-unreadable`). */
+export interface ProjectConfig {
+  readonly file: SourceFile | undefined
+  readonly release?: CassandraVersion
+  readonly upgradeTo?: CassandraVersion
+  readonly java?: number
+  readonly wireguardTools?: string
+  readonly clusters: ReadonlyMap<string, { readonly release?: CassandraVersion; readonly span: Span }>
+  readonly datacenters: ReadonlyMap<string, DatacenterConfig>
+  readonly nodes: ReadonlyMap<string, NodeConfig>
+  readonly layout: readonly string[]
+  readonly exclude: readonly string[]
+  readonly underlayMtu?: Located<number>
+  /** The round-trip time within a datacenter. */
+  readonly localRoundTripMillis?: number
+  readonly links: readonly LinkConfig[]
+  readonly workloads: readonly WorkloadConfig[]
+  readonly longestOutageMillis?: Located<number>
+  readonly repairIntervalMillis?: Located<number>
+  readonly repairWindows: ReadonlyMap<string, Located<string>>
+  /** The validation throughput of one node during a repair. */
+  readonly validationBytesPerSecond?: number
+  /** The skew between the clocks of clients. */
+  readonly clockSkewMillis?: Located<number>
+  readonly assertions: readonly Located<string>[]
+  /** Maps a rule id to `off` or a severity. */
+  readonly rules: ReadonlyMap<string, Located<string>>
+  readonly suppress: readonly SuppressionConfig[]
+  readonly files: readonly ReferencedFile[]
+  readonly problems: readonly ProjectConfigProblem[]
+}

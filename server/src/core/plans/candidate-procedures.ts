@@ -1,0 +1,174 @@
+/** Lists the procedures that an edit may be part of, each with the request that would generate its plan. */
+
+import { isBefore } from '../catalog/cassandra-version.ts'
+import type { ChangedCluster } from '../changes/comparison.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { getClientEncryption, getInternodeEncryption } from '../model/node/encryption.ts'
+import type { Node } from '../model/node/node.ts'
+import { getBooleanSetting, getClassSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
+import { type Fact, knownValue } from '../source/fact.ts'
+import type { NewHost, PlanRequest } from './procedure.ts'
+import { findRfByDatacenter } from './replication-edits.ts'
+
+export interface CandidateProcedure {
+  /** The name of the procedure. */
+  readonly name: string
+  readonly request: PlanRequest
+}
+
+export function listCandidateProcedures(change: ChangedCluster): readonly CandidateProcedure[] {
+  return [
+    ...listDatacenterCandidates(change),
+    ...listNodeCandidates(change),
+    ...listReplicationCandidates(change),
+    ...listSettingCandidates(change),
+  ]
+}
+
+const createCandidate = (name: string, request: Partial<PlanRequest>): CandidateProcedure => ({
+  name,
+  request: { hosts: [], ...request },
+})
+
+const listDatacenterNames = ({ datacenters }: Cluster) => datacenters.map(({ name }) => name as string)
+
+function listDatacenterCandidates({ before, after, added, removed }: ChangedCluster): readonly CandidateProcedure[] {
+  const [oldNames, newNames] = [new Set(listDatacenterNames(before)), new Set(listDatacenterNames(after))]
+  const losesAllReplicas = (name: string) =>
+    before.keyspaces.some(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem) &&
+    !after.keyspaces.some(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem)
+  return [
+    ...[...newNames]
+      .filter(name => !oldNames.has(name))
+      .map(datacenter => createCandidate('add-datacenter', { datacenter, hosts: listNewHosts(datacenter, added) })),
+    // Later steps of the same procedure, in which the nodes already exist and the cluster starts to rely on them.
+    ...[...newNames]
+      .filter(name => oldNames.has(name) && isJoining(before, name))
+      .map(datacenter => createCandidate('add-datacenter', { datacenter })),
+    ...[...oldNames]
+      .filter(name =>
+        newNames.has(name) ? losesAllReplicas(name) : removed.some(node => getDatacenterName(node) === name),
+      )
+      .map(datacenter => createCandidate('remove-datacenter', { datacenter })),
+  ]
+}
+
+const isJoining = ({ datacenters }: Cluster, name: string) =>
+  datacenters.find(datacenter => datacenter.name === name)?.config?.state !== undefined
+
+const getDatacenterName = ({ location }: Node) => knownValue(location.datacenter) as string | undefined
+
+function listNewHosts(datacenter: string, nodes: readonly Node[]): readonly NewHost[] {
+  return nodes.flatMap(node => {
+    const address = knownValue(node.addresses.effectiveBroadcast)
+    const rack = knownValue(node.location.rack)
+    if (getDatacenterName(node) !== datacenter || address === undefined) return []
+    return [{ name: node.name, address, ...(rack === undefined ? {} : { rack }) }]
+  })
+}
+
+function listNodeCandidates({
+  before,
+  after,
+  added,
+  removed,
+  nodes: nodePairs,
+}: ChangedCluster): readonly CandidateProcedure[] {
+  const [oldNames, newNames] = [new Set(listDatacenterNames(before)), new Set(listDatacenterNames(after))]
+  const grown = [...newNames].filter(
+    name => oldNames.has(name) && !isJoining(before, name) && added.some(node => getDatacenterName(node) === name),
+  )
+  const decommissioned = removed.filter(node => newNames.has(getDatacenterName(node) ?? ''))
+  return [
+    ...grown.map(datacenter => createCandidate('add-node', { datacenter, hosts: listNewHosts(datacenter, added) })),
+    ...decommissioned
+      .slice(0, maxCandidatesPerProcedure)
+      .map(({ name }) => createCandidate('decommission', { node: name })),
+    ...nodePairs
+      .flatMap(pair => {
+        const [from, to] = [pair.before, pair.after].map(node => knownValue(node.addresses.effectiveBroadcast))
+        return from !== undefined && to !== undefined && from !== to
+          ? [createCandidate('change-address', { node: pair.before.name, to })]
+          : []
+      })
+      .slice(0, maxCandidatesPerProcedure),
+  ]
+}
+
+/** The limit for candidates of one procedure. Further candidates would be similar. */
+const maxCandidatesPerProcedure = 3
+
+function listReplicationCandidates({ keyspaces }: ChangedCluster): readonly CandidateProcedure[] {
+  return keyspaces.pairs
+    .filter(({ after }) => !after.isSystem)
+    .flatMap(({ before, after }) => {
+      const [oldFactors, newFactors] = [findRfByDatacenter(before), findRfByDatacenter(after)]
+      return [...(newFactors ?? [])].flatMap(([datacenter, newRf]) => {
+        const oldRf = oldFactors?.get(datacenter) ?? 0
+        return oldRf > 0 && newRf > 0 && oldRf !== newRf
+          ? [createCandidate('change-factor', { keyspace: after.name, datacenter, to: String(newRf) })]
+          : []
+      })
+    })
+    .slice(0, maxCandidatesPerProcedure)
+}
+
+/**
+ * Returns the old and new value of a fact on the first node where it changed, or undefined if it changed on no node.
+ */
+function findChangedValue<T>(
+  { nodes }: ChangedCluster,
+  getFact: (node: Node) => Fact<T>,
+): { readonly from: T; readonly to: T } | undefined {
+  for (const pair of nodes) {
+    const [from, to] = [knownValue(getFact(pair.before)), knownValue(getFact(pair.after))]
+    if (from !== undefined && to !== undefined && from !== to) return { from, to }
+  }
+  return undefined
+}
+
+function listSettingCandidates(change: ChangedCluster): readonly CandidateProcedure[] {
+  const { nodes } = change
+  const internode = findChangedValue(change, getInternodeEncryption)
+  const clients = findChangedValue(change, getClientEncryption)
+  const authenticator = findChangedValue(change, node => getClassSetting(node, 'authenticator'))
+  const authorizer = findChangedValue(change, node => getClassSetting(node, 'authorizer'))
+  const port = findChangedValue(change, node => getNumberSetting(node, 'native_transport_port'))
+  const snitch = findChangedValue(change, node => node.snitch)
+  const upgraded = nodes.find(
+    ({ before, after }) => after.version.stated && isBefore(before.version.series, after.version.series),
+  )
+  const seeds = findReplacedSeeds(nodes)
+  const mode = findChangedValue(change, node => getStringSetting(node, 'storage_compatibility_mode'))
+  const optional = findChangedValue(change, node =>
+    getBooleanSetting(node, 'server_encryption_options.optional', false),
+  )
+  const [first] = nodes
+  const outboundEncryption = first && knownValue(getInternodeEncryption(first.after))
+  const targetSeries = upgraded?.after.version.series ?? (mode && first?.after.version.series)
+  const enablesAuth = authenticator?.from === 'AllowAllAuthenticator' || authorizer?.from === 'AllowAllAuthorizer'
+  return [
+    ...(internode ? [createCandidate('internode-encryption', { to: internode.to })] : []),
+    ...(optional && !internode && outboundEncryption
+      ? [createCandidate('internode-encryption', { to: outboundEncryption })]
+      : []),
+    ...(clients
+      ? [createCandidate('client-encryption', { to: clients.to === 'off' || clients.from === 'on' ? 'off' : 'on' })]
+      : []),
+    ...(enablesAuth ? [createCandidate('login', {})] : []),
+    ...(port ? [createCandidate('change-client-port', { to: String(port.to) })] : []),
+    ...(snitch ? [createCandidate('change-snitch', { to: snitch.to })] : []),
+    ...(targetSeries ? [createCandidate('upgrade', { to: targetSeries })] : []),
+    ...(seeds ? [createCandidate('change-seeds', { to: seeds })] : []),
+  ]
+}
+
+/** Returns the new seed list if it has no seed in common with the old list. */
+function findReplacedSeeds(nodes: ChangedCluster['nodes']): string | undefined {
+  for (const { before, after } of nodes) {
+    const [oldSeeds, newSeeds] = [before, after].map(({ seeds }) => knownValue(seeds)?.map(({ value }) => value.text))
+    if (oldSeeds && newSeeds && newSeeds.length > 0 && !oldSeeds.some(seed => newSeeds.includes(seed)))
+      return newSeeds.join(',')
+  }
+  return undefined
+}

@@ -1,0 +1,143 @@
+/**
+ * Generates a plan by applying a procedure to a copy of the workspace, one step at a time. After each step, the
+ * simulator computes the failures that client requests tolerate, and the rules report new findings. Every claim about a
+ * step is computed from that step's files.
+ */
+
+import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
+import type { Finding } from '../findings/finding.ts'
+import { computeLineEdits } from '../source/line-diff.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import type { TextEdit } from '../source/text-edit.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import type { ClusterState, PlanRequest, Precondition, Procedure, Step, StepAction } from './procedure.ts'
+import { listRestartPreconditions } from './rolling-restart.ts'
+import { mapContentsToSources } from './source-edits.ts'
+import {
+  describeClientTolerance,
+  evaluateGuarantee,
+  type GuaranteeResult,
+  getClientResilienceRows,
+} from './step-tolerance.ts'
+
+export interface Plan {
+  readonly name: string
+  readonly cluster: string
+  readonly title: string
+  readonly rationale: string
+  readonly steps: readonly PlannedStep[]
+}
+
+export interface PlannedStep {
+  readonly title: string
+  readonly preconditions: readonly Precondition[]
+  readonly files: readonly PlannedFile[]
+  /** True if the step edits files and they already have the intended content. */
+  readonly isApplied: boolean
+  readonly actions: readonly StepAction[]
+  readonly guarantee: Step['guarantee']
+  readonly outOfOrder: string
+  readonly result: StepResult
+  /** The state with the edits of this step and of all earlier steps. */
+  readonly after: ClusterState
+}
+
+/** A file that a step changes. `before` is undefined for a new file, and `text` is undefined for a deleted file. */
+export interface PlannedFile {
+  readonly path: string
+  readonly before: SourceFile | undefined
+  readonly text: string | undefined
+  /** The edits that turn `before` into `text`. */
+  readonly edits: readonly TextEdit[]
+}
+
+export function getFileChangeKind({ before, text }: PlannedFile): 'new' | 'edited' | 'removed' {
+  if (!before) return 'new'
+  return text === undefined ? 'removed' : 'edited'
+}
+
+export interface StepResult {
+  readonly rows: readonly ResilienceRow[]
+  /** Describes the failures that client requests tolerate. */
+  readonly tolerance: readonly string[]
+  /** Whether `tolerance` is the same as after the previous step. */
+  readonly isUnchanged: boolean
+  readonly guarantee: GuaranteeResult
+  /** Errors and warnings that the cluster's files did not have before the procedure. */
+  readonly findings: readonly Finding[]
+}
+
+export function generatePlan(procedure: Procedure, request: PlanRequest, start: ClusterState): Result<Plan> {
+  const result = procedure.plan(request, start)
+  if (!result.ok) return result
+  const outline = result.value
+  const steps: PlannedStep[] = []
+  let state = start
+  for (const step of outline.steps) {
+    const planned = applyStep(step, state, start)
+    if (!planned.ok) return planned
+    steps.push(planned.value)
+    state = planned.value.after
+  }
+  return ok({
+    name: procedure.name,
+    cluster: start.cluster.name,
+    title: outline.title,
+    rationale: outline.rationale,
+    steps,
+  })
+}
+
+function applyStep(step: Step, before: ClusterState, start: ClusterState): Result<PlannedStep> {
+  const written = mapContentsToSources(before.snapshot, step.edit?.(before) ?? new Map())
+  if (!written.ok) return err(`the step "${step.title}" cannot be written: ${written.error}`)
+  const contents = written.value
+  const files = [...contents].flatMap(([path, text]): readonly PlannedFile[] => {
+    const file = before.snapshot.parsed.get(path)?.file
+    if (file?.text === text) return []
+    return [{ path, before: file, text, edits: file && text !== undefined ? computeLineEdits(file, text) : [] }]
+  })
+  const snapshot = files.length === 0 ? before.snapshot : before.snapshot.withTexts(contents)
+  const cluster = findSameCluster(before, snapshot)
+  if (!cluster) return err(`the files of the step "${step.title}" would describe no cluster ${before.cluster.name}`)
+  const after = { snapshot, cluster }
+  const [oldRows, newRows] = [getClientResilienceRows(before.cluster), getClientResilienceRows(cluster)]
+  const tolerance = describeClientTolerance(newRows)
+  return ok({
+    title: step.title,
+    preconditions: [
+      ...(step.preconditions?.(before) ?? []),
+      ...(step.restartsNodes ? listRestartPreconditions(before) : []),
+    ],
+    files,
+    isApplied: step.edit !== undefined && files.length === 0,
+    actions: step.actions?.(after) ?? [],
+    guarantee: step.guarantee,
+    outOfOrder: step.outOfOrder,
+    result: {
+      rows: newRows,
+      tolerance,
+      isUnchanged: tolerance.join('\n') === describeClientTolerance(oldRows).join('\n'),
+      guarantee: evaluateGuarantee(step.guarantee, oldRows, newRows),
+      findings: listNewFindings(start.snapshot, snapshot),
+    },
+    after,
+  })
+}
+
+function findSameCluster({ cluster }: ClusterState, { clusters }: Snapshot) {
+  return clusters.find(({ name }) => name === cluster.name) ?? (clusters.length === 1 ? clusters[0] : undefined)
+}
+
+/**
+ * Lists the errors and warnings that only `after` has. Findings are compared by id, so a moved line or a different
+ * message is still the same finding.
+ */
+function listNewFindings(before: Snapshot, after: Snapshot): readonly Finding[] {
+  if (before === after) return []
+  const oldIds = new Set(before.findings.map(({ id }) => id))
+  return after.findings.filter(
+    ({ id, severity }) => (severity === 'error' || severity === 'warning') && !oldIds.has(id),
+  )
+}

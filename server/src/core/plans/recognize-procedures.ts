@@ -1,0 +1,150 @@
+/**
+ * Recognizes the procedure that an edit is a step of, and the steps that the edit skips.
+ *
+ * Each step is compared with the files before and after the edit. A step that only runs commands leaves no trace in the
+ * files, so its status is inferred from its position between the other steps.
+ */
+
+import type { ChangedCluster, Comparison } from '../changes/comparison.ts'
+import { joinSentences } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
+import { listOriginFiles } from '../source/rendered-file.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { allProcedures } from './all-procedures.ts'
+import { type CandidateProcedure, listCandidateProcedures } from './candidate-procedures.ts'
+import type { ClusterState, Step } from './procedure.ts'
+import { describeClientTolerance, getClientResilienceRows } from './step-tolerance.ts'
+
+export interface RecognizedProcedure {
+  readonly name: string
+  readonly title: string
+  /** Describes which steps the edit performs, and which it skips. */
+  readonly explanation: string
+  /** Whether the edit skips steps, or combines steps with later ones. */
+  readonly isOutOfOrder: boolean
+  readonly steps: readonly RecognizedStep[]
+}
+
+export interface RecognizedStep {
+  readonly title: string
+  /**
+   * The status of the step with respect to the edit.
+   * - `before`: it was already done, or it leaves no trace in the files.
+   * - `done`: the edit performs it.
+   * - `missing`: it is not done, but a later step is.
+   * - `later`: it is still to come.
+   */
+  readonly state: 'before' | 'done' | 'missing' | 'later'
+  /** The files that the step would still change. */
+  readonly files: readonly string[]
+  readonly preconditions: readonly string[]
+  /** The failures that client requests tolerate after the edit. Empty unless the step is `done`. */
+  readonly tolerance: readonly string[]
+}
+
+export function recognizeProcedures(
+  before: Snapshot,
+  after: Snapshot,
+  { clusters }: Pick<Comparison, 'clusters'>,
+): readonly RecognizedProcedure[] {
+  return clusters.flatMap(change =>
+    listCandidateProcedures(change).flatMap(candidate => matchProcedure(candidate, change, before, after) ?? []),
+  )
+}
+
+function matchProcedure(
+  { name, request }: CandidateProcedure,
+  change: ChangedCluster,
+  before: Snapshot,
+  after: Snapshot,
+): RecognizedProcedure | undefined {
+  const oldState: ClusterState = { snapshot: before, cluster: change.before }
+  const newState: ClusterState = { snapshot: after, cluster: change.after }
+  const result = allProcedures.find(procedure => procedure.name === name)?.plan(request, oldState)
+  if (!result?.ok) return undefined
+  const outline = result.value
+  const traces = outline.steps.map(step => ({
+    pendingBefore: listPendingFiles(step, oldState),
+    pendingAfter: listPendingFiles(step, newState),
+  }))
+  const isDone = traces.map(trace => trace.pendingBefore.length > 0 && trace.pendingAfter.length === 0)
+  const stages = assignStages(outline.steps)
+  const done = new Set(stages.filter((_, index) => isDone[index]))
+  if (done.size === 0) return undefined
+  const steps = outline.steps.map((step, index): RecognizedStep => {
+    const files = traces[index]!.pendingAfter
+    const state = isDone[index] ? 'done' : getStepStatus(stages[index]!, done, files.length > 0)
+    return {
+      title: step.title,
+      state,
+      files,
+      preconditions:
+        state === 'before' ? [] : (step.preconditions?.(newState) ?? []).map(({ description }) => description),
+      tolerance: state === 'done' ? describeClientTolerance(getClientResilienceRows(newState.cluster)) : [],
+    }
+  })
+  const isOutOfOrder = done.size > 1 || steps.some(({ state }) => state === 'missing')
+  return {
+    name,
+    title: outline.title,
+    explanation: explainMatch(steps, outline.steps, isOutOfOrder),
+    isOutOfOrder,
+    steps,
+  }
+}
+
+/** Assigns a stage number to each step. Consecutive combinable steps share a stage. */
+function assignStages(steps: readonly Step[]): readonly number[] {
+  let stage = 0
+  return steps.map(({ isCombinable }, index) => {
+    if (!(isCombinable && steps[index - 1]?.isCombinable)) stage++
+    return stage
+  })
+}
+
+/** Returns the status of a step that the edit does not perform. `done` holds the stages that it does perform. */
+function getStepStatus(stage: number, done: ReadonlySet<number>, hasPendingEdits: boolean): RecognizedStep['state'] {
+  if (stage >= Math.max(...done) || done.has(stage)) return 'later'
+  // If one edit performs two steps, the commands between them cannot have been run.
+  return hasPendingEdits || stage > Math.min(...done) ? 'missing' : 'before'
+}
+
+/** Lists the paths that a step would still change in the given state. */
+function listPendingFiles({ edit }: Step, state: ClusterState): readonly string[] {
+  const paths = [...(edit?.(state) ?? [])].flatMap(([path, text]) => {
+    const file = state.snapshot.findFile(path)?.file
+    if (file?.text === text) return []
+    return file ? listOriginFiles(file).map(source => source.path) : [path]
+  })
+  return [...new Set(paths)]
+}
+
+function explainMatch(steps: readonly RecognizedStep[], definitions: readonly Step[], isOutOfOrder: boolean): string {
+  const numbered = steps.map(({ state }, index) => ({ state, number: String(index + 1), step: definitions[index]! }))
+  const filterByStatus = (status: RecognizedStep['state']) => numbered.filter(({ state }) => state === status)
+  const [done, missing, [next]] = [filterByStatus('done'), filterByStatus('missing'), filterByStatus('later')]
+  const doneSteps = formatStepNumbers(done)
+  const total = String(steps.length)
+  if (missing.length > 0)
+    return joinSentences(
+      `This edit does ${doneSteps} of ${total} without ${formatStepNumbers(missing)}:`,
+      `${missing[0]!.step.title}. ${missing[0]!.step.outOfOrder}`,
+    )
+  if (isOutOfOrder)
+    return joinSentences(
+      `This edit does ${doneSteps} of ${total} at once, and each needs the one before it.`,
+      done[0]!.step.outOfOrder,
+    )
+  const nextHint = next && `Next: ${next.step.title}.`
+  if (steps.length === 1) return 'This edit is its only step.'
+  return joinSentences(`This edit is ${doneSteps} of ${total}: ${done[0]!.step.title}.`, nextHint)
+}
+
+/** Formats step numbers: `step 2`, `steps 2 and 3`, `steps 2 to 7`. */
+function formatStepNumbers(steps: readonly { readonly number: string }[]): string {
+  const numbers = steps.map(({ number }) => number)
+  const [first = '', last] = [numbers[0], numbers.at(-1)]
+  if (numbers.length === 1) return `step ${first}`
+  const isRange = numbers.length > 3 && Number(last) - Number(first) === numbers.length - 1
+  return `steps ${isRange ? `${first} to ${last}` : formatList(numbers, 6)}`
+}

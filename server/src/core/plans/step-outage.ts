@@ -1,0 +1,63 @@
+/**
+ * Simulates the outage that a step causes, to find out whether clients are affected and what recovery is needed
+ * afterwards.
+ */
+import { formatDuration } from '../format/duration.ts'
+import { joinSentences } from '../format/message-template.ts'
+import { buildFailureReport } from '../reports/failure-report.ts'
+import { projectCluster } from '../simulation/cluster-projection.ts'
+import { parseFailure } from '../simulation/failure-targets.ts'
+import { buildFailureTimeline, type TimelineEntry } from '../simulation/failure-timeline.ts'
+import type { SummaryLine } from '../simulation/summary-lines.ts'
+import type { ClusterState, Precondition, StepAction } from './procedure.ts'
+
+/**
+ * Builds the precondition that clients stay available during an outage. `targets` use the syntax of `foretell
+ * simulate`, such as `node:db3`.
+ */
+export function buildOutagePrecondition(
+  { snapshot, cluster }: ClusterState,
+  subject: string,
+  targets: readonly string[],
+): Precondition {
+  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
+  if (!result.ok) return { description: `clients go on without ${subject}`, verifyWith: 'nodetool status' }
+  const { lines, scenario } = result.value.pages[0]!
+  // A result that rests on an assumed replication neither passes nor fails a plan.
+  const isAssumed = ({ results }: SummaryLine) =>
+    results.some(({ keyspace, login }) =>
+      login ? scenario.logins!.isAssumed : scenario.assumedKeyspaces.has(keyspace),
+    )
+  const failing = lines.filter(({ kind }) => kind === 'stops' || kind === 'partly')
+  const certain = failing.find(line => !isAssumed(line))
+  if (certain)
+    return { description: joinSentences(`clients go on without ${subject}: no.`, certain.says), isMet: false }
+  const uncertain = lines.find(({ kind }) => kind === 'unknown') ?? failing[0]
+  if (uncertain) return { description: `clients go on without ${subject}: ${uncertain.says}` }
+  return { description: `clients go on without ${subject}`, isMet: true }
+}
+
+/** Returns the most urgent recovery advice for an outage, such as the time within which no repair is needed. */
+export function listRecoveryActions(
+  { snapshot, cluster }: ClusterState,
+  targets: readonly string[],
+): readonly StepAction[] {
+  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
+  return (result.ok ? result.value.pages : [])
+    .flatMap(({ advice }) => advice.slice(0, 1))
+    .map(instruction => ({ kind: 'do', instruction }))
+}
+
+/**
+ * Returns two formatted durations: how long other nodes store hints for the targets, and the downtime after which
+ * deleted rows could come back.
+ */
+export function getOutageDeadlines({ cluster }: ClusterState, targets: readonly string[]) {
+  const { failure } = parseFailure(targets, projectCluster(cluster)).named
+  const timeline = buildFailureTimeline(cluster, failure, undefined, undefined)
+  const formatDeadline = (kind: TimelineEntry['event']) => {
+    const after = timeline.find(({ event }) => event === kind)?.after
+    return after === undefined ? undefined : formatDuration(after * 1000, 'rounded')
+  }
+  return { hintWindow: formatDeadline('hints-stop'), gcGrace: formatDeadline('tombstones-expire') }
+}

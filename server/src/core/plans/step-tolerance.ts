@@ -1,0 +1,150 @@
+/**
+ * Simulates the failures that client requests tolerate, and checks how a step changes them. It uses the same rows as
+ * `foretell resilience`.
+ */
+import {
+  computeResilienceRows,
+  type FailureUnitKind,
+  type ResilienceRow,
+} from '../analysis/cut-sets/resilience-rows.ts'
+import { memoize } from '../cache/memoize.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { formatList } from '../format/text-format.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { formatTolerated, listRelevantUnits } from '../reports/tolerance-tables.ts'
+import { projectCluster } from '../simulation/cluster-projection.ts'
+import { operationNouns } from '../simulation/operation-nouns.ts'
+import { listKeyspaceRequests } from '../simulation/workload-requests.ts'
+import type { StepGuarantee } from './procedure.ts'
+
+/**
+ * Returns the resilience rows of the requests that clients make: the declared requests, or else LOCAL_QUORUM in each
+ * datacenter that has replicas.
+ */
+export const getClientResilienceRows: (cluster: Cluster) => readonly ResilienceRow[] = memoize(cluster => {
+  const { simulated, keyspaces } = projectCluster(cluster)
+  const requests = cluster.keyspaces.flatMap(keyspace =>
+    listKeyspaceRequests(keyspace).map(request => ({ keyspace: keyspace.name as string, ...request })),
+  )
+  const requestKeys = new Set(
+    requests.map(({ client, ...request }) => getRequestKey({ ...request, clientDatacenter: client })),
+  )
+  const rows = computeResilienceRows(simulated, keyspaces, {
+    keyspaces: distinct(requests.map(({ keyspace }) => keyspace)),
+    operations: distinct(requests.map(({ operation }) => operation)),
+    levels: distinct(requests.map(({ level }) => level)),
+  })
+  return rows.filter(row => requestKeys.has(getRequestKey(row)))
+})
+
+const distinct = <T>(items: readonly T[]) => [...new Set(items)]
+
+type RowRequest = Pick<ResilienceRow, 'keyspace' | 'operation' | 'level' | 'commitLevel' | 'clientDatacenter'>
+
+const getRequestKey = ({ keyspace, operation, level, commitLevel, clientDatacenter }: RowRequest) =>
+  JSON.stringify([keyspace, operation, level, commitLevel ?? null, clientDatacenter])
+
+/**
+ * Describes rows in lines such as `shop at LOCAL_QUORUM survives the loss of any node or any rack`. Equal results share
+ * a line.
+ */
+export function describeClientTolerance(rows: readonly ResilienceRow[]): readonly string[] {
+  const units = listRelevantUnits(rows)
+  const clientCount = distinct(rows.map(({ clientDatacenter }) => clientDatacenter)).length
+  const results = [
+    ...groupBy(rows, row => `${row.keyspace} ${row.level} ${describeTolerance(row, units)}`).values(),
+  ].map(group => {
+    const clients = distinct(group.map(({ clientDatacenter }) => clientDatacenter))
+    const from = clients.length < clientCount ? ` from ${formatList(clients)}` : ''
+    return { keyspace: group[0]!.keyspace, text: `at ${group[0]!.level}${from} ${describeTolerance(group[0]!, units)}` }
+  })
+  return [...groupBy(results, ({ text }) => text)].map(
+    ([text, group]) =>
+      `${formatList(
+        group.map(({ keyspace }) => keyspace),
+        4,
+      )} ${text}`,
+  )
+}
+
+function describeTolerance(row: ResilienceRow, units: readonly FailureUnitKind[]): string {
+  if (row.smallestFatal.nodes.size === 0) return 'is not served'
+  const tolerances = units.map(unit => ({ unit, amount: formatTolerated(row, unit) }))
+  if (tolerances.some(({ amount }) => amount === '?')) return 'may fail for a part of the data as it is'
+  const phrases = tolerances
+    .filter(({ amount }) => amount !== '0')
+    .map(({ unit, amount }) => describeUnitCount(unit, amount))
+  if (phrases.length === 0) return 'survives no loss'
+  const last = phrases.length > 1 ? ` or ${phrases.pop()}` : ''
+  return `survives the loss of ${phrases.join(', ')}${last}`
+}
+
+function describeUnitCount(unit: FailureUnitKind, amount: string): string {
+  const singular = unit.slice(0, -1)
+  if (amount === 'any') return unit === 'datacenters' ? 'every other datacenter' : `every ${singular}`
+  return amount === '1' ? `any ${singular}` : `any ${amount} ${unit}`
+}
+
+/** The result of checking a step's guarantee against the simulations before and after the step. */
+export interface GuaranteeResult {
+  /** Undefined if it cannot be decided. */
+  readonly isMet: boolean | undefined
+  /** Describes the requests that violate the guarantee, or for which it cannot be decided. */
+  readonly reasons: readonly string[]
+}
+
+const unitsByGuarantee = { 'as before': ['nodes', 'racks', 'datacenters'], 'any one node': ['nodes'] } as const
+
+export function evaluateGuarantee(
+  guarantee: StepGuarantee,
+  before: readonly ResilienceRow[],
+  after: readonly ResilienceRow[],
+): GuaranteeResult {
+  const rowsAfter = new Map(after.map(row => [getRequestKey(row), row]))
+  const regressions = before.flatMap(row => {
+    const rowAfter = rowsAfter.get(getRequestKey(row))
+    return rowAfter
+      ? unitsByGuarantee[guarantee].flatMap(unit => findRegression(guarantee, unit, row, rowAfter) ?? [])
+      : []
+  })
+  const certain = regressions.filter(({ isCertain }) => isCertain)
+  if (certain.length > 0) return { isMet: false, reasons: certain.map(({ description }) => description) }
+  return regressions.length > 0
+    ? { isMet: undefined, reasons: regressions.map(({ description }) => description) }
+    : { isMet: true, reasons: [] }
+}
+
+interface Regression {
+  readonly isCertain: boolean
+  readonly description: string
+}
+
+/** Returns the regression if a request tolerates, or may tolerate, fewer failures than the step guarantees. */
+function findRegression(
+  guarantee: StepGuarantee,
+  unit: FailureUnitKind,
+  before: ResilienceRow,
+  after: ResilienceRow,
+): Regression | undefined {
+  const requiredSize =
+    guarantee === 'as before' ? getMinCutSize(before, unit) : Math.min(2, getMinCutSize(before, unit))
+  if (getMinCutSize(after, unit) >= requiredSize) return undefined
+  const { size } = after.smallestFatal[unit]
+  const { operation, keyspace, level, clientDatacenter } = before
+  const subject = `${operationNouns[operation]} of ${keyspace} at ${level} from ${clientDatacenter}`
+  if (size === null) return { isCertain: false, description: `whether ${subject} still survive as many ${unit}` }
+  if (size === 0) return { isCertain: true, description: `${subject} are no longer served` }
+  return {
+    isCertain: true,
+    description: `${subject} survive ${formatTolerance(size)} instead of ${formatTolerance(requiredSize)} lost ${unit}`,
+  }
+}
+
+/** Returns the size of the smallest failure that may break the request, or infinity if there is none. */
+function getMinCutSize({ smallestFatal }: ResilienceRow, unit: FailureUnitKind): number {
+  const { size, atLeast } = smallestFatal[unit]
+  return size ?? atLeast ?? Number.POSITIVE_INFINITY
+}
+
+const formatTolerance = (cutSize: number) =>
+  cutSize === Number.POSITIVE_INFINITY ? 'any number of' : String(cutSize - 1)

@@ -1,0 +1,39 @@
+/** Reports every assertion in foretell.yaml with its current result. */
+
+import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { parseAssertion } from '../model/project-config/assertion.ts'
+import type { Located } from '../source/span.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+
+export interface AssertionReportEntry {
+  readonly cluster: string
+  /** The text of the assertion, as written. */
+  readonly promise: string
+  readonly verdict: 'kept' | 'broken' | 'unknown'
+  /** The reason that the assertion fails, or the fact that is missing. */
+  readonly because?: string
+}
+
+export function buildAssertionReport({ clusters }: Snapshot): readonly AssertionReportEntry[] {
+  return clusters.flatMap(cluster => cluster.config.assertions.flatMap(source => buildEntry(cluster, source) ?? []))
+}
+
+function buildEntry(cluster: Cluster, source: Located<string>): AssertionReportEntry | undefined {
+  const assertion = parseAssertion(source)
+  if (assertion.kind === 'unreadable') return undefined
+  const entry = { cluster: cluster.name, promise: source.value }
+  const result = evaluateAssertion(cluster, assertion)
+  switch (result.kind) {
+    case 'elsewhere':
+      return undefined
+    case 'holds':
+      return { ...entry, verdict: 'kept' }
+    case 'failed':
+      return { ...entry, verdict: 'broken', because: result.reason }
+    case 'unrefuted':
+      return { ...entry, verdict: 'unknown', because: `${result.detail}, which is only a lower bound` }
+    case 'undecidable':
+      return { ...entry, verdict: 'unknown', because: result.missing }
+  }
+}

@@ -1,0 +1,40 @@
+/** Simulates the same failure before and after an edit, to show which cells of the result matrix the edit changes. */
+import { compareModels } from '../changes/comparison.ts'
+import type { Task } from '../control-flow/task.ts'
+import { getOutcomeKey } from '../simulation/workload-results.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { buildFailureReportInSlices, type ClusterFailure, type FailureRequest } from './failure-report.ts'
+
+export interface NamedRevision {
+  readonly name: string
+  readonly snapshot: Snapshot
+}
+
+/**
+ * Takes `failure`, a result for the `current` snapshot, and adds the base revision's verdict to each outcome where it
+ * differs. The second result is a note that explains the comparison to the reader.
+ */
+export function* compareFailureWithBase(
+  base: NamedRevision,
+  current: Snapshot,
+  failure: ClusterFailure,
+  { lose, replication }: Pick<FailureRequest, 'lose' | 'replication'>,
+): Task<{ readonly failure: ClusterFailure; readonly note: string }> {
+  const changed = compareModels(base.snapshot, current).clusters.find(({ after }) => after.name === failure.cluster)
+  if (!changed) return { failure, note: `${base.name} does not have this cluster, so there is nothing to compare.` }
+  const baseTargets = new Map(changed.nodes.map(({ before, after }) => [`node:${after.name}`, `node:${before.name}`]))
+  const request = { cluster: changed.before.name, lose: lose.map(id => baseTargets.get(id) ?? id), replication }
+  const result = yield* buildFailureReportInSlices(base.snapshot, request)
+  const before = result.ok ? result.value.report.clusters[0] : undefined
+  if (!before)
+    return { failure, note: `${base.name} does not have everything that is down here, so there is nothing to compare.` }
+  const verdicts = new Map(before.outcomes.map(outcome => [getOutcomeKey(outcome), outcome.verdict]))
+  const outcomes = failure.outcomes.map(outcome => {
+    const onBase = verdicts.get(getOutcomeKey(outcome))
+    return onBase === undefined || onBase === outcome.verdict ? outcome : { ...outcome, onBase }
+  })
+  const note = outcomes.some(({ onBase }) => onBase)
+    ? `A cell with an arrow shows the result on ${base.name}, then the result with your changes.`
+    : `Your changes do not alter any result, compared with ${base.name}.`
+  return { failure: { ...failure, outcomes }, note }
+}

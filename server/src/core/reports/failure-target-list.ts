@@ -1,0 +1,99 @@
+/** Lists the failure targets of a cluster, with their labels for a pick list and their ids for `simulate --lose`. */
+import { formatTunnelName, getHostNames, listGateways, listUsedTunnels } from '../analysis/network/reachability.ts'
+import { pluralize } from '../format/text-format.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Node } from '../model/node/node.ts'
+import { projectCluster } from '../simulation/cluster-projection.ts'
+import { knownValue } from '../source/fact.ts'
+import type { Span } from '../source/span.ts'
+import { compareStrings } from '../strings/compare-strings.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+
+/**
+ * An entity that can fail, as shown in a pick list. `id` is the argument of `simulate --lose`: `node:db1`,
+ * `rack:dc1/r1`, `dc:dc1`, `tunnel:db1/db2`.
+ */
+export interface FailureTarget {
+  readonly id: string
+  readonly kind: 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
+  readonly name: string
+  readonly detail: string
+  readonly cluster: string
+  readonly span: Span
+}
+
+/**
+ * Lists the failure targets cluster by cluster: datacenters, racks, nodes, tunnels and gateways, each sorted by name.
+ */
+export function listFailureTargets(snapshot: Snapshot): readonly FailureTarget[] {
+  return snapshot.clusters.flatMap(listClusterFailureTargets)
+}
+
+export function listClusterFailureTargets(cluster: Cluster): readonly FailureTarget[] {
+  const targets: FailureTarget[] = []
+  const sortByName = <T extends { readonly name: string }>(items: readonly T[]): readonly T[] =>
+    [...items].sort((a, b) => compareStrings(a.name, b.name))
+  for (const datacenter of sortByName(cluster.datacenters)) {
+    const { name, nodes, racks, span } = datacenter
+    const detail = [pluralize(nodes.length, 'node'), racks.length > 0 ? pluralize(racks.length, 'rack') : '']
+      .filter(Boolean)
+      .join(', ')
+    targets.push({ id: `dc:${name}`, kind: 'datacenter', name, detail, cluster: cluster.name, span })
+  }
+  for (const datacenter of sortByName(cluster.datacenters)) {
+    if (datacenter.racks.length < 2) continue
+    for (const rack of sortByName(datacenter.racks)) {
+      targets.push({
+        id: `rack:${datacenter.name}/${rack.name}`,
+        kind: 'rack',
+        name: `${datacenter.name}/${rack.name}`,
+        detail: rack.nodes.map(node => node.name).join(', '),
+        cluster: cluster.name,
+        span: rack.nodes[0]?.span ?? datacenter.span,
+      })
+    }
+  }
+  for (const node of sortByName(cluster.nodes)) {
+    targets.push({
+      id: `node:${node.name}`,
+      kind: 'node',
+      name: node.name,
+      detail: describeNodeLocation(node),
+      cluster: cluster.name,
+      span: node.span,
+    })
+  }
+  const { topology, network } = projectCluster(cluster)
+  if (!network) return targets
+  const hosts = getHostNames(topology, network)
+  const findHostSpan = (name: string) => (cluster.nodes.find(node => node.name === name) ?? cluster.nodes[0])?.span
+  const addNetworkTarget = (id: string, kind: 'tunnel' | 'gateway', name: string, detail: string) => {
+    const span = findHostSpan(name.split('/')[0]!)
+    if (span) targets.push({ id, kind, name, detail, cluster: cluster.name, span })
+  }
+  const tunnels = listUsedTunnels(network).map(key => formatTunnelName(network.hosts, key))
+  for (const name of [...tunnels].sort())
+    addNetworkTarget(`tunnel:${name}`, 'tunnel', name, 'the WireGuard tunnel, in both directions')
+  for (const name of listGateways(network)
+    .map(host => hosts[host]!)
+    .sort())
+    addNetworkTarget(`gateway:${name}`, 'gateway', name, 'its tunnels, and its Cassandra node if it has one')
+  return targets
+}
+
+function formatLocation({ location }: Node): string {
+  const datacenter = knownValue(location.datacenter)
+  const rack = knownValue(location.rack)
+  if (datacenter === undefined) return 'datacenter unknown'
+  return rack === undefined ? datacenter : `${datacenter}/${rack}`
+}
+
+/** Describes the location and address of a node, as far as they are known: `dc1/r1 · 10.0.0.1`. */
+export function describeNodeLocation(node: Node): string {
+  const location = formatLocation(node)
+  const address = knownValue(node.addresses.effectiveBroadcast)
+  return address === undefined ? location : `${location} · ${address}`
+}
+
+/** An alias of `pluralize`, which two editor modules import. */
+export const formatCount = pluralize

@@ -1,0 +1,67 @@
+/** The smallest sets of nodes whose failure breaks one request, which the panel shows on the map. */
+import { computeResilienceRows } from '../analysis/cut-sets/resilience-rows.ts'
+import type { ClusterTopology } from '../analysis/ring/cluster-topology.ts'
+import { msg } from '../format/message-template.ts'
+import { projectCluster } from '../simulation/cluster-projection.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
+
+export interface SmallestFailure {
+  /** The first ten sets of node names. */
+  readonly sets: readonly (readonly string[])[]
+  readonly says: string
+}
+
+export function findSmallestFailure(snapshot: Snapshot, request: ScenarioRequest): SmallestFailure {
+  const result = selectScenarios(snapshot, request)
+  if (!result.ok) return { sets: [], says: result.error }
+  const selection = result.value
+  const projection = selection.selected[0] && projectCluster(selection.selected[0].scenario.cluster)
+  const [row] = projection ? computeResilienceRows(projection.simulated, projection.keyspaces, selection.filter) : []
+  const subject = `${request.level} on keyspace ${request.keyspace}`
+  if (!projection || !row) return { sets: [], says: `There is no result for ${subject}.` }
+  const { size, atLeast, count, sets, basis } = row.smallestFatal.nodes
+  if (size === 0)
+    return { sets: [], says: `${subject} ${basis === 'exact' ? 'fails' : 'can fail'} even with all nodes up.` }
+  if (size === null) {
+    if (atLeast === undefined) return { sets: [], says: `${subject} needs only a coordinator.` }
+    const bound = atLeast > 1 ? ` It takes at least ${atLeast} nodes.` : ''
+    return { sets: [], says: `The smallest failure that breaks ${subject} is unknown.${bound}` }
+  }
+  const intro = msg`It takes ${size} [node|nodes] to break ${subject}.`
+  if (sets.length === 0) {
+    const examples = buildExampleSets(projection.topology, row.smallestFatal.racks.sets, size)
+    return { sets: examples, says: `${intro} The tokens decide which nodes share a range, so these are only examples.` }
+  }
+  if (basis !== 'exact') return { sets, says: `${intro} Whether these do depends on the tokens.` }
+  if (count === null) return { sets, says: intro }
+  return {
+    sets,
+    says: `${intro} There ${count === 1 ? 'is one such set' : `are ${count.toLocaleString('en')} such sets`}.`,
+  }
+}
+
+const maxExamples = 10
+
+/**
+ * Builds example sets of `size` nodes, spread over racks whose failure is certain to break the request. Without tokens,
+ * any such set may be a cut set.
+ */
+function buildExampleSets(
+  { nodes }: ClusterTopology,
+  rackCutSets: readonly (readonly string[])[],
+  size: number,
+): SmallestFailure['sets'] {
+  const examples: string[][] = []
+  for (let offset = 0; examples.length < maxExamples && offset < nodes.length; offset++) {
+    for (const set of rackCutSets) {
+      const members = set.map(name => nodes.filter(node => `${node.datacenter}/${node.rack}` === name))
+      const spread = Array.from(
+        { length: size },
+        (_, i) => members[i % set.length]?.[offset + Math.floor(i / set.length)],
+      )
+      if (spread.every(node => node !== undefined)) examples.push(spread.map(node => node.name))
+    }
+  }
+  return examples.slice(0, maxExamples)
+}

@@ -1,0 +1,96 @@
+/**
+ * Summarizes how an edit changes the failures that keyspaces tolerate, so that a reviewer need not read hundreds of
+ * differences. Consistency levels and clients with the same result share a line.
+ */
+import type { ResilienceChange } from '../changes/resilience-changes.ts'
+import { formatList } from '../format/text-format.ts'
+
+export interface ToleranceChange {
+  readonly keyspaces: readonly string[]
+  readonly levels: readonly string[]
+  readonly clients: readonly string[]
+  readonly isRegression: boolean
+  /**
+   * Whether reads fail with all nodes up, either before or after the edit. Counts of failures would then add nothing.
+   */
+  readonly changesAvailability: boolean
+  /** The failure unit, such as `nodes` or `racks`. Empty if `changesAvailability` is set. */
+  readonly unit: string
+  /** The number of units that may fail, such as `2` or `any number`. */
+  readonly before: string
+  readonly after: string
+}
+
+/** Other levels are omitted, because they tolerate roughly the same failures and few clients use them. */
+const reportedLevels: ReadonlySet<string> = new Set(['LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM'])
+
+/**
+ * Summarizes the changes, with regressions first. Reads also stand for writes, which need the same number of replicas.
+ */
+export function summarizeToleranceChanges(changes: readonly ResilienceChange[]): readonly ToleranceChange[] {
+  const significant = changes.filter(
+    change => change.operation === 'read' && reportedLevels.has(change.level) && isSignificant(change),
+  )
+  const unmerged = significant.map(({ keyspace, level, clientDatacenter, unit, before, after }): ToleranceChange => {
+    const changesAvailability = before === 0 || after === 0
+    return {
+      keyspaces: [keyspace],
+      levels: [level],
+      clients: [clientDatacenter],
+      isRegression: toComparableSize(after) < toComparableSize(before),
+      changesAvailability,
+      unit: changesAvailability ? '' : unit,
+      before: changesAvailability ? '' : formatTolerance(before),
+      after: changesAvailability ? '' : formatTolerance(after),
+    }
+  })
+  const merged = (['clients', 'levels', 'keyspaces'] as const).reduce(mergeByField, unmerged)
+  const getRank = ({ isRegression, changesAvailability }: ToleranceChange) =>
+    (isRegression ? 0 : 2) + (changesAvailability ? 0 : 1)
+  return [...merged].sort((a, b) => getRank(a) - getRank(b))
+}
+
+/** Merges lines that differ only in `field`. The merged line is true for every combination that it names. */
+function mergeByField(
+  lines: readonly ToleranceChange[],
+  field: 'clients' | 'levels' | 'keyspaces',
+): readonly ToleranceChange[] {
+  const groups = new Map<string, ToleranceChange>()
+  for (const line of lines) {
+    const key = JSON.stringify({ ...line, [field]: undefined })
+    const existing = groups.get(key)
+    groups.set(key, existing ? { ...existing, [field]: [...new Set([...existing[field], ...line[field]])] } : line)
+  }
+  return [...groups.values()]
+}
+
+/** Describes a change, such as `shop at QUORUM from east: nodes that may be lost 2 → 1`. */
+export function describeToleranceChange({
+  keyspaces,
+  levels,
+  clients,
+  isRegression,
+  changesAvailability,
+  unit,
+  before,
+  after,
+}: ToleranceChange): string {
+  const requests = `${formatList(keyspaces)} at ${formatList(levels)} from ${formatList(clients)}`
+  if (changesAvailability)
+    return `reads of ${requests} ${isRegression ? 'fail with nothing lost' : 'are served from now on'}`
+  return `${requests}: ${unit} that may be lost ${before} → ${after}`
+}
+
+/**
+ * For tunnels and gateways, a small change in a large number is not significant. It matters only whether a single
+ * failure breaks the request.
+ */
+function isSignificant({ unit, before, after }: ResilienceChange): boolean {
+  return (unit !== 'tunnels' && unit !== 'gateways') || toComparableSize(before) > 1 !== toComparableSize(after) > 1
+}
+
+const toComparableSize = (cutSize: number | null) => cutSize ?? Number.POSITIVE_INFINITY
+
+function formatTolerance(cutSize: number | null): string {
+  return cutSize === null ? 'any number' : String(cutSize - 1)
+}

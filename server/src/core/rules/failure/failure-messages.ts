@@ -1,0 +1,13 @@
+/** Message text for requests that fail while a tunnel or gateway is down. */
+import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
+import { describeShortage } from '../../simulation/shortage-messages.ts'
+import { formatShare } from '../workload-messages.ts'
+
+/**
+ * Describes how requests fail when replicas are unreachable. The text follows the subject of a sentence, for example
+ * `fail for 40 % of the data: 2 copies in dc2 must answer, and none can be reached.`
+ */
+export function describeUnreachableReplicas({ short, share }: SinglePointOfFailure): string {
+  const portion = share === undefined || share > 0.9995 ? '' : ` for ${formatShare(share)} of the data`
+  return `fail${portion}: ${describeShortage(short, true)}.`
+}

@@ -1,0 +1,33 @@
+/**
+ * Violations that tell the user that a rule or a reader failed. They are not a rule of their own, because they do not
+ * check any file.
+ */
+import { msg } from '../format/message-template.ts'
+import type { Span } from '../source/span.ts'
+import type { Violation } from './rule.ts'
+
+/**
+ * Creates the violation for a rule or reader that threw. The error's message is left out, because it may quote a file.
+ */
+export function createInternalErrorViolation(component: string, error: unknown, span: Span): Violation {
+  const errorName = error instanceof Error ? error.name : 'unknown error'
+  return {
+    span,
+    effect: 'informs',
+    certainty: 'proven',
+    cause: component,
+    message:
+      msg`The ${component} failed here (${errorName}). This is a fault of Foretell, not of your files: report it. ` +
+      'All else is judged. Check by hand what this one looks for.',
+  }
+}
+
+/** Creates the violation for a deployment that declares too many nodes. `fileKind` is a plural noun. */
+export function createTooManyNodesViolation(fileKind: string, maxNodes: number, span: Span): Violation {
+  return {
+    ...createInternalErrorViolation(`reader of ${fileKind}`, undefined, span),
+    message:
+      msg`The ${fileKind} declare more than ${maxNodes} nodes: none of them is judged. ` +
+      'Exclude some of these files in foretell.yaml.',
+  }
+}

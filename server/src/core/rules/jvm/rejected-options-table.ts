@@ -1,0 +1,51 @@
+/** Detection of the Java options of a node that the JVM rejects, in the order in which the JVM reads them. */
+
+import type { JvmFlag } from '../../model/node/jvm-facts.ts'
+import type { Node } from '../../model/node/node.ts'
+import type { Span } from '../../source/span.ts'
+import { type JavaOptionError, takesSeparateArgument, validateJavaOption } from '../../validation/java/java-option.ts'
+import { listJavaVersionsForFlag } from './java-support-table.ts'
+import { getUnlockFlag } from './option-error-messages.ts'
+
+export interface RejectedJavaOption {
+  readonly flag: JvmFlag
+  readonly error: JavaOptionError
+  /** The display name of the Java version that rejects the option. */
+  readonly java: string
+}
+
+const lockKinds = ['diagnostic', 'experimental'] as const
+
+export function* findRejectedJavaOptions(node: Node, flags: readonly JvmFlag[]): Generator<RejectedJavaOption> {
+  const context = { unlocked: new Set<(typeof lockKinds)[number]>(), ignoresUnknown: false }
+  let rejectedLine: Span | undefined
+  for (const { flag, text } of joinOptionValues(flags)) {
+    const isUnknown = !flag.unconditional || flag.placeholder
+    // A conditional or templated flag could be any flag, including one that unlocks others.
+    for (const lock of lockKinds) if (isUnknown || text === getUnlockFlag(lock)) context.unlocked.add(lock)
+    if (isUnknown || text === '-XX:+IgnoreUnrecognizedVMOptions') context.ignoresUnknown = true
+    const javaVersions = listJavaVersionsForFlag(node, flag)
+    const error = isUnknown ? undefined : validateJavaOption(text, javaVersions, context)
+    // The JVM stops at the first rejected token of a line, so later tokens are not reported.
+    if (!error || isOnLine(rejectedLine, flag)) continue
+    rejectedLine = findRestOfLine(flag)
+    yield { flag, error, java: javaVersions.length === 1 ? `Java ${javaVersions[0]}` : 'Java' }
+  }
+}
+
+/** Returns the span from a flag to the end of its line, or undefined if the flag is not from an option file. */
+function findRestOfLine({ fromScript, span: { file, start } }: JvmFlag): Span | undefined {
+  return fromScript ? undefined : { file, start, end: file.text.indexOf('\n', start) + 1 || file.text.length }
+}
+
+const isOnLine = (line: Span | undefined, { span }: JvmFlag) => line?.file === span.file && span.start < line.end
+
+/** Joins an option such as `--add-opens` with the following token, which is its value. */
+function* joinOptionValues(flags: readonly JvmFlag[]): Generator<{ readonly flag: JvmFlag; readonly text: string }> {
+  let isValue = false
+  for (const [i, flag] of flags.entries()) {
+    const next: JvmFlag | undefined = isValue || !takesSeparateArgument(flag.text) ? undefined : flags[i + 1]
+    if (!isValue) yield { flag, text: next ? `${flag.text} ${next.text}` : flag.text }
+    isValue = next !== undefined
+  }
+}

@@ -1,0 +1,23 @@
+/**
+ * Downgrading of findings about peers that were not matched to their hosts by key.
+ *
+ * Such a match is only likely, so the finding is at most a warning and its message gives the reason.
+ */
+
+import { joinSentences } from '../../format/message-template.ts'
+import type { MeshPeer } from '../../model/mesh/mesh.ts'
+import { areMatchedByKey } from '../../model/mesh/mesh-queries.ts'
+import type { Violation } from '../rule.ts'
+
+/**
+ * Returns the violation unchanged if all peers were matched by key, and as advice if any was matched only by address.
+ */
+export function downgradeIfUncertain(violation: Violation, ...peers: readonly (MeshPeer | undefined)[]): Violation {
+  if (areMatchedByKey(...peers)) return violation
+  return {
+    ...violation,
+    effect: 'breaks-later',
+    certainty: 'advice',
+    message: joinSentences(violation.message, '(The keys are not in the files: addresses say which host is which.)'),
+  }
+}

@@ -1,0 +1,112 @@
+/** Checks for schemas and Java options that the current Cassandra version accepts and the upgrade target rejects. */
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import { isBefore, isSince } from '../../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { fileEntity, settingEntity, tableEntity } from '../../model/entity.ts'
+import { findKeyspaceErrors } from '../../model/keyspace/keyspace-validation.ts'
+import { getJvmFacts, isReadByServer } from '../../model/node/jvm-facts.ts'
+import type { Node } from '../../model/node/node.ts'
+import { baseName } from '../../source/source-file.ts'
+import { validateTableStatement } from '../../validation/cql/validate-table.ts'
+import { findJavaSupport } from '../jvm/java-support-table.ts'
+import { describeJavaOptionError } from '../jvm/option-error-messages.ts'
+import { getJavaOptionName } from '../jvm/option-name-messages.ts'
+import { findRejectedJavaOptions } from '../jvm/rejected-options-table.ts'
+import { describeTableError } from '../repair/table-error-messages.ts'
+import { describeKeyspaceError, errorKindsReportedElsewhere } from '../replication/keyspace-error-messages.ts'
+import type { Violation } from '../rule.ts'
+
+const toExplicitVersion = (series: VersionSeries): CassandraVersion => ({ stated: true, series, candidates: [series] })
+
+export function* checkSchemaForUpgrade(target: VersionSeries, keyspace: Keyspace): Iterable<Violation> {
+  yield* checkTablesForUpgrade(target, keyspace)
+  const upgraded: Keyspace = { ...keyspace, version: toExplicitVersion(target) }
+  for (const run of keyspace.statements) {
+    const existingOffsets = new Set(findKeyspaceErrors(keyspace, run).map(({ span }) => span.start))
+    for (const error of findKeyspaceErrors(upgraded, run))
+      if (!existingOffsets.has(error.span.start) && !errorKindsReportedElsewhere.has(error.kind))
+        yield { span: error.span, message: describeKeyspaceError(error, upgraded, run.statement), entities: [keyspace] }
+  }
+  if (isBefore(keyspace.version.series, '5.0') && isSince(target, '5.0')) yield* checkFunctionLanguages(keyspace)
+}
+
+function* checkTablesForUpgrade(target: VersionSeries, keyspace: Keyspace): Iterable<Violation> {
+  const current = keyspace.version.series
+  for (const table of keyspace.tables)
+    for (const statement of table.statements) {
+      const existingOffsets = new Set(validateTableStatement(statement, current).map(({ span }) => span.start))
+      for (const error of validateTableStatement(statement, target)) {
+        if (existingOffsets.has(error.span.start)) continue
+        const isCompactionClass = error.option === 'compaction' && error.key === undefined
+        yield {
+          span: error.span,
+          message: joinSentences(
+            describeTableError(error, `Cassandra ${target}`, statement, target),
+            isCompactionClass
+              ? `A node with such a table does not start after the upgrade: alter the table while all nodes run ${current}.`
+              : 'Change the statement before it runs there; a table that exists is no obstacle.',
+          ),
+          entities: [tableEntity(keyspace, table)],
+          relatedEntities: [keyspace],
+        }
+      }
+    }
+}
+
+function* checkFunctionLanguages(keyspace: Keyspace): Iterable<Violation> {
+  for (const { span, language } of keyspace.features)
+    if (language !== undefined && language !== 'java')
+      yield {
+        span,
+        message: joinSentences(
+          `From 5.0 on functions are written in Java alone, and calls of this one in ${language} fail.`,
+          'Replace it before the upgrade.',
+        ),
+        entities: [keyspace],
+      }
+}
+
+/**
+ * Returns the node as it would start with the same files on the target version. The configured Java version is dropped
+ * if the target does not accept it.
+ */
+function toUpgradedNode(node: Node, target: VersionSeries): Node {
+  const { java, ...configWithoutJava } = node.config
+  const keepsJava = java !== undefined && findJavaSupport(target)?.accepts(java) !== false
+  return { ...node, version: toExplicitVersion(target), config: keepsJava ? node.config : configWithoutJava }
+}
+
+export function* checkJavaOptionsForUpgrade(target: VersionSeries, node: Node): Iterable<Violation> {
+  const upgraded = toUpgradedNode(node, target)
+  for (const file of node.jvmOptions) {
+    const firstLine = file.lines.find(({ passedToJvm }) => passedToJvm)
+    if (!firstLine || !isReadByServer(file, node) || isReadByServer(file, upgraded)) continue
+    const name = baseName(file.file.path)
+    yield {
+      span: firstLine.span,
+      message: joinSentences(
+        msg`Cassandra ${target} does not read ${name}:`,
+        'the node would start with the heap and the collector of its shipped files.',
+        'Move the lines to jvm-server.options with the upgrade.',
+      ),
+      entities: [fileEntity(file.file)],
+      relatedEntities: [node],
+    }
+  }
+  const existingOffsets = new Set(
+    [...findRejectedJavaOptions(node, getJvmFacts(node).flags)].map(({ flag }) => flag.span.start),
+  )
+  for (const { flag, error, java } of findRejectedJavaOptions(upgraded, getJvmFacts(upgraded).flags))
+    if (!existingOffsets.has(flag.span.start))
+      yield {
+        span: flag.span,
+        message: joinSentences(
+          `Cassandra ${target} needs ${findJavaSupport(target)?.description ?? java}, which does not start with this:`,
+          describeJavaOptionError(error, java),
+        ),
+        entities: [settingEntity(node, getJavaOptionName(flag.span))],
+        relatedEntities: [node],
+      }
+}

@@ -1,0 +1,123 @@
+/**
+ * Message text, spans and fixes shared by the rules that check workloads. These rules report one finding per workload,
+ * consistency level and cause, regardless of which datacenters the clients are in.
+ */
+import type { SinglePointOfFailure } from '../analysis/failure/single-points-of-failure.ts'
+import { formatDecimal, formatList } from '../format/text-format.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { datacenterEntity, type Entity, workloadEntity } from '../model/entity.ts'
+import type { Workload, WorkloadOperation, WorkloadUse } from '../model/keyspace/workload.ts'
+import type { LinkConfig } from '../model/project-config/project-config.ts'
+import type { UseTolerance } from '../simulation/workload-tolerance.ts'
+import type { Fix, Violation } from './rule.ts'
+
+const operationNames = { read: 'reads', write: 'writes', serial: 'conditional updates' } as const
+
+/** Describes a workload use, such as `reads and writes of shop at LOCAL_QUORUM`. */
+export function describeUse(keyspace: Keyspace, use: WorkloadUse): string {
+  return `${formatList(use.kinds.map(kind => operationNames[kind]))} of ${keyspace.name} at ${use.level}`
+}
+
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1)
+}
+
+export const assumedLevelNote = '(LOCAL_QUORUM is assumed: foretell.yaml declares no workload for it.)'
+
+/**
+ * Returns the span of a consistency level in foretell.yaml, with the keyspace's statement as a related location.
+ * Without a configured workload, returns the span of the statement. `kind` selects the span if several operations use
+ * the same level.
+ */
+export function locateLevel(
+  { keyspace, config }: Workload,
+  use: WorkloadUse,
+  kind?: WorkloadOperation,
+): Pick<Violation, 'span' | 'related'> {
+  if (!config) return { span: keyspace.statement }
+  const span = (kind && config.spans.get(kind)) ?? use.span ?? config.spans.get('keyspace') ?? config.span
+  return { span, related: [{ span: keyspace.statement, message: `replication of ${keyspace.name}` }] }
+}
+
+export function locateUse({ workload, use }: UseTolerance): Pick<Violation, 'span' | 'related'> {
+  return locateLevel(workload, use)
+}
+
+/**
+ * Returns the entities of a violation about failures: the keyspace, with its workload and the affected datacenters as
+ * related entities.
+ */
+export function getFailureEntities(
+  keyspace: Keyspace,
+  uses: readonly UseTolerance[],
+  failures: readonly SinglePointOfFailure[],
+): { readonly entities: readonly Entity[]; readonly relatedEntities: readonly Entity[] } {
+  const { cluster } = keyspace
+  const names = new Set([
+    ...uses.flatMap(({ client }) => client ?? []),
+    ...failures.map(({ datacenter }) => datacenter),
+  ])
+  const datacenters = cluster ? [...names].map(name => datacenterEntity(cluster, name)) : []
+  return { entities: [keyspace], relatedEntities: [workloadEntity(keyspace), ...datacenters] }
+}
+
+/** Formats a share from 0 to 1, such as `33 %` or `less than 0.1 %`. */
+export function formatShare(share: number): string {
+  const percent = share * 100
+  return percent < 0.1 ? 'less than 0.1 %' : `${percent < 10 ? formatDecimal(percent) : Math.round(percent)} %`
+}
+
+/** Formats the client datacenters as a clause, such as ` from dc1`. Empty if the clients can be anywhere. */
+export function formatClientClause(uses: readonly UseTolerance[]): string {
+  const clients = uses.flatMap(({ client }) => client ?? [])
+  return clients.length === 0 ? '' : ` from ${formatList(clients, 4)}`
+}
+
+/**
+ * Selects the uses whose smallest breaking failure is of the given kind, and groups them by workload and consistency
+ * level.
+ */
+export function groupBySmallestFailure(
+  uses: readonly UseTolerance[],
+  kind: SinglePointOfFailure['kind'],
+): readonly (readonly UseTolerance[])[] {
+  const groups = new Map<WorkloadUse, UseTolerance[]>()
+  for (const tolerance of uses) {
+    if (tolerance.failures[0]?.kind !== kind) continue
+    const group = groups.get(tolerance.use)
+    if (group) group.push(tolerance)
+    else groups.set(tolerance.use, [tolerance])
+  }
+  return [...groups.values()]
+}
+
+/** Returns the datacenter-local counterpart of a consistency level, or undefined if the level is already local. */
+export function toLocalLevel(level: string): string | undefined {
+  if (level === 'ONE') return 'LOCAL_ONE'
+  if (level === 'SERIAL') return 'LOCAL_SERIAL'
+  return ['TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) ? 'LOCAL_QUORUM' : undefined
+}
+
+/**
+ * Creates a fix that replaces the consistency level of a use in foretell.yaml, for each of its operations: reads,
+ * writes and conditional updates.
+ */
+export function createLevelFixes(
+  { workload, use }: Pick<UseTolerance, 'workload' | 'use'>,
+  level: string | undefined,
+): readonly Fix[] {
+  const { config } = workload
+  if (!config || level === undefined) return []
+  const spans = use.kinds.flatMap(kind => (config[kind] === use.level ? (config.spans.get(kind) ?? []) : []))
+  if (spans.length === 0) return []
+  return [{ title: `Use ${level}`, safe: false, edits: spans.map(span => ({ span, newText: level })) }]
+}
+
+/** Finds the link between two datacenters in foretell.yaml that has a configured round trip. */
+export function findLinkWithRoundTrip(cluster: Cluster, a: string, b: string): LinkConfig | undefined {
+  return cluster.config.links.find(
+    ({ between, roundTripMillis }) =>
+      roundTripMillis !== undefined &&
+      ((between[0] === a && between[1] === b) || (between[0] === b && between[1] === a)),
+  )
+}

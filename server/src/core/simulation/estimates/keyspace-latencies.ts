@@ -1,0 +1,116 @@
+/**
+ * Builds the table of minimum latencies of a keyspace, by consistency level and client datacenter, from the links that
+ * foretell.yaml declares. The table is empty if no round-trip time is declared.
+ */
+import type { TimedRequest } from '../../analysis/estimates/minimum-latency.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import type { LinkConfig } from '../../model/project-config/project-config.ts'
+import { projectCluster } from '../cluster-projection.ts'
+import { operationNouns } from '../operation-nouns.ts'
+import { listKeyspaceRequests, listReplicaDatacenters } from '../workload-requests.ts'
+import { toTimedRequest } from './latency-estimates.ts'
+import { type RequestFloor, requestFloor } from './min-latency.ts'
+
+export interface LatencyRow {
+  /** For example, `QUORUM reads and writes`. */
+  readonly label: string
+  readonly latencies: readonly { readonly client: string; readonly latency: RequestFloor }[]
+}
+
+type RequestKind = Pick<TimedRequest, 'operation' | 'level' | 'serial'>
+
+/** The requests in the table of every keyspace, from the fastest to the slowest. */
+const tableRequests: readonly (RequestKind & { readonly label: string })[] = [
+  { label: 'LOCAL_QUORUM reads and writes', operation: 'write', level: 'LOCAL_QUORUM', serial: 'SERIAL' },
+  { label: 'QUORUM reads and writes', operation: 'write', level: 'QUORUM', serial: 'SERIAL' },
+  { label: 'EACH_QUORUM reads and writes', operation: 'write', level: 'EACH_QUORUM', serial: 'SERIAL' },
+  { label: 'LOCAL_SERIAL transactions', operation: 'lwt', level: 'LOCAL_QUORUM', serial: 'LOCAL_SERIAL' },
+  { label: 'SERIAL reads', operation: 'serialRead', level: 'SERIAL', serial: 'SERIAL' },
+  { label: 'SERIAL transactions', operation: 'lwt', level: 'QUORUM', serial: 'SERIAL' },
+]
+
+export const computeLatencyTable: (keyspace: Keyspace) => readonly LatencyRow[] = memoize(keyspace => {
+  const { cluster } = keyspace
+  const replication = getRingReplication(keyspace)
+  if (!cluster || !replication || replication.kind === 'simple' || !hasRoundTripTimes(cluster)) return []
+  const clients = listReplicaDatacenters(cluster, replication)
+  if (clients.length < 2) return []
+  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  return tableRequests.map(({ label, ...request }) => ({
+    label,
+    latencies: clients.flatMap(client => {
+      const latency = requestFloor(cluster, replication, { ...request, paxos, clientDatacenter: client })
+      return latency ? [{ client, latency }] : []
+    }),
+  }))
+})
+
+const hasRoundTripTimes = ({ config }: Cluster) => config.links.some(({ roundTripMillis }) => roundTripMillis)
+
+export function formatMinLatency(latency: RequestFloor): string {
+  if (latency.kind === 'unavailable') return 'unavailable'
+  if (latency.kind === 'undeclared') return `unknown (no round-trip time between ${latency.between.join(' and ')})`
+  const { minMillis } = latency.time
+  if (minMillis === 0) return 'none'
+  return formatEstimate({ value: minMillis, unit: 'ms', relation: 'atLeast' })
+}
+
+/**
+ * Finds the highest minimum latency among the declared requests, or else among the requests of the table. Returns
+ * undefined if no request waits for another datacenter.
+ */
+export function findHighestMinLatency(
+  keyspace: Keyspace,
+): { readonly label: string; readonly millis: number } | undefined {
+  const { cluster } = keyspace
+  const replication = getRingReplication(keyspace)
+  if (!cluster || !replication || !hasRoundTripTimes(cluster)) return undefined
+  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  const configured = listKeyspaceRequests(keyspace).flatMap(request => {
+    const timed = request.isDeclared && toTimedRequest(request, paxos)
+    const latency = timed && requestFloor(cluster, replication, timed)
+    return latency && latency.kind === 'floor'
+      ? [{ label: request.level as string, millis: latency.time.minMillis }]
+      : []
+  })
+  const defaults = computeLatencyTable(keyspace).flatMap(({ label, latencies }) =>
+    latencies.flatMap(({ latency }) => (latency.kind === 'floor' ? [{ label, millis: latency.time.minMillis }] : [])),
+  )
+  const [worst] = [...(configured.length > 0 ? configured : defaults)].sort((a, b) => b.millis - a.millis)
+  return worst && worst.millis > 0 ? worst : undefined
+}
+
+/**
+ * Lists the declared requests that would be faster if the link had no latency, as text such as `reads of shop at QUORUM
+ * from dc1`.
+ */
+export function listRequestsDelayedByLink(cluster: Cluster, link: LinkConfig): readonly string[] {
+  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  const withInstantLink: Cluster = {
+    ...cluster,
+    config: {
+      ...cluster.config,
+      links: cluster.config.links.map(candidate =>
+        candidate === link ? { ...candidate, roundTripMillis: 0 } : candidate,
+      ),
+    },
+  }
+  return cluster.keyspaces.flatMap(keyspace => {
+    const replication = getRingReplication(keyspace)
+    if (!replication) return []
+    return listKeyspaceRequests(keyspace).flatMap(request => {
+      const timed = request.isDeclared && toTimedRequest(request, paxos)
+      if (!timed) return []
+      const actual = requestFloor(cluster, replication, timed)
+      const ideal = requestFloor(withInstantLink, replication, timed)
+      if (actual?.kind !== 'floor' || ideal?.kind !== 'floor' || ideal.time.minMillis >= actual.time.minMillis)
+        return []
+      const latency = formatEstimate({ value: actual.time.minMillis, unit: 'ms', relation: 'atLeast' })
+      const label = operationNouns[request.operation]
+      return [`${label} of ${keyspace.name} at ${request.level} from ${request.client}: ${latency}`]
+    })
+  })
+}

@@ -1,0 +1,31 @@
+/** Messages for the assumptions in the network model of a mesh, and for hosts that are known to be unreachable. */
+
+import { msg } from '../format/message-template.ts'
+import type { NetworkNote } from '../model/mesh/network-notes.ts'
+
+export function describeNetworkNote({ kind, names }: NetworkNote): string {
+  switch (kind) {
+    case 'foreign-peers':
+      return msg`${names} [has|have] a peer that is not in these files. It is assumed to route its AllowedIPs.`
+    case 'unread-peers':
+      return msg`Some peers or routes of ${names} cannot be read. Addresses behind them count as reachable.`
+    case 'no-files':
+      return msg`${names} [has|have] no WireGuard files and [counts|count] as reachable.`
+    case 'several-gateways':
+      return msg`Several gateways lead to ${names}, so [it counts|they count] as reachable.`
+    case 'beside-tunnels':
+      return msg`${names} [is|are] reached outside WireGuard where no tunnel leads there.`
+    case 'likely-peers':
+      return msg`Without private keys, the WireGuard peers of ${names} were matched by address, endpoint or comment.`
+    case 'refused-files':
+      return msg`${names} [has|have] no tunnel, because the WireGuard file is rejected.`
+    case 'blocked-ports':
+      return msg`${names} [is|are] unreachable, because a WireGuard hook blocks the storage port.`
+    case 'shared-addresses':
+      return msg`${names} [is|are] down, because another node has the same address.`
+    case 'unbound-addresses':
+      return msg`${names} [is|are] down, because the listen address is not on the host.`
+    case 'unheard-addresses':
+      return msg`${names} [is|are] unreachable, because Cassandra does not listen on the broadcast address.`
+  }
+}

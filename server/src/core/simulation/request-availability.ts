@@ -1,0 +1,70 @@
+/**
+ * Determines whether one request certainly succeeds or certainly fails during a failure. It uses the simulator if the
+ * tokens are known, and otherwise bounds that hold for every token assignment. Clients whose datacenter is down move to
+ * their failover datacenters.
+ */
+import { isDatacenterDown, isNetworkOnlyFailure } from '../analysis/failure/failure-summary.ts'
+import type { Failure } from '../analysis/network/reachability.ts'
+import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
+import { formatList } from '../format/text-format.ts'
+import type { ClusterProjection } from './cluster-projection.ts'
+import { explainUnavailability, type OutcomeSummary } from './shortage-messages.ts'
+import { outcomeForSure } from './simulate-failure.ts'
+import type { ClientRequest } from './workload-requests.ts'
+
+/** A client request, with the replication of its keyspace and its cluster. */
+export interface RequestInCluster {
+  readonly projection: ClusterProjection
+  readonly replication: RingReplication
+  readonly request: ClientRequest
+}
+
+export type RequestAvailability =
+  | { readonly kind: 'served'; readonly from: string }
+  | { readonly kind: 'fails'; readonly from: string; readonly reason: string }
+  /** The result depends on tokens that are unknown. */
+  | { readonly kind: 'unknown' }
+
+export function evaluateAvailability(context: RequestInCluster, failure: Failure): RequestAvailability {
+  const { client, failover } = context.request
+  const { topology } = context.projection
+  if (!isDatacenterDown(topology, failure, client)) return evaluateFromDatacenter(context, client, failure)
+  const liveFailover = failover.filter(name => !isDatacenterDown(topology, failure, name))
+  const noNodeLeft = `no node of ${client} is left`
+  if (failover.length === 0)
+    return { kind: 'fails', from: client, reason: `${noNodeLeft}, and no failover is declared for its clients` }
+  if (liveFailover.length === 0)
+    return {
+      kind: 'fails',
+      from: client,
+      reason: `${noNodeLeft}, nor of ${formatList(failover)}, where its clients would go`,
+    }
+  const results = liveFailover.map(name => evaluateFromDatacenter(context, name, failure))
+  const best =
+    results.find(({ kind }) => kind === 'served') ?? results.find(({ kind }) => kind === 'unknown') ?? results[0]!
+  return best.kind === 'fails'
+    ? { ...best, reason: `${noNodeLeft}, and in ${best.from}, where its clients go, ${best.reason}` }
+    : best
+}
+
+function evaluateFromDatacenter(context: RequestInCluster, from: string, failure: Failure): RequestAvailability {
+  const outcome = findOutcome(context, from, failure)
+  if (!outcome) return { kind: 'unknown' }
+  if (outcome.verdict === 'survives') return { kind: 'served', from }
+  const isPartitioned = isNetworkOnlyFailure(context.projection.topology, failure)
+  return {
+    kind: 'fails',
+    from,
+    reason: `${outcome.verdict === 'partial' ? 'for a part of the data ' : ''}${explainUnavailability(outcome, { isPartitioned })}`,
+  }
+}
+
+function findOutcome(
+  { projection, replication, request }: RequestInCluster,
+  from: string,
+  failure: Failure,
+): OutcomeSummary | undefined {
+  const { operation, level, commitLevel } = request
+  const query = { operation, level, datacenter: from, ...(commitLevel ? { commitLevel } : {}) }
+  return outcomeForSure(projection.simulated, replication, query, failure)
+}

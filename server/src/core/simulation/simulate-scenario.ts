@@ -1,0 +1,43 @@
+/**
+ * Simulates a failure in a scenario. It yields between slices, so that a server can answer other requests meanwhile.
+ */
+
+import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
+import type { Failure } from '../analysis/network/reachability.ts'
+import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
+import type { Task } from '../control-flow/task.ts'
+import { allowForUnplacedNodes } from './assumed-datacenter.ts'
+import { projectCluster } from './cluster-projection.ts'
+import { chooseRepresentatives, type KeyspaceRepresentatives } from './representative-keyspaces.ts'
+import type { Scenario } from './scenario.ts'
+import { type Outcome, type Simulation, simulateFailureInSlices, type UnknownFact } from './simulate-failure.ts'
+
+export interface ScenarioSimulation extends Simulation {
+  /** Keyspaces with the same replication share the outcomes of the first of them. */
+  readonly representatives: KeyspaceRepresentatives
+}
+
+export function* simulateScenario(
+  { cluster, hasUnplacedNodes }: Scenario,
+  failure: Failure,
+  filter: SimulationFilter,
+  keyspaces: readonly SimulatedKeyspace[] = projectCluster(cluster).keyspaces,
+): Task<ScenarioSimulation> {
+  const { simulated } = projectCluster(cluster)
+  const selected = keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
+  const representatives = chooseRepresentatives(selected)
+  const outcomes: Outcome[] = []
+  const unknown = new Map<string, UnknownFact>()
+  for (const keyspace of selected) {
+    // An unsupported strategy is reported for every keyspace that uses it.
+    if (representatives.get(keyspace.name) !== keyspace.name && keyspace.replication.kind !== 'unrecognised') continue
+    const simulation = yield* simulateFailureInSlices(simulated, [keyspace], failure, filter)
+    for (const fact of simulation.unknown) unknown.set(fact.fact, fact)
+    for (const outcome of simulation.outcomes)
+      if (!hasUnplacedNodes) outcomes.push(outcome)
+      else if (outcome.clientDatacenter !== unknownDatacenter)
+        outcomes.push(allowForUnplacedNodes(outcome, keyspace.replication, simulated.topology, failure))
+  }
+  return { outcomes, unknown: [...unknown.values()], representatives }
+}

@@ -1,0 +1,251 @@
+/**
+ * Redacts secrets in source lines and messages by replacing their characters with dots.
+ *
+ * Redaction errs on the side of hiding: anything that looks like a key or follows a word such as `password` is
+ * redacted, in any file format.
+ */
+import { substringBefore } from '../strings/trim.ts'
+
+/**
+ * Patterns for the names of secrets, including misspellings: the value of a mistyped `password` is still a password.
+ */
+const secretNameSources = [
+  'p{1,4}a{0,4}s{1,6}w(?!ord_?(?:validator|generator|authenticator))',
+  'pas{1,4}phr',
+  '(?<![a-z])p(?:wd?|ass)(?![a-z])',
+  '(?:store|key)_?pass',
+  'secret',
+  'priv[a-z]{0,8}[_-]?key',
+  'pre-?shared[_-]?key',
+  'credential(?!s?_(?:validity|update|cache))',
+  '(?:api|access|auth)[_-]?key',
+  '(?<!initial_)token(?!s|_?range)',
+  'authorization',
+]
+const secretNameSource = secretNameSources.join('|')
+const secretNamePattern = new RegExp(secretNameSource, 'i')
+
+const quotedValuePattern = /'[^']*'?|"[^"]*"?/y
+const valuePattern = /'[^']*'?|"[^"]*"?|[^\s"']+/y
+
+/**
+ * One syntax for secrets: a prefix, a separator and the secret itself. Three small patterns, each tried at one
+ * position, run in linear time, whereas one long pattern does not.
+ */
+interface SecretPattern {
+  readonly prefix: RegExp
+  readonly separator?: RegExp
+  readonly secret: RegExp
+  /** The pattern is specific enough to apply to messages too, where `password: write …` contains no password. */
+  readonly inMessages: boolean
+}
+
+const secretNamePrefix = new RegExp(secretNameSource, 'gi')
+
+const secretPatterns: readonly SecretPattern[] = [
+  // `keystore_password: x`, to the end of the line, because a secret may contain spaces, quotes and any other
+  // character.
+  {
+    prefix: secretNamePrefix,
+    separator: /[\w.\]-]{0,80}["']?\s{0,40}[=:]\s{0,40}/y,
+    secret: /.+/sy,
+    inMessages: false,
+  },
+  // `-Dx.password=x`
+  { prefix: secretNamePrefix, separator: /[\w.\]-]{0,80}=/y, secret: valuePattern, inMessages: true },
+  // `WITH PASSWORD 'x'`
+  { prefix: secretNamePrefix, separator: /\w{0,40}\s{0,20}=?\s{0,20}/y, secret: quotedValuePattern, inMessages: false },
+  // `https://me:x@host`, `https://x@host`
+  { prefix: /:\/\//g, separator: /[^\s/:@"']{0,200}:/y, secret: /[^\s"'@]{1,200}(?=@)/y, inMessages: true },
+  { prefix: /:\/\//g, secret: /[^\s/:@"']{8,200}(?=@)/y, inMessages: true },
+  // `nodetool -pw x`, `keytool -storepass x`, `wg set wg0 private-key x`
+  {
+    prefix: /(?:^|[\s"'])--?(?=[a-z])/gi,
+    separator: /(?:pw|\w{0,20}pass(?:word|wd)?|token|secret)(?:\s{1,20}|=)/iy,
+    secret: valuePattern,
+    inMessages: false,
+  },
+  { prefix: /\b(?:private|preshared)-key/gi, separator: /\s{1,20}|=/y, secret: valuePattern, inMessages: false },
+  // `mysql -px`, `sshpass -p x`, `cqlsh -u me -p x`
+  {
+    prefix: /\b(?:sshpass|cqlsh|mysql|mariadb|mongo|redis-cli)/g,
+    separator: /[^|;&]{0,200}?\s-[pa]\s{0,20}/y,
+    secret: valuePattern,
+    inMessages: true,
+  },
+  // `curl -u me:x`. Two numbers are a user id and a group id, not credentials.
+  {
+    prefix: /\s(?:-u|--user)[ =]?["']?/g,
+    separator: /(?!\d{1,20}:\d{1,20}\b)[^\s:"']{1,100}:/y,
+    secret: /[^\s"']+/y,
+    inMessages: true,
+  },
+  { prefix: /\bBearer\s/g, separator: /\s{0,20}/y, secret: /[\w.~+/=-]{8,}/y, inMessages: true },
+  // cqlsh's `LOGIN me 'x'`, and JMX passwords.
+  { prefix: /\bLOGIN\s/gi, separator: /\s{0,20}["\w]{1,100}\s{1,20}/y, secret: quotedValuePattern, inMessages: true },
+  { prefix: /^\s{0,100}LOGIN\s/g, separator: /\s{0,20}["\w]{1,100}\s{1,20}/y, secret: valuePattern, inMessages: false },
+  { prefix: /^\s{0,100}(?:monitor|control)Role\s/g, separator: /\s{0,20}/y, secret: valuePattern, inMessages: false },
+  // Access tokens with a well-known prefix.
+  {
+    prefix: /\b(?:gh[opsur]_|github_pat_|glpat-|xox[abprs]-|AKIA|hvs\.|eyJ)/g,
+    secret: /[\w.-]{12,}/y,
+    inMessages: true,
+  },
+]
+
+const publicKeyLinePattern = /^\s*PublicKey\s*=/i
+const keyLikePattern = /[A-Za-z0-9+/]{40,4000}={0,2}/g
+
+/** In a longer line, the name of a secret may be far from its value. */
+const maxLineLength = 2000
+
+/** Redacts the secrets in a line. The result has the same length as the line. */
+export function redactLine(line: string): string {
+  const isLong = line.length > maxLineLength && secretNamePattern.test(line)
+  const valueStart = isLong ? line.search(/[=:]/) + 1 : line.length
+  return redactKeys(secretPatterns.reduce(redactMatches, line.slice(0, valueStart) + mask(line.slice(valueStart))))
+}
+
+/** Checks whether a line contains a secret. The line may include its line break. */
+export function containsSecret(line: string): boolean {
+  const text = line.trimEnd()
+  return redactLine(text) !== text
+}
+
+/**
+ * Redacts the secrets in a message, title or name. Text that quotes a file may contain a key that was pasted into the
+ * wrong field. Sentences about passwords are left unchanged.
+ */
+export function redactMessage(text: string): string {
+  if (!possibleSecretPattern.test(text)) return text
+  const redacted = secretPatterns.filter(({ inMessages }) => inMessages).reduce(redactMatches, text)
+  return redacted.replace(keyLikePattern, key => (isMostlyWords(key) ? key : mask(key)))
+}
+
+/** A WireGuard key: 32 bytes in base64, as `wg` prints them. */
+export const wireguardKeyPattern = /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=$/
+/** Excludes the trailing `=`. */
+const keyLength = 43
+
+/**
+ * Replaces each key that was pasted into a name with dots and a hash below 1,000. The hash distinguishes two such names
+ * without revealing the key.
+ */
+export function redactKeysInName(name: string): string {
+  if (!name.includes('=')) return name
+  const redactPart = (part: string) => {
+    const key = findTrailingKey(part)
+    if (key === undefined) return part
+    const hash = [...key].reduce((sum, char) => (sum * 31 + char.charCodeAt(0)) % 997, 0)
+    return `${part.slice(0, -keyLength - 1)}••••${hash}`
+  }
+  return name
+    .split(/(?<==)/)
+    .map(redactPart)
+    .join('')
+}
+
+function findTrailingKey(text: string): string | undefined {
+  const key = text.slice(-keyLength - 1, -1)
+  // A long JVM flag name, including a G1 flag, can also precede a `=`.
+  return wireguardKeyPattern.test(text.slice(-keyLength - 1)) && !/^\+?(?:G1)?(?:[A-Z][a-z]+)+$/.test(key)
+    ? key
+    : undefined
+}
+
+/** Checks whether a text contains a name with a redacted key. Such a text must not be written to a file. */
+export const containsRedactedKey = (text: string): boolean => text.includes('••••')
+
+/** A quick precheck: every pattern that applies to messages needs one of these. */
+const possibleSecretPattern =
+  /(?<![a-z0-9+/])[a-z0-9+/]{40}|\w=\S|@|\s-[pu]|Bearer|LOGIN|gh[opsur]_|github_pat_|glpat-|xox|AKIA|hvs\.|eyJ/i
+
+function redactMatches(text: string, { prefix, separator, secret }: SecretPattern): string {
+  let redacted = ''
+  let copiedUpTo = 0
+  prefix.lastIndex = 0
+  while (prefix.test(text)) {
+    const start = separator ? findMatchEnd(separator, text, prefix.lastIndex) : prefix.lastIndex
+    const end = start === undefined ? undefined : findMatchEnd(secret, text, start)
+    if (start === undefined || end === undefined) continue
+    const match = text.slice(start, end)
+    redacted += text.slice(copiedUpTo, start) + (isNonSecretValue(match) ? match : mask(match))
+    copiedUpTo = end
+    prefix.lastIndex = end
+  }
+  return redacted + text.slice(copiedUpTo)
+}
+
+/** Returns the end of the match that starts exactly at `offset`, if there is one. */
+function findMatchEnd(pattern: RegExp, text: string, offset: number): number | undefined {
+  pattern.lastIndex = offset
+  return pattern.test(text) ? pattern.lastIndex : undefined
+}
+
+/** Checks whether a named value is or contains a secret. In both cases the value must not be shown. */
+export function isSecretValue(name: string, value: string): boolean {
+  const line = `${name}=${value}`
+  return redactLine(line) !== line
+}
+
+/**
+ * Distinguishes paths and long names from keys. The former consist mostly of lowercase words, while a key contains few,
+ * by chance.
+ */
+function isMostlyWords(text: string): boolean {
+  // A key must be redacted even if words precede it or occur in it by chance.
+  if (findTrailingKey(text.replace('==', '=')) !== undefined) return false
+  return text.replace(/[A-Z]?[a-z]{3,}|\//g, '').length < text.length * 0.4
+}
+
+/** The number of lines to search upward for the YAML key of a value. */
+const maxKeyDistance = 200
+
+/**
+ * Redacts the secrets in a line of a file, including a secret whose name is on an earlier line. `getLine` returns the
+ * text of a zero-based line.
+ */
+export function redactLineInContext(getLine: (line: number) => string, line: number): string {
+  const text = getLine(line)
+  const explicitKeyLine = /^\s{0,100}:\s/.test(text) && line > 0 ? getLine(line - 1).slice(0, 1000) : ''
+  if (/^\s{0,100}\?\s/.test(explicitKeyLine) && secretNamePattern.test(explicitKeyLine))
+    return text.replace(/[^\s:].*/, mask)
+  const indent = text.search(/\S/)
+  if (indent > 0 && !isBlockKey(text.slice(0, 1000)))
+    for (let above = line - 1; above >= Math.max(0, line - maxKeyDistance); above--) {
+      const lineAbove = getLine(above).slice(0, 1000)
+      const indentAbove = lineAbove.search(/\S/)
+      if (indentAbove < 0 || indentAbove >= indent) continue
+      if (isBlockKey(lineAbove) && secretNamePattern.test(lineAbove)) return mask(text)
+      break
+    }
+  return redactLine(text)
+}
+
+/** Checks whether the line holds a YAML key whose value is on the following lines. */
+function isBlockKey(line: string): boolean {
+  const colon = line.indexOf(':')
+  const key = line.slice(0, Math.max(0, colon)).replace(/^[ \t-]+/, '')
+  const afterColon = substringBefore(line.slice(colon + 1), '#').trim()
+  return /^["']?[\w.-]+["']?[ \t]*$/.test(key) && /^(?:[|>][-+0-9]*)?$/.test(afterColon)
+}
+
+/**
+ * Redacts base64 keys. A public key keeps its first characters, to distinguish it from others. It keeps no more than
+ * that, because a private key may have been put there by mistake.
+ */
+function redactKeys(line: string): string {
+  const visibleLength = publicKeyLinePattern.test(line) ? 4 : 0
+  return line.replace(keyLikePattern, key =>
+    isMostlyWords(key) ? key : key.slice(0, visibleLength) + mask(key.slice(visibleLength)),
+  )
+}
+
+/** Checks for values that are never secrets: booleans, nulls, class names and JMX access levels. */
+function isNonSecretValue(text: string): boolean {
+  return /^\s*["']?(?:true|false|null|~|read(?:only|write)|PasswordAuthenticator|org\.apache\.[\w.]+)["']?\s*$/.test(
+    text,
+  )
+}
+
+const mask = (value: string) => value.replace(/[^\s'",{}]/g, '•')

@@ -1,0 +1,34 @@
+/**
+ * Finds the template conditions and loops that remain in a rendered file because they could not be evaluated.
+ *
+ * The text in their branches may or may not be in the deployed file. Templates themselves are not covered: all their
+ * branches are unresolved, and the rules for templates allow for that.
+ */
+import { memoize } from '../cache/memoize.ts'
+import { isRendered } from './rendered-file.ts'
+import type { SourceFile } from './source-file.ts'
+
+const alwaysFalse = (): boolean => false
+
+/** Returns a predicate that checks whether an offset of the file is inside an unresolved branch. */
+export const isInUnresolvedBranch: (file: SourceFile) => (offset: number) => boolean = memoize(file => {
+  if (!isRendered(file) || !file.text.includes('{%')) return alwaysFalse
+  const starts: number[] = []
+  const ends: number[] = []
+  let depth = 0
+  for (const { 0: tag, 1: keyword, index } of file.text.matchAll(/\{%[-+]?\s*(\w+)\b[^\n%]*%\}/g)) {
+    if (keyword === 'if' || keyword === 'for') {
+      if (depth++ === 0) starts.push(index + tag.length)
+    } else if (/^end(?:if|for)$/.test(keyword!) && depth > 0 && --depth === 0) ends.push(index)
+  }
+  return offset => {
+    // Binary search for the first branch that ends after the offset.
+    let [low, high] = [0, starts.length]
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if ((ends[middle] ?? Number.POSITIVE_INFINITY) <= offset) low = middle + 1
+      else high = middle
+    }
+    return low < starts.length && starts[low]! <= offset
+  }
+})

@@ -1,0 +1,94 @@
+/** Error-tolerant parser for the columns and primary key of CREATE TABLE. */
+import { createSpan } from '../../source/span.ts'
+import { consumeSymbol, consumeWordPair, isSymbol, isWord, peek } from './cursor.ts'
+import type { CqlToken } from './lexer.ts'
+import { type CqlParserState, parseCqlName } from './name-parser.ts'
+import type { CqlColumn, CqlName, CqlTableStatement } from './syntax-tree.ts'
+
+export type CqlColumns = Pick<CqlTableStatement, 'columns' | 'partitionKey' | 'clusteringKey'>
+
+export const noColumns: CqlColumns = { columns: [], partitionKey: [], clusteringKey: [] }
+
+interface MutableColumns {
+  readonly columns: CqlColumn[]
+  readonly partitionKey: CqlName[]
+  readonly clusteringKey: CqlName[]
+}
+
+/** Parses the column list, from its opening parenthesis to the closing one. */
+export function parseColumns(parser: CqlParserState): CqlColumns {
+  if (!consumeSymbol(parser, '(')) return noColumns
+  const result: MutableColumns = { columns: [], partitionKey: [], clusteringKey: [] }
+  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
+    if (consumeSymbol(parser, ',')) continue
+    if (consumeWordPair(parser, 'primary', 'key')) parsePrimaryKey(parser, result)
+    else parseColumn(parser, result)
+  }
+  return result
+}
+
+/** Parses the list after PRIMARY KEY, such as `((a, b), c)`. The first element is the partition key. */
+function parsePrimaryKey(parser: CqlParserState, { partitionKey, clusteringKey }: MutableColumns): void {
+  if (!consumeSymbol(parser, '(')) return
+  let isFirst = true
+  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
+    if (isFirst && consumeSymbol(parser, '(')) {
+      parseNameList(parser, partitionKey)
+      isFirst = false
+      continue
+    }
+    const name = parseCqlName(parser)
+    if (name) {
+      const key = isFirst ? partitionKey : clusteringKey
+      key.push(name)
+      isFirst = false
+    } else parser.index++
+  }
+}
+
+/** Parses names up to the closing parenthesis. The opening one has been consumed. */
+function parseNameList(parser: CqlParserState, names: CqlName[]): void {
+  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
+    const name = parseCqlName(parser)
+    if (name) names.push(name)
+    else parser.index++
+  }
+}
+
+/** The keywords that end a column's type. */
+const typeTerminators: ReadonlySet<string> = new Set(['static', 'primary', 'masked', 'check'])
+
+/**
+ * Parses `name type`, followed by STATIC, PRIMARY KEY or anything else before the comma. Consumes at least one token.
+ */
+function parseColumn(parser: CqlParserState, result: MutableColumns): void {
+  const name = parseCqlName(parser)
+  if (!name) {
+    parser.index++
+    return
+  }
+  const start = peek(parser)?.start ?? name.span.end
+  let end = start
+  let isStatic = false
+  let inType = true
+  let depth = 0
+  for (let token = peek(parser); token; token = peek(parser)) {
+    if (depth === 0 && (isSymbol(token, ',') || isSymbol(token, ')'))) break
+    depth += getDepthChange(token)
+    if (depth === 0 && token.kind === 'word' && typeTerminators.has(token.text)) {
+      inType = false
+      if (token.text === 'static') isStatic = true
+      if (token.text === 'primary' && isWord(peek(parser, 1), 'key')) result.partitionKey.push(name)
+    }
+    if (inType) end = token.end
+    parser.index++
+  }
+  result.columns.push({ name, type: createSpan(parser.file, start, end), isStatic })
+}
+
+/** Returns how a token changes the nesting depth. Angle brackets count too, because they occur in types. */
+function getDepthChange(token: CqlToken): -1 | 0 | 1 {
+  if (token.kind !== 'symbol') return 0
+  if ('(<{['.includes(token.text)) return 1
+  return ')>}]'.includes(token.text) ? -1 : 0
+}

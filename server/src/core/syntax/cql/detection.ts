@@ -1,0 +1,117 @@
+/**
+ * Detects whether a text is CQL. If its statements are inconclusive, the text must also be free of constructs that CQL
+ * does not have.
+ */
+
+import { substringBefore } from '../../strings/trim.ts'
+import { mayContainConsistencyClause } from './consistency-clauses.ts'
+import { findCommentEnd, tokenizeCql } from './lexer.ts'
+import { splitCqlStatements } from './statement-splitter.ts'
+
+/** Builds a regex alternation from comma-separated phrases. A space matches any whitespace. */
+const oneOf = (phrases: string): string => `(?:${phrases.split(', ').join('|').replaceAll(' ', '\\s+')})`
+
+const typesWithLength = oneOf('varchar, varchar2, number, char, nchar, decimal, numeric, datetime')
+const foreignTypes = oneOf('integer, datetime, real, money, nvarchar, clob, bytea, jsonb')
+const columnKeywords = oneOf(
+  'foreign key, references, unique, on delete, auto_?increment, serial, bigserial, smallserial',
+)
+const scriptKeywords = oneOf(
+  'engine\\s*=, or replace procedure, or replace package, or replace trigger, or replace view',
+)
+const vendorKeywords = oneOf('delimiter, plpgsql, periodic commit, load csv')
+const defaultValues = oneOf("now\\b, true\\b, false\\b, null\\b, [\\d'], current_, nextval, getdate, sysdate")
+const leadingKeywords = oneOf('match, merge, library, context, using fhir, using qdm, using quick, define')
+
+/** Constructs of SQL dialects, Cypher and Clinical Quality Language that CQL does not have. */
+const otherLanguagePattern = new RegExp(
+  [
+    `\\b${typesWithLength}\\s*\\(\\s*\\d`,
+    `\\b${foreignTypes}\\s*[,)]`,
+    `\\bnot\\s+null\\b(?!\\s+(?:primary|and)\\b)`,
+    `\\b${columnKeywords}\\b`,
+    `\\b${scriptKeywords}\\b`,
+    `\\b${vendorKeywords}\\b`,
+    `\\bdefault\\s+${defaultValues}`,
+    `^[ \\t]*${leadingKeywords}\\b`,
+    '^go[ \\t]*$',
+  ].join('|'),
+  'im',
+)
+
+/** The length of the prefix that is used to detect the language. */
+const detectionPrefixLength = 200_000
+
+/** Returns the start of a text without its comments and the contents of its strings. Line breaks are preserved. */
+export function stripCommentsAndStrings(text: string): string {
+  let stripped = ''
+  let previousEnd = 0
+  for (const { kind, start, end } of tokenizeCql(text, 0, Math.min(text.length, detectionPrefixLength))) {
+    stripped += collapseWhitespace(text.slice(previousEnd, start))
+    stripped += kind === 'string' ? "''" : text.slice(start, end)
+    previousEnd = end
+  }
+  return stripped
+}
+
+/** Reduces the gap between two tokens to nothing, a space or a line break. */
+function collapseWhitespace(gap: string): string {
+  if (gap === '') return ''
+  return gap.includes('\n') ? '\n' : ' '
+}
+
+/** The consistency clause of CQL 1 and 2, which no other language has. */
+const legacyConsistencyPattern =
+  /\b(?:using|with)\s+consistency\s+(?:level\s+)?(?:any|one|two|three|all|(?:local_|each_)?quorum|local_one)\b/i
+
+/** Returns whether a text is `USE keyspace`, either alone or followed by a SELECT because the `;` is missing. */
+function isUseStatement(text: string): boolean {
+  const match = /^use\s+(?:\w+|"[^"\n]*"|'[^'\n]*')/i.exec(text)
+  const rest = match && substringBefore(text.slice(match[0].length), ';')
+  return (
+    rest !== null &&
+    (rest.trim() === '' ||
+      /\bfrom\b/i.test(
+        rest
+          .split(/\bselect\b/i)
+          .slice(1)
+          .join(' '),
+      ))
+  )
+}
+
+/** Returns the text after the first word and any comments that follow it. */
+function dropFirstWord(text: string): string {
+  let offset = /^\w*/.exec(text)![0].length
+  for (let next = offset; ; offset = next) {
+    while (/\s/.test(text[next] ?? '')) next++
+    next = findCommentEnd(text, next) ?? next
+    if (next === offset) return text.slice(offset)
+  }
+}
+
+/**
+ * Returns whether a text contains Cassandra statements. The `.cql` extension alone proves nothing.
+ *
+ * CREATE, ALTER or DROP of a KEYSPACE or COLUMNFAMILY is conclusive. The same statements for a SCHEMA or TABLE, and
+ * USE, count only if nothing indicates another language.
+ */
+export function looksLikeCql(text: string): boolean {
+  let isCertain = false
+  let isLikely = false
+  splitCqlStatements(text, range => {
+    if (/-(?:keyspace|table)$/.test(range.kind)) {
+      const prefix = text.slice(range.start, range.start + 400)
+      isCertain = /^(?:keyspaces?|columnfamily)\b/i.test(dropFirstWord(prefix))
+      if (!isCertain)
+        isCertain = /\b(?:replication|compaction|gc_grace_seconds|clustering\s+order\s+by)\b/i.test(
+          text.slice(range.start, range.end),
+        )
+      isLikely = true
+    } else if (range.kind === 'use')
+      isLikely ||= isUseStatement(text.slice(range.start, Math.min(range.end, range.start + 400)))
+    return !isCertain
+  })
+  if (!isCertain && !isLikely) isLikely = mayContainConsistencyClause(text) && legacyConsistencyPattern.test(text)
+  return isCertain || (isLikely && !otherLanguagePattern.test(stripCommentsAndStrings(text)))
+}

@@ -1,0 +1,73 @@
+/** The state of the error-tolerant CQL parser, and parsing of keyspace, table and column names. */
+import { containsPlaceholder } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan, type Span } from '../../source/span.ts'
+import { type CqlCursor, consumeSymbol, isWord, peek } from './cursor.ts'
+import type { CqlToken, CqlTokenKind } from './lexer.ts'
+import type { CqlName } from './syntax-tree.ts'
+
+export interface CqlParserState extends CqlCursor {
+  readonly file: SourceFile
+}
+
+export function getTokenSpan(parser: CqlParserState, token: CqlToken): Span {
+  return createSpan(parser.file, token.start, token.end)
+}
+
+const nameKinds: ReadonlySet<CqlTokenKind> = new Set([
+  'word',
+  'quoted-name',
+  'placeholder',
+  'string',
+  'integer',
+  'refused',
+  'duration',
+])
+
+/** Parses a name. Adjacent tokens (`my-ks`, `$KEYSPACE$_x`, `1ks`) form a single name. */
+export function parseCqlName(parser: CqlParserState): CqlName | undefined {
+  const first = peek(parser)
+  if (!first || !nameKinds.has(first.kind)) return undefined
+  const quoted = first.kind === 'quoted-name' || first.kind === 'string'
+  const startIndex = parser.index++
+  let last = first
+  for (let next = peek(parser); !quoted && next && continuesName(last, next); next = peek(parser)) {
+    last = next
+    parser.index++
+  }
+  const raw = parser.file.text.slice(first.start, last.end)
+  const placeholder =
+    parser.tokens.slice(startIndex, parser.index).some(token => token.kind === 'placeholder') ||
+    containsPlaceholder(raw)
+  return {
+    text: quoted ? first.text : raw.toLowerCase(),
+    quoted,
+    placeholder,
+    span: createSpan(parser.file, first.start, last.end),
+  }
+}
+
+/** Returns whether `next` continues the name that ends with `last`. */
+function continuesName(last: CqlToken, next: CqlToken): boolean {
+  if (next.start !== last.end || next.kind === 'string') return false
+  return next.kind !== 'symbol' || next.text === '-'
+}
+
+/** Parses `table` or `keyspace.table`. */
+export function parseQualifiedName(parser: CqlParserState): {
+  readonly keyspace: CqlName | undefined
+  readonly name: CqlName | undefined
+} {
+  const first = parseCqlName(parser)
+  if (first && consumeSymbol(parser, '.')) return { keyspace: first, name: parseCqlName(parser) }
+  return { keyspace: undefined, name: first }
+}
+
+/** Consumes IF EXISTS or IF NOT EXISTS, also when misspelled with EXIST, and returns whether it did. */
+export function consumeIfExists(parser: CqlParserState): boolean {
+  if (!isWord(peek(parser), 'if')) return false
+  const negated = isWord(peek(parser, 1), 'not')
+  if (!isWord(peek(parser, negated ? 2 : 1), 'exists', 'exist')) return false
+  parser.index += negated ? 3 : 2
+  return true
+}

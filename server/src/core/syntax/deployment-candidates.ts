@@ -1,0 +1,49 @@
+/**
+ * Cheap tests for files that may declare nodes or supply values for such declarations, whatever their names are:
+ * Compose files, manifests, inventories, variable files and templates.
+ *
+ * Most files with a matching path have nothing to do with Cassandra or WireGuard, and a quick search of their text
+ * excludes them.
+ */
+import { baseName } from '../source/source-file.ts'
+import { isOtherServerConfig } from './jvm/detection.ts'
+
+const candidateNamePattern = /\.(?:ya?ml|ini|env|j2|erb|tmpl|tpl|template)$|^(?:\.env(?:\.[\w-]+)?|hosts|inventory)$/i
+/** Ansible directories whose files need no extension and often contain no keyword that identifies them. */
+const ansibleDirectoryPattern =
+  /(?:^|\/)(?:group_vars|host_vars|inventor(?:y|ies)|vars|roles\/[^/]+\/(?:tasks|defaults|vars|meta))\//
+
+/** Returns whether a file's text is worth searching, based on its path alone. */
+export function mayDeclareNodes(path: string): boolean {
+  return (
+    candidateNamePattern.test(baseName(path)) ||
+    (ansibleDirectoryPattern.test(path) && !/\.(?!\d)\w+$/.test(baseName(path)))
+  )
+}
+
+/** A file that declares nodes contains at least one of these keywords. */
+const keywordPattern = /cassandra|scylla|wireguard|\[interface\]|ansible_|\bcreate[ \t]+keyspace\b/i
+const hostsKeyPattern = /^[ \t-]*hosts[ \t]*:/im
+/** Kubernetes objects that pods are built from, even if they contain none of the keywords. */
+const podResourcePattern = /^kind[ \t]*:[ \t]*["']?(?:ConfigMap|Service|StatefulSet|List)\b/m
+/** The names of small files that supply values to other files. */
+const variableFilePattern =
+  /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization\.ya?ml)$/i
+const maxSupportFileLength = 1_000_000
+
+/** Returns whether a file may concern a cluster or a mesh, based on its path and text. */
+export function mayConcernNodes(path: string, text: string): boolean {
+  const name = baseName(path)
+  const hasKnownPath =
+    ansibleDirectoryPattern.test(path) ||
+    variableFilePattern.test(name) ||
+    name.includes('rackdc') ||
+    isOtherServerConfig(path)
+  const isVariableFile = text.length <= maxSupportFileLength && hasKnownPath
+  return (
+    isVariableFile ||
+    keywordPattern.test(text) ||
+    hostsKeyPattern.test(text) ||
+    (text.length <= maxSupportFileLength && podResourcePattern.test(text))
+  )
+}

@@ -1,0 +1,107 @@
+/**
+ * In-memory operations on WireGuard keys: deriving a public key from a private key (X25519), and comparing preshared
+ * keys. Only public keys are ever returned.
+ */
+import { ed25519 } from '@noble/curves/ed25519.js'
+import { lazy, memoize } from '../../cache/memoize.ts'
+import { getSpanText } from '../../source/span.ts'
+import { removeWhitespace } from './line-parser.ts'
+import type { ParsedWireGuard, WireGuardPeer } from './syntax-tree.ts'
+
+const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
+
+/**
+ * Returns the base64 public key for a file's PrivateKey, or undefined if the file has no known private key. Memoized
+ * per parsed file.
+ */
+export const findPublicKey: (parsed: ParsedWireGuard) => string | undefined = memoize(parsed => {
+  const secret = parsed.interface.privateKey
+  if (secret.kind !== 'known' || secret.value.isZero) return undefined
+  return derivePublicKey(removeWhitespace(getSpanText(secret.value.span)))
+})
+
+/**
+ * The base point, precomputed with a 4-bit window. The library's default 8-bit tables take longer to build than the
+ * keys of a hundred hosts take to derive, and save only a fifth of the time for a thousand hosts.
+ */
+const getBasePoint = lazy(() => ed25519.Point.BASE.precompute(4))
+
+/** Derives the base64 public key from a private key. Returns undefined if the text is not a key. */
+export function derivePublicKey(privateKey: string): string | undefined {
+  const bytes = decodeKey(privateKey)
+  if (!bytes) return undefined
+  bytes[0]! &= 248
+  bytes[31] = (bytes[31]! & 127) | 64
+  let scalar = 0n
+  for (let i = 31; i >= 0; i--) scalar = (scalar << 8n) | BigInt(bytes[i]!)
+  const { Point } = ed25519
+  const point = getBasePoint().multiply(scalar % Point.Fn.ORDER)
+  const { y } = point.toAffine()
+  // Map the point to Curve25519: u = (1 + y) / (1 - y). This is faster than the Montgomery ladder, because multiples of
+  // the base point are precomputed.
+  let u = Point.Fp.div(Point.Fp.add(1n, y), Point.Fp.sub(1n, y))
+  const key = new Uint8Array(32)
+  for (let i = 0; i < 32; i++, u >>= 8n) key[i] = Number(u & 255n)
+  return encodeKey(key)
+}
+
+/**
+ * Returns whether two peers have the same PresharedKey, or undefined if that is unknown. An all-zero key counts as no
+ * key.
+ */
+export function haveSamePresharedKey(a: WireGuardPeer, b: WireGuardPeer): boolean | undefined {
+  const keyA = readPresharedKey(a)
+  const keyB = readPresharedKey(b)
+  return keyA === undefined || keyB === undefined ? undefined : keyA === keyB
+}
+
+function readPresharedKey(peer: WireGuardPeer): string | undefined {
+  const { presharedKey } = peer
+  if (presharedKey.kind === 'unknown') return undefined
+  if (presharedKey.kind === 'absent' || presharedKey.value.isZero) return ''
+  return removeWhitespace(getSpanText(presharedKey.value.span))
+}
+
+/**
+ * Creates a lookup from a private key to the file that owns it, to detect a private key pasted in place of a public
+ * key. The lookup does not expose the keys.
+ */
+export function createPrivateKeyLookup(
+  files: readonly ParsedWireGuard[],
+): (key: string) => ParsedWireGuard | undefined {
+  const owners = new Map<string, ParsedWireGuard>()
+  for (const file of files) {
+    const secret = file.interface.privateKey
+    if (secret.kind === 'known') owners.set(removeWhitespace(getSpanText(secret.value.span)), file)
+  }
+  return key => owners.get(key)
+}
+
+/** Abbreviates a public key for messages, keeping enough of it to search for. */
+export function abbreviateKey(publicKey: string): string {
+  return `${publicKey.slice(0, 8)}…`
+}
+
+function decodeKey(text: string): Uint8Array | undefined {
+  if (text.length !== 44) return undefined
+  const bytes = new Uint8Array(33)
+  for (let i = 0; i < 44; i += 4) {
+    let group = 0
+    for (let j = 0; j < 4; j++) {
+      const digit = text[i + j] === '=' ? 0 : base64Alphabet.indexOf(text[i + j]!)
+      if (digit < 0) return undefined
+      group = group * 64 + digit
+    }
+    for (let j = 0; j < 3; j++) bytes[(i / 4) * 3 + j] = (group >> (16 - 8 * j)) & 255
+  }
+  return bytes.slice(0, 32)
+}
+
+function encodeKey(bytes: Uint8Array): string {
+  let text = ''
+  for (let i = 0; i < 33; i += 3) {
+    const group = ((bytes[i] ?? 0) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0)
+    for (let j = 0; j < 4; j++) text += base64Alphabet[(group >> (18 - 6 * j)) & 63]
+  }
+  return `${text.slice(0, 43)}=`
+}

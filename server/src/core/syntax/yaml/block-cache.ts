@@ -1,0 +1,195 @@
+/**
+ * Parses cassandra.yaml block by block, a block being one top-level setting or one run of comments. The files of many
+ * hosts differ in a few lines, so they share the parsed blocks, and an entry gets its spans in a file only on demand.
+ * A file with anything but plain settings is parsed as a whole.
+ *
+ * Parsing every file as a whole costs 60% more CPU time and twice the memory at 1,000 nodes, beyond both limits.
+ */
+
+import { LruCache } from '../../cache/lru-cache.ts'
+import { lazy } from '../../cache/memoize.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import { createPieceMapper, type PieceMapper, splitIntoPieces } from '../../source/text-pieces.ts'
+import { markUppercasePlaceholders } from './uppercase-placeholders.ts'
+import { findControlCharacter } from './yaml-characters.ts'
+import { parseYamlDocument } from './yaml-document.ts'
+import { maskTemplate } from './yaml-template.ts'
+import {
+  type EntryTable,
+  getMappingKeys,
+  type MappingKeys,
+  maxCachedEntries,
+  type YamlEntry,
+  type YamlMapping,
+  type YamlNode,
+} from './yaml-tree.ts'
+
+/**
+ * The entry of a block that was parsed on its own, `comments` for a block without an entry, or `whole` if its meaning
+ * depends on the whole file.
+ */
+type CachedBlock = YamlEntry | 'comments' | 'whole'
+
+export interface BlockCache {
+  readonly parseBlocks: PieceMapper<CachedBlock>
+  /** By the joined keys, so that files with the same keys share one index. */
+  readonly keyIndexes: LruCache<string, MappingKeys>
+  readonly locatedEntries: LruCache<BlockFile, LocatedEntries>
+}
+
+/** The entries of one file with their spans in that file, created on demand. */
+interface LocatedEntries {
+  readonly at: (index: number) => YamlEntry
+  readonly allEntries: () => readonly YamlEntry[]
+}
+
+/** A file as a list of its setting blocks and their start offsets. */
+interface BlockFile {
+  readonly file: SourceFile
+  readonly blocks: readonly YamlEntry[]
+  readonly starts: readonly number[]
+}
+
+/** Enough for the default files of all Cassandra versions. */
+const maxBlockCharacters = 1_000_000
+const maxKeyIndexes = 16
+
+/** `maxLocatedFiles`: the number of files whose located entries are cached. */
+export function createBlockCache(maxLocatedFiles: number): BlockCache {
+  return {
+    parseBlocks: createPieceMapper(maxBlockCharacters, text => parseBlock({ path: '', text })),
+    keyIndexes: new LruCache(maxKeyIndexes),
+    locatedEntries: new LruCache(maxLocatedFiles),
+  }
+}
+
+/** Parses a file through the cache. Returns undefined if the file contains anything but settings and comments. */
+export function parseWithBlockCache(file: SourceFile, cache: BlockCache): YamlMapping | undefined {
+  const blocks: YamlEntry[] = []
+  const starts: number[] = []
+  let start = 0
+  const segments = splitIntoPieces(file.text)
+  // Each entry can have a comment segment before it.
+  if (segments.length > 2 * maxCachedEntries) return undefined
+  for (const { text: segmentText, value: block } of cache.parseBlocks(file.path, segments)) {
+    if (block === 'whole') return undefined
+    if (block !== 'comments') {
+      blocks.push(block)
+      starts.push(start)
+    }
+    start += segmentText.length
+  }
+  const [first, last] = [blocks[0], blocks.at(-1)]
+  if (!first || !last) return undefined
+  const span = { file, start: starts[0]! + first.span.start, end: starts.at(-1)! + last.span.end }
+  return createMapping({ file, blocks, starts }, span, cache)
+}
+
+function createMapping(source: BlockFile, span: Span, { keyIndexes, locatedEntries }: BlockCache): YamlMapping {
+  const { blocks } = source
+  const locate = () => locatedEntries.get(source) ?? locatedEntries.set(source, locateOnDemand(source))
+  const joinedKeys = blocks.map(({ key }) => key.text).join('\n')
+  const table: EntryTable = {
+    keys: keyIndexes.get(joinedKeys) ?? keyIndexes.set(joinedKeys, getMappingKeys(blocks)),
+    sharedEntries: blocks,
+    getEntry: index => locate().at(index),
+  }
+  const mapping: YamlMapping = {
+    kind: 'mapping',
+    get entries() {
+      return locate().allEntries()
+    },
+    flow: false,
+    span,
+  }
+  // Not enumerable, so that a copy with other entries does not inherit it.
+  return Object.defineProperty(mapping, 'blockTable', { value: table })
+}
+
+function locateOnDemand(source: BlockFile): LocatedEntries {
+  const entries = new Map<number, YamlEntry>()
+  const at = (index: number) => {
+    if (!entries.has(index)) entries.set(index, relocateBlock(source, index))
+    return entries.get(index)!
+  }
+  return { at, allEntries: lazy(() => source.blocks.map((_, index) => at(index))) }
+}
+
+/** Matches syntax whose effect may extend beyond its block: anchors, tags, block scalars and document markers. */
+const nonLocalSyntaxPattern = /[&*!|>]|^(?:---|\.\.\.|\?)/m
+const otherLineBreakPattern = /[\r\x85\u2028\u2029\ufeff]/
+const commentPattern = /(?:^|[ \t])#.*/gm
+
+function parseBlock(file: SourceFile): CachedBlock {
+  const { text } = file
+  const masked = maskTemplate(file)
+  if (masked.text !== text || masked.isTemplate || masked.keysMayBeElsewhere) return 'whole'
+  if (otherLineBreakPattern.test(text) || findControlCharacter(text)) return 'whole'
+  if (/^[#\n]/.test(text)) return /^[ \t]*[^#\s]/m.test(text) ? 'whole' : 'comments'
+  if (!/^\w/.test(text) || nonLocalSyntaxPattern.test(text.replace(commentPattern, ''))) return 'whole'
+  const { root, problems } = parseYamlDocument(file)
+  if (problems.length > 0 || root?.kind !== 'mapping' || root.flow || root.entries.length !== 1) return 'whole'
+  const [entry] = root.entries
+  const isTemplated = hasPlaceholder(markUppercasePlaceholders(root, file))
+  if (entry!.key.text === 'sops' || isTemplated) return 'whole'
+  // Using the string as a property name makes the engine intern it, so that map lookups need not compare its
+  // characters.
+  const [name] = Object.keys({ [entry!.key.text]: true })
+  return { ...entry!, key: { ...entry!.key, text: name! } }
+}
+
+function hasPlaceholder(node: YamlNode | undefined): boolean {
+  switch (node?.kind) {
+    case 'mapping':
+      return node.entries.some(({ key, value }) => key.placeholder || hasPlaceholder(value))
+    case 'sequence':
+      return node.items.some(hasPlaceholder)
+    default:
+      return node?.placeholder === true
+  }
+}
+
+function relocateBlock({ file, blocks, starts }: BlockFile, index: number): YamlEntry {
+  return relocateEntry(blocks[index]!, { file, offset: starts[index]! })
+}
+
+/** The location of a block in a file. */
+interface BlockLocation {
+  readonly file: SourceFile
+  readonly offset: number
+}
+
+function relocateSpan({ start, end }: Span, { file, offset }: BlockLocation): Span {
+  return { file, start: start + offset, end: end + offset }
+}
+
+function relocateEntry({ key, value, span }: YamlEntry, location: BlockLocation): YamlEntry {
+  return {
+    key: relocateNode(key, location) as YamlEntry['key'],
+    value: value && relocateNode(value, location),
+    span: relocateSpan(span, location),
+  }
+}
+
+function relocateNode(node: YamlNode, location: BlockLocation): YamlNode {
+  const span = relocateSpan(node.span, location)
+  switch (node.kind) {
+    case 'scalar':
+      return { kind: 'scalar', text: node.text, style: node.style, placeholder: node.placeholder, span }
+    case 'mapping':
+      return {
+        kind: 'mapping',
+        entries: node.entries.map(entry => relocateEntry(entry, location)),
+        flow: node.flow,
+        span,
+      }
+    case 'sequence':
+      return {
+        kind: 'sequence',
+        items: node.items.map(item => item && relocateNode(item, location)),
+        flow: node.flow,
+        span,
+      }
+  }
+}

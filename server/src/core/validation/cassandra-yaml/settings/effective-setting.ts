@@ -1,0 +1,101 @@
+/**
+ * Accessors for the settings that a node runs with: the loaded values plus the defaults that Cassandra fills in at
+ * every startup.
+ *
+ * Values are plain data. Durations are in milliseconds, sizes in bytes and rates in bytes per second, whichever name
+ * and notation the version uses.
+ */
+import { isBetween } from '../../../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
+import { absent, type Fact, known, unknown } from '../../../source/fact.ts'
+import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
+import {
+  isLoadedBean,
+  isLoadedDate,
+  isLoadedMap,
+  isLoadedQuantity,
+  type LoadedValue,
+  unknownValue,
+} from '../load/loaded-value.ts'
+import { existsInSeries, type ResolvedSetting, resolveSetting, resolveUnsetSetting } from './resolve-setting.ts'
+
+export type SettingValue =
+  | number
+  | boolean
+  | string
+  | readonly SettingValue[]
+  | { readonly [key: string]: SettingValue }
+
+/**
+ * Returns the effective value of a setting.
+ *
+ * - Known without a span: the default of the version.
+ * - Absent: the setting is unset and its default is null or depends on the machine, or the version has no such setting.
+ * - Unknown: the value is a placeholder or is rejected, there is no file, or a template may set the value elsewhere.
+ */
+export function getEffectiveSetting(
+  yaml: ParsedCassandraYaml | undefined,
+  series: VersionSeries,
+  name: string,
+): Fact<SettingValue> {
+  return yaml ? toEffectiveValue(resolveSetting(yaml, series, name), series) : unknown('no cassandra.yaml')
+}
+
+/** Returns the effective default of a setting in a version series. */
+export function getDefaultSetting(series: VersionSeries, name: string): Fact<SettingValue> {
+  return toEffectiveValue(resolveUnsetSetting(series, name), series)
+}
+
+function toEffectiveValue(setting: ResolvedSetting, series: VersionSeries): Fact<SettingValue> {
+  const { value, amount, loaded } = setting
+  if (value.kind === 'unknown') return value
+  const { name } = setting.settingName
+  if (value.kind === 'absent') {
+    const startupDefault = existsInSeries(setting) ? findStartupDefault(series, name) : undefined
+    return startupDefault === undefined ? absent : known(startupDefault, loaded?.span)
+  }
+  if (amount.kind === 'known') return amount
+  const plain = toPlainValue(value.value)
+  return plain === undefined ? unknown(`${name} is a placeholder`, value.span) : known(plain, value.span)
+}
+
+/** The classes that Cassandra uses at startup when these settings are unset. */
+const defaultClasses: { readonly [name: string]: string } = {
+  authenticator: 'AllowAllAuthenticator',
+  authorizer: 'AllowAllAuthorizer',
+  role_manager: 'CassandraRoleManager',
+  network_authorizer: 'AllowAllNetworkAuthorizer',
+}
+
+/** Returns the class that Cassandra uses when a setting is unset, or undefined if the setting has no default class. */
+export function findDefaultClass(name: string): string | undefined {
+  return Object.hasOwn(defaultClasses, name) ? defaultClasses[name] : undefined
+}
+
+/** Returns the default that startup fills in where the `Config` class has null. */
+function findStartupDefault(series: VersionSeries, name: string): SettingValue | undefined {
+  if (name === 'num_tokens') return 1
+  if (name === 'storage_compatibility_mode') return isBetween(series, '5.0', '6.0') ? 'CASSANDRA_4' : 'NONE'
+  return findDefaultClass(name)
+}
+
+/** Converts a loaded value to plain data. Returns undefined for null and for values that depend on a placeholder. */
+function toPlainValue(value: LoadedValue): SettingValue | undefined {
+  if (value === null || value === unknownValue) return undefined
+  if (typeof value !== 'object') return value
+  if (isLoadedQuantity(value)) return value.amount
+  if (isLoadedBean(value)) return toPlainObject([...value.fields].map(([name, field]) => [name, field.value]))
+  if (isLoadedMap(value)) return toPlainObject(value.entries)
+  if (isLoadedDate(value)) return value.text
+  const items = (value as readonly LoadedValue[]).map(toPlainValue)
+  return items.includes(undefined) ? undefined : (items as SettingValue[])
+}
+
+function toPlainObject(entries: Iterable<readonly [string, LoadedValue]>): SettingValue {
+  const result: { [key: string]: SettingValue } = {}
+  for (const [name, value] of entries) {
+    const plain = toPlainValue(value)
+    if (plain !== undefined) result[name] = plain
+  }
+  return result
+}

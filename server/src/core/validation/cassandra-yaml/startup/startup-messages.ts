@@ -1,0 +1,69 @@
+/**
+ * Message text for the values that Cassandra accepts instead of a rejected one. The checks in this directory return
+ * only data.
+ */
+import { type RangeUnit, rangeUnitSizes, type SettingRange } from './setting-range.ts'
+import type { ExpectedSettingValue, SettingFormat } from './startup-error.ts'
+
+/**
+ * Describes the expected value, for use after `must be` or a colon: `between 5 and 16`, `at least 2`, `auto or direct`.
+ */
+export function describeExpectedSetting(expected: ExpectedSettingValue): string {
+  switch (expected.kind) {
+    case 'range':
+      return describeSettingRange(expected.range)
+    case 'names':
+      return expected.names.join(', ')
+    case 'words':
+      return formatAlternatives(expected.words)
+    case 'token-of':
+      return expected.partitioner
+    case 'form':
+      return formatDescriptions[expected.format]
+  }
+}
+
+const formatDescriptions: { readonly [F in SettingFormat]: string } = {
+  'seed-list': 'one text, its addresses separated by commas',
+  seed: 'host or host:port with a port up to 65535',
+  'name-with-package': 'the full name',
+  'back-pressure': 'high_ratio above 0 up to 1, factor from 1, flow FAST or SLOW',
+  'count-guardrail': 'more than 0, or -1 to switch it off',
+  'percentage-guardrail': 'between 1 and 100, or -1 to switch it off',
+  'size-guardrail': 'more than 0 (leave it empty to switch it off)',
+  'flush-writers': 'at most 99 while memtable_cleanup_threshold is not set',
+  version: 'a version such as 4.17.0',
+  'duration-from-seconds': 'a duration such as 30d, not below seconds',
+}
+
+function formatAlternatives(values: readonly string[]): string {
+  return `${values.slice(0, -1).join(', ')} or ${values.at(-1)}`
+}
+
+/** Descriptions for ranges that are clearer when worded differently from the check. */
+const customRangeDescriptions: { readonly [setting: string]: string } = {
+  memtable_flush_writers: 'at least 1',
+  storage_port: 'between 1 and 65535',
+  native_transport_max_negotiable_protocol_version: '3, 4 or 5',
+}
+
+/** Describes a range in its unit. A bound that is one byte below a round number is expressed with that round number. */
+export function describeSettingRange({ setting, min, max, above, below, alsoValid, unit }: SettingRange): string {
+  if (Object.hasOwn(customRangeDescriptions, setting)) return customRangeDescriptions[setting]!
+  if (alsoValid !== undefined && min !== undefined) return `${alsoValid} or at least ${formatInUnit(min, unit)}`
+  if (min !== undefined && max !== undefined) return `between ${min} and ${formatInUnit(max, unit)}`
+  if (above !== undefined && below !== undefined)
+    return `between ${above + 1} and ${formatInUnit(below - getUnitSize(unit), unit)}`
+  if (min !== undefined) return min > 0 ? `at least ${formatInUnit(min, unit)}` : `${min} or more`
+  if (above !== undefined) return `more than ${above}`
+  if (below !== undefined) return `less than ${formatInUnit(below, unit)}`
+  return `${max! % getUnitSize(unit) === 0 ? 'at most' : 'less than'} ${formatInUnit(max!, unit)}`
+}
+
+function formatInUnit(amount: number, unit: RangeUnit | undefined): string {
+  return unit === undefined ? String(amount) : `${Math.ceil(amount / rangeUnitSizes[unit])} ${unit}`
+}
+
+function getUnitSize(unit: RangeUnit | undefined): number {
+  return unit === undefined ? 1 : rangeUnitSizes[unit]
+}

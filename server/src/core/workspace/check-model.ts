@@ -1,0 +1,92 @@
+/**
+ * Runs all rules on a model and finalizes their findings. This is a task, because it takes a long time with many nodes.
+ */
+
+import type { GenerationalCache } from '../cache/generational-cache.ts'
+import type { Task } from '../control-flow/task.ts'
+import { createEntityResolver, type EntityResolver } from '../findings/entity-names.ts'
+import type { RawFinding } from '../findings/finding.ts'
+import { mergeClusterFindings } from '../findings/schema-findings.ts'
+import type { Model } from '../model/build-model.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { FileSubject } from '../model/file-subject.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import {
+  checkCluster,
+  checkFile,
+  checkKeyspace,
+  checkMesh,
+  checkNode,
+  checkProject,
+  checkTemplate,
+} from './check-subjects.ts'
+import { createFileSubjects } from './file-subjects.ts'
+import { type CheckResult, finalizeFindings } from './finalize-findings.ts'
+import { listDeploymentErrorFindings, listParserErrorFindings } from './internal-error-findings.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
+
+export interface CheckedModel extends CheckResult {
+  readonly names: EntityResolver
+  readonly subjects: ReadonlyMap<ParsedFile, FileSubject>
+  /** The raw findings that involve more than one file or node. */
+  readonly crossNodeFindings: readonly RawFinding[]
+}
+
+/** The number of files and nodes to check before yielding. */
+const subjectsPerStep = 100
+
+/** Computes all findings of a model. Subjects that have not changed since the last run are not checked again. */
+export function* checkModel(
+  model: Model,
+  files: readonly ParsedFile[],
+  options: WorkspaceOptions,
+  subjectCache: GenerationalCache,
+): Task<CheckedModel> {
+  const isolated = options.isolated === true
+  const rawFindings: RawFinding[] = []
+  let checkedCount = 0
+  // Push one by one: a malicious file can have more findings than a call accepts arguments.
+  const add = (findings: readonly RawFinding[]) => {
+    for (const finding of findings) rawFindings.push(finding)
+    return ++checkedCount % subjectsPerStep === 0
+  }
+  const allFiles = model.renderedFiles.length === 0 ? files : [...files, ...model.renderedFiles]
+  add([...listParserErrorFindings(files), ...listDeploymentErrorFindings(model.deployments)])
+  const subjects = createFileSubjects(model, allFiles, isolated, subjectCache)
+  for (const subject of subjects.values()) if (add(checkFile(subject))) yield 'judging files'
+  for (const node of model.nodes) if (add(checkNode(node))) yield 'judging nodes'
+  for (const node of model.templates) add([...checkNode(node), ...checkTemplate(node)])
+  const localCount = rawFindings.length
+  const findingsByCluster: [Cluster, readonly RawFinding[]][] = []
+  if (!isolated) for (const cluster of model.clusters) findingsByCluster.push([cluster, yield* checkCluster(cluster)])
+  add(mergeClusterFindings(findingsByCluster, model.reportingClusters))
+  for (const keyspace of model.keyspaces) if (isolated || !keyspace.cluster) add(checkKeyspace(keyspace))
+  if (!isolated) {
+    for (const mesh of model.meshes) add(checkMesh(mesh))
+    for (const project of model.projects) add(checkProject(project))
+  }
+  const names = createEntityResolver(model)
+  const { configs, renderedFiles } = model
+  const context = {
+    files,
+    configs,
+    names,
+    today: options.today,
+    isolated,
+    hasRenderedFiles: renderedFiles.length > 0,
+    assumedPaths: collectAssumedPaths(model),
+  }
+  return {
+    ...finalizeFindings(rawFindings, context),
+    names,
+    subjects,
+    crossNodeFindings: rawFindings.slice(localCount),
+  }
+}
+
+function collectAssumedPaths({ nodes }: Model): ReadonlySet<string> {
+  const assumed = nodes.filter(({ deployed }) => deployed?.isAssumed)
+  return new Set(
+    assumed.flatMap(({ deployed }) => [deployed?.cassandraYaml, deployed?.rackdc].flatMap(file => file?.path ?? [])),
+  )
+}

@@ -1,0 +1,191 @@
+/**
+ * Runs the rules on each kind of subject and memoizes the findings by the subject's identity. Interactions between
+ * findings, such as supersession, are handled later.
+ */
+
+import { lazy, memoize, memoizeGenerator } from '../cache/memoize.ts'
+import type { CassandraVersion } from '../catalog/cassandra-version.ts'
+import type { ChangedCluster } from '../changes/comparison.ts'
+import type { Pair } from '../changes/match-by-keys.ts'
+import type { Task } from '../control-flow/task.ts'
+import { createFinding } from '../findings/create-finding.ts'
+import type { RawFinding } from '../findings/finding.ts'
+import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
+import { type Entity, fileEntity } from '../model/entity.ts'
+import type { FileSubject } from '../model/file-subject.ts'
+import type { Mesh } from '../model/mesh/mesh.ts'
+import type { Node } from '../model/node/node.ts'
+import type { ProjectSubject } from '../model/project-subject.ts'
+import { allRules } from '../rules/all-rules.ts'
+import type { AnyRule, Rule, RuleScope, RuleSubjects, Violation } from '../rules/rule.ts'
+import type { Span } from '../source/span.ts'
+import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
+import { createRuleErrorFinding, getSubjectSpan } from './internal-error-findings.ts'
+
+/** A rule's check function for one kind of subject. */
+interface RuleCheck<S extends RuleScope> {
+  readonly rule: AnyRule
+  readonly run: (subject: RuleSubjects[S]) => Iterable<Violation>
+}
+
+function listRuleChecks(rule: AnyRule, scope: RuleScope): readonly RuleCheck<RuleScope>[] {
+  const { checkFile } = rule
+  return [
+    ...(rule.scope === scope ? [{ rule, run: (rule as unknown as Rule<RuleScope>).check }] : []),
+    ...(checkFile && scope === 'file' ? [{ rule, run: checkFile as RuleCheck<RuleScope>['run'] }] : []),
+  ]
+}
+
+const getChecksByScope = lazy(() => new Map<RuleScope, readonly RuleCheck<RuleScope>[]>())
+
+function getChecks<S extends RuleScope>(scope: S): readonly RuleCheck<S>[] {
+  const checks = getChecksByScope().get(scope) ?? allRules.flatMap(rule => listRuleChecks(rule, scope))
+  getChecksByScope().set(scope, checks)
+  return checks as readonly RuleCheck<S>[]
+}
+
+export const checkFile = memoize((subject: FileSubject) => checkSubject('file', subject, subject.version))
+export const checkNode = memoize((node: Node) => {
+  const findings = checkSubject('node', node, node.version)
+  return isOtherProduct(node) ? dropSettingsFindings(findings) : findings
+})
+export const checkTemplate = memoize((template: Node) =>
+  (template.role === 'template' ? (allRules as readonly AnyRule[]) : []).flatMap(rule =>
+    rule.checkTemplate
+      ? collectFindings(
+          rule,
+          () => rule.checkTemplate!(template),
+          () => template.span,
+          [template],
+        )
+      : [],
+  ),
+)
+export const checkTemplateEdit = memoize((edit: Pair<Node>) =>
+  edit.after.role !== 'template' || edit.before === edit.after
+    ? noFindings
+    : (allRules as readonly AnyRule[]).flatMap(rule =>
+        rule.checkTemplateEdit
+          ? collectFindings(
+              rule,
+              () => rule.checkTemplateEdit!(edit),
+              () => edit.after.span,
+              [edit.after],
+            )
+          : [],
+      ),
+)
+/**
+ * Rules that are based on a node's settings. For another product's file, their findings would be guesses (see
+ * `migration/unsupported-distribution`).
+ */
+const settingsRulePattern = /^(?:settings|disk|hints|timeouts|compaction|streaming|detection)\//
+const dropSettingsFindings = (findings: readonly RawFinding[]) =>
+  findings.filter(({ rule }) => !settingsRulePattern.test(rule))
+const isOtherProduct = (node: Node) =>
+  node.yaml !== undefined && !node.version.stated && detectOtherProduct(node.yaml) !== undefined
+export const checkMesh = memoize((mesh: Mesh) => checkSubject('mesh', mesh, undefined))
+export const checkProject = memoize((subject: ProjectSubject) => checkSubject('foretell', subject, undefined))
+export const checkKeyspace = memoize((keyspace: Keyspace) => checkSubject('keyspace', keyspace, keyspace.version))
+export const checkChange = memoize((change: ChangedCluster) => checkSubject('change', change, change.after.version))
+const checkDatacenter = memoize((datacenter: Datacenter) =>
+  checkSubject('datacenter', datacenter, datacenter.cluster.version),
+)
+
+/**
+ * Checks a cluster with its datacenters and keyspaces. This is a task because cluster rules visit every node and
+ * compute the failures that each keyspace tolerates.
+ */
+export const checkCluster = memoizeGenerator(function* (cluster: Cluster): Task<readonly RawFinding[]> {
+  const findings: RawFinding[] = []
+  const context: CheckContext<'cluster'> = {
+    scope: 'cluster',
+    subject: cluster,
+    version: cluster.version,
+    entities: getSubjectEntities('cluster', cluster),
+  }
+  for (const ruleCheck of getChecks('cluster')) {
+    findings.push(...runCheck(ruleCheck, context))
+    yield `asking ${ruleCheck.rule.id} of ${cluster.name}`
+  }
+  for (const datacenter of cluster.datacenters) {
+    findings.push(...checkDatacenter(datacenter))
+    yield `judging datacenter ${datacenter.name}`
+  }
+  for (const keyspace of cluster.keyspaces) {
+    findings.push(...checkKeyspace(keyspace))
+    yield `judging keyspace ${keyspace.name}`
+  }
+  return cluster.nodes.every(isOtherProduct) ? dropSettingsFindings(findings) : findings
+})
+
+const noFindings: readonly RawFinding[] = []
+
+/** The limit for one rule and one subject. Users do not read more, and a malicious file could produce millions. */
+const maxFindingsPerRule = 2000
+
+function checkSubject<S extends RuleScope>(
+  scope: S,
+  subject: RuleSubjects[S],
+  version: CassandraVersion | undefined,
+): readonly RawFinding[] {
+  const findings: RawFinding[] = []
+  const context: CheckContext<S> = { scope, subject, version, entities: getSubjectEntities(scope, subject) }
+  for (const ruleCheck of getChecks(scope)) for (const finding of runCheck(ruleCheck, context)) findings.push(finding)
+  return findings
+}
+
+interface CheckContext<S extends RuleScope> {
+  readonly scope: S
+  readonly subject: RuleSubjects[S]
+  readonly version: CassandraVersion | undefined
+  /** The entities of a finding whose rule does not specify any. */
+  readonly entities: readonly Entity[]
+}
+
+/**
+ * Runs a check on a subject. A version-specific rule runs only if it applies to every candidate series of the subject's
+ * version.
+ */
+function runCheck<S extends RuleScope>(
+  { rule, run }: RuleCheck<S>,
+  { scope, subject, version, entities }: CheckContext<S>,
+): readonly RawFinding[] {
+  const { versions } = rule
+  if (versions !== 'all' && version && !version.candidates.every(series => versions.includes(series))) return noFindings
+  return collectFindings(
+    rule,
+    () => run(subject),
+    () => getSubjectSpan(scope, subject),
+    entities,
+  )
+}
+
+/** Collects the findings of one rule. An exception becomes a finding, so that the other rules still run. */
+function collectFindings(
+  rule: AnyRule,
+  run: () => Iterable<Violation>,
+  getErrorSpan: () => Span,
+  entities: readonly Entity[],
+): readonly RawFinding[] {
+  // Allocated lazily, because most rules report nothing for most subjects.
+  let findings: RawFinding[] | undefined
+  try {
+    for (const violation of run()) {
+      findings ??= []
+      if (findings.length === maxFindingsPerRule) break
+      findings.push(createFinding(rule, violation, entities))
+    }
+  } catch (error) {
+    findings ??= []
+    findings.push(createRuleErrorFinding(rule, error, getErrorSpan(), entities))
+  }
+  return findings ?? noFindings
+}
+
+function getSubjectEntities<S extends RuleScope>(scope: S, subject: RuleSubjects[S]): readonly Entity[] {
+  if (scope === 'file') return [fileEntity((subject as FileSubject).parsed.file)]
+  if (scope === 'foretell') return [fileEntity((subject as ProjectSubject).config.file!)]
+  if (scope === 'change') return [(subject as ChangedCluster).after]
+  return scope === 'mesh' ? (subject as Mesh).hosts.slice(0, 1) : [subject as Node | Datacenter | Cluster | Keyspace]
+}

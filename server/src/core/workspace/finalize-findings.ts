@@ -1,0 +1,196 @@
+/**
+ * Turns the raw findings of the rules into the findings that users see: grouped by cause, with ids, and without those
+ * that are superseded or suppressed.
+ *
+ * The running time depends on the number of findings, not on the number of nodes.
+ */
+
+import { memoize } from '../cache/memoize.ts'
+import { isApplicable } from '../findings/applicability.ts'
+import { identifyFindings, listFindingEntityNames } from '../findings/create-finding.ts'
+import type { EntityResolver } from '../findings/entity-names.ts'
+import type { Finding, RawFinding } from '../findings/finding.ts'
+import { groupByCause } from '../findings/group-by-cause.ts'
+import { mapFindingToSource } from '../findings/map-to-source.ts'
+import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
+import { removeSuperseded } from '../findings/supersession.ts'
+import { applyConfiguredBaseline, applySuppressions, type SuppressedFinding } from '../findings/suppressions.ts'
+import { isTestResource } from '../model/node/node-role.ts'
+import type { ProjectConfig } from '../model/project-config/project-config.ts'
+import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
+import { allRules } from '../rules/all-rules.ts'
+import { getEmbedding } from '../source/rendered-file.ts'
+import { dirName } from '../source/source-file.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { compareByLocation } from './finding-order.ts'
+import { deduplicateInternalErrors } from './internal-error-findings.ts'
+
+export interface CheckResult {
+  readonly findings: readonly Finding[]
+  readonly suppressed: readonly SuppressedFinding[]
+  readonly failedRules: readonly string[]
+}
+
+/** The inputs other than the findings. */
+export interface FinalizeContext {
+  /** The files whose suppression comments apply. */
+  readonly files: readonly ParsedFile[]
+  readonly configs: ProjectConfigIndex
+  readonly names: EntityResolver
+  /** `YYYY-MM-DD`. Without it, no suppression expires. */
+  readonly today: string | undefined
+  /** Each file is checked as if it were the only one. */
+  readonly isolated: boolean
+  /** Some findings may be in rendered files. */
+  readonly hasRenderedFiles: boolean
+  /**
+   * Paths of rendered files that are based on assumptions. They are good enough to model the cluster, but not to report
+   * findings in.
+   */
+  readonly assumedPaths: ReadonlySet<string>
+}
+
+/** Applies supersession and suppressions, groups the findings by cause, and sorts them by file, position and rule. */
+export function finalizeFindings(rawFindings: readonly RawFinding[], finalizeContext: FinalizeContext): CheckResult {
+  const { files, configs, names, today, isolated, hasRenderedFiles, assumedPaths } = finalizeContext
+  const { findings: allFindings, failedRules } = deduplicateInternalErrors(rawFindings)
+  const relevant = filterUnexecutedSchemas(allFindings, files).filter(
+    finding => isWorthReporting(finding, configs) && isApplicable(finding, names),
+  )
+  const readable = dropFindingsInUnreadableFiles(relevant)
+  const mapped = hasRenderedFiles ? mapToWorkspaceFiles(readable, assumedPaths) : readable
+  const unsuperseded = removeSuperseded(deduplicateFindings(mapped), names)
+  const scopes = listConfigScopes(files, configs)
+  const context = {
+    today,
+    isolated,
+    listEntityNames: memoize((finding: RawFinding) => listFindingEntityNames(finding, names)),
+  }
+  const applied = scopes.map(scope => applySuppressions(scope.filterFindings(unsuperseded), { ...context, ...scope }))
+  const shown = applied
+    .flatMap(result => result.shown)
+    .filter(finding => isWorthReporting(finding, configs))
+    .sort((a, b) => compareByLocation(a, b))
+  const getGroupScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
+  const named = identifyFindings(groupByCause(shown, names, getGroupScope), names)
+  return {
+    failedRules,
+    findings: scopes
+      .flatMap(scope => applyConfiguredBaseline(scope.filterFindings(named), scope))
+      .sort((a, b) => compareByLocation(a, b)),
+    suppressed: applied.flatMap(({ suppressed }) =>
+      suppressed.map(entry => ({
+        ...entry,
+        finding: identifyFindings([{ occurrences: [entry.finding], sharedEntity: undefined }], names)[0]!,
+      })),
+    ),
+  }
+}
+
+/**
+ * Merges the findings of the change rules with the state findings that the change introduces, keeping one finding of
+ * either kind per cause. Suppressions and severities come from the files after the change.
+ */
+export function finalizeChangeFindings(
+  rawFindings: readonly RawFinding[],
+  stateFindings: readonly Finding[],
+  { files, configs, names, today }: Pick<FinalizeContext, 'files' | 'configs' | 'names' | 'today'>,
+): readonly Finding[] {
+  const rules = new Set(rawFindings.map(({ rule }) => rule))
+  const unsuperseded = new Set<RawFinding>(
+    removeSuperseded([...rawFindings, ...stateFindings.flatMap(({ occurrences }) => occurrences)], names),
+  )
+  const remaining = rawFindings.filter(
+    finding => unsuperseded.has(finding) && getEmbedding(finding.span.file) !== 'notes',
+  )
+  const mapped = remaining.flatMap(finding => mapFindingToSource(finding, true))
+  const relevant = mapped.filter(finding => isWorthReporting(finding, configs) && isApplicable(finding, names))
+  const context = {
+    today,
+    isolated: false,
+    listEntityNames: (finding: RawFinding) => listFindingEntityNames(finding, names),
+  }
+  const shown = listConfigScopes(files, configs)
+    .flatMap(scope => applySuppressions(scope.filterFindings(relevant), { ...context, ...scope }).shown)
+    .filter(({ rule }) => rules.has(rule))
+    .sort((a, b) => compareByLocation(a, b))
+  const getGroupScope = (path: string) => configs.getConfig(path).file?.path ?? ''
+  const shownStateFindings = stateFindings.filter(({ occurrences }) =>
+    occurrences.some(occurrence => unsuperseded.has(occurrence)),
+  )
+  return [...shownStateFindings, ...identifyFindings(groupByCause(shown, names, getGroupScope), names)].sort((a, b) =>
+    compareByLocation(a, b),
+  )
+}
+
+/**
+ * Rules that check a single file, node or keyspace. Their findings are dropped if they are in a default of an image or
+ * operator.
+ */
+const singleSubjectRules: ReadonlySet<string> = new Set(
+  allRules.filter(({ scope }) => scope === 'node' || scope === 'file' || scope === 'keyspace').map(({ id }) => id),
+)
+
+/** Maps findings in rendered files to the workspace files that they come from. */
+function mapToWorkspaceFiles(
+  findings: readonly RawFinding[],
+  assumedPaths: ReadonlySet<string>,
+): readonly RawFinding[] {
+  return findings.flatMap(finding => {
+    if (assumedPaths.has(finding.span.file.path)) return []
+    return mapFindingToSource(finding, !singleSubjectRules.has(finding.rule))
+  })
+}
+
+/**
+ * Checks whether a finding is worth reporting. In test resources only errors are, which mean that something is rejected
+ * or never works, because no real cluster runs on those files.
+ */
+function isWorthReporting({ severity, span }: RawFinding, { getConfig }: ProjectConfigIndex): boolean {
+  if (severity === 'error') return true
+  const { path } = span.file
+  return !isTestResource(path, dirName(getConfig(path).file?.path ?? ''))
+}
+
+/** The scope of one foretell.yaml: the files in its folder. */
+interface ConfigScope {
+  readonly config: ProjectConfig
+  readonly files: readonly ParsedFile[]
+  filterFindings<F extends RawFinding>(findings: readonly F[]): readonly F[]
+}
+
+function listConfigScopes(
+  files: readonly ParsedFile[],
+  { all, getConfig }: ProjectConfigIndex,
+): readonly ConfigScope[] {
+  if (all.length === 1) return [{ config: all[0]!, files, filterFindings: findings => findings }]
+  return all.map(config => ({
+    config,
+    files: files.filter(({ file }) => getConfig(file.path) === config),
+    filterFindings: findings => findings.filter(({ span }) => getConfig(span.file.path) === config),
+  }))
+}
+
+/** Drops all other findings in a file that has a merge conflict or unreadable YAML. */
+function dropFindingsInUnreadableFiles(findings: readonly RawFinding[]): readonly RawFinding[] {
+  const blockingRules = new Map<string, string>()
+  for (const finding of findings) {
+    const path = finding.span.file.path
+    if (finding.rule === 'syntax/merge-conflict') blockingRules.set(path, finding.rule)
+    else if (finding.rule === 'syntax/yaml-unreadable' && !blockingRules.has(path))
+      blockingRules.set(path, finding.rule)
+  }
+  return blockingRules.size === 0
+    ? findings
+    : findings.filter(finding => (blockingRules.get(finding.span.file.path) ?? finding.rule) === finding.rule)
+}
+
+function deduplicateFindings(findings: readonly RawFinding[]): readonly RawFinding[] {
+  const seen = new Set<string>()
+  return findings.filter(finding => {
+    const key = `${finding.rule} ${finding.span.file.path} ${finding.span.start} ${finding.span.end} ${finding.message}`
+    if (seen.has(key)) return false
+    seen.add(key)
+    return true
+  })
+}

@@ -1,0 +1,259 @@
+/**
+ * Incremental check after an edit: reruns only the rules for the edited files and the nodes that they belong to.
+ *
+ * Findings that involve several nodes are carried over until the next full pass, so a keystroke costs the same in a
+ * cluster of 10,000 nodes as in a cluster of three.
+ */
+
+import { memoize } from '../cache/memoize.ts'
+import { addToGroup } from '../collections/group-by.ts'
+import { expandOccurrences, type FindingAtOccurrence, type RawFinding } from '../findings/finding.ts'
+import { includeSupersedingRules } from '../findings/supersession.ts'
+import type { Model } from '../model/build-model.ts'
+import { type Entity, fileEntity, settingEntity } from '../model/entity.ts'
+import { replaceNodeFile } from '../model/node/create-node.ts'
+import { indexNodesByFile, type Node } from '../model/node/node.ts'
+import { listOriginFiles } from '../source/rendered-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import type { Span } from '../source/span.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import type { CheckedModel } from './check-model.ts'
+import { checkFile, checkNode, checkTemplate } from './check-subjects.ts'
+import { withParsedFile } from './file-subjects.ts'
+import { finalizeFindings } from './finalize-findings.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
+
+/** The result of the most recent check of the whole workspace. */
+export interface FullPass {
+  readonly model: Model
+  readonly checked: CheckedModel
+  readonly parsed: ReadonlyMap<string, ParsedFile>
+  readonly options: WorkspaceOptions
+  getFileFindings(path: string): readonly FindingAtOccurrence[]
+}
+
+/** A file before and after an edit. */
+export interface EditedFile {
+  readonly before: ParsedFile
+  readonly after: ParsedFile
+}
+
+/** Kinds of files that can have findings of their own or for their own node, whatever other effects they have. */
+const incrementalKinds: ReadonlySet<ParsedFile['kind']> = new Set([
+  'cassandra-yaml',
+  'rackdc',
+  'topology',
+  'jvm-options',
+  'cassandra-env',
+  'wireguard',
+  'cql',
+  'foretell-yaml',
+])
+
+/**
+ * Returns the findings of the edited files and of the other files of their nodes, by path. Returns undefined if a full
+ * pass is needed, for example because the edit may change the kind of a file.
+ */
+export function checkIncrementally(
+  lastPass: FullPass,
+  edited: readonly EditedFile[],
+): ReadonlyMap<string, readonly FindingAtOccurrence[]> | undefined {
+  const deploymentInputs = getDeploymentInputs(lastPass.model)
+  if (
+    !edited.every(({ before, after }) => canCheckIncrementally(before, after) && !deploymentInputs.has(after.file.path))
+  )
+    return undefined
+  const owners = new Set(edited.flatMap(({ before }) => findOwners(lastPass.model, before.file.path)))
+  const pairs = [...owners].map(node => ({ node, updated: applyEditsToNode(node, edited) }))
+  if (pairs.length > maxOwners || pairs.some(({ updated }) => updated === undefined)) return undefined
+  const paths = new Set([...edited.map(({ before }) => before.file.path), ...[...owners].flatMap(listFilePaths)])
+  const files = [...paths].flatMap(path => {
+    const edit = edited.find(({ before }) => before.file.path === path)
+    return edit?.after ?? lastPass.parsed.get(path) ?? []
+  })
+  const localFindings = [
+    ...files.flatMap(file => {
+      const previousSubject = lastPass.checked.subjects.get(edited.find(({ after }) => after === file)?.before ?? file)
+      const subject = previousSubject && withParsedFile(previousSubject, file)
+      return subject ? checkFile(subject) : []
+    }),
+    ...pairs.flatMap(({ updated }) => [...checkNode(updated!), ...checkTemplate(updated!)]),
+  ]
+  const toPreviousEntity = createEntityMapper(edited, pairs as readonly ChangedNode[])
+  const mapSpan = createSpanMapper(edited)
+  const rawFindings = [
+    ...localFindings.map(finding => ({
+      ...finding,
+      entities: finding.entities.map(toPreviousEntity),
+      relatedEntities: finding.relatedEntities.map(toPreviousEntity),
+    })),
+    ...selectCrossNodeFindings(lastPass.checked, paths, localFindings).map(finding => moveFinding(finding, mapSpan)),
+  ]
+  const { configs } = lastPass.model
+  const { names } = lastPass.checked
+  const { today, isolated = false } = lastPass.options
+  const { findings } = finalizeFindings(rawFindings, {
+    files,
+    configs,
+    names,
+    today,
+    isolated,
+    hasRenderedFiles: false,
+    assumedPaths: new Set(),
+  })
+  const occurrences = findings.flatMap(expandOccurrences)
+  const filterByPath = (path: string) => occurrences.filter(({ span }) => span.file.path === path)
+  return new Map(
+    [...paths].map(path => [path, reconcileFindings(filterByPath(path), lastPass.getFileFindings(path), mapSpan)]),
+  )
+}
+
+function reconcileFindings(
+  findings: readonly FindingAtOccurrence[],
+  previous: readonly FindingAtOccurrence[],
+  mapSpan: (span: Span) => Span,
+): readonly FindingAtOccurrence[] {
+  return findings.flatMap(finding => {
+    if (mapSpan(finding.span) === finding.span) return [restoreOccurrences(finding, previous)]
+    // The span is in the old text, so the finding is about a suppression in foretell.yaml. Only a full pass can tell
+    // whether the suppression hides anything.
+    const wasReported = previous.some(({ rule, span }) => rule === finding.rule && span.start === finding.span.start)
+    const moved = moveFinding(finding, mapSpan)
+    return wasReported ? [{ ...moved, occurrences: [moved] as const }] : []
+  })
+}
+
+/** Selects the cross-node findings of the last pass that affect what is shown in these files. */
+function selectCrossNodeFindings(
+  checked: CheckedModel,
+  paths: ReadonlySet<string>,
+  localFindings: readonly RawFinding[],
+): readonly RawFinding[] {
+  const { byRule, byPath } = indexCrossNodeFindings(checked)
+  const ruleIds = [...localFindings, ...[...paths].flatMap(path => byPath.get(path) ?? [])].map(({ rule }) => rule)
+  return [...includeSupersedingRules(ruleIds, byRule.keys())].flatMap(rule => byRule.get(rule) ?? [])
+}
+
+const indexCrossNodeFindings = memoize(({ crossNodeFindings }: CheckedModel) => {
+  const [byRule, byPath] = [new Map<string, RawFinding[]>(), new Map<string, RawFinding[]>()]
+  for (const finding of crossNodeFindings) {
+    addToGroup(byRule, finding.rule, finding)
+    addToGroup(byPath, finding.span.file.path, finding)
+  }
+  return { byRule, byPath }
+})
+
+/**
+ * Restores the occurrences of the same problem on other hosts from the last pass, because those hosts were not
+ * rechecked.
+ */
+function restoreOccurrences(
+  finding: FindingAtOccurrence,
+  previous: readonly FindingAtOccurrence[],
+): FindingAtOccurrence {
+  const match = previous.find(({ rule, message }) => rule === finding.rule && message === finding.message)
+  if (!match || match.occurrences.length < 2) return finding
+  const [first, ...rest] = match.occurrences.map(occurrence => (occurrence.span === match.span ? finding : occurrence))
+  return { ...finding, occurrences: [first!, ...rest] }
+}
+
+/** A file that belongs to more nodes is a shared base file, and a full pass is just as fast. */
+const maxOwners = 10
+
+function canCheckIncrementally(before: ParsedFile, after: ParsedFile): boolean {
+  const isTemplate = (file: ParsedFile) => 'template' in file && file.template
+  return (
+    incrementalKinds.has(before.kind) &&
+    before.kind === after.kind &&
+    before.encryption === after.encryption &&
+    isTemplate(before) === isTemplate(after) &&
+    !(before.kind === 'cassandra-yaml' && (before.keysSetByImage || before.provisioning))
+  )
+}
+
+/** Returns the paths of the files that deployments generate nodes from. */
+const getDeploymentInputs = memoize(({ deployments, renderedFiles }: Model): ReadonlySet<string> => {
+  const originPaths = renderedFiles.flatMap(({ file }) => listOriginFiles(file).map(({ path }) => path))
+  return new Set([...originPaths, ...deployments.flatMap(({ usedPaths }) => [...usedPaths])])
+})
+
+const listFilePaths = (node: Node): readonly string[] => node.files.map(({ path }) => path)
+
+function findOwners({ nodes, templates }: Model, path: string): readonly Node[] {
+  return [...indexNodesByFile(nodes)(path), ...indexNodesByFile(templates)(path)]
+}
+
+function applyEditsToNode(node: Node, edited: readonly EditedFile[]): Node | undefined {
+  let updated = node.deployed ? undefined : node
+  for (const { before, after } of edited) updated = updated && replaceNodeFile(updated, before, after)
+  return updated
+}
+
+interface ChangedNode {
+  readonly node: Node
+  readonly updated: Node
+}
+
+/**
+ * Returns a function that maps an entity to its object in the last pass. Other findings refer to the old objects, and
+ * supersession and finding names depend on them.
+ */
+function createEntityMapper(edited: readonly EditedFile[], nodes: readonly ChangedNode[]): (entity: Entity) => Entity {
+  const previousNodes = new Map(nodes.map(({ node, updated }) => [updated, node]))
+  const previousFiles = new Map<unknown, ParsedFile>(
+    edited.flatMap(({ before, after }) => [
+      [after, before],
+      [after.file, before],
+    ]),
+  )
+  return entity => {
+    if (entity.kind === 'node') return previousNodes.get(entity) ?? entity
+    if (entity.kind === 'file') {
+      const before = previousFiles.get(entity.file)
+      return before ? fileEntity(before.file) : entity
+    }
+    if (entity.kind !== 'setting') return entity
+    const owner = entity.owner.kind === 'node' ? previousNodes.get(entity.owner) : previousFiles.get(entity.owner)
+    return owner ? settingEntity(owner, entity.name) : entity
+  }
+}
+
+/**
+ * Returns a function that maps spans to the new text of the edited files. A span in the changed region covers the whole
+ * region.
+ */
+function createSpanMapper(edited: readonly EditedFile[]): (span: Span) => Span {
+  const mappers = new Map(
+    edited.map(({ before, after }) => [before.file, createFileSpanMapper(before.file, after.file)]),
+  )
+  return span => mappers.get(span.file)?.(span) ?? span
+}
+
+function createFileSpanMapper({ text: oldText }: SourceFile, file: SourceFile): (span: Span) => Span {
+  const { text } = file
+  const minLength = Math.min(oldText.length, text.length)
+  let start = 0
+  while (start < minLength && oldText.charCodeAt(start) === text.charCodeAt(start)) start++
+  let suffixLength = 0
+  while (
+    suffixLength < minLength &&
+    oldText.charCodeAt(oldText.length - 1 - suffixLength) === text.charCodeAt(text.length - 1 - suffixLength)
+  )
+    suffixLength++
+  // An inserted or deleted line may start with the same characters as the next line, so align the change to whole
+  // lines.
+  const lineStart = oldText.lastIndexOf('\n', start - 1) + 1
+  if (lineStart >= minLength - suffixLength) start = Math.min(start, lineStart)
+  suffixLength = Math.min(suffixLength, minLength - start)
+  const [oldChangeEnd, delta] = [oldText.length - suffixLength, text.length - oldText.length]
+  // An insertion directly before a span shifts it. An insertion directly after it does not.
+  const mapStart = (offset: number) => (offset >= oldChangeEnd ? offset + delta : Math.min(offset, start))
+  const mapEnd = (offset: number) => (offset <= start ? offset : Math.max(offset, oldChangeEnd) + delta)
+  return span => ({ file, start: mapStart(span.start), end: Math.max(mapStart(span.start), mapEnd(span.end)) })
+}
+
+function moveFinding<F extends RawFinding>(finding: F, mapSpan: (span: Span) => Span): F {
+  const span = mapSpan(finding.span)
+  if (span === finding.span) return finding
+  return { ...finding, span, related: finding.related.map(({ span, message }) => ({ span: mapSpan(span), message })) }
+}

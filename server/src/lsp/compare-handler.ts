@@ -1,0 +1,99 @@
+/**
+ * Handler for `foretell/compare`, which shows how the edits since a revision affect running clusters.
+ *
+ * The response has a Markdown page, a tree, code lenses, and diagnostics that are separate from those of the current
+ * files.
+ */
+
+import { groupChanges, summarizeChangeReport } from '../core/change-review/change-groups.ts'
+import { buildChangeLenses } from '../core/change-review/change-lenses.ts'
+import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
+import { buildChangeReport } from '../core/change-review/change-report.ts'
+import { err, ok, type Result } from '../core/control-flow/result.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
+import type { Span } from '../core/source/span.ts'
+import { createWorkspace } from '../core/workspace/workspace.ts'
+import { toVersionOptions } from './client-settings.ts'
+import type { CompareParams, CompareResponse } from './custom-requests.ts'
+import { groupDiagnosticsByUri } from './diagnostics.ts'
+import { getCurrentSnapshot, type Session, setBase } from './session.ts'
+import { toLocation, toWorkspaceEdit } from './to-lsp.ts'
+import { createRoots, uriToPath } from './uri-paths.ts'
+
+export const emptyCompareResponse: CompareResponse = { markdown: '', verdict: '', files: [], groups: [], lenses: [] }
+
+/**
+ * Loads the base revision for subsequent comparisons. On failure, returns an error message and keeps the previous base.
+ */
+export async function loadBase(session: Session, { base, folder, again }: CompareParams): Promise<string | undefined> {
+  if (base === undefined) return void setBase(session, undefined)
+  if (again && session.base?.name === base) return undefined
+  const files = folder === undefined ? await readRevisionFiles(session, base) : await readFolderCopy(session, folder)
+  if (!files.ok) return files.error
+  const workspace = createWorkspace({ today: session.host.today(), ...toVersionOptions(session) })
+  workspace.apply({ set: files.value })
+  return void setBase(session, { name: base, workspace })
+}
+
+async function readRevisionFiles({ host, roots }: Session, revision: string): Promise<Result<readonly SourceFile[]>> {
+  if (!host.readRevision) return err('Git revisions are read from a disk, not in the browser: compare with a folder.')
+  const files: SourceFile[] = []
+  for (const root of roots) {
+    const result = await host.readRevision(root.uri, revision)
+    if (!result.ok) return err(`${revision}: ${result.error}`)
+    for (const { uri, ...text } of result.value) {
+      const path = uriToPath(roots, uri)
+      if (path !== undefined) files.push({ path, ...text })
+    }
+  }
+  return ok(files)
+}
+
+async function readFolderCopy({ host, roots }: Session, folder: string): Promise<Result<readonly SourceFile[]>> {
+  if (roots.length !== 1) return err('A folder is compared with a workspace of one folder.')
+  const copyRoots = createRoots([{ uri: folder, name: '' }])
+  const files: SourceFile[] = []
+  for (const uri of await host.listFiles(folder)) {
+    const path = uriToPath(copyRoots, uri)
+    const text = path !== undefined && host.isRelevantPath(path) && (await host.readFile(uri))
+    if (text) files.push({ path, ...text })
+  }
+  return files.length > 0 ? ok(files) : err('That folder holds no configuration.')
+}
+
+export function compareWithBase(session: Session): CompareResponse {
+  const { host, base, main, options } = session
+  if (!base) return emptyCompareResponse
+  const snapshot = getCurrentSnapshot(session)
+  const report = buildChangeReport(base.workspace.snapshot(), snapshot, host.today())
+  const groups = groupChanges(report)
+  // A span in the base's text of a file does not match the current lines.
+  const isInCurrentText = ({ file }: Span) => snapshot.parsed.get(file.path)?.file.text === file.text
+  const findLocation = (span: Span) => (isInCurrentText(span) ? toLocation(span, main.toUri) : undefined)
+  // Findings about the current state are already published as ordinary diagnostics.
+  const changeFindings = report.added.filter(({ rule, span }) => rule.startsWith('change/') && isInCurrentText(span))
+  return {
+    markdown: renderChangeMarkdown(report, path => path),
+    verdict: summarizeChangeReport(report),
+    files: [...groupDiagnosticsByUri(changeFindings, main.toUri, options.getDocsUrl)].map(([uri, diagnostics]) => ({
+      uri,
+      diagnostics: diagnostics.map(diagnostic => ({ ...diagnostic, source: `Foretell: change against ${base.name}` })),
+    })),
+    groups: groups.map(({ kind, title, rows }) => ({
+      kind,
+      title,
+      rows: rows.map(row => {
+        const location = findLocation(row.span)
+        return { text: row.text, ...(location ? { at: location } : {}) }
+      }),
+    })),
+    lenses: buildChangeLenses(groups).flatMap(({ span, fixes, ...lens }) => {
+      const location = findLocation(span)
+      const edits = fixes.flatMap(({ title, edits }) => {
+        const edit = toWorkspaceEdit(edits, main.toUri)
+        return edit ? [{ title, edit }] : []
+      })
+      return location ? [{ ...lens, ...location, fixes: edits }] : []
+    }),
+  }
+}

@@ -1,0 +1,53 @@
+/**
+ * Handler for `foretell/migrateToRelease`, which computes the edits that migrate the workspace to another Cassandra
+ * version.
+ */
+import { parseVersion } from '../core/catalog/cassandra-version.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import { computeMigration, renderMigrationReport } from '../core/editor/cassandra-yaml/version-migration.ts'
+import { offsetToPosition } from '../core/source/line-index.ts'
+import type { Snapshot } from '../core/workspace/snapshot.ts'
+import type { MigrateResponse } from './custom-requests.ts'
+import { toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
+
+export const failedMigrateResponse: MigrateResponse = {
+  problem: 'The migration failed; see the log of Foretell.',
+  release: '',
+  findings: 0,
+  settled: 0,
+  files: 0,
+  left: { count: 0, first: [] },
+  markdown: '',
+}
+
+export function handleMigrate(
+  snapshot: Snapshot,
+  requestedVersion: string,
+  today: string,
+  toUri: UriResolver,
+): MigrateResponse {
+  const version = parseVersion(requestedVersion)
+  if (!version)
+    return {
+      ...failedMigrateResponse,
+      problem: `${requestedVersion || 'Nothing'} is no release that is judged: ${allVersionSeries.join(', ')}.`,
+    }
+  const migration = computeMigration(snapshot, version, today)
+  const edit = migration.edits.length > 0 ? toWorkspaceEdit(migration.edits, toUri) : undefined
+  return {
+    release: version.series,
+    findings: migration.findingCount,
+    settled: migration.fixedCount,
+    files: migration.files,
+    ...(edit ? { edit } : {}),
+    left: {
+      count: migration.remaining.length,
+      first: migration.remaining
+        .slice(0, 3)
+        .map(
+          ({ span, message }) => `${span.file.path}:${offsetToPosition(span.file, span.start).line + 1}: ${message}`,
+        ),
+    },
+    markdown: renderMigrationReport(migration),
+  }
+}

@@ -1,0 +1,70 @@
+/** Handler for `foretell/plan`, which returns the plan of a procedure and the file edits of its next step. */
+import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
+import { allProcedures } from '../core/plans/all-procedures.ts'
+import { generatePlan, type PlannedFile } from '../core/plans/generate-plan.ts'
+import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
+import { buildPlanPage } from '../core/plans/plan-page.ts'
+import { parsePlanRequest } from '../core/plans/plan-request.ts'
+import type { Snapshot } from '../core/workspace/snapshot.ts'
+import type { PlanParams, PlanResponse } from './custom-requests.ts'
+import { toRange, type UriResolver } from './to-lsp.ts'
+
+export const failedPlanResponse: PlanResponse = {
+  problem: 'The plan failed; see the log of Foretell.',
+  procedures: [],
+  clusters: [],
+  markdown: '',
+}
+
+/** Generates a plan, skipping the parts that are already done. Without a name, only lists the procedures. */
+export function handlePlan(
+  snapshot: Snapshot,
+  { name, options = '', cluster: clusterName }: PlanParams,
+  toUri: UriResolver,
+): PlanResponse {
+  const listing = {
+    procedures: allProcedures.map(({ name, summary, usage }) => ({ name, summary, usage })),
+    clusters: snapshot.clusters.map(cluster => cluster.name),
+    markdown: '',
+  }
+  if (name === undefined) return listing
+  const procedure = allProcedures.find(candidate => candidate.name === name)
+  const cluster = snapshot.clusters.find(candidate => clusterName === undefined || candidate.name === clusterName)
+  if (!procedure || !cluster)
+    return { ...listing, problem: procedure ? 'No cluster is described here.' : `There is no ${name}.` }
+  const request = parsePlanRequest(options)
+  const result = request.ok ? generatePlan(procedure, request.value, { snapshot, cluster }) : request
+  if (!result.ok) return { ...listing, problem: result.error }
+  const plan = result.value
+  const nextIndex = plan.steps.findIndex(({ files }) => files.length > 0)
+  const next = plan.steps[nextIndex]
+  const edit = next && toPlanEdit(next.files, toUri)
+  return {
+    ...listing,
+    markdown: renderPlanMarkdown(buildPlanPage(plan)),
+    ...(edit ? { next: { number: nextIndex + 1, title: next.title, files: next.files.length, edit } } : {}),
+  }
+}
+
+/** Converts planned files to a workspace edit. Returns undefined if a file has no URI. */
+function toPlanEdit(files: readonly PlannedFile[], toUri: UriResolver): WorkspaceEdit | undefined {
+  const documentChanges: (CreateFile | DeleteFile | TextDocumentEdit)[] = []
+  const start = { line: 0, character: 0 }
+  for (const { path, before, text, edits } of files) {
+    const uri = toUri(path)
+    if (uri === undefined) return undefined
+    const textDocument = { uri, version: null }
+    if (text === undefined) documentChanges.push({ kind: 'delete', uri })
+    else if (before)
+      documentChanges.push({
+        textDocument,
+        edits: edits.map(({ span, newText }) => ({ range: toRange(span), newText })),
+      })
+    else
+      documentChanges.push(
+        { kind: 'create', uri },
+        { textDocument, edits: [{ range: { start, end: start }, newText: text }] },
+      )
+  }
+  return { documentChanges }
+}

@@ -1,0 +1,206 @@
+/**
+ * Common wrapper for LSP request handlers.
+ *
+ * It gives a handler its document or session, and responds with a fallback value if the document is not analyzed or the
+ * handler throws. Errors are logged by name and stack frames, never with the text of a file.
+ */
+import {
+  type CancellationToken,
+  type ClientCapabilities,
+  type Connection,
+  ErrorCodes,
+  LSPErrorCodes,
+  type Position,
+  type ProgressToken,
+  type Range,
+  ResponseError,
+} from 'vscode-languageserver'
+import type { Task } from '../core/control-flow/task.ts'
+import { getLineText } from '../core/source/line-index.ts'
+import type { Span } from '../core/source/span.ts'
+import type { ClientSettings } from './client-settings.ts'
+import { fromRange } from './from-lsp.ts'
+import { encodePositions, type LineLookup, type PositionEncoding, toUtf16Position } from './position-encoding.ts'
+import { findRequestContext, type RequestContext, type Session } from './session.ts'
+
+/** The parameters of a request about a document, often with a position or range in it. */
+export interface DocumentParams {
+  readonly textDocument: { readonly uri: string }
+  readonly position?: Position
+  readonly range?: Range
+}
+
+/** The document of a request, with the requested offset and range. Both default to the start of the file. */
+export interface DocumentContext extends RequestContext {
+  readonly path: string
+  readonly offset: number
+  readonly range: Span
+}
+
+/**
+ * Runs request handlers. In each method, `label` names the request in the log, and `fallback` is the response if the
+ * handler throws.
+ */
+export interface RequestRunner {
+  /** Runs a handler for one document. */
+  withDocument<A>(label: string, params: DocumentParams, fallback: A, handler: (context: DocumentContext) => A): A
+  /** Runs a handler that resolves an item of an earlier response. */
+  withFallback<A>(label: string, fallback: A, handler: () => A): A
+  /** Runs a handler for the whole workspace. */
+  withSession<A>(label: string, fallback: A, handler: (session: Session) => A): A
+  /** Runs a handler for the whole workspace as a cancellable task. Other requests are handled between its steps. */
+  withProgress<A>(label: string, fallback: A, request: TaskRequest<A>): Promise<A>
+  getCapabilities(): ClientCapabilities | undefined
+  getEncoding(): PositionEncoding
+  /** Whether the client implements the commands of the Foretell extension. */
+  hasClientCommands(): boolean
+  getSettings(): ClientSettings | undefined
+}
+
+export interface TaskRequest<A> {
+  /** The request parameters, which may contain a progress token. */
+  readonly params: unknown
+  readonly token: CancellationToken
+  readonly handler: (session: Session) => Task<A>
+}
+
+/** The state of the client, which is known after `initialize`. */
+export interface ClientState {
+  readonly session: Session | undefined
+  readonly capabilities: ClientCapabilities | undefined
+  readonly hasCommands: boolean
+  readonly encoding: PositionEncoding
+}
+
+/** Creates the runner for a connection. `getClient` is called again for every request. */
+export function createRequestRunner(connection: Connection, getClient: () => ClientState): RequestRunner {
+  const runSafely = <A>(label: string, fallback: A, handler: (session: Session) => A, uri?: string): A => {
+    const session = requireSession(getClient())
+    try {
+      return encodePositions(getClient().encoding, handler(session), createLineLookup(session), uri)
+    } catch (error) {
+      // A `ResponseError` is a deliberate rejection, and is sent to the client.
+      if (error instanceof ResponseError) throw error
+      logError(connection, label, error)
+      return fallback
+    }
+  }
+  return {
+    withDocument(label, params, fallback, handler) {
+      // The parameters are untrusted.
+      const rawUri: unknown = params.textDocument?.uri
+      const uri = typeof rawUri === 'string' ? rawUri : ''
+      const handleDocument = (session: Session) => {
+        const context = uri === '' ? undefined : findRequestContext(session, uri)
+        return context ? handler(createDocumentContext(context, params, getClient().encoding)) : fallback
+      }
+      return runSafely(label, fallback, handleDocument, uri)
+    },
+    withFallback(label, fallback, handler) {
+      requireSession(getClient())
+      try {
+        return handler()
+      } catch (error) {
+        logError(connection, label, error)
+        return fallback
+      }
+    },
+    withSession: (label, fallback, handler) => runSafely(label, fallback, handler),
+    withProgress: async (label, fallback, request) => {
+      const session = requireSession(getClient())
+      try {
+        return encodePositions(
+          getClient().encoding,
+          await runWithProgress(connection, session, label, request),
+          createLineLookup(session),
+        )
+      } catch (error) {
+        if (error instanceof ResponseError) throw error
+        logError(connection, label, error)
+        return fallback
+      }
+    },
+    getCapabilities: () => getClient().capabilities,
+    getEncoding: () => getClient().encoding,
+    hasClientCommands: () => getClient().hasCommands,
+    getSettings: () => getClient().session?.settings,
+  }
+}
+
+function createDocumentContext(
+  context: RequestContext,
+  { position, range }: DocumentParams,
+  encoding: PositionEncoding,
+): DocumentContext {
+  const { snapshot, parsed, file, toUri } = context
+  const toInternal = (clientPosition: Position) =>
+    toUtf16Position(clientPosition, getLineText(file, clientPosition.line), encoding)
+  const start = position ?? range?.start ?? { line: 0, character: 0 }
+  const span = fromRange(file, { start: toInternal(start), end: toInternal(range?.end ?? start) })
+  return {
+    snapshot,
+    parsed,
+    file,
+    get findings() {
+      return context.findings
+    },
+    toUri,
+    path: file.path,
+    offset: span.start,
+    range: span,
+  }
+}
+
+/** Returns a function that looks up lines in the current text of the files. */
+export function createLineLookup(session: Session): LineLookup {
+  return (uri, line) => {
+    const file = findRequestContext(session, uri)?.file
+    return file && getLineText(file, line)
+  }
+}
+
+/** Returns the session. Before `initialize` and after `shutdown`, the protocol requires an error response instead. */
+function requireSession({ session }: ClientState): Session {
+  if (!session) throw new ResponseError(ErrorCodes.ServerNotInitialized, 'the server is not initialized')
+  if (session.stopped) throw new ResponseError(ErrorCodes.InvalidRequest, 'the server is shut down')
+  return session
+}
+
+async function runWithProgress<A>(
+  connection: Connection,
+  session: Session,
+  label: string,
+  { params, token, handler }: TaskRequest<A>,
+): Promise<A> {
+  const progress = connection.window.attachWorkDoneProgress(findProgressToken(params))
+  progress.begin(`Foretell: ${label}`, undefined, undefined, true)
+  try {
+    const task = handler(session)
+    for (;;) {
+      const step = task.next()
+      if (step.done) return step.value
+      progress.report(step.value)
+      // Yield to the event loop to process pending messages, such as a cancellation or an edit.
+      await new Promise<void>(resolve => void session.host.schedule(0, resolve))
+      if (token.isCancellationRequested) throw new ResponseError(LSPErrorCodes.RequestCancelled, 'cancelled')
+    }
+  } finally {
+    progress.done()
+  }
+}
+
+function findProgressToken(params: unknown): ProgressToken | undefined {
+  const { workDoneToken } = (params ?? {}) as { readonly workDoneToken?: unknown }
+  return typeof workDoneToken === 'string' || typeof workDoneToken === 'number' ? workDoneToken : undefined
+}
+
+export function logError(connection: Connection, label: string, error: unknown): void {
+  connection.console.error(`${label}: ${describeErrorLocation(error)}`)
+}
+
+/** Describes an error by its name and stack frames. The message is omitted, because it may quote a file. */
+function describeErrorLocation(error: unknown): string {
+  if (!(error instanceof Error)) return 'unknown error'
+  const frames = (error.stack ?? '').split('\n').filter(line => /^\s+at /.test(line))
+  return [error.name, ...frames.slice(0, 4).map(line => line.trim())].join(' ')
+}

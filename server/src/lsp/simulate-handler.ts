@@ -1,0 +1,90 @@
+/**
+ * Handlers for the requests about failures (failure targets, simulations and restart plans), and the workspace status.
+ */
+
+import type { Task } from '../core/control-flow/task.ts'
+import { escapeMarkdownText } from '../core/format/escape.ts'
+import type { Keyspace } from '../core/model/cluster/cluster.ts'
+import { renderMarkdown } from '../core/reports/document.ts'
+import { compareFailureWithBase } from '../core/reports/failure-comparison.ts'
+import { buildFailureDocument } from '../core/reports/failure-document.ts'
+import { buildFailureReportInSlices } from '../core/reports/failure-report.ts'
+import { listFailureTargets } from '../core/reports/failure-target-list.ts'
+import { renderKeyspaceHover } from '../core/reports/keyspace-hover.ts'
+import { listOutageAdvice } from '../core/reports/outage-advice.ts'
+import { buildResilienceTables, buildRestartDocument } from '../core/reports/resilience-document.ts'
+import { buildResilienceReport } from '../core/reports/resilience-report.ts'
+import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
+import type { FailureTargetItem, SimulateParams, SimulateResponse, WorkspaceStatus } from './custom-requests.ts'
+import type { Session } from './session.ts'
+
+export function listFailureTargetItems(snapshot: Snapshot): FailureTargetItem[] {
+  return listFailureTargets(snapshot).map(({ span: _, ...target }) => target)
+}
+
+/**
+ * Simulates a failure, and returns the Markdown report and the stable JSON. For a keyspace without a failure, returns
+ * the page of that keyspace.
+ */
+export function* handleSimulate(
+  snapshot: Snapshot,
+  params: SimulateParams,
+  base?: Session['base'],
+): Task<SimulateResponse> {
+  const { lose, cluster, keyspace, replication } = params
+  const selectedKeyspace =
+    lose.length === 0 &&
+    replication === undefined &&
+    snapshot.keyspaces.find(
+      candidate => candidate.name === keyspace && (cluster === undefined || candidate.cluster?.name === cluster),
+    )
+  if (selectedKeyspace) return { markdown: renderKeyspacePage(snapshot, selectedKeyspace) }
+  const result = yield* buildFailureReportInSlices(snapshot, params)
+  if (!result.ok) return { problem: result.error, markdown: '' }
+  const simulation = result.value
+  const markdown = renderMarkdown(buildFailureDocument(simulation, false))
+  const { report, pages } = simulation
+  const [clusterReport] = report.clusters
+  if (cluster === undefined || !clusterReport) return { markdown, report }
+  const advice = listOutageAdvice(pages[0]!)
+  if (!base) return { markdown, report, advice }
+  const { failure, note } = yield* compareFailureWithBase(
+    { name: base.name, snapshot: base.workspace.snapshot() },
+    snapshot,
+    clusterReport,
+    params,
+  )
+  return { markdown, report: { ...report, clusters: [failure] }, advice, compared: note }
+}
+
+function renderKeyspacePage(snapshot: Snapshot, keyspace: Keyspace): string {
+  const request = { keyspace: keyspace.name, cluster: keyspace.cluster?.name }
+  const result = keyspace.cluster && buildResilienceReport(snapshot, request)
+  const page = result?.ok ? result.value.pages[0] : undefined
+  const title = { kind: 'title', text: 'Failures tolerated in the worst case' } as const
+  const tables = page && page.rows.length > 0 ? renderMarkdown([title, ...buildResilienceTables(page, true)]) : ''
+  return [`# Keyspace ${escapeMarkdownText(keyspace.name)}`, renderKeyspaceHover(keyspace), tables]
+    .filter(Boolean)
+    .join('\n\n')
+}
+
+export function renderRestartPlan({ clusters }: Snapshot): string {
+  return `# Rolling restart\n\n${renderMarkdown(buildRestartDocument(clusters))}`
+}
+
+export function computeStatus(snapshot: Snapshot): WorkspaceStatus {
+  const counts = { error: 0, warning: 0, info: 0, hint: 0 }
+  for (const finding of snapshot.findings) counts[finding.severity]++
+  const versions = new Set(snapshot.clusters.map(({ version }) => `${version.series}${version.stated ? '' : '?'}`))
+  return {
+    clusters: snapshot.clusters.length,
+    datacenters: snapshot.clusters.reduce((sum, cluster) => sum + cluster.datacenters.length, 0),
+    nodes: snapshot.nodes.length,
+    keyspaces: snapshot.keyspaces.length,
+    files: listConfigurationPaths(snapshot).length,
+    errors: counts.error,
+    warnings: counts.warning,
+    infos: counts.info + counts.hint,
+    releases: [...versions].sort(),
+  }
+}

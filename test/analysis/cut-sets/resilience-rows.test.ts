@@ -1,0 +1,430 @@
+/**
+ * Tests minimal cut sets against a brute-force search that tries every combination of failure units, smallest first.
+ */
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { type FailureUnitKind, failureUnitKinds } from '../../../server/src/core/analysis/cut-sets/failure-units.ts'
+import { computeResilienceRows } from '../../../server/src/core/analysis/cut-sets/resilience-rows.ts'
+import { canNodesCommunicate } from '../../../server/src/core/analysis/network/coordinator-groups.ts'
+import {
+  type Failure,
+  formatTunnelName,
+  listGateways,
+  listUsedTunnels,
+  type Network,
+  routeKind,
+} from '../../../server/src/core/analysis/network/reachability.ts'
+import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
+import { placeReplicas } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
+import type { ConsistencyLevel, Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
+import { getRequirements } from '../../../server/src/core/analysis/requests/request-requirements.ts'
+import { evaluateRequirements } from '../../../server/src/core/analysis/requests/request-result.ts'
+import {
+  type ClusterTopology,
+  createTopology,
+  type RingReplication,
+} from '../../../server/src/core/analysis/ring/cluster-topology.ts'
+import { buildTokenRing, type TokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
+import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
+
+interface FailureUnit {
+  readonly name: string
+  readonly hosts: readonly number[]
+  readonly tunnel?: number
+}
+
+function listFailureUnits(
+  kind: FailureUnitKind,
+  topology: ClusterTopology,
+  network: Network | undefined,
+  clientDatacenter: string,
+): FailureUnit[] {
+  const groupNodes = (getGroupName: (i: number) => string | undefined) => {
+    const hostsByName = new Map<string, number[]>()
+    topology.nodes.forEach((_, i) => {
+      const name = getGroupName(i)
+      if (name !== undefined) hostsByName.set(name, [...(hostsByName.get(name) ?? []), i])
+    })
+    return [...hostsByName].map(([name, hosts]) => ({ name, hosts }))
+  }
+  switch (kind) {
+    case 'nodes':
+      return groupNodes(i => topology.nodes[i]!.name)
+    case 'racks':
+      return groupNodes(i => `${topology.nodes[i]!.datacenter}/${topology.nodes[i]!.rack}`)
+    case 'datacenters':
+      return groupNodes(i =>
+        topology.nodes[i]!.datacenter === clientDatacenter ? undefined : topology.nodes[i]!.datacenter,
+      )
+    case 'gateways':
+      return network ? listGateways(network).map(host => ({ name: network.hosts[host]!, hosts: [host] })) : []
+    case 'tunnels':
+      return network
+        ? listUsedTunnels(network).map(tunnel => ({
+            name: formatTunnelName(network.hosts, tunnel),
+            hosts: [],
+            tunnel,
+          }))
+        : []
+  }
+}
+
+/**
+ * Checks whether some range is unavailable to clients in the given datacenter. If all coordinators there are down, uses
+ * the reachability that they had.
+ */
+function isCutSet(
+  ring: TokenRing,
+  network: Network | undefined,
+  replication: RingReplication,
+  clientDatacenter: string,
+  { operation, level }: { readonly operation: Operation; readonly level: ConsistencyLevel },
+  units: readonly FailureUnit[],
+): boolean {
+  const { topology } = ring
+  const failure: Failure = {
+    hosts: new Set(units.flatMap(unit => unit.hosts)),
+    tunnels: new Set(units.flatMap(unit => (unit.tunnel === undefined ? [] : [unit.tunnel]))),
+  }
+  const coordinators = topology.nodes.flatMap((node, i) => (node.datacenter === clientDatacenter ? [i] : []))
+  const liveCoordinators = coordinators.filter(node => !failure.hosts.has(node))
+  const requirements = getRequirements({ operation, level, datacenter: clientDatacenter }, replication, '5.0')
+  if (requirements.kind === 'refused') throw new Error(requirements.reason)
+  const placement = placeReplicas(ring, replication)
+  const computeView = (from: number) => {
+    const otherFailures: Failure = {
+      hosts: new Set([...failure.hosts].filter(host => host !== from)),
+      tunnels: failure.tunnels,
+    }
+    return topology.nodes.map(
+      (_, to) => !failure.hosts.has(to) && canNodesCommunicate({ network }, otherFailures, from, to),
+    )
+  }
+  const views = (liveCoordinators.length > 0 ? liveCoordinators : coordinators).map(computeView)
+  const owners = topology.ownersByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!
+  const isAvailable = (view: readonly boolean[], position: number) => {
+    const replicas = [
+      ...placement.replicas.subarray(position * placement.replicaCount, (position + 1) * placement.replicaCount),
+    ]
+    const listReplicas = (dc: string | null) =>
+      replicas.filter(node => dc === null || topology.nodes[node]!.datacenter === dc)
+    const alive = (dc: string | null) => listReplicas(dc).filter(node => view[node]).length
+    // In each remote datacenter, one replica forwards the write to the others.
+    const receiving = (dc: string | null) =>
+      topology.datacenters
+        .filter(name => dc === null || dc === name)
+        .map(name => {
+          const reached = listReplicas(name).filter(node => view[node])
+          if (name === clientDatacenter) return reached.length
+          const forwardedCounts = reached.map(
+            a => reached.filter(b => canNodesCommunicate({ network }, failure, a, b)).length,
+          )
+          return Math.max(0, ...forwardedCounts)
+        })
+        .reduce((a, b) => a + b, 0)
+    const result = evaluateRequirements(requirements.requirements, {
+      alive,
+      receiving,
+      fullAlive: alive,
+      placed: dc => listReplicas(dc).length,
+      // A datacenter with one node has no second node for the batchlog.
+      localNodes: owners.length < 2 ? 0 : owners.length,
+      localAlive: owners.filter(node => view[node]).length,
+      reachesAllNodes: true,
+    })
+    return result.kind === 'ok'
+  }
+  const positions = [...ring.owners.keys()]
+  return operation === 'scan'
+    ? !views.some(view => positions.every(position => isAvailable(view, position)))
+    : positions.some(position => !views.some(view => isAvailable(view, position)))
+}
+
+function listCombinations<T>(items: readonly T[], size: number): T[][] {
+  if (size === 0) return [[]]
+  return items.flatMap((item, i) => listCombinations(items.slice(i + 1), size - 1).map(rest => [item, ...rest]))
+}
+
+const levels: ConsistencyLevel[] = [
+  'ONE',
+  'TWO',
+  'QUORUM',
+  'LOCAL_QUORUM',
+  'LOCAL_ONE',
+  'EACH_QUORUM',
+  'ALL',
+  'SERIAL',
+  'LOCAL_SERIAL',
+]
+
+const requests = [
+  ...levels.map(level => ({ operation: 'read' as const, level })),
+  ...(['ANY', 'ONE', 'QUORUM', 'LOCAL_ONE'] as const).map(level => ({ operation: 'batch' as const, level })),
+  ...(['ONE', 'TWO', 'QUORUM', 'EACH_QUORUM', 'ALL'] as const).map(level => ({ operation: 'write' as const, level })),
+  ...(['ONE', 'QUORUM', 'LOCAL_QUORUM'] as const).map(level => ({ operation: 'scan' as const, level })),
+]
+
+describe('minimal cut sets', () => {
+  it('match the result of a brute-force search', () => {
+    fc.assert(
+      fc.property(
+        randomCluster(5).chain(cluster =>
+          fc.tuple(
+            fc.constant(cluster),
+            randomNetwork(cluster.topology),
+            randomReplication,
+            fc.constantFrom(...requests),
+            fc.nat(1),
+          ),
+        ),
+        ([{ topology }, network, replication, request, clientIndex]) => {
+          const ring = buildTokenRing(topology)
+          const clientDatacenter = topology.datacenters[clientIndex % topology.datacenters.length]!
+          const [row] = computeResilienceRows(
+            { topology, ring, partitioner: 'murmur3', version: '5.0', ...(network ? { network } : {}) },
+            [{ name: 'k', replication }],
+            { operations: [request.operation], levels: [request.level], clientDatacenters: [clientDatacenter] },
+          )
+          for (const kind of failureUnitKinds) {
+            const units = listFailureUnits(kind, topology, network, clientDatacenter).sort((a, b) =>
+              a.name < b.name ? -1 : 1,
+            )
+            const actual = row!.smallestFatal[kind]
+            let expectedSets: string[][] = []
+            let size = 0
+            const maxSize = Math.min(units.length, 5)
+            for (; size <= maxSize; size++) {
+              expectedSets = listCombinations(units, size)
+                .filter(set => isCutSet(ring, network, replication, clientDatacenter, request, set))
+                .map(set => set.map(unit => unit.name))
+              if (expectedSets.length > 0) break
+            }
+            if (expectedSets.length > 0)
+              expect({ kind, ...actual }).toEqual({
+                kind,
+                size,
+                count: expectedSets.length,
+                sets: expectedSets.slice(0, 10),
+                basis: 'exact',
+              })
+            else if (units.length <= maxSize) expect({ kind, size: actual.size }).toEqual({ kind, size: null })
+            else expect(actual.size ?? 99, kind).toBeGreaterThan(maxSize)
+          }
+        },
+      ),
+      { numRuns: 600 },
+    )
+  })
+
+  it("of a logged batch include the batchlog nodes in the coordinator's datacenter", () => {
+    const nodes = ['a', 'b', 'c', 'd'].map((name, i) => ({
+      name,
+      datacenter: i < 3 ? 'dc1' : 'dc2',
+      rack: 'r',
+      tokens: [BigInt(i)],
+      tokenCount: 1,
+    }))
+    const topology = createTopology(nodes)
+    const keyspaces = [
+      {
+        name: 'k',
+        replication: {
+          kind: 'networkTopology',
+          rfByDatacenter: new Map([['dc2', { total: 1, transient: 0 }]]),
+        } as const,
+      },
+    ]
+    const computeRows = (ring: TokenRing | undefined) =>
+      computeResilienceRows(
+        { topology, partitioner: 'murmur3', version: '5.0', ...(ring ? { ring } : {}) },
+        keyspaces,
+        {
+          operations: ['batch'],
+          levels: ['ANY', 'ONE'],
+          clientDatacenters: ['dc1'],
+        },
+      )
+    const [atAny, atOne] = computeRows(buildTokenRing(topology))
+    expect(atAny!.smallestFatal.nodes).toEqual({
+      size: 2,
+      count: 3,
+      sets: [
+        ['a', 'b'],
+        ['a', 'c'],
+        ['b', 'c'],
+      ],
+      basis: 'exact',
+    })
+    expect(atOne!.smallestFatal.nodes).toEqual({ size: 1, count: 1, sets: [['d']], basis: 'exact' })
+    expect(computeRows(undefined)[0]!.smallestFatal.nodes.size).toBe(2)
+  })
+
+  it('without tokens are no larger than with any tokens, and have the same size when reported as exact', () => {
+    fc.assert(
+      fc.property(
+        randomCluster(7).chain(cluster =>
+          fc.tuple(
+            fc.constant(cluster),
+            randomNetwork(cluster.topology),
+            randomReplication,
+            fc.constantFrom(...requests),
+            fc.nat(1),
+          ),
+        ),
+        ([{ topology, nodes }, network, replication, { operation, level }, clientIndex]) => {
+          const clientDatacenter = topology.datacenters[clientIndex % topology.datacenters.length]!
+          const tokenlessTopology = createTopology(nodes.map(({ tokens: _, ...node }) => node))
+          const common = { partitioner: 'murmur3', version: '5.0', ...(network ? { network } : {}) } as const
+          const filter = { operations: [operation], levels: [level], clientDatacenters: [clientDatacenter] }
+          const [withTokens] = computeResilienceRows(
+            { ...common, topology, ring: buildTokenRing(topology) },
+            [{ name: 'k', replication }],
+            filter,
+          )
+          const [withoutTokens] = computeResilienceRows(
+            { ...common, topology: tokenlessTopology },
+            [{ name: 'k', replication }],
+            filter,
+          )
+          for (const kind of failureUnitKinds) {
+            const [estimated, actual] = [withoutTokens!.smallestFatal[kind], withTokens!.smallestFatal[kind]]
+            if (estimated.basis === 'exact') expect({ kind, size: estimated.size }).toEqual({ kind, size: actual.size })
+            else
+              expect(estimated.size ?? estimated.atLeast, kind).toBeLessThanOrEqual(actual.size ?? actual.atLeast ?? 99)
+            expect(withoutTokens!.tolerates[kind], kind).toBeLessThanOrEqual(withTokens!.tolerates[kind])
+            for (const set of estimated.sets) expect(actual.count === 1 ? actual.sets : [set]).toContainEqual(set)
+          }
+        },
+      ),
+      { numRuns: 600 },
+    )
+  })
+
+  it('depend only on the number of required replicas, even if one pair of nodes has no route', () => {
+    const nodes = Array.from({ length: 9 }, (_, i) => ({
+      name: `n${i + 1}`,
+      datacenter: `dc${Math.floor(i / 3) + 1}`,
+      rack: `r${(i % 3) + 1}`,
+      tokens: [BigInt(i)],
+      tokenCount: 1,
+    }))
+    const topology = createTopology(nodes)
+    const rfByDatacenter = new Map(topology.datacenters.map(name => [name, { total: 3, transient: 0 }]))
+    const routes = new Int32Array(81).fill(routeKind.tunnel)
+    // n5 and n9 do not list each other as peers.
+    routes[4 * 9 + 8] = routes[8 * 9 + 4] = routeKind.none
+    const network: Network = {
+      hosts: nodes.map(node => node.name),
+      routes: createPairwiseRoutes(routes),
+      chains: [],
+      assumptions: [],
+    }
+    const rows = computeResilienceRows(
+      { topology, ring: buildTokenRing(topology), network, partitioner: 'murmur3', version: '5.0' },
+      [{ name: 'k', replication: { kind: 'networkTopology', rfByDatacenter } }],
+      { operations: ['read'], levels: ['ONE', 'TWO', 'THREE'], clientDatacenters: ['dc1'] },
+    )
+    expect(rows.map(({ smallestFatal: { nodes, racks } }) => [nodes.size, nodes.count, racks.size])).toEqual([
+      [9, 1, 9],
+      [8, 9, 8],
+      [7, 36, 7],
+    ])
+    expect(rows.map(({ tolerates }) => tolerates.nodes)).toEqual([8, 7, 6])
+  })
+
+  it('do not count a node that has not joined yet as a coordinator', () => {
+    // Both b and the new node d reach the replica, but only b can coordinate.
+    const nodes = [
+      { name: 'a', datacenter: 'dc1', rack: 'r', tokens: [0n], tokenCount: 1 },
+      { name: 'b', datacenter: 'dc2', rack: 'r', tokens: [1n], tokenCount: 1 },
+      { name: 'd', datacenter: 'dc2', rack: 'r', tokens: [], tokenCount: 0, coordinates: false as const },
+    ]
+    const topology = createTopology(nodes)
+    const routes = new Int32Array(9).fill(routeKind.tunnel)
+    const network: Network = {
+      hosts: ['a', 'b', 'd'],
+      routes: createPairwiseRoutes(routes),
+      chains: [],
+      assumptions: [],
+    }
+    const rfByDatacenter = new Map([['dc1', { total: 1, transient: 0 }]])
+    const [row] = computeResilienceRows(
+      { topology, ring: buildTokenRing(topology), network, partitioner: 'murmur3', version: '5.0' },
+      [{ name: 'k', replication: { kind: 'networkTopology', rfByDatacenter } }],
+      { operations: ['read'], levels: ['ONE'], clientDatacenters: ['dc2'] },
+    )
+    expect(row!.smallestFatal.tunnels).toMatchObject({ size: 1, sets: [['a/b']] })
+  })
+
+  it('report a lower bound when the search stops without a result', () => {
+    // Every node in dc1 and dc2 is behind its own gateway, which makes 14 gateways.
+    const nodes = Array.from({ length: 14 }, (_, i) => ({
+      name: `n${i + 1}`,
+      datacenter: i < 7 ? 'dc1' : 'dc2',
+      rack: 'r',
+      tokens: [BigInt(i)],
+      tokenCount: 1,
+    }))
+    const topology = createTopology(nodes)
+    const size = nodes.length
+    const chains = nodes.flatMap((_, a) =>
+      nodes.map((_, b) => ({ via: [size + a, size + b], tunnels: [false, true, false] })),
+    )
+    const network: Network = {
+      hosts: [...nodes.map(node => node.name), ...nodes.map(node => `gw-${node.name}`)],
+      routes: createPairwiseRoutes(Int32Array.from({ length: size * size }, (_, i) => i)),
+      chains,
+      assumptions: [],
+    }
+    const rfByDatacenter = new Map([['dc2', { total: 7, transient: 0 }]])
+    const [row] = computeResilienceRows(
+      { topology, ring: buildTokenRing(topology), network, partitioner: 'murmur3', version: '5.0' },
+      [{ name: 'k', replication: { kind: 'networkTopology', rfByDatacenter } }],
+      { operations: ['read'], levels: ['ONE'], clientDatacenters: ['dc1'] },
+    )
+    expect(row!.smallestFatal.gateways).toEqual({ size: null, atLeast: 7, count: null, sets: [], basis: 'bounds' })
+    expect(row!.tolerates.gateways).toBe(6)
+  })
+
+  it('name the gateways and their tunnel even without tokens', () => {
+    const topology = createTopology(
+      Array.from({ length: 10 }, (_, i) => ({
+        name: `n${i}`,
+        datacenter: i < 5 ? 'dc1' : 'dc2',
+        rack: `r${i}`,
+        tokenCount: 16,
+      })),
+    )
+    const size = topology.nodes.length
+    const network: Network = {
+      hosts: [...topology.nodes.map(node => node.name), 'gw1', 'gw2'],
+      routes: createPairwiseRoutes(
+        Int32Array.from({ length: size * size }, (_, i) =>
+          Math.floor(i / size) < 5 === i % size < 5 ? routeKind.underlay : Math.floor(i / size) < 5 ? 0 : 1,
+        ),
+      ),
+      chains: [
+        { via: [10, 11], tunnels: [false, true, false] },
+        { via: [11, 10], tunnels: [false, true, false] },
+      ],
+      assumptions: [],
+    }
+    const replication: RingReplication = {
+      kind: 'networkTopology',
+      rfByDatacenter: new Map([
+        ['dc1', { total: 3, transient: 0 }],
+        ['dc2', { total: 3, transient: 0 }],
+      ]),
+    }
+    const [quorum, localQuorum] = computeResilienceRows(
+      { topology, network, partitioner: 'murmur3', version: '5.0' },
+      [{ name: 'k', replication }],
+      { operations: ['read'], levels: ['QUORUM', 'LOCAL_QUORUM'], clientDatacenters: ['dc1'] },
+    )
+    expect(quorum!.smallestFatal.gateways).toEqual({ size: 1, count: null, sets: [['gw1'], ['gw2']], basis: 'exact' })
+    expect(quorum!.smallestFatal.tunnels).toEqual({ size: 1, count: null, sets: [['gw1/gw2']], basis: 'exact' })
+    expect(quorum!.smallestFatal.nodes).toMatchObject({ size: 3, sets: [], basis: 'exact' })
+    expect(localQuorum!.smallestFatal.tunnels).toEqual({ size: null, count: 0, sets: [], basis: 'exact' })
+    expect(quorum!.tolerates).toMatchObject({ gateways: 0, tunnels: 0, nodes: 2 })
+  })
+})

@@ -1,0 +1,20 @@
+/** Foretell's predictions for the CQL statements that tasks/conformance-cql.mjs runs through Cassandra's own jars. */
+import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
+import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
+import type { CqlTableStatement } from '../../../server/src/core/syntax/cql/syntax-tree.ts'
+import { validateCqlText } from '../../../server/src/core/validation/cql/grammar/validate-syntax.ts'
+import { validateTableStatement } from '../../../server/src/core/validation/cql/validate-table.ts'
+
+/**
+ * Checks whether the parser of a version accepts a statement. Returns undefined if Foretell does not validate the
+ * statement.
+ */
+export function acceptsSyntax(statement: string, series: VersionSeries): boolean | undefined {
+  return validateCqlText(statement, series).accepted
+}
+
+/** Checks whether a version accepts both the syntax and the options of a CREATE TABLE statement. */
+export function acceptsTableOptions(statement: string, series: VersionSeries): boolean {
+  const table = parseCql({ path: 'a.cql', text: statement }).statements[0] as CqlTableStatement
+  return acceptsSyntax(statement, series) !== false && validateTableStatement(table, series).length === 0
+}
