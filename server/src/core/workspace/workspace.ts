@@ -173,6 +173,10 @@ function createVersionOverride({
   }
 }
 
+function indexByPath(files: readonly ParsedFile[]): ReadonlyMap<string, ParsedFile> {
+  return new Map(files.map(parsed => [parsed.file.path, parsed]))
+}
+
 function takeSnapshot(
   files: readonly SourceFile[],
   options: WorkspaceOptions,
@@ -192,7 +196,7 @@ function takeSnapshot(
   let checked: CheckedModel | undefined
   const getFindingsByPath = lazy(() => groupFindingsByPath(getChecked().findings))
   const getFileFindings = (path: string) => getFindingsByPath().get(path) ?? []
-  const filesByPath = new Map(workspaceFiles.map(parsed => [parsed.file.path, parsed]))
+  const filesByPath = indexByPath(workspaceFiles)
   function* check(): Task<CheckedModel> {
     if (checked) return checked
     checked = yield* checkModel(model, checkedFiles, options, caches.subjects)
@@ -205,9 +209,7 @@ function takeSnapshot(
   // them.
   const getChecked = () => checked ?? runToCompletion(check())
   const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, subtract(parsed, included)))
-  const getAllFilesByPath = lazy(
-    () => new Map([...workspaceFiles, ...model.renderedFiles].map(parsedFile => [parsedFile.file.path, parsedFile])),
-  )
+  const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
   return {
     parsed: filesByPath,
     clusters: model.clusters,

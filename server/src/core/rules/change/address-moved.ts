@@ -64,7 +64,7 @@ rpc_address: 10.20.1.31
         entities: [addressEntity(change.after, oldAddress)],
         relatedEntities: [after],
         fixes: () => [
-          { title: `Write ${newAddress}`, safe: false, edits: spans.map(span => ({ at: span, newText: newAddress })) },
+          { title: `Write ${newAddress}`, safe: false, edits: spans.map(span => ({ span, newText: newAddress })) },
         ],
       }
     }

@@ -86,11 +86,11 @@ phi_convict_threshold: 12
             safe: false,
             edits: sharedSpans.map(shared => {
               const valueSpan = findFactSpan(getPhi(shared.nodes[0]!))
-              if (valueSpan) return { at: valueSpan, newText: '12' }
+              if (valueSpan) return { span: valueSpan, newText: '12' }
               const { file } = shared.span
               const end = file.text.length
               return {
-                at: { file, start: end, end },
+                span: { file, start: end, end },
                 newText: `${end === 0 || file.text.endsWith('\n') ? '' : '\n'}phi_convict_threshold: 12\n`,
               }
             }),

@@ -89,16 +89,12 @@ CREATE KEYSPACE shop WITH replication =
       racks.map(rack => ({ rack, datacenter: name as string })),
     )
     if (racks.length < 2) return
-    const createViolation = (
-      message: string,
-      effect: Violation['effect'],
-      datacenters: readonly string[],
-    ): Violation => ({
+    const createViolation = (message: string, effect: NonNullable<Violation['effect']>, name: string): Violation => ({
       span: keyspace.replication.span,
-      effect: effect!,
+      effect,
       message,
       entities: [keyspace],
-      relatedEntities: datacenters.map(name => datacenterEntity(cluster, name)),
+      relatedEntities: [datacenterEntity(cluster, name)],
     })
     if (replication.kind === 'networkTopology') {
       const replicaDatacenters = cluster.datacenters.filter(
@@ -113,7 +109,7 @@ CREATE KEYSPACE shop WITH replication =
           'If the rack is lost, the data is lost. Keep copies in another datacenter, too.',
         ),
         'breaks-later',
-        [datacenter.name],
+        datacenter.name,
       )
       return
     }
@@ -131,7 +127,7 @@ CREATE KEYSPACE shop WITH replication =
           'If the rack is lost, that data is lost. NetworkTopologyStrategy spreads copies over racks.',
         ),
         'breaks-later',
-        [topology.datacenters[rack.datacenter]!],
+        topology.datacenters[rack.datacenter]!,
       )
       return
     }
@@ -144,7 +140,7 @@ CREATE KEYSPACE shop WITH replication =
         msg`may be in one rack, such as ${largeRack.rack.name} of ${largeRack.datacenter}. NetworkTopologyStrategy spreads them.`,
       ),
       'informs',
-      [largeRack.datacenter],
+      largeRack.datacenter,
     )
   },
 })

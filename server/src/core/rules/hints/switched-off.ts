@@ -64,7 +64,7 @@ hinted_handoff_disabled_datacenters: [dc1]
           {
             title: 'Write true',
             safe: false,
-            edits: sharedSpans.map(shared => ({ at: shared.span, newText: 'true' })),
+            edits: sharedSpans.map(shared => ({ span: shared.span, newText: 'true' })),
           },
         ],
       }

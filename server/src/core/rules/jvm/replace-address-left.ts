@@ -48,7 +48,7 @@ export default defineRule({
         const edits = getJvmFacts(node)
           .flags.filter(({ unconditional, span }) => unconditional && span.file.text.startsWith(`${name}=`, span.start))
           .map(({ span: { file, start } }) => ({
-            at: { file, start: start + name.length, end: start + name.length },
+            span: { file, start: start + name.length, end: start + name.length },
             newText: '_first_boot',
           }))
         return [{ title: 'Use replace_address_first_boot', safe: true, edits }]

@@ -70,7 +70,7 @@ CREATE KEYSPACE shop WITH replication =
           transient > 0 ? `${total}/${transient}` : total,
         ]),
       )
-      return [{ title: 'Write the datacenters out', safe: false, edits: [{ at: map.span, newText }] }]
+      return [{ title: 'Write the datacenters out', safe: false, edits: [{ span: map.span, newText }] }]
     }
     const entry = map.entries.findLast(({ key }) => key.text === 'replication_factor')
     const scopeText =

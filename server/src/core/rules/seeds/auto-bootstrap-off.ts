@@ -58,7 +58,7 @@ auto_bootstrap: false
         {
           title: 'Write true',
           safe: false,
-          edits: locations.map(location => ({ at: location.span, newText: 'true' })),
+          edits: locations.map(location => ({ span: location.span, newText: 'true' })),
         },
       ],
     }

@@ -72,7 +72,7 @@ seed_provider:
             title: `Write ${replacement}`,
             safe: true,
             edits: spans.map(span => ({
-              at: span,
+              span,
               newText: replacement.includes(':') && /:\d+$/.test(address) ? `[${replacement}]` : replacement,
             })),
           },

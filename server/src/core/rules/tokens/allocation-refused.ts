@@ -103,7 +103,7 @@ allocate_tokens_for_local_replication_factor: 3
           {
             title: `Write ${racks.length}`,
             safe: false,
-            edits: groups.map(group => ({ at: group.span, newText: String(racks.length) })),
+            edits: groups.map(group => ({ span: group.span, newText: String(racks.length) })),
           },
         ]
       },
