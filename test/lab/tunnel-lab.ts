@@ -11,6 +11,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { tokenOfKey } from '../../server/src/core/analysis/ring/partition-key.ts'
+import { forwarderCaveat } from '../../server/src/core/survival/simulated-loss.ts'
 import { readWorkspace, simulated } from '../model-check/ask-product.ts'
 import { isAbout, requestText, type ToldOutcome } from '../model-check/compare-simulation.ts'
 import type { DescribedCluster, DescribedKeyspace, Operation, Request } from '../model-check/described-cluster.ts'
@@ -211,7 +212,7 @@ async function compare(
 
 /** Chance is an excuse only where the product says so, too. */
 const isSaidToBeChance = ({ verdict, assuming }: ToldOutcome) =>
-  verdict === 'unknown' || assuming.some(text => text.endsWith('Cassandra may choose another one'))
+  verdict === 'unknown' || assuming.some(text => text.endsWith(forwarderCaveat))
 
 /** Asked of every coordinator of the clients' datacenter: all at once, but one request after another of each. */
 async function compareRequest(about: AskedAfter, foretold: ToldOutcome | undefined, tally: Tally): Promise<void> {

@@ -87,10 +87,13 @@ export function* simulationInSlices(
   }
 }
 
+/** Ends the assumption on outcomes that depend on which replica Cassandra picks to forward a write. */
+export const forwarderCaveat = 'Not all nodes there reach each other, and Cassandra may pick a worse one.'
+
 function sayPassedOn(datacenter: string, client: string): string {
   const what = datacenter === client ? 'Counter writes' : 'Writes from other datacenters'
   const forwarded = `${what} are forwarded in ${datacenter} by the replica that reaches the most others.`
-  return `${forwarded} Not all nodes there reach each other, and Cassandra may pick a worse one.`
+  return `${forwarded} ${forwarderCaveat}`
 }
 
 /** One request after a loss, where what is not known does not decide; undefined where it does. */
