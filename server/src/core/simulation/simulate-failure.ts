@@ -93,10 +93,13 @@ export function* simulateFailureInSlices(
   }
 }
 
+/** Ends the assumption on outcomes that depend on which replica Cassandra picks to forward a write. */
+export const forwarderCaveat = 'Not all nodes there reach each other, and Cassandra may pick a worse one.'
+
 function describeForwardingAssumption(datacenter: string, client: string): string {
   const subject = datacenter === client ? 'Counter writes' : 'Writes from other datacenters'
   const forwarded = `${subject} are forwarded in ${datacenter} by the replica that reaches the most others.`
-  return `${forwarded} Not all nodes there reach each other, and Cassandra may pick a worse one.`
+  return `${forwarded} ${forwarderCaveat}`
 }
 
 /** Returns the outcome of one request during a failure, or undefined if it depends on unknown facts. */
