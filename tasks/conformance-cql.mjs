@@ -77,11 +77,11 @@ const notJudged = /Invalid definition for comparator/
 
 /** Foretell's answers against the jars, on statements that nobody has seen. What it does not judge is left out. */
 async function askRandom(seed, count) {
-  const { takesSyntax, takesTableOptions } = await loadSources('test/conformance/cql/predictions.ts')
+  const { acceptsSyntax, acceptsTableOptions } = await loadSources('test/conformance/cql/predictions.ts')
   const committed = JSON.parse(readFileSync(join(folder, 'syntax.json'), 'utf8')).map(([, statement]) => statement)
   const drawn = [
-    { program: 'AskParser', takes: takesSyntax, statements: randomSlips(committed, seed, count) },
-    { program: 'AskTableOptions', takes: takesTableOptions, statements: randomTableStatements(seed, count) },
+    { program: 'AskParser', takes: acceptsSyntax, statements: randomSlips(committed, seed, count) },
+    { program: 'AskTableOptions', takes: acceptsTableOptions, statements: randomTableStatements(seed, count) },
   ]
   for (const { program, takes, statements } of drawn)
     for (const { line, version } of releases) {

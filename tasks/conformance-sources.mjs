@@ -42,25 +42,25 @@ function missingWays(line, files) {
     files.flatMap(({ text }) => [...text.matchAll(/@Command\(\s*name\s*=\s*"(\w+)"/g)].map(match => match[1])),
   )
   const has = way => commands.has(way.split(' ')[1])
-  return Object.keys(takenUp).flatMap(name => {
-    const { command } = nameInLine(line, name) === undefined ? {} : takingUpOf(line, name)
+  return Object.keys(activationOverrides).flatMap(name => {
+    const { command } = findSettingNameInSeries(line, name) === undefined ? {} : getSettingActivation(line, name)
     const ways = command?.replace(' or ', ' or nodetool ').split(' or ') ?? []
     return ways.filter(way => !has(way)).map(way => `${line}: ${name} is not changed by ${way}`)
   })
 }
 
-const { takenUp } = await loadSources('server/src/core/catalog/setting-activation-table.ts')
-const { takingUpOf } = await loadSources('server/src/core/catalog/setting-activation.ts')
-const { nameInLine } = await loadSources('server/src/core/catalog/settings-catalog.ts')
+const { activationOverrides } = await loadSources('server/src/core/catalog/setting-activation-table.ts')
+const { getSettingActivation } = await loadSources('server/src/core/catalog/setting-activation.ts')
+const { findSettingNameInSeries } = await loadSources('server/src/core/catalog/settings-catalog.ts')
 const wrongWays = []
 const { allRules } = await loadSources('server/src/core/rules/all-rules.ts')
-const { proofsOfProse } = await loadSources('test/prose-claims.ts')
-const { sourcesOfNumbers } = await loadSources('server/src/core/simulation/estimates/cluster-estimate.ts')
+const { proseEvidence } = await loadSources('test/prose-claims.ts')
+const { formulaSources } = await loadSources('server/src/core/simulation/estimates/cluster-estimate.ts')
 const cited = [
   ...new Set([
     ...allRules.flatMap(({ sources }) => sources),
-    ...proofsOfProse.map(({ source }) => source),
-    ...Object.values(sourcesOfNumbers),
+    ...proseEvidence.map(({ source }) => source),
+    ...Object.values(formulaSources),
   ]),
 ]
   .filter(one => one.startsWith('Cassandra: '))

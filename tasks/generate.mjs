@@ -17,5 +17,5 @@ function write(files) {
 }
 
 // The list of releases first: what comes after is made with it.
-write((await loadSources('test/generated-releases.ts')).filesOfReleases())
-write((await loadSources('test/generated-files.ts')).generatedFiles())
+write((await loadSources('test/generated-versions.ts')).generateVersionFiles())
+write((await loadSources('test/generated-files.ts')).generateFiles())

@@ -3,7 +3,7 @@
  * given, and says whether catalog/live-settings-table.ts still tells so; with UPDATE=1 it writes that file anew.
  *
  * A setting is live where a method of an MBean comes, call by call, to assign its field of Config. A command of
- * nodetool is named where NodeProbe calls that method. What this cannot see stands in taking-effect-table.ts.
+ * nodetool is named where NodeProbe calls that method. What this cannot see stands in setting-activation-table.ts.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -13,7 +13,9 @@ import { releases } from './catalogue/jars.mjs'
 import { loadSources, root } from './load-sources.mjs'
 
 const tablePath = 'server/src/core/catalog/live-settings-table.ts'
-const { newestName, nameInLine } = await loadSources('server/src/core/catalog/settings-catalog.ts')
+const { getLatestSettingName, findSettingNameInSeries } = await loadSources(
+  'server/src/core/catalog/settings-catalog.ts',
+)
 
 const captures = (text, pattern) => [...text.matchAll(pattern)].map(([, found]) => found)
 
@@ -108,8 +110,11 @@ function liveSettings({ line, version }) {
     const [top, ...nested] = field.split('.')
     const command = eitherOf(own.flatMap(({ method }) => commands.get(method) ?? []))
     const method = eitherOf(own.filter(({ bean }) => bean === own[0].bean).map(way => way.method))
-    if (nameInLine(line, top) !== undefined && (command || method))
-      live.set([newestName(top), ...nested].join('.'), command ? `nodetool ${command}` : `${own[0].bean}.${method}`)
+    if (findSettingNameInSeries(line, top) !== undefined && (command || method))
+      live.set(
+        [getLatestSettingName(top), ...nested].join('.'),
+        command ? `nodetool ${command}` : `${own[0].bean}.${method}`,
+      )
   }
   return live
 }
@@ -121,11 +126,11 @@ const rows = [...new Set(byRelease.flatMap(({ live }) => [...live.keys()]))].sor
 })
 const input = `/**
  * Settings that a running node can be given, and how. Made from the sources of each release by
- * \`UPDATE=1 npm run conformance:live-settings\`. Do not edit: corrections go into taking-effect-table.ts.
+ * \`UPDATE=1 npm run conformance:live-settings\`. Do not edit: corrections go into setting-activation-table.ts.
  */
-import type { TakenUpTable } from './taking-effect-table.ts'
+import type { ActivationTable } from './setting-activation-table.ts'
 
-export const liveSettings: TakenUpTable = ${JSON.stringify(Object.fromEntries(rows))}
+export const liveSettings: ActivationTable = ${JSON.stringify(Object.fromEntries(rows))}
 `
 const format = [join(root, 'node_modules/@biomejs/biome/bin/biome'), 'format', `--stdin-file-path=${tablePath}`]
 const text = execFileSync(process.execPath, format, { cwd: root, input, encoding: 'utf8' })

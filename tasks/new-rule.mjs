@@ -14,18 +14,18 @@ const message = "message: 'This is the placeholder value.'"
 /** The starting point for scopes whose subject is a node or has nodes. `loop` opens a block that binds `node`. */
 function settingTemplate(parameter, loop, edit = '') {
   const lines = [
-    "const setting = numberSetting(node, 'concurrent_reads')",
+    "const setting = getNumberSetting(node, 'concurrent_reads')",
     "if (setting.kind === 'known' && setting.value === 12345 && setting.span)",
     '  yield {',
-    '    at: setting.span,',
+    '    span: setting.span,',
     `    ${message},`,
-    "    about: [settingOf(node, 'concurrent_reads')],",
+    "    entities: [nodeSettingEntity(node, 'concurrent_reads')],",
     '  }',
   ]
   return {
     imports: [
-      "import { numberSetting } from '../../model/node/setting.ts'",
-      "import { settingOf } from '../../model/thing.ts'",
+      "import { getNumberSetting } from '../../model/node/setting.ts'",
+      "import { nodeSettingEntity } from '../../model/entity.ts'",
     ],
     bad: `#- cluster: 1x3\n${edit}#- dc1/db1/cassandra.yaml (patch)\nconcurrent_reads: 12345\n#                 ^^^^^ ${mark}`,
     good: `#- cluster: 1x3\n${edit}#- dc1/db1/cassandra.yaml (patch)\nconcurrent_reads: 32`,
@@ -44,7 +44,7 @@ const templates = {
     parameter: '{ parsed: { file } }',
     body: [
       "const start = file.text.indexOf('replace_me')",
-      `if (start >= 0) yield { at: { file, start, end: start + 10 }, ${message} }`,
+      `if (start >= 0) yield { span: { file, start, end: start + 10 }, ${message} }`,
     ],
   },
   node: settingTemplate('node'),
@@ -54,28 +54,28 @@ const templates = {
     bad: `#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE replace_me\n--              ^^^^^^^^^^ ${mark}\n${replication}`,
     good: `#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop\n${replication}`,
     parameter: 'keyspace',
-    body: [`if (keyspace.name === 'replace_me') yield { at: keyspace.nameSpan, ${message} }`],
+    body: [`if (keyspace.name === 'replace_me') yield { span: keyspace.nameSpan, ${message} }`],
   },
   mesh: {
-    imports: ["import { hostOf } from '../../model/thing.ts'"],
+    imports: ["import { hostEntity } from '../../model/entity.ts'"],
     bad: `${wireGuardFile}\nListenPort = 54329\n#            ^^^^^ ${mark}`,
     good: '#- mesh: 2',
     parameter: 'mesh',
     body: [
-      'for (const end of mesh.ends) {',
-      '  const port = end.file.interface.listenPort',
+      'for (const iface of mesh.interfaces) {',
+      '  const port = iface.file.interface.listenPort',
       "  if (port.kind === 'known' && port.value === 54329 && port.span)",
-      `    yield { at: port.span, ${message}, about: [hostOf(end)] }`,
+      `    yield { span: port.span, ${message}, entities: [hostEntity(iface)] }`,
       '}',
     ],
   },
   foretell: {
     bad: `#- foretell.yaml\nlongestOutage: 12345ms\n#              ^^^^^^^ ${mark}`,
     good: '#- foretell.yaml\nlongestOutage: 2h',
-    parameter: '{ declared }',
+    parameter: '{ config }',
     body: [
-      'const outage = declared.longestOutageMillis',
-      `if (outage?.value === 12345) yield { at: outage.span, ${message} }`,
+      'const outage = config.longestOutageMillis',
+      `if (outage?.value === 12345) yield { span: outage.span, ${message} }`,
     ],
   },
   change: settingTemplate('change', 'for (const { after: node } of change.nodes) {', '#- edit\n'),
@@ -96,23 +96,23 @@ mkdirSync(dirname(file), { recursive: true })
 writeFileSync(
   file,
   `/** TODO: say in one sentence what this rule reports. */
-${[...modelImports, "import { rule } from '../rule.ts'"].join('\n')}
+${[...modelImports, "import { defineRule } from '../rule.ts'"].join('\n')}
 
-export default rule({
+export default defineRule({
   id: '${id}',
   scope: '${scope}',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'TODO: a noun phrase that names the problem',
-  why: 'TODO: explain what goes wrong, and under which conditions.',
+  rationale: 'TODO: explain what goes wrong, and under which conditions.',
   remedy: 'TODO: say what to change.',
   // TODO: cite what proves the problem.
   sources: ['cassandra.yaml: concurrent_reads'],
-  bad: \`
+  invalid: \`
 ${bad}
 \`,
-  good: \`
+  valid: \`
 ${good}
 \`,
   *check(${parameter}) {

@@ -27,15 +27,15 @@ for (const part of ['dist', 'docs', 'syntaxes', '.vscodeignore', 'README.md', 'C
   cpSync(join(root, part), join(staged, part), { recursive: true })
 const { files: _, ...extension } = manifest
 writeFileSync(join(staged, 'package.json'), `${JSON.stringify(extension, null, 2)}\n`)
-const { repositoryAddress } = await loadSources('server/src/core/help/documentation-url.ts')
+const { repositoryUrl } = await loadSources('server/src/core/help/documentation-url.ts')
 await createVSIX({
   cwd: staged,
   packagePath,
   dependencies: false,
   allowMissingRepository: true,
   // The marketplaces show the README without the files beside it.
-  baseContentUrl: `${repositoryAddress}/blob/main`,
-  baseImagesUrl: `${repositoryAddress}/raw/main`,
+  baseContentUrl: `${repositoryUrl}/blob/main`,
+  baseImagesUrl: `${repositoryUrl}/raw/main`,
   skipLicense: !existsSync(join(root, 'LICENSE')),
 })
 

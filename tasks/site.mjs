@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path'
 import { loadSources, root } from './load-sources.mjs'
 import { lessons, samples } from './samples.mjs'
 
-const { repositoryAddress } = await loadSources('server/src/core/help/documentation-url.ts')
+const { repositoryUrl } = await loadSources('server/src/core/help/documentation-url.ts')
 
 const site = join(root, 'site')
 const staged = join(site, '.staged')
@@ -53,7 +53,7 @@ const withLinks = (text, from) =>
       if (pageOfFile[target]) return `](${pageOfFile[target]}${target === 'docs/rules.md' ? '' : anchor})`
       if (existsSync(join(staged, target))) return `](/${target.replace(/\.md$/, '')}${anchor})`
       if (!existsSync(join(root, target))) throw new Error(`${from} links to ${path}, which is not there`)
-      return `](${repositoryAddress}/blob/main/${target}${anchor})`
+      return `](${repositoryUrl}/blob/main/${target}${anchor})`
     },
   )
 

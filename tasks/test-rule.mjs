@@ -9,9 +9,9 @@ if (words.length === 0) {
   console.error('npm run test:rule -- group/pattern …, or --all')
   process.exit(2)
 }
-const { allRules, ruleChecks, rulesNamed } = await loadSources('test/rule-checks.ts')
+const { allRules, ruleChecks, selectRules } = await loadSources('test/rule-checks.ts')
 const everyRule = words.includes('--all')
-const { rules, unknown } = everyRule ? { rules: allRules, unknown: [] } : rulesNamed(words)
+const { rules, unknown } = everyRule ? { rules: allRules, unknown: [] } : selectRules(words)
 for (const problem of unknown) console.error(problem)
 
 let asked = 0

@@ -24,7 +24,7 @@ const boundaries = parseImportTable(readSource('ARCHITECTURE.md'))
 const scripts = listSourceFiles('tasks', /\.(?:mjs|ts)$/)
 const allFiles = [...productFiles, ...listSourceFiles('test', /\.ts$/), ...scripts]
 const dataFile =
-  /\/catalog\/(?:.*\/)?(?:releases|prose|data|tables)\/|-(?:table|data|prose)\.ts$|\/rules\/all-rules\.ts$|\.data\.ts$/
+  /\/catalog\/(?:.*\/)?(?:versions|prose|data|tables)\/|-(?:table|data|prose)\.ts$|\/rules\/all-rules\.ts$|\.data\.ts$/
 
 function parseImportTable(page: string): ReadonlyMap<string, Boundary> {
   const lines = page.slice(page.indexOf('| Module | May import | Type imports only | Packages |')).split('\n')
@@ -70,7 +70,7 @@ function checkImport(path: string, { specifier, isTypeOnly }: Import): string | 
   const target = posix.join(posix.dirname(path), specifier)
   const targetModule = getModule(target)
   if (targetModule === module)
-    return crossesRuleGroups(path, target) ? 'rule groups share only -words.ts and -table.ts files' : undefined
+    return crossesRuleGroups(path, target) ? 'rule groups share only -messages.ts and -table.ts files' : undefined
   const isAllowed =
     boundary.imports.includes(targetModule) ||
     boundary.imports.includes(toModulePath(target)) ||
@@ -79,7 +79,7 @@ function checkImport(path: string, { specifier, isTypeOnly }: Import): string | 
 }
 
 function crossesRuleGroups(path: string, target: string): boolean {
-  if (path.endsWith('/rules/all-rules.ts') || /-(?:words|table)\.ts$/.test(target)) return false
+  if (path.endsWith('/rules/all-rules.ts') || /-(?:messages|table)\.ts$/.test(target)) return false
   const targetGroup = getRuleGroup(target)
   return targetGroup !== undefined && targetGroup !== getRuleGroup(path)
 }

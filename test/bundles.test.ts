@@ -37,7 +37,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
   },
   mcp: {
     file: 'dist/mcp.cjs',
-    forbiddenInputs: /server\/src\/(?:cli|lsp)\/|server\/src\/core\/(?!catalog\/releases\/release-lines\.ts)/,
+    forbiddenInputs: /server\/src\/(?:cli|lsp)\/|server\/src\/core\/(?!catalog\/versions\/version-series\.ts)/,
     allowedExternals: nodeBuiltinPattern,
     maxKilobytes: 700,
   },
@@ -49,7 +49,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
   },
   client: {
     file: 'dist/client.cjs',
-    forbiddenInputs: /server\/src\/core\/(?!format\/words\.ts|catalog\/releases\/release-lines\.ts)/,
+    forbiddenInputs: /server\/src\/core\/(?!format\/text-format\.ts|catalog\/versions\/version-series\.ts)/,
     allowedExternals: nodeBuiltinPattern,
     maxKilobytes: 483,
   },
@@ -61,7 +61,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
   },
   'web-client': {
     file: 'dist/web/client.cjs',
-    forbiddenInputs: /server\/src\/core\/(?!format\/words\.ts|catalog\/releases\/release-lines\.ts)/,
+    forbiddenInputs: /server\/src\/core\/(?!format\/text-format\.ts|catalog\/versions\/version-series\.ts)/,
     allowedExternals: /^vscode$/,
     maxKilobytes: 446,
   },

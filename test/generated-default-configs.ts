@@ -1,5 +1,5 @@
 /**
- * Generates `core/catalog/releases/shipped-files.json` from the default cassandra.yaml of each version. Comments are
+ * Generates `core/catalog/versions/default-files.json` from the default cassandra.yaml of each version. Comments are
  * removed, except for the commented-out settings that the entry points of container images also set.
  */
 import { readFileSync } from 'node:fs'

@@ -1,12 +1,12 @@
 /**
- * `npm run catalogue`: reads the releases' jars and writes server/src/core/catalog/releases/*.json. With `--check` it
+ * `npm run catalogue`: reads the releases' jars and writes server/src/core/catalog/versions/*.json. With `--check` it
  * only says what is stale.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { compile, fingerprint, jarsOf, releases, run } from './jars.mjs'
 
-const folder = join(import.meta.dirname, '../../server/src/core/catalog/releases')
+const folder = join(import.meta.dirname, '../../server/src/core/catalog/versions')
 const checkOnly = process.argv.includes('--check')
 let stale = 0
 compile('Catalogue')

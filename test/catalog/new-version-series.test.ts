@@ -23,15 +23,15 @@ const copiedSeries = newestSeries.replace(/\d+$/, minor => String(Number(minor) 
 
 /** An esbuild plugin that adds one more version series to Foretell's source. */
 const addSeriesPlugin: Plugin = {
-  name: 'one more release line',
+  name: 'add-version-series',
   setup({ onLoad }) {
-    onLoad({ filter: /catalog\/releases\/release-lines\.ts$/ }, ({ path }) => ({
+    onLoad({ filter: /catalog\/versions\/version-series\.ts$/ }, ({ path }) => ({
       loader: 'ts',
       contents: readFileSync(path, 'utf8')
         .replace(`'${newestSeries}'] as const`, `'${newestSeries}', '${copiedSeries}'] as const`)
         .replace(/(\n {2}'[\d.]+': )('[^']*',\n\})/, `$1$2`.replace('$2', `'copied', '${copiedSeries}': $2`)),
     }))
-    onLoad({ filter: /catalog\/releases\/all-catalogues\.ts$/ }, ({ path }) => ({
+    onLoad({ filter: /catalog\/versions\/all-catalogs\.ts$/ }, ({ path }) => ({
       loader: 'ts',
       contents: readFileSync(path, 'utf8').replace(
         new RegExp(`'${newestSeries}': (\\w+),`),
@@ -54,10 +54,10 @@ beforeAll(async () => {
   await build({
     stdin: {
       contents: `
-        import { parseRelease } from './server/src/core/catalog/cassandra-version.ts'
+        import { parseVersion } from './server/src/core/catalog/cassandra-version.ts'
         import { createWorkspace } from './server/src/core/workspace/workspace.ts'
-        export function findings(files, release) {
-          const workspace = createWorkspace({ today: '2026-06-01', ...(release ? { statedRelease: parseRelease(release) } : {}) })
+        export function findings(files, version) {
+          const workspace = createWorkspace({ today: '2026-06-01', ...(version ? { versionOverride: parseVersion(version) } : {}) })
           workspace.apply({ set: files })
           return workspace.snapshot().findings.map(({ severity, rule, span, message }) =>
             [severity, rule, span.file.path, span.start, span.end, message].join(' '))

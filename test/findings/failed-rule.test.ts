@@ -30,7 +30,7 @@ vi.mock('../../server/src/core/rules/all-rules.ts', async importOriginal => {
       const fixes = () => {
         throw new TypeError('hunter2 of a file')
       }
-      yield { at: createSpan(parsed.file, 0, 1), message: 'This one cannot be fixed.', fixes }
+      yield { span: createSpan(parsed.file, 0, 1), message: 'This one cannot be fixed.', fixes }
     },
   }
   return { allRules: [...scopes.map(createFailingRule), ruleWithFailingFix, ...allRules] }
@@ -41,7 +41,7 @@ vi.mock('../../server/src/core/syntax/cql/parser.ts', () => ({
   },
 }))
 vi.mock('../../server/src/core/deployments/ansible/ansible-deployments.ts', () => ({
-  ansibleDeployments: () => {
+  readAnsibleDeployments: () => {
     throw new RangeError('hunter2 of a file')
   },
 }))

@@ -38,13 +38,13 @@ await build({
   define: { 'import.meta.dirname': JSON.stringify(here) },
   logLevel: 'error',
 })
-const { mutatedFiles, isRecognised, isRefused } = await import(pathToFileURL(outfile))
+const { generateMutatedFiles, isRecognized, isRejected } = await import(pathToFileURL(outfile))
 
 compile('Verdicts')
 console.log(`seed ${seed}, ${count} files for each release`)
 let different = 0
 for (const { line, version } of releases) {
-  const files = mutatedFiles(line, count, seed)
+  const files = generateMutatedFiles(line, count, seed)
   const input = files.map(({ text }, id) => `${id}\t${Buffer.from(text).toString('base64')}\n`).join('')
   const output = await run('Verdicts', [jarsOf(version), folderBeforeJars(), join(here, `base-${line}.yaml`)], input)
   const answers = output
@@ -56,8 +56,8 @@ for (const { line, version } of releases) {
   for (const [id, verdict, encoded] of answers) {
     const { edits, text } = files[Number(id)]
     const message = Buffer.from(encoded ?? '', 'base64').toString('utf8')
-    const mine = isRefused(text, line)
-    const left = isRecognised(text) ? hostKindOf(message) : 'nothing of Cassandra is left in the file'
+    const mine = isRejected(text, line)
+    const left = isRecognized(text) ? hostKindOf(message) : 'nothing of Cassandra is left in the file'
     const kind = verdict === 'A' ? undefined : left
     if (mine === (verdict !== 'A')) agreed++
     else if (kind !== undefined) undecided[kind] = (undecided[kind] ?? 0) + 1

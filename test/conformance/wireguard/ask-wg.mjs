@@ -51,7 +51,7 @@ async function reader() {
   await build({
     stdin: {
       contents:
-        "export { parseWireGuard } from './server/src/core/syntax/wireguard/parser.ts'\nexport { judgeWireGuard } from './server/src/core/validation/wireguard/wg-setconf.ts'\nexport { holdsPlaceholder } from './server/src/core/source/placeholder.ts'",
+        "export { parseWireGuard } from './server/src/core/syntax/wireguard/parser.ts'\nexport { validateWgSetconf } from './server/src/core/validation/wireguard/wg-setconf.ts'\nexport { containsPlaceholder } from './server/src/core/source/placeholder.ts'",
       resolveDir: root,
       loader: 'ts',
     },
@@ -74,14 +74,14 @@ async function main() {
   }
   const tools = /v?(1\.\d+\.\d+)/.exec(version.stdout)?.[1]
   console.log(`wireguard-tools ${tools}`)
-  const { parseWireGuard, judgeWireGuard, holdsPlaceholder } = await reader()
+  const { parseWireGuard, validateWgSetconf, containsPlaceholder } = await reader()
   const words = process.argv.slice(2)
   if (words[0] === '--reading') {
     let wrong = 0
     for (const file of words.slice(1)) {
       const text = readFileSync(file)
       const said = ask(text)
-      const ours = judgeWireGuard(parseWireGuard({ path: 'wgt0.conf', text: text.toString('utf8') }), tools)
+      const ours = validateWgSetconf(parseWireGuard({ path: 'wgt0.conf', text: text.toString('utf8') }), tools)
       if (ours.accepted !== (said.verdict === 'accepted')) wrong++
       console.log(`${said.verdict}${ours.accepted === (said.verdict === 'accepted') ? '' : ' (we differ)'} ${file}`)
     }
@@ -103,8 +103,8 @@ async function main() {
       )
       if (words.includes('--update')) Object.assign(input, said)
     }
-    if (holdsPlaceholder(input.text)) continue
-    const { accepted } = judgeWireGuard(parseWireGuard({ path: 'wgt0.conf', text: input.text }), tools)
+    if (containsPlaceholder(input.text)) continue
+    const { accepted } = validateWgSetconf(parseWireGuard({ path: 'wgt0.conf', text: input.text }), tools)
     if (accepted !== (said.verdict === 'accepted')) {
       differing++
       console.log(`we differ: ${input.id} (${input.why}) wg ${said.verdict}: ${said.message}`)

@@ -70,19 +70,19 @@ async function foretold(root, scratch, files) {
     stdin: {
       contents: `import { createWorkspace } from './server/src/core/workspace/workspace.ts'
 import { projectCluster } from './server/src/core/simulation/cluster-projection.ts'
-import { nodesTalk } from './server/src/core/analysis/network/coordinator-groups.ts'
-import { nothingLost } from './server/src/core/analysis/network/reachability.ts'
-import { effectiveMtu } from './server/src/core/model/mesh/mesh-mtu.ts'
+import { canNodesCommunicate } from './server/src/core/analysis/network/coordinator-groups.ts'
+import { noFailure } from './server/src/core/analysis/network/reachability.ts'
+import { getEffectiveMtu } from './server/src/core/model/mesh/mesh-mtu.ts'
 export function foretell(set) {
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set })
   const { clusters } = workspace.snapshot()
   const cluster = clusters[0]
-  const { shape, network, nodes } = projectCluster(cluster)
+  const { network, nodes } = projectCluster(cluster)
   const index = name => nodes.findIndex(node => node.name === name)
   return {
-    talk: (a, b) => nodesTalk({ shape, network }, nothingLost, index(a), index(b)),
-    mtu: name => effectiveMtu(cluster.mesh, cluster.mesh.ends.find(end => end.host.name === name)),
+    talk: (a, b) => canNodesCommunicate({ network }, noFailure, index(a), index(b)),
+    mtu: name => getEffectiveMtu(cluster.mesh, cluster.mesh.interfaces.find(end => end.host.name === name)),
   }
 }`,
       resolveDir: root,

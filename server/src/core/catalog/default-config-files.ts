@@ -2,7 +2,7 @@
  * The default configuration files of each Cassandra version, without comments. Container images start from these files.
  */
 
-import data from './versions/shipped-files.json'
+import data from './versions/default-files.json'
 import { allVersionSeries, type VersionSeries } from './versions/version-series.ts'
 
 interface DefaultYamlFiles {

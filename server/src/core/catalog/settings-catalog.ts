@@ -2,11 +2,11 @@
  * The catalog of cassandra.yaml settings for each version: types, defaults, renames and enums, extracted from that
  * version's jars.
  *
- * The data files in releases/ are generated (`npm run catalogue`). This module defines their types and the common
+ * The data files in versions/ are generated (`npm run catalogue`). This module defines their types and the common
  * queries.
  */
 import { isSince } from './cassandra-version.ts'
-import { catalogueData } from './versions/all-catalogues.ts'
+import { catalogData } from './versions/all-catalogs.ts'
 import { allVersionSeries, type VersionSeries } from './versions/version-series.ts'
 
 export type CatalogValue =
@@ -79,7 +79,7 @@ export interface SettingsCatalog {
   }
 }
 
-const catalogs = catalogueData as unknown as { readonly [L in VersionSeries]: SettingsCatalog }
+const catalogs = catalogData as unknown as { readonly [L in VersionSeries]: SettingsCatalog }
 
 export function getSettingsCatalog(series: VersionSeries): SettingsCatalog {
   return catalogs[series]

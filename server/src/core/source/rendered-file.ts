@@ -40,7 +40,7 @@ export interface RenderedFile extends SourceFile {
 export type Embedding = 'program' | 'notes'
 
 export function isRendered(file: SourceFile): file is RenderedFile {
-  return 'pieces' in file
+  return 'segments' in file
 }
 
 export function getEmbedding(file: SourceFile): Embedding | undefined {
