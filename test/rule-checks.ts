@@ -23,14 +23,14 @@ export interface RuleCheck {
 export { allRules }
 
 export const ruleChecks: readonly RuleCheck[] = [
-  { name: 'is spelled and documented', problems: checkMetadata },
-  { name: 'its bad examples are found where they are marked', problems: checkInvalidExamples },
-  { name: 'its carets are visible in its source file', problems: findHiddenMarksOfRule },
-  { name: 'its good example is silent', problems: checkValidExample },
-  { name: 'its findings say what it declares', problems: checkFindingsMatchMetadata },
-  { name: 'each effect that it declares is shown by an example', problems: checkEffectsHaveExamples },
-  { name: 'a source of it proves itself', problems: ({ sources }) => checkRuleSources(sources) },
-  { name: 'each fix removes its finding', problems: checkFixes },
+  { name: 'has valid metadata', problems: checkMetadata },
+  { name: 'reports its invalid examples at the marked spans', problems: checkInvalidExamples },
+  { name: 'has carets that are visible in its source file', problems: findHiddenMarksOfRule },
+  { name: 'reports nothing for its valid example', problems: checkValidExample },
+  { name: 'reports only effects that it declares', problems: checkFindingsMatchMetadata },
+  { name: 'has an example for each declared effect', problems: checkEffectsHaveExamples },
+  { name: 'cites a verifiable source', problems: ({ sources }) => checkRuleSources(sources) },
+  { name: 'has fixes that remove their findings', problems: checkFixes },
 ]
 
 /**
@@ -50,7 +50,7 @@ export function selectRules(selectors: readonly string[]): {
       .filter(selector => !allRules.some(rule => matchesSelector(rule, selector)))
       .map(selector => {
         const closest = findClosestName(selector, ids)
-        return `there is no rule ${selector}${closest === undefined ? '' : `: ${closest} is meant?`}`
+        return `Unknown rule ${selector}.${closest === undefined ? '' : ` Did you mean ${closest}?`}`
       }),
   }
 }
@@ -62,7 +62,7 @@ function checkMetadata({ id, title, rationale, remedy, sources, effects, certain
   }
   expectThat(/^[a-z]+(?:-[a-z]+)*\/[a-z0-9]+(?:-[a-z0-9]+)*$/.test(id), `id: ${id} is not group/pattern`)
   expectThat(/^\S.{5,}[^.]$/.test(title), 'title: a phrase without a full stop')
-  expectThat(rationale.length > 30, 'why: more than 30 characters')
+  expectThat(rationale.length > 30, 'rationale: more than 30 characters')
   expectThat(remedy.length > 10, 'remedy: more than 10 characters')
   expectThat(sources.length > 0, 'sources: at least one')
   expectThat(new Set(effects).size === effects.length, 'effects: each once')
@@ -82,9 +82,9 @@ function checkMarks(id: string, fixture: Fixture): string[] {
   const isMarked = (finding: (typeof findings)[number]) => fixture.marks.some(mark => matchesMark(mark, finding))
   const errors = findings.filter(({ rule, severity }) => rule !== id && severity === 'error')
   return [
-    ...(ruleFindings.length === 0 ? ['it finds nothing'] : []),
-    ...(marks.length === 0 ? ['no caret marks what it finds'] : []),
-    ...ruleFindings.filter(finding => !isMarked(finding)).map(finding => `surplus: ${describeFinding(finding)}`),
+    ...(ruleFindings.length === 0 ? ['the rule reports nothing'] : []),
+    ...(marks.length === 0 ? ['no caret marks the finding'] : []),
+    ...ruleFindings.filter(finding => !isMarked(finding)).map(finding => `unexpected: ${describeFinding(finding)}`),
     ...marks
       .filter(mark => !ruleFindings.some(finding => matchesMark(mark, finding)))
       .map(mark => `missing: ${describeMark(mark)}`),
@@ -121,10 +121,10 @@ function checkFindingsMatchMetadata({ id, invalid, moreInvalid = [], effects }: 
       const problems = [
         (effects as readonly string[]).includes(effect) ? '' : `the effect ${effect} is not declared`,
         severity === severityByEffect[effect] ? '' : `${severity} is not the severity of ${effect}`,
-        message.trim() === '' ? 'it says nothing' : '',
+        message.trim() === '' ? 'the message is empty' : '',
         0 <= span.start && span.start <= span.end && span.end <= span.file.text.length
           ? ''
-          : 'its place is not in its file',
+          : 'the span is outside its file',
       ]
       return problems.filter(Boolean).map(problem => `${problem}: ${describeFinding(finding)}`)
     })

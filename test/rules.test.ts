@@ -2,7 +2,7 @@
  * Tests every rule: it is documented and registered, its id is well formed, its examples are accurate, its fixes work,
  * and its severity follows from its effect.
  */
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
@@ -15,7 +15,7 @@ test('every rule file is registered, in sorted order', () => {
   const files = readdirSync(rulesFolder, { withFileTypes: true, recursive: true })
     .filter(entry => entry.isFile() && entry.name.endsWith('.ts') && entry.parentPath !== rulesFolder)
     .map(entry => `${entry.parentPath.slice(rulesFolder.length + 1)}/${entry.name.slice(0, -3)}`)
-    .filter(id => !/-(?:table|words|data)$/.test(id))
+    .filter(id => readFileSync(`${rulesFolder}/${id}.ts`, 'utf8').includes('export default '))
     .sort()
   expect(allRules.map(({ id }) => id)).toEqual(files)
 })

@@ -9,11 +9,11 @@ export function matchesStarPattern(pattern: string, text: string): boolean {
 }
 
 /**
- * As `matchesStarPattern`; `matchElement` answers for every place of the pattern but `*` how many of its signs match a character,
- * 0 when they do not.
+ * Like `matchesStarPattern`, with a custom test for everything but `*`. `matchElement` returns the length of the
+ * pattern element at `index` if the element matches the character, and 0 otherwise.
  *
- * A star is tried with the fewest characters first; when what follows fails, only the last star takes one more: an
- * earlier one could give nothing that this one cannot.
+ * A star first matches as few characters as possible. On a mismatch, only the last star is extended, because extending
+ * an earlier one cannot produce a match that the last one cannot.
  */
 export function matchesWildcards(
   pattern: string,
