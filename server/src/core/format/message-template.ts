@@ -35,6 +35,11 @@ export function msg(strings: TemplateStringsArray, ...values: readonly TemplateV
     .join('')
 }
 
+/** Puts a name, value or command in backticks. */
+export function code(value: string | number | Named): string {
+  return `\`${formatValue(value)}\``
+}
+
 /** Joins sentences with spaces, skipping falsy values. */
 export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
   return sentences.filter(Boolean).join(' ')

@@ -125,7 +125,7 @@ export interface FixContext {
 /** A problem as a rule reports it. Combined with the rule's metadata, it becomes a finding. */
 export interface Violation {
   readonly span: Span
-  /** One or two sentences in the user's terms with the problem, its effect and the fix. Must never contain a secret. */
+  /** The problem, its effect and the fix, in separate sentences. Must never contain a secret. */
   readonly message: string
   /** Required if the rule has several effects. Defaults to the rule's only effect. */
   readonly effect?: Effect
@@ -164,9 +164,17 @@ export interface Rule<S extends RuleScope> {
   readonly appliesTo?: Applicability
   /** A noun phrase that reads well after "allow", such as `datacenter with a single seed`. */
   readonly title: string
+  /** States what the rule reports, in a sentence that starts with "Reports". */
+  readonly description?: string
   /** Explains why the problem matters. */
   readonly rationale: string
+  /** Explains how to fix the problem. */
   readonly remedy: string
+  /**
+   * Literal text that Cassandra, Java or WireGuard prints for the problem, so that a search for it finds the rule. `…`
+   * stands for a variable part.
+   */
+  readonly errorMessages?: readonly string[]
   /**
    * Public sources: Cassandra classes and members, documentation or measurements. At least one must be verifiable, and
    * test/rule-sources.ts checks every source that can be looked up.
