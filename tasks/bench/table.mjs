@@ -330,36 +330,37 @@ function textOf(found, bySize, hostile) {
 
 ${mark}
 
-Foretell beside other programs, in one run and in turn. A ratio below 1 is less time, or memory, than the other takes.
-Node ${process.version} on ${machine}; load ${loadavg()[0].toFixed(1)} at the end: others worked on the machine too where it is above 1.
+Foretell and each baseline are measured alternately in one run, and each ratio is the median of ${rounds} rounds. A ratio below 1 means that Foretell needs less
+time or memory than the baseline.
+Node ${process.version} on ${machine}, load average ${loadavg()[0].toFixed(1)} at the end.
 
-| What | Beside | Ratio | Least to most |
+| Measurement | Baseline | Ratio | Range |
 |---|---|---|---|
 ${lines.join('\n')}
 
-yaml-language-server is release ${peerRelease}, with a schema of the file's keys. With 1,000 nodes of stock files the server holds ${shown(found.memoryOfMany)} MB.
+yaml-language-server is version ${peerRelease}, with a schema of the file's keys. With full-size files for 1,000 nodes, Foretell's language server uses ${shown(found.memoryOfMany)} MB.
 \`foretell check\` on the sample of six nodes takes ${shown(found.check)} ms of CPU time.
 
-## How cost grows
+## Scaling
 
-Nodes with the files that a release ships, without their comments. The last column is the power of the number of nodes that a
-cost grows with, from 100 nodes on: 1 is in step, 0 not at all.
+Each node has the default files without their comments. The last column is the exponent of growth in the number of nodes, from 100 nodes up: 1 is
+linear and 0 is constant.
 
-| | ${sizes.map(nodes => `${nodes.toLocaleString('en')} nodes`).join(' | ')} | Power |
+| | ${sizes.map(nodes => `${nodes.toLocaleString('en')} nodes`).join(' | ')} | Exponent |
 |---|${'---|'.repeat(sizes.length + 1)}
 ${costs.join('\n')}
 
-A keystroke is timed until the findings of its own file arrive. Findings about several nodes follow in a pass over everything, which grows with the
-workspace; what an edit of foretell.yaml means for other files waits for it, too.
+A keystroke is timed until the diagnostics of the edited file arrive. Findings that involve several nodes, and the effects of foretell.yaml on other
+files, follow in the full pass, which grows with the workspace.
 
 Memory is the resident size a few seconds after the pass, including garbage that V8 has not yet collected. After 150 idle seconds, the server
 holds ${shown(found.idleMemory)} MB with 5,000 nodes.
 
-## Hostile sizes
+## Very large files
 
-\`foretell check\` on one file. Beside a quarter of the size, 4 is linear and 16 is the square.
+\`foretell check\` on one file. The ratio compares with a file of a quarter of the size: 4 is linear and 16 is quadratic.
 
-| File | Seconds of the processor | Beside a quarter |
+| File | CPU seconds | Ratio |
 |---|---|---|
 ${hostile.join('\n')}
 `
