@@ -42,11 +42,11 @@ import {
   handleDocumentChange,
   handleDocumentClose,
   type Session,
-  type SessionOutput,
   setFolders,
   setSettings,
   stopSession,
 } from './session.ts'
+import type { SessionOutput } from './session-output.ts'
 import { computeStatus } from './simulate-handler.ts'
 
 export interface ServeOptions {

@@ -18,6 +18,7 @@ import { computeDebounceDelay } from './debounce-delay.ts'
 import { groupDiagnosticsByUri, toDiagnostics } from './diagnostics.ts'
 import { createDiagnosticsPublisher, type DiagnosticsPublisher } from './diagnostics-publisher.ts'
 import type { FileText, ServerHost } from './host.ts'
+import type { SessionOutput } from './session-output.ts'
 import { createSyncedWorkspace, type SyncedWorkspace, syncWorkspace } from './synced-workspace.ts'
 import type { UriResolver } from './to-lsp.ts'
 import {
@@ -38,21 +39,6 @@ export interface RequestContext {
   readonly file: SourceFile
   readonly findings: readonly FindingAtOccurrence[]
   readonly toUri: UriResolver
-}
-
-export interface SessionOutput {
-  publish(uri: string, diagnostics: readonly Diagnostic[]): void
-  /** Called after every full pass, whether or not any diagnostics were published. */
-  onRefreshed(snapshot: Snapshot): void
-  /**
-   * Called when the set of files that foretell.yaml references changes. It receives the workspace paths of those whose
-   * names would not otherwise be recognized.
-   */
-  watch(paths: readonly string[]): void
-  /**
-   * Called when a pass or a read fails. Only the error's name and stack frames may be logged, never the text of a file.
-   */
-  onError(label: string, error: unknown): void
 }
 
 export interface SessionOptions {

@@ -8,7 +8,7 @@ import type { Keyspace } from '../core/model/cluster/cluster.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { compareFailureWithBase } from '../core/reports/failure-comparison.ts'
 import { buildFailureDocument } from '../core/reports/failure-document.ts'
-import { buildFailureReportInSlices } from '../core/reports/failure-report.ts'
+import { buildFailureReportTask } from '../core/reports/failure-report.ts'
 import { listFailureTargets } from '../core/reports/failure-target-list.ts'
 import { renderKeyspaceHover } from '../core/reports/keyspace-hover.ts'
 import { listOutageAdvice } from '../core/reports/outage-advice.ts'
@@ -39,7 +39,7 @@ export function* handleSimulate(
       candidate => candidate.name === keyspace && (cluster === undefined || candidate.cluster?.name === cluster),
     )
   if (selectedKeyspace) return { markdown: renderKeyspacePage(snapshot, selectedKeyspace) }
-  const result = yield* buildFailureReportInSlices(snapshot, params)
+  const result = yield* buildFailureReportTask(snapshot, params)
   if (!result.ok) return { problem: result.error, markdown: '' }
   const simulation = result.value
   const markdown = renderMarkdown(buildFailureDocument(simulation, false))

@@ -3,147 +3,15 @@
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type FailureUnitKind, failureUnitKinds } from '../../../server/src/core/analysis/cut-sets/failure-units.ts'
+import { failureUnitKinds } from '../../../server/src/core/analysis/cut-sets/failure-units.ts'
 import { computeResilienceRows } from '../../../server/src/core/analysis/cut-sets/resilience-rows.ts'
-import { canNodesCommunicate } from '../../../server/src/core/analysis/network/coordinator-groups.ts'
-import {
-  type Failure,
-  formatTunnelName,
-  listGateways,
-  listUsedTunnels,
-  type Network,
-  routeKind,
-} from '../../../server/src/core/analysis/network/reachability.ts'
+import { type Network, routeKind } from '../../../server/src/core/analysis/network/reachability.ts'
 import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
-import { placeReplicas } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
-import type { ConsistencyLevel, Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
-import { getRequirements } from '../../../server/src/core/analysis/requests/request-requirements.ts'
-import { evaluateRequirements } from '../../../server/src/core/analysis/requests/request-result.ts'
-import {
-  type ClusterTopology,
-  createTopology,
-  type RingReplication,
-} from '../../../server/src/core/analysis/ring/cluster-topology.ts'
+import type { ConsistencyLevel } from '../../../server/src/core/analysis/requests/consistency-level.ts'
+import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing, type TokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
 import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
-
-interface FailureUnit {
-  readonly name: string
-  readonly hosts: readonly number[]
-  readonly tunnel?: number
-}
-
-function listFailureUnits(
-  kind: FailureUnitKind,
-  topology: ClusterTopology,
-  network: Network | undefined,
-  clientDatacenter: string,
-): FailureUnit[] {
-  const groupNodes = (getGroupName: (i: number) => string | undefined) => {
-    const hostsByName = new Map<string, number[]>()
-    topology.nodes.forEach((_, i) => {
-      const name = getGroupName(i)
-      if (name !== undefined) hostsByName.set(name, [...(hostsByName.get(name) ?? []), i])
-    })
-    return [...hostsByName].map(([name, hosts]) => ({ name, hosts }))
-  }
-  switch (kind) {
-    case 'nodes':
-      return groupNodes(i => topology.nodes[i]!.name)
-    case 'racks':
-      return groupNodes(i => `${topology.nodes[i]!.datacenter}/${topology.nodes[i]!.rack}`)
-    case 'datacenters':
-      return groupNodes(i =>
-        topology.nodes[i]!.datacenter === clientDatacenter ? undefined : topology.nodes[i]!.datacenter,
-      )
-    case 'gateways':
-      return network ? listGateways(network).map(host => ({ name: network.hosts[host]!, hosts: [host] })) : []
-    case 'tunnels':
-      return network
-        ? listUsedTunnels(network).map(tunnel => ({
-            name: formatTunnelName(network.hosts, tunnel),
-            hosts: [],
-            tunnel,
-          }))
-        : []
-  }
-}
-
-/**
- * Checks whether some range is unavailable to clients in the given datacenter. If all coordinators there are down, uses
- * the reachability that they had.
- */
-function isCutSet(
-  ring: TokenRing,
-  network: Network | undefined,
-  replication: RingReplication,
-  clientDatacenter: string,
-  { operation, level }: { readonly operation: Operation; readonly level: ConsistencyLevel },
-  units: readonly FailureUnit[],
-): boolean {
-  const { topology } = ring
-  const failure: Failure = {
-    hosts: new Set(units.flatMap(unit => unit.hosts)),
-    tunnels: new Set(units.flatMap(unit => (unit.tunnel === undefined ? [] : [unit.tunnel]))),
-  }
-  const coordinators = topology.nodes.flatMap((node, i) => (node.datacenter === clientDatacenter ? [i] : []))
-  const liveCoordinators = coordinators.filter(node => !failure.hosts.has(node))
-  const requirements = getRequirements({ operation, level, datacenter: clientDatacenter }, replication, '5.0')
-  if (requirements.kind === 'refused') throw new Error(requirements.reason)
-  const placement = placeReplicas(ring, replication)
-  const computeView = (from: number) => {
-    const otherFailures: Failure = {
-      hosts: new Set([...failure.hosts].filter(host => host !== from)),
-      tunnels: failure.tunnels,
-    }
-    return topology.nodes.map(
-      (_, to) => !failure.hosts.has(to) && canNodesCommunicate({ network }, otherFailures, from, to),
-    )
-  }
-  const views = (liveCoordinators.length > 0 ? liveCoordinators : coordinators).map(computeView)
-  const owners = topology.ownersByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!
-  const isAvailable = (view: readonly boolean[], position: number) => {
-    const replicas = [
-      ...placement.replicas.subarray(position * placement.replicaCount, (position + 1) * placement.replicaCount),
-    ]
-    const listReplicas = (dc: string | null) =>
-      replicas.filter(node => dc === null || topology.nodes[node]!.datacenter === dc)
-    const alive = (dc: string | null) => listReplicas(dc).filter(node => view[node]).length
-    // In each remote datacenter, one replica forwards the write to the others.
-    const receiving = (dc: string | null) =>
-      topology.datacenters
-        .filter(name => dc === null || dc === name)
-        .map(name => {
-          const reached = listReplicas(name).filter(node => view[node])
-          if (name === clientDatacenter) return reached.length
-          const forwardedCounts = reached.map(
-            a => reached.filter(b => canNodesCommunicate({ network }, failure, a, b)).length,
-          )
-          return Math.max(0, ...forwardedCounts)
-        })
-        .reduce((a, b) => a + b, 0)
-    const result = evaluateRequirements(requirements.requirements, {
-      alive,
-      receiving,
-      fullAlive: alive,
-      placed: dc => listReplicas(dc).length,
-      // A datacenter with one node has no second node for the batchlog.
-      localNodes: owners.length < 2 ? 0 : owners.length,
-      localAlive: owners.filter(node => view[node]).length,
-      reachesAllNodes: true,
-    })
-    return result.kind === 'ok'
-  }
-  const positions = [...ring.owners.keys()]
-  return operation === 'scan'
-    ? !views.some(view => positions.every(position => isAvailable(view, position)))
-    : positions.some(position => !views.some(view => isAvailable(view, position)))
-}
-
-function listCombinations<T>(items: readonly T[], size: number): T[][] {
-  if (size === 0) return [[]]
-  return items.flatMap((item, i) => listCombinations(items.slice(i + 1), size - 1).map(rest => [item, ...rest]))
-}
+import { isCutSet, listCombinations, listFailureUnits } from './brute-force.ts'
 
 const levels: ConsistencyLevel[] = [
   'ONE',

@@ -86,11 +86,11 @@ export const createSettingsInput = () =>
 
 /** Falls back to the defaults of a Cassandra version for omitted settings, and records the numeric defaults it used. */
 export class SettingDefaults {
-  readonly #line: VersionSeries
-  readonly #taken: string[] = []
+  readonly #series: VersionSeries
+  readonly #usedDefaults: string[] = []
 
   constructor(series: VersionSeries) {
-    this.#line = series
+    this.#series = series
   }
 
   /**
@@ -99,20 +99,20 @@ export class SettingDefaults {
    */
   getNumber(override: number | undefined, name: string): number {
     if (override !== undefined) return override
-    const value = knownValue(getDefaultSetting(this.#line, name))
+    const value = knownValue(getDefaultSetting(this.#series, name))
     if (typeof value !== 'number') return 0
-    this.#taken.push(name)
+    this.#usedDefaults.push(name)
     return value
   }
 
   /** Returns the default of a boolean setting, or false if the version has no such setting. */
   getBoolean(name: string): boolean {
-    return knownValue(getDefaultSetting(this.#line, name)) === true
+    return knownValue(getDefaultSetting(this.#series, name)) === true
   }
 
   /** Describes the defaults that were used. */
   get assumptions(): readonly string[] {
-    const usedDefaults = this.#taken
-    return usedDefaults.length === 0 ? [] : [`the defaults of Cassandra ${this.#line}: ${usedDefaults.join(', ')}`]
+    const usedDefaults = this.#usedDefaults
+    return usedDefaults.length === 0 ? [] : [`the defaults of Cassandra ${this.#series}: ${usedDefaults.join(', ')}`]
   }
 }

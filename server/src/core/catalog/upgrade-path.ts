@@ -11,8 +11,8 @@ export function findIntermediateSeries(from: VersionSeries, target: VersionSerie
 }
 
 /**
- * The `storage_compatibility_mode` in which nodes of `target` write what those of `from` can read; undefined where
- * there is no such setting, or nothing to be compatible with.
+ * Returns the `storage_compatibility_mode` in which nodes of `target` write data that nodes of `from` can read.
+ * Undefined if the setting does not exist or no compatibility is needed.
  */
 export function findCompatibilityMode(from: VersionSeries, target: VersionSeries): string | undefined {
   if (isBefore(target, '5.0') || !isBefore(from, target)) return undefined

@@ -5,14 +5,12 @@
  * valid.
  */
 
-import { GenerationalCache } from '../cache/generational-cache.ts'
 import { memoize, memoizeWithKey } from '../cache/memoize.ts'
 import { type CassandraVersion, parseVersion } from '../catalog/cassandra-version.ts'
 import { allVersionSeries, latestStableSeries } from '../catalog/versions/version-series.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { collectDeployments } from '../deployments/collect-deployments.ts'
 import type { Deployment } from '../deployments/deployment.ts'
-import { isExcerptKey } from '../source/excerpt.ts'
 import { knownValue } from '../source/fact.ts'
 import { isRendered } from '../source/rendered-file.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
@@ -34,6 +32,7 @@ import {
 import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
+import type { ModelCaches } from './model-caches.ts'
 import { createNode } from './node/create-node.ts'
 import { createDeployedDrafts, parseRenderedFile } from './node/deployed-nodes.ts'
 import { disambiguateNodeNames, gatherNodes } from './node/gather-nodes.ts'
@@ -79,42 +78,6 @@ export interface Model {
    * only cluster under the file's foretell.yaml, or else the configured version.
    */
   getFallbackVersion(path: string): CassandraVersion
-}
-
-/** Objects from the previous build, which are reused if their inputs have not changed. */
-export interface ModelCaches {
-  readonly nodes: GenerationalCache
-  readonly clusters: GenerationalCache
-  readonly meshes: GenerationalCache
-  readonly projects: GenerationalCache
-  readonly deployments: GenerationalCache
-  readonly nodeLists: GenerationalCache
-}
-
-export function createModelCaches(): ModelCaches {
-  return {
-    nodes: new GenerationalCache(),
-    clusters: new GenerationalCache(),
-    meshes: new GenerationalCache(),
-    projects: new GenerationalCache(),
-    deployments: new GenerationalCache(),
-    nodeLists: new GenerationalCache(),
-  }
-}
-
-/** Independent caches for a hypothetical snapshot, in which the files at the `changed` paths have other texts. */
-export function forkModelCaches(
-  { nodes, clusters, meshes, projects, deployments, nodeLists }: ModelCaches,
-  changed: ReadonlySet<string>,
-): ModelCaches {
-  return {
-    nodes: nodes.fork(),
-    clusters: clusters.fork(),
-    meshes: meshes.fork(),
-    projects: projects.fork(),
-    deployments: deployments.fork(key => !isExcerptKey(key, changed)),
-    nodeLists: nodeLists.fork(),
-  }
 }
 
 /** The version to assume without any evidence: every series is a candidate, and the newest stable one is displayed. */
@@ -382,7 +345,7 @@ function findImageVersion({ deployed }: NodeDraft): CassandraVersion | undefined
   return deployed?.version && parseVersion(deployed.version.value)
 }
 
-const inferReleaseOfYaml = memoizeWithKey(
+const inferYamlVersion = memoizeWithKey(
   (yaml: ParsedCassandraYaml, paths: readonly string[]) => inferVersion(yaml, paths),
   (yaml, paths) => [yaml, paths.join('\n')],
 )
@@ -390,13 +353,13 @@ const inferReleaseOfYaml = memoizeWithKey(
 /** Infers the version from the draft's files. Returns the same object for the same files. */
 function inferDraftVersion({ yaml, jvmOptions }: NodeDraft): CassandraVersion {
   const paths = jvmOptions.map(file => file.file.path)
-  return yaml ? inferReleaseOfYaml(yaml, paths) : inferVersion(undefined, paths)
+  return yaml ? inferYamlVersion(yaml, paths) : inferVersion(undefined, paths)
 }
 
-export const serializeRelease = memoize((version: CassandraVersion) => JSON.stringify(version))
+export const serializeVersion = memoize((version: CassandraVersion) => JSON.stringify(version))
 
 function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
-  return `${draft.name} ${draft.yaml?.file.path ?? ''} ${draft.rackdc?.file.path ?? ''} ${serializeRelease(version)}`
+  return `${draft.name} ${draft.yaml?.file.path ?? ''} ${draft.rackdc?.file.path ?? ''} ${serializeVersion(version)}`
 }
 
 function listNodeInputs(draft: NodeDraft): readonly unknown[] {

@@ -5,8 +5,9 @@
 
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { buildModel, createModelCaches, type Model, unspecifiedVersion, type VersionOverride } from './build-model.ts'
+import { buildModel, type Model, unspecifiedVersion, type VersionOverride } from './build-model.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
+import { createModelCaches } from './model-caches.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
 import { createSingleConfigIndex } from './project-config/project-config-index.ts'
 

@@ -3,7 +3,7 @@ import { compareModels } from '../changes/comparison.ts'
 import type { Task } from '../control-flow/task.ts'
 import { getOutcomeKey } from '../simulation/workload-results.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { buildFailureReportInSlices, type ClusterFailure, type FailureRequest } from './failure-report.ts'
+import { buildFailureReportTask, type ClusterFailure, type FailureRequest } from './failure-report.ts'
 
 export interface NamedRevision {
   readonly name: string
@@ -24,7 +24,7 @@ export function* compareFailureWithBase(
   if (!changed) return { failure, note: `${base.name} does not have this cluster, so there is nothing to compare.` }
   const baseTargets = new Map(changed.nodes.map(({ before, after }) => [`node:${after.name}`, `node:${before.name}`]))
   const request = { cluster: changed.before.name, lose: lose.map(id => baseTargets.get(id) ?? id), replication }
-  const result = yield* buildFailureReportInSlices(base.snapshot, request)
+  const result = yield* buildFailureReportTask(base.snapshot, request)
   const before = result.ok ? result.value.report.clusters[0] : undefined
   if (!before)
     return { failure, note: `${base.name} does not have everything that is down here, so there is nothing to compare.` }

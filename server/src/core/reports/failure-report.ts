@@ -125,11 +125,11 @@ export interface FailureReportResult {
 }
 
 export function buildFailureReport(snapshot: Snapshot, request: FailureRequest): Result<FailureReportResult> {
-  return runToCompletion(buildFailureReportInSlices(snapshot, request))
+  return runToCompletion(buildFailureReportTask(snapshot, request))
 }
 
 /** Like `buildFailureReport`, but yields regularly so that the caller can handle other requests in between. */
-export function* buildFailureReportInSlices(
+export function* buildFailureReportTask(
   snapshot: Snapshot,
   request: FailureRequest,
 ): Task<Result<FailureReportResult>> {

@@ -79,7 +79,8 @@ export function buildNodesReport(
 }
 
 /**
- * The report for eyes and programs: every `file` and all of `files` as `formatPath` says, no secret in anything else.
+ * Prepares the report for output: formats every `file` and `files` entry with `formatPath`, and redacts secrets in all
+ * other values.
  */
 export function prepareNodesReportForOutput(report: NodesReport, formatPath: (path: string) => string): NodesReport {
   return JSON.parse(JSON.stringify(report), (key, value) => {

@@ -4,7 +4,7 @@
 
 import { getTokenReplicas, listReplicatedRanges, placeReplicas } from '../analysis/replicas/replica-placement.ts'
 import { getDatacenterRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
-import { isKeyType, type KeyColumn, keyTypes, computeKeyToken as tokenOfKey } from '../analysis/ring/partition-key.ts'
+import { computeKeyToken, isKeyType, type KeyColumn, keyTypes } from '../analysis/ring/partition-key.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatTruncatedList } from '../format/text-format.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
@@ -42,7 +42,7 @@ export interface ReplicaRequest {
 }
 
 export function buildReplicaReport(snapshot: Snapshot, request: ReplicaRequest): Result<ReplicaReport> {
-  const key = request.key ? computeKeyToken(request.key) : undefined
+  const key = request.key ? parseKeyToken(request.key) : undefined
   if (key && !key.ok) return key
   const selected = snapshot.clusters.filter(
     cluster => request.cluster === undefined || cluster.name === request.cluster,
@@ -67,13 +67,13 @@ export function buildReplicaReport(snapshot: Snapshot, request: ReplicaRequest):
   return ok({ version: 1, clusters })
 }
 
-function computeKeyToken(columns: readonly { readonly value: string; readonly type: string }[]): Result<bigint> {
+function parseKeyToken(columns: readonly { readonly value: string; readonly type: string }[]): Result<bigint> {
   const typed: KeyColumn[] = []
   for (const { value, type } of columns) {
     if (!isKeyType(type)) return err(formatUnknownName('type', type, keyTypes))
     typed.push({ value, type })
   }
-  const result = tokenOfKey(typed)
+  const result = computeKeyToken(typed)
   return result.kind === 'token' ? ok(result.token) : err(result.reason)
 }
 

@@ -38,11 +38,11 @@ export function simulateFailure(
   failure: Failure,
   filter: SimulationFilter = {},
 ): Simulation {
-  return runToCompletion(simulateFailureInSlices(cluster, keyspaces, failure, filter))
+  return runToCompletion(simulateFailureTask(cluster, keyspaces, failure, filter))
 }
 
 /** Like `simulateFailure`, but yields after each combination of replication and client datacenter. */
-export function* simulateFailureInSlices(
+export function* simulateFailureTask(
   cluster: SimulatedCluster,
   keyspaces: readonly SimulatedKeyspace[],
   failure: Failure,

@@ -11,7 +11,7 @@ import { allowForUnplacedNodes } from './assumed-datacenter.ts'
 import { projectCluster } from './cluster-projection.ts'
 import { chooseRepresentatives, type KeyspaceRepresentatives } from './representative-keyspaces.ts'
 import type { Scenario } from './scenario.ts'
-import { type Outcome, type Simulation, simulateFailureInSlices, type UnknownFact } from './simulate-failure.ts'
+import { type Outcome, type Simulation, simulateFailureTask, type UnknownFact } from './simulate-failure.ts'
 
 export interface ScenarioSimulation extends Simulation {
   /** Keyspaces with the same replication share the outcomes of the first of them. */
@@ -32,7 +32,7 @@ export function* simulateScenario(
   for (const keyspace of selected) {
     // An unsupported strategy is reported for every keyspace that uses it.
     if (representatives.get(keyspace.name) !== keyspace.name && keyspace.replication.kind !== 'unrecognised') continue
-    const simulation = yield* simulateFailureInSlices(simulated, [keyspace], failure, filter)
+    const simulation = yield* simulateFailureTask(simulated, [keyspace], failure, filter)
     for (const fact of simulation.unknown) unknown.set(fact.fact, fact)
     for (const outcome of simulation.outcomes)
       if (!hasUnplacedNodes) outcomes.push(outcome)

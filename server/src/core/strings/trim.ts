@@ -1,6 +1,7 @@
 /**
- * What texts end with, and what stands before a sign. Loops: `/x+$/` looks at every `x` of a long text anew, which
- * costs its square.
+ * String helpers that trim a suffix or take the text before a separator.
+ *
+ * They use loops, because a regular expression such as `/x+$/` restarts at every `x` and takes quadratic time.
  */
 
 /** Returns the longest suffix whose characters all satisfy the predicate. */

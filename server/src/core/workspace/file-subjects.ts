@@ -2,7 +2,7 @@
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
-import { type Model, serializeRelease } from '../model/build-model.ts'
+import { type Model, serializeVersion } from '../model/build-model.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
@@ -35,7 +35,7 @@ export function createFileSubjects(
     const wireguardTools = owner?.config.wireguardTools ?? config.wireguardTools
     const belongsToNode = isolated ? undefined : owner !== undefined
     const reasons = unreadableFiles.map(({ reason }) => reason).join()
-    const inputs = [parsed, serializeRelease(version), wireguardTools, belongsToNode, underlayMtu, reasons]
+    const inputs = [parsed, serializeVersion(version), wireguardTools, belongsToNode, underlayMtu, reasons]
     const create = (): FileSubject => ({ parsed, version, wireguardTools, belongsToNode, underlayMtu, unreadableFiles })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }

@@ -11,15 +11,9 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../findings/finding.ts'
-import {
-  buildModel,
-  createModelCaches,
-  forkModelCaches,
-  type Model,
-  type ModelCaches,
-  type VersionOverride,
-} from '../model/build-model.ts'
+import { buildModel, type Model, type VersionOverride } from '../model/build-model.ts'
 import { buildIsolatedModel } from '../model/isolated-model.ts'
+import { createModelCaches, forkModelCaches, type ModelCaches } from '../model/model-caches.ts'
 import { listOmittedFiles } from '../model/omitted-files.ts'
 import { createEmptyProjectConfig, getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'

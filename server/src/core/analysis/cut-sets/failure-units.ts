@@ -308,8 +308,8 @@ const encodeRows = memoizeWithKey(
   (part: PlacementPart, _kind: 'racks' | 'datacenters', units: NumberedUnits): { codes: Int32Array; count: number } => {
     let codes: Int32Array | undefined
     let count = 1
-    // In the order of units, so that rows with the same units are the same row whatever the order of replicas;
-    // transient ones apart.
+    // Sort by unit, so that rows with the same units are equal whatever the replica order. Transient replicas are
+    // sorted separately.
     const columns = Array.from({ length: part.replicaCount }, () => new Int32Array(part.at.length))
     for (let i = 0; i < part.at.length; i++) {
       for (let replica = 0; replica < part.replicaCount; replica++) {

@@ -239,5 +239,5 @@ function collectPathUnits(query: PathQuery, from: number, to: number): readonly 
   return [...units]
 }
 
-/** By datacenter: the replica that passes writes on there. None where that makes no difference. */
+/** For each datacenter, the replica that forwards writes there. Absent where the choice makes no difference. */
 export type PassingReplicas = ReadonlyMap<number, number>

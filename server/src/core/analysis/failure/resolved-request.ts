@@ -1,7 +1,8 @@
 /**
- * Requests as the analysis judges them: what the server tests, and the copies that count for it. The nodes of a joining
- * datacenter are up and take writes, and hold nothing until `nodetool rebuild` has ended: what reads does not count
- * them.
+ * A request resolved for evaluation: the requirements that Cassandra checks, and the replicas that count toward them.
+ *
+ * The nodes of a joining datacenter are up and accept writes, but hold no data until `nodetool rebuild` has finished,
+ * so reads do not count them.
  */
 
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'

@@ -250,8 +250,8 @@ function countTransient({ total, transient }: ReplicationFactor, placed: number)
 
 /** One way to divide the replicas of a range between the coordinators' datacenter and the others. */
 interface ReplicaSplit {
-  readonly here: number
-  readonly there: number
+  readonly localCount: number
+  readonly remoteCount: number
   readonly liveLocal: number
   readonly liveRemote: number
 }
@@ -267,23 +267,25 @@ function listSimpleStrategyViews(
 ): readonly CoordinatorView[] {
   const local = topology.datacenterByNode[group.coordinators[0]!]!
   const remoteOwners = topology.ownersByDatacenter.flatMap((owners, datacenter) => (datacenter === local ? [] : owners))
-  const nodes = { here: topology.ownersByDatacenter[local]!.length, there: remoteOwners.length }
-  const alive = { here: group.localAlive, there: remoteOwners.reduce((sum, node) => sum + group.reaches[node]!, 0) }
-  const replicaCount = Math.min(rf.total, nodes.here + nodes.there)
+  const nodes = { local: topology.ownersByDatacenter[local]!.length, remote: remoteOwners.length }
+  const alive = { local: group.localAlive, remote: remoteOwners.reduce((sum, node) => sum + group.reaches[node]!, 0) }
+  const replicaCount = Math.min(rf.total, nodes.local + nodes.remote)
   const transient = countTransient(rf, replicaCount)
-  const listLiveCounts = (held: number, side: 'here' | 'there') =>
+  const listLiveCounts = (held: number, side: 'local' | 'remote') =>
     listIntegers(Math.max(0, held - (nodes[side] - alive[side])), Math.min(held, alive[side]))
-  const splits = listIntegers(Math.max(0, replicaCount - nodes.there), Math.min(replicaCount, nodes.here)).flatMap(
-    here => {
-      const there = replicaCount - here
-      return listLiveCounts(here, 'here').flatMap(liveLocal =>
-        listLiveCounts(there, 'there').map((liveRemote): ReplicaSplit => ({ here, there, liveLocal, liveRemote })),
+  const splits = listIntegers(Math.max(0, replicaCount - nodes.remote), Math.min(replicaCount, nodes.local)).flatMap(
+    localCount => {
+      const remoteCount = replicaCount - localCount
+      return listLiveCounts(localCount, 'local').flatMap(liveLocal =>
+        listLiveCounts(remoteCount, 'remote').map(
+          (liveRemote): ReplicaSplit => ({ localCount, remoteCount, liveLocal, liveRemote }),
+        ),
       )
     },
   )
-  const pick = (datacenter: string | null, here: number, there: number) => {
-    if (datacenter === null) return here + there
-    return datacenter === topology.datacenters[local] ? here : there
+  const pick = (datacenter: string | null, localCount: number, remoteCount: number) => {
+    if (datacenter === null) return localCount + remoteCount
+    return datacenter === topology.datacenters[local] ? localCount : remoteCount
   }
   // The failed replicas may be full or transient.
   const failedAreFull = transient === 0 ? [true] : [true, false]
@@ -291,7 +293,7 @@ function listSimpleStrategyViews(
     group.forwarderReach ? [countMinReceivers(topology, group, live), live] : [live]
   return splits
     .sort((a, b) => a.liveLocal + a.liveRemote - (b.liveLocal + b.liveRemote))
-    .flatMap(({ here, there, liveLocal, liveRemote }) =>
+    .flatMap(({ localCount, remoteCount, liveLocal, liveRemote }) =>
       failedAreFull.flatMap(isFull =>
         listReceiverCounts(liveRemote).map(receiving => ({
           alive: (datacenter: string | null) => pick(datacenter, liveLocal, liveRemote),
@@ -300,7 +302,7 @@ function listSimpleStrategyViews(
             const live = pick(datacenter, liveLocal, liveRemote)
             return isFull ? Math.max(0, live - transient) : Math.min(live, replicaCount - transient)
           },
-          placed: (datacenter: string | null) => pick(datacenter, here, there),
+          placed: (datacenter: string | null) => pick(datacenter, localCount, remoteCount),
           localNodes: group.localNodes,
           localAlive: group.localAlive,
           reachesAllNodes: group.reachesAllNodes,

@@ -1,5 +1,6 @@
 /**
- * Datacenters of Instaclustr's operator, which is no longer developed: names beside the `spec`, racks by the alphabet.
+ * Reads the datacenter resources of Instaclustr's discontinued Kubernetes operator. Their names are next to `spec`
+ * instead of inside it, and their racks are in alphabetical order.
  */
 
 import { createRenderedFileBuilder, type RenderedFile } from '../../source/rendered-file.ts'

@@ -53,29 +53,29 @@ export interface Datacenter {
   readonly cluster: Cluster
   readonly nodes: readonly Node[]
   readonly racks: readonly Rack[]
-  /** Some node of it has an unknown rack: counts of racks are unknown. */
+  /** The rack of some node is unknown, so the number of racks is unknown too. */
   readonly racksUnknown: boolean
   readonly config: DatacenterConfig | undefined
-  /** Where its name stands first, in path order. */
+  /** The first occurrence of the name, in path order. */
   readonly span: Span
 }
 
 export interface Table {
   readonly name: Located<string>
-  /** Seconds; the default of 864,000 when not set. */
+  /** In seconds. Defaults to 864,000. */
   readonly gcGraceSeconds: Fact<number>
-  /** Every option that was set, last wins; value as written. */
+  /** The last value of every option that was set, as written. */
   readonly options: ReadonlyMap<string, Located<string>>
-  /** CREATE and ALTER statements of it, in order. */
+  /** The table's CREATE and ALTER statements, in order. */
   readonly statements: readonly CqlTableStatement[]
 }
 
-/** A statement, and what was there when it ran. */
+/** A keyspace statement and the state in which it is executed. */
 export interface RunStatement {
   readonly statement: CqlKeyspaceStatement
-  /** Replication before it: `none` when the keyspace did not exist, undefined when that is unknown. */
+  /** The replication before the statement: `none` if the keyspace did not exist, and undefined if it is unknown. */
   readonly before: Replication | 'none' | undefined
-  /** The server takes it: syntax and meaning, as far as the file alone proves. A refused one changes nothing. */
+  /** Whether Cassandra accepts the statement, as far as the file alone shows. A rejected statement changes nothing. */
   readonly applied: boolean
 }
 
@@ -84,19 +84,19 @@ export interface Keyspace {
   readonly kind: 'keyspace'
   readonly name: KeyspaceName
   readonly nameSpan: Span
-  /** The statement that made the final replication. */
+  /** The statement that set the final replication. */
   readonly statement: Span
   readonly replication: Replication
   readonly durableWrites: Fact<boolean>
   readonly tables: readonly Table[]
   readonly isSystem: boolean
-  /** Statements in it that need a switch of cassandra.yaml, in order. */
+  /** The statements that use a feature that cassandra.yaml has to enable, in order. */
   readonly features: readonly GatedFeatureUse[]
-  /** Every CREATE and ALTER KEYSPACE that names it, in the order in which they run; refused ones too. */
+  /** Every CREATE and ALTER KEYSPACE statement for this keyspace in execution order, including rejected ones. */
   readonly statements: readonly RunStatement[]
-  /** DROP KEYSPACE of one of Cassandra's own keyspaces, which the server refuses. */
+  /** DROP KEYSPACE statements for a system keyspace, which Cassandra rejects. */
   readonly refusedDrops: readonly Span[]
-  /** Undefined when isolated or when no cluster is its own. */
+  /** Undefined if the file is checked in isolation, or if the keyspace belongs to no cluster. */
   readonly cluster: Cluster | undefined
   readonly version: CassandraVersion
 }

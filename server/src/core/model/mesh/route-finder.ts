@@ -130,11 +130,11 @@ function createChainInterner({ hosts, chains }: RoutingContext): (path: HostPath
   }
 }
 
-/** A node's place in the network. */
+/** How a node is attached to the network. */
 export interface Place {
   readonly host: MeshHost | undefined
   /** The host that routes for a node without WireGuard files. */
   readonly gateway: MeshHost | undefined
-  /** Number of the address at which others dial it; -1 when not known. */
+  /** The index of the address at which other nodes connect to this one, or -1 if it is unknown. */
   readonly addressIndex: number
 }

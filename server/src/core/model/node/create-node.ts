@@ -30,7 +30,7 @@ export function replaceNodeFile(node: Node, oldFile: ParsedFile, newFile: Parsed
   return createNode(Object.fromEntries(entries) as NodeDraft, node.version)
 }
 
-/** A node from its gathered files, judged as the given release. */
+/** Creates a node from its files, interpreted as the given Cassandra version reads them. */
 export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
   const { yaml, config } = draft
   const settings: NodeSettings = { yaml, version }

@@ -56,7 +56,8 @@ function isInRange(
 const siPrefixes = 'qryzafpnum KMGTPEZYRQ'
 
 /**
- * `1GiB`, `100 MB`, `1.5e9B`: whole bytes, as UnifiedCompactionStrategy reads sizes. Undefined when it refuses them.
+ * Parses a size such as `1GiB`, `100 MB` or `1.5e9B` into whole bytes, as UnifiedCompactionStrategy does. Returns
+ * undefined if Cassandra rejects it.
  */
 export function parseCompactionSize(text: string): number | undefined {
   const match =

@@ -58,7 +58,7 @@ function listPromptedVariables(play: YamlMapping): readonly (readonly [string, J
   })
 }
 
-/** Names in a list of roles, as texts or as `role:` and `name:`. */
+/** Returns the names in a list of roles, whose entries are strings or maps with `role:` or `name:`. */
 export function roleNames(node: YamlNode | undefined): readonly string[] {
   if (node?.kind !== 'sequence') return []
   return node.items.flatMap(item => {

@@ -96,7 +96,7 @@ export function bean(
 ): LoadedValue {
   if (className === 'String') return ''
   if (findClassSchema(context.series, className)?.map) return { kind: 'map', entries: new Map() }
-  const made = new Map<string, LoadedField>()
-  for (const [name, value] of Object.entries(fields)) made.set(name, { value })
-  return { kind: 'bean', className, fields: made }
+  const loaded = new Map<string, LoadedField>()
+  for (const [name, value] of Object.entries(fields)) loaded.set(name, { value })
+  return { kind: 'bean', className, fields: loaded }
 }

@@ -1,0 +1,39 @@
+/** The caches from which a model build reuses the objects of the previous build. */
+import { GenerationalCache } from '../cache/generational-cache.ts'
+import { isExcerptKey } from '../source/excerpt.ts'
+
+/** Objects from the previous build, which are reused if their inputs have not changed. */
+export interface ModelCaches {
+  readonly nodes: GenerationalCache
+  readonly clusters: GenerationalCache
+  readonly meshes: GenerationalCache
+  readonly projects: GenerationalCache
+  readonly deployments: GenerationalCache
+  readonly nodeLists: GenerationalCache
+}
+
+export function createModelCaches(): ModelCaches {
+  return {
+    nodes: new GenerationalCache(),
+    clusters: new GenerationalCache(),
+    meshes: new GenerationalCache(),
+    projects: new GenerationalCache(),
+    deployments: new GenerationalCache(),
+    nodeLists: new GenerationalCache(),
+  }
+}
+
+/** Independent caches for a hypothetical snapshot, in which the files at the `changed` paths have other texts. */
+export function forkModelCaches(
+  { nodes, clusters, meshes, projects, deployments, nodeLists }: ModelCaches,
+  changed: ReadonlySet<string>,
+): ModelCaches {
+  return {
+    nodes: nodes.fork(),
+    clusters: clusters.fork(),
+    meshes: meshes.fork(),
+    projects: projects.fork(),
+    deployments: deployments.fork(key => !isExcerptKey(key, changed)),
+    nodeLists: nodeLists.fork(),
+  }
+}

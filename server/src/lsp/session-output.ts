@@ -1,0 +1,18 @@
+/** The callbacks through which a language server session reports to its connection. */
+import type { Diagnostic } from 'vscode-languageserver'
+import type { Snapshot } from '../core/workspace/snapshot.ts'
+
+export interface SessionOutput {
+  publish(uri: string, diagnostics: readonly Diagnostic[]): void
+  /** Called after every full pass, whether or not any diagnostics were published. */
+  onRefreshed(snapshot: Snapshot): void
+  /**
+   * Called when the set of files that foretell.yaml references changes. It receives the workspace paths of those whose
+   * names would not otherwise be recognized.
+   */
+  watch(paths: readonly string[]): void
+  /**
+   * Called when a pass or a read fails. Only the error's name and stack frames may be logged, never the text of a file.
+   */
+  onError(label: string, error: unknown): void
+}
