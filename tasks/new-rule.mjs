@@ -105,6 +105,7 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'TODO: a noun phrase that names the problem',
+  description: 'Reports TODO: the condition that the rule checks.',
   rationale: 'TODO: explain what goes wrong, and under which conditions.',
   remedy: 'TODO: say what to change.',
   // TODO: cite what proves the problem.
