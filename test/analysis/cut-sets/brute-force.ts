@@ -1,3 +1,4 @@
+/** Brute-force reference for minimal cut sets, which enumerates failures and evaluates each one. */
 import type { FailureUnitKind } from '../../../server/src/core/analysis/cut-sets/failure-units.ts'
 import { canNodesCommunicate } from '../../../server/src/core/analysis/network/coordinator-groups.ts'
 import {

@@ -1,3 +1,4 @@
+/** Tests the failure simulator on small clusters: explanations, tunnels, forwarded writes and unknown tokens. */
 import { describe, expect, it } from 'vitest'
 import type { SimulatedCluster } from '../../../server/src/core/analysis/failure/simulated-cluster.ts'
 import {

@@ -1,3 +1,4 @@
+/** Decides which nodes own a companion file, such as cassandra-rackdc.properties, jvm.options or wg0.conf. */
 import { addToGroup } from '../../collections/group-by.ts'
 import { baseName, dirName, isInFolder } from '../../source/source-file.ts'
 import {
