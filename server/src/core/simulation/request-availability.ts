@@ -30,20 +30,20 @@ export function evaluateAvailability(context: RequestInCluster, failure: Failure
   const { topology } = context.projection
   if (!isDatacenterDown(topology, failure, client)) return evaluateFromDatacenter(context, client, failure)
   const liveFailover = failover.filter(name => !isDatacenterDown(topology, failure, name))
-  const noNodeLeft = `no node of ${client} is left`
+  const noNodeLeft = `no node is up in ${client}`
   if (failover.length === 0)
-    return { kind: 'fails', from: client, reason: `${noNodeLeft}, and no failover is declared for its clients` }
+    return { kind: 'fails', from: client, reason: `${noNodeLeft}, and its clients have no failover datacenter` }
   if (liveFailover.length === 0)
     return {
       kind: 'fails',
       from: client,
-      reason: `${noNodeLeft}, nor of ${formatList(failover)}, where its clients would go`,
+      reason: `${noNodeLeft} or in ${formatList(failover)}, where its clients would fail over`,
     }
   const results = liveFailover.map(name => evaluateFromDatacenter(context, name, failure))
   const best =
     results.find(({ kind }) => kind === 'served') ?? results.find(({ kind }) => kind === 'unknown') ?? results[0]!
   return best.kind === 'fails'
-    ? { ...best, reason: `${noNodeLeft}, and in ${best.from}, where its clients go, ${best.reason}` }
+    ? { ...best, reason: `${noNodeLeft}, and after a failover to ${best.from}, ${best.reason}` }
     : best
 }
 
@@ -52,10 +52,11 @@ function evaluateFromDatacenter(context: RequestInCluster, from: string, failure
   if (!outcome) return { kind: 'unknown' }
   if (outcome.verdict === 'survives') return { kind: 'served', from }
   const isPartitioned = isNetworkOnlyFailure(context.projection.topology, failure)
+  const portion = outcome.verdict === 'partial' ? 'for part of the data, ' : ''
   return {
     kind: 'fails',
     from,
-    reason: `${outcome.verdict === 'partial' ? 'for a part of the data ' : ''}${explainUnavailability(outcome, { isPartitioned })}`,
+    reason: `${portion}${explainUnavailability(outcome, { isPartitioned })}`,
   }
 }
 

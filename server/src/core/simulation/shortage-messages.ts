@@ -35,18 +35,9 @@ export function explainUnavailability(
   const shortfall = findLargestShortfall(outcome)
   if (!shortfall) return outcome.because
   const { needed, alive, datacenter, joining } = shortfall
-  if (joining) return `${datacenter} is joining and holds no data yet`
+  if (joining) return describeJoiningDatacenter(datacenter)
   const inDatacenter = datacenter === namedDatacenter ? ' there' : ` in ${datacenter}`
-  const location = datacenter === null ? '' : inDatacenter
-  const singular = isPartitioned ? 'can be reached' : 'is left'
-  if (needed === 1) return `no copy${location} ${singular}`
-  const plural = isPartitioned ? 'can be reached' : 'are left'
-  return `${needed} copies${location} must answer, and ${formatRemaining(alive, singular, plural)}`
-}
-
-function formatRemaining(alive: number, singular: string, plural: string): string {
-  if (alive === 0) return `none ${singular}`
-  return `only ${alive} ${alive === 1 ? singular : plural}`
+  return describeReplicaCounts(needed, alive, datacenter === null ? '' : inDatacenter, isPartitioned)
 }
 
 /** Describes a shortage by the number of replicas required and left, or states that none is left. */
@@ -54,9 +45,17 @@ export function describeShortage(
   { needed, remaining, datacenter, joining }: ReplicaShortage,
   isPartitioned = false,
 ): string {
-  if (joining) return `${datacenter} is joining and holds no data yet`
-  const location = datacenter === null ? '' : ` in ${datacenter}`
-  const singular = isPartitioned ? 'can be reached' : 'is left'
-  if (needed === 1) return `no copy${location} ${singular}`
-  return `${needed} copies${location} must answer, and ${formatRemaining(remaining, singular, isPartitioned ? singular : 'are left')}`
+  if (joining) return describeJoiningDatacenter(datacenter)
+  return describeReplicaCounts(needed, remaining, datacenter === null ? '' : ` in ${datacenter}`, isPartitioned)
+}
+
+function describeJoiningDatacenter(datacenter: string | null): string {
+  return `datacenter ${datacenter} is joining and has no data yet`
+}
+
+function describeReplicaCounts(needed: number, remaining: number, location: string, isPartitioned: boolean): string {
+  const state = isPartitioned ? 'reachable' : 'up'
+  if (needed === 1) return `no replica${location} is ${state}`
+  const available = remaining === 0 ? 'none is' : `only ${remaining} ${remaining === 1 ? 'is' : 'are'}`
+  return `${needed} replicas${location} must respond, but ${available} ${state}`
 }
