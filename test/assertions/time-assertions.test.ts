@@ -36,13 +36,13 @@ describe('an assertion about hint delivery time', () => {
   test('fails when even the lower bound exceeds the limit', () => {
     expect(evaluate(createAssertion('1h'))).toMatchObject({
       kind: 'failed',
-      reason: 'their delivery takes at least 4.4 h',
+      reason: 'hint delivery will take at least 4.4 h',
     })
   })
   test('is never proven, only unrefuted', () => {
     expect(evaluate(createAssertion('6h'))).toEqual({
       kind: 'unrefuted',
-      detail: 'their delivery takes at least 4.4 h',
+      detail: 'hint delivery will take at least 4.4 h',
     })
   })
   test('fails when some writes get no hints', () => {

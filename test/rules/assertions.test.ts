@@ -34,7 +34,7 @@ describe('passed and failed assertions', () => {
 
   test('names the smallest counterexample', () => {
     expect(listMessages(`${twoDatacenters}${assertions('shop survives any 3 racks')}`)).toEqual([
-      'error[assertions/failed] "shop survives any 3 racks" is not kept: without rack dc1/r1 and rack dc1/r2, reads of shop at LOCAL_QUORUM from dc1 fail: 2 copies in dc1 must answer, and only 1 is left.',
+      'error[assertions/failed] Assertion "shop survives any 3 racks" failed. While racks dc1/r1 and dc1/r2 are down, reads of keyspace `shop` at LOCAL_QUORUM from datacenter dc1 will fail (2 replicas in dc1 must respond, but only 1 is up).',
     ])
   })
 
@@ -42,14 +42,20 @@ describe('passed and failed assertions', () => {
     const workload =
       'workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc2], failover: [dc1] }\n'
     const messages = listMessages(`${twoDatacenters}${assertions('shop survives any 1 datacenter')}${workload}`)
-    expect(messages).toEqual([expect.stringMatching(/without dc1, writes of shop at EACH_QUORUM from dc2 fail/)])
+    expect(messages).toEqual([
+      expect.stringMatching(
+        /While datacenter dc1 is down, writes of keyspace `shop` at EACH_QUORUM from datacenter dc2 will fail/,
+      ),
+    ])
   })
 
   test('fails an assertion whose consistency level is unavailable with every node up', () => {
     const messages = listMessages(
       `#- cluster: 2x3\n${schema("'dc1': 3")}${assertions('shop LOCAL_QUORUM from dc2 survives any 1 node')}`,
     )
-    expect(messages).toEqual([expect.stringMatching(/with nothing lost, .* from dc2 fail: no copy in dc2 is left/)])
+    expect(messages).toEqual([
+      expect.stringMatching(/Even with all nodes up, .* from datacenter dc2 will fail \(no replica in dc2 is up/),
+    ])
   })
 
   test('does not report a failure again if an assertion covers it', () => {
@@ -62,10 +68,14 @@ describe('passed and failed assertions', () => {
 test('an assertion about several failures does not hide single points of failure', () => {
   const text = `#- cluster: 2x3\n${schema("'dc1': 2, 'dc2': 3")}${assertions('shop from dc2 survives any 2 nodes')}workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_ONE, clients: [dc1, dc2] }\n`
   expect(listMessages(text)).toEqual([
-    expect.stringMatching(/without 2 nodes that hold copies of the same data, .* from dc2 fail/),
+    expect.stringMatching(
+      /While 2 nodes that hold replicas of the same data are down, .* from datacenter dc2 will fail/,
+    ),
   ])
   expect(listMessages(text, 'failure')).toEqual([
-    expect.stringMatching(/While any one node of dc1 is down, .* from dc1 fail for part of the data/),
+    expect.stringMatching(
+      /While any one node in datacenter dc1 is down, .* from datacenter dc1 will fail for part of the data/,
+    ),
   ])
 })
 
@@ -75,7 +85,7 @@ describe('"any datacenter" includes the clients\' own datacenter', () => {
 
   test('fails without a failover', () => {
     expect(listMessages(`${twoDatacenters}${anyDatacenter}${workload('clients: [dc1]')}`)).toEqual([
-      'error[assertions/failed] "shop survives any 1 datacenter" is not kept: without dc1, reads of shop at LOCAL_QUORUM from dc1 fail: no node of dc1 is left, and no failover is declared for its clients.',
+      'error[assertions/failed] Assertion "shop survives any 1 datacenter" failed. While datacenter dc1 is down, reads of keyspace `shop` at LOCAL_QUORUM from datacenter dc1 will fail (no node is up in dc1, and its clients have no failover datacenter).',
     ])
   })
   test('passes with a failover to another datacenter', () => {
@@ -84,12 +94,16 @@ describe('"any datacenter" includes the clients\' own datacenter', () => {
   test('fails if clients fail over to their own datacenter', () => {
     expect(
       listMessages(`${twoDatacenters}${anyDatacenter}${workload('clients: [dc1, dc2], failover: [dc2]')}`),
-    ).toEqual([expect.stringMatching(/without dc2, .* from dc2 fail: no node of dc2 is left, and no failover/)])
+    ).toEqual([
+      expect.stringMatching(
+        /dc2 is down, .* from datacenter dc2 will fail \(no node is up in dc2, and its clients have no failover/,
+      ),
+    ])
   })
   test('fails when all datacenters are down', () => {
     const anyTwoDatacenters = assertions('shop survives any 2 datacenters')
     expect(listMessages(`${twoDatacenters}${anyTwoDatacenters}`)).toEqual([
-      expect.stringMatching(/no node of dc1 is left, nor of dc2/),
+      expect.stringMatching(/no node is up in dc1 or in dc2/),
     ])
   })
 })
@@ -100,18 +114,20 @@ describe('combined failures and outage durations', () => {
     const messages = listMessages(
       `${cluster}${assertions('shop survives any 1 rack', 'shop survives any 1 rack and any 1 node')}`,
     )
-    expect(messages).toEqual([expect.stringMatching(/without rack dc1\/r\d and db\d, .*only 1 is left/)])
+    expect(messages).toEqual([expect.stringMatching(/While rack dc1\/r\d and node db\d are down, .*only 1 is up/)])
   })
   test('fails for an outage that is longer than the hint window', () => {
     const messages = listMessages(
       `${cluster}${assertions('shop survives any 1 node for 2h', 'shop survives any 1 node for 6h')}`,
     )
-    expect(messages).toEqual([expect.stringMatching(/a repair of shop is owed: hints are stored for 3 h only/)])
+    expect(messages).toEqual([
+      expect.stringMatching(/`shop` will need a repair after the outage \(hints are stored for only 3 h\)/),
+    ])
   })
   test('evaluates the named operation, such as a logged batch', () => {
     const batches = `#- cluster: 2x2\n${schema("'dc1': 2, 'dc2': 2")}${assertions('shop batch ONE from dc1 survives any 1 node')}`
     expect(listMessages(batches)).toEqual([
-      expect.stringMatching(/logged batches of shop at ONE from dc1 fail: .*batchlog/),
+      expect.stringMatching(/logged batches of keyspace `shop` at ONE from datacenter dc1 will fail .*batchlog/),
     ])
   })
 })
@@ -126,7 +142,7 @@ ${exampleInterface(2, { Address: '10.99.0.2/24' })}${examplePeer(1, { AllowedIPs
       `${twoDatacenters}${gateways}${assertions('every datacenter reaches every other', 'every datacenter reaches every other without any 1 gateway')}`,
     )
     expect(messages).toEqual([
-      'error[assertions/failed] "every datacenter reaches every other without any 1 gateway" is not kept: db1 in dc1 does not reach db4 in dc2 without gw1.',
+      'error[assertions/failed] Assertion "every datacenter reaches every other without any 1 gateway" failed. Node db1 in dc1 cannot reach node db4 in dc2 while gateway gw1 is down.',
     ])
   })
 
@@ -135,13 +151,15 @@ ${exampleInterface(2, { Address: '10.99.0.2/24' })}${examplePeer(1, { AllowedIPs
       `${twoDatacenters}${gateways}${assertions('shop EACH_QUORUM from dc1 survives any 1 tunnel', 'shop LOCAL_QUORUM survives any 1 tunnel', 'node db1 reaches datacenter dc2 without tunnel gw1/gw2')}`,
     )
     expect(messages).toHaveLength(2)
-    expect(messages[0]).toMatch(/without tunnel gw1\/gw2, .* at EACH_QUORUM from dc1 fail: .* none can be reached/)
-    expect(messages[1]).toMatch(/db1 in dc1 does not reach db4 in dc2/)
+    expect(messages[0]).toMatch(
+      /tunnel gw1\/gw2 is down, .* at EACH_QUORUM from datacenter dc1 will fail .* none is reachable/,
+    )
+    expect(messages[1]).toMatch(/db1 in dc1 cannot reach node db4 in dc2/)
   })
 
   test('is undecided without WireGuard files', () => {
     expect(listMessages(`${twoDatacenters}${assertions('shop survives any 1 gateway')}`)).toEqual([
-      'info[assertions/undecidable] Cannot tell whether "shop survives any 1 gateway" is kept: no WireGuard file of the cluster is here.',
+      'info[assertions/undecidable] Assertion "shop survives any 1 gateway" cannot be checked because no WireGuard files were found for the cluster.',
     ])
   })
 })
@@ -156,20 +174,20 @@ describe('undecided assertions', () => {
     expect(
       listMessages(`#- cluster: 1x4\n${racks}${simpleSchema}${assertions('shop ONE from dc1 survives any 1 rack')}`),
     ).toEqual([
-      'info[assertions/undecidable] Cannot tell whether "shop ONE from dc1 survives any 1 rack" is kept: the tokens of db1, db2, db3 and db4 are not known (initial_token, or a token file in foretell.yaml).',
+      'info[assertions/undecidable] Assertion "shop ONE from dc1 survives any 1 rack" cannot be checked because the tokens of nodes db1, db2, db3 and db4 are unknown (they come from initial_token or a token file in foretell.yaml).',
     ])
   })
 
   test('names the keyspace if there is no schema', () => {
     expect(listMessages(`#- cluster: 1x3\n${assertions('shop survives any 1 node')}`)).toEqual([
-      'info[assertions/undecidable] Cannot tell whether "shop survives any 1 node" is kept: no keyspace "shop" is in these files.',
+      'info[assertions/undecidable] Assertion "shop survives any 1 node" cannot be checked because these files contain no keyspace "shop".',
     ])
   })
 
   test('reports a workload without clients only if there are several datacenters', () => {
     const workload = '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: LOCAL_QUORUM }\n'
     expect(listMessages(`${twoDatacenters}${workload}`)).toEqual([
-      expect.stringContaining('the workload does not say where its clients are'),
+      expect.stringContaining('the workload does not say which datacenter its clients are in'),
     ])
     expect(listMessages(`#- cluster: 1x3\n${schema("'dc1': 3")}${workload}`)).toEqual([])
   })
@@ -213,7 +231,7 @@ assertions:
 
   test('does not report a system keyspace that has no statement as unknown', () => {
     expect(listMessages(`${twoDatacenters}${assertions('system_auth survives any 1 node')}`)).toEqual([
-      expect.stringMatching(/^info.*no keyspace "system_auth" is in these files/),
+      expect.stringMatching(/^info.*these files contain no keyspace "system_auth"/),
     ])
   })
 
@@ -222,7 +240,7 @@ assertions:
       'assertions/names-nothing',
       `${twoDatacenters}${assertions('shop from dc3 survives any 1 node')}`,
     )
-    expect(finding!.message).toContain('(known: dc1 and dc2)')
+    expect(finding!.message).toContain('Known names: dc1 and dc2.')
     expect(finding!.fixes()).toEqual([])
   })
 
@@ -237,7 +255,7 @@ assertions:
   test('is undecided if another cluster may have the keyspace', () => {
     const otherCluster = `#- other/n1/cassandra.yaml\ncluster_name: other\nendpoint_snitch: SimpleSnitch\nlisten_address: 10.77.0.1\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.77.0.1"\n`
     expect(listMessages(`${twoDatacenters}${otherCluster}${assertions('shpo survives any 1 node')}`)).toEqual([
-      expect.stringMatching(/^info.*no keyspace "shpo" is in these files/),
+      expect.stringMatching(/^info.*these files contain no keyspace "shpo"/),
     ])
   })
 })

@@ -21,7 +21,7 @@ describe('level-never-met', () => {
     )
     expect(messages).toHaveLength(2)
     expect(messages[0]).toBe(
-      'error Reads of shop at LOCAL_QUORUM from dc2 always fail, even with every node up: 1 replica in dc2 must respond, and there are none. Add replicas in dc2. Alternatively, use another consistency level.',
+      'error Reads of keyspace `shop` at LOCAL_QUORUM from datacenter dc2 will always fail, even with every node up: 1 replica in dc2 must respond, and there are none. Add replicas in datacenter dc2. Alternatively, use another consistency level.',
     )
   })
 
@@ -96,7 +96,7 @@ seed_provider:
       - seeds: "10.20.1.11,10.20.1.12"
 `
     expect(listRejections('read: LOCAL_ONE, write: LOCAL_ONE', '5.0', yaml)).toEqual([
-      expect.stringContaining('read_consistency_levels_disallowed of db2'),
+      expect.stringContaining('Node db2 lists this level in read_consistency_levels_disallowed'),
     ])
   })
 })
@@ -113,11 +113,11 @@ describe('read-may-miss-write', () => {
   test('reports stale reads within a datacenter and across datacenters', () => {
     expect(listStaleReads('read: LOCAL_ONE, write: LOCAL_QUORUM, clients: [dc1]')).toEqual([
       expect.stringContaining(
-        'info Writes of shop at LOCAL_QUORUM, reads at LOCAL_ONE: 2 + 1 is not more than the 3 copies in dc1',
+        'info Reads of keyspace `shop` at LOCAL_ONE may miss the latest write at LOCAL_QUORUM. A write waits for 2 replicas and a read for 1, and 2 + 1 does not exceed RF 3 in datacenter dc1',
       ),
     ])
     expect(listStaleReads('read: LOCAL_QUORUM, write: LOCAL_QUORUM, strong: true, clients: [dc1, dc2]')).toEqual([
-      expect.stringMatching(/^error Clients in dc1 .* what clients in dc2 just wrote/),
+      expect.stringMatching(/^error Reads .* from datacenter dc1 may miss the latest writes .* from datacenter dc2/),
     ])
   })
   test('reports writes at ANY, which may be stored only as a hint', () => {

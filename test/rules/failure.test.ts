@@ -41,7 +41,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x6\n${racks}${schema("'dc1': 5")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-rack] Reads and writes of shop at LOCAL_QUORUM from dc1 fail for part of the data while one of the racks r1 and r2 of dc1 is down. At least 3 of 5 copies are in one rack: 3 copies in dc1 must answer, and only 2 are left. Use as many racks as copies.',
+      'warning[failure/lost-with-one-rack] While one of the racks r1 and r2 in datacenter dc1 is down, reads and writes of keyspace `shop` at LOCAL_QUORUM from datacenter dc1 will fail for part of the data. One rack in dc1 holds at least 3 of 5 replicas (3 replicas in dc1 must respond, but only 2 are up). Use as many racks as the replication factor.',
     ])
   })
 
@@ -51,7 +51,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x4\n${racks}${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: ONE, clients: [dc1]')}`,
     )
     expect(messages).toHaveLength(1)
-    expect(messages[0]).toContain('rack r1 of dc1 is down. At least 2 of 3 copies are in one rack')
+    expect(messages[0]).toMatch(/rack r1 in datacenter dc1 is down, .* One rack in dc1 holds at least 2 of 3 replicas/)
   })
 
   test('with known tokens, names only a rack that holds two replicas, and the affected share of the data', () => {
@@ -63,7 +63,7 @@ describe('failure of one rack', () => {
     )
     expect(messages).toEqual([
       expect.stringMatching(
-        /^warning\[failure\/lost-with-one-rack\] .*rack r[12] of dc1 is down. It holds 2 of 4 copies of \d+ % of the data: 3 copies in dc1 must answer, and only 2 are left/,
+        /^warning\[failure\/lost-with-one-rack\] .*rack r[12] in datacenter dc1 is down, .* holds 2 of 4 replicas for \d+ % of the data \(3 replicas in dc1 must respond, but only 2 are up/,
       ),
     ])
   })
@@ -93,7 +93,7 @@ describe('failure of one rack', () => {
 describe('failure of one node', () => {
   test('treats every SimpleStrategy replica as local in a single datacenter', () => {
     expect(listMessages(`#- cluster: 1x3\n${simpleSchema(2)}`)).toEqual([
-      expect.stringMatching(/^info\[failure\/lost-with-one-node\] .*2 copies in dc1 must answer, and only 1 is left/),
+      expect.stringMatching(/^info\[failure\/lost-with-one-node\] .*2 replicas in dc1 must respond, but only 1 is up/),
     ])
     expect(listMessages(`#- cluster: 1x3\n${simpleSchema(3)}`)).toEqual([])
   })
@@ -109,7 +109,7 @@ describe('failure of one datacenter', () => {
       `#- cluster: 2x3\n${twoDatacenterSchema}${workload('read: QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-datacenter] Reads of shop at QUORUM fail from dc1 when dc2 is lost or cut off; from dc2 when dc1 is lost or cut off: 4 copies must answer, and only 3 are left. LOCAL_QUORUM needs only the local copies.',
+      'warning[failure/lost-with-one-datacenter] Reads of keyspace `shop` at QUORUM will fail for clients in dc1 while datacenter dc2 is down or unreachable, and for clients in dc2 while datacenter dc1 is down or unreachable: 4 replicas must respond, but only 3 are up. Use LOCAL_QUORUM, which needs only local replicas.',
     ])
   })
 
@@ -132,7 +132,7 @@ describe('failure of one datacenter', () => {
     expect(listMessages(`#- cluster: 2x3\n${twoDatacenterSchema}${surviving}`)).toEqual([])
     const atQuorum = workload('read: QUORUM, write: LOCAL_QUORUM, clients: [dc2], failover: [dc1]')
     const messages = listMessages(`#- cluster: 2x3\n${schema("'dc1': 2, 'dc2': 3")}${atQuorum}`)
-    expect(messages).toEqual([expect.stringContaining('when dc2 is lost, also after failover')])
+    expect(messages).toEqual([expect.stringContaining('while datacenter dc2 is down, even after a failover')])
   })
 })
 
@@ -143,7 +143,7 @@ describe('all replicas in one rack', () => {
       'failure/data-in-one-rack',
       `#- cluster: 2x3\n${racks}#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
---                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[failure/data-in-one-rack]: the only rack there
+--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[failure/data-in-one-rack]: the only rack in datacenter dc1
 `,
     )
   })

@@ -120,7 +120,7 @@ describe('default replication', () => {
     const schema = userSchema.replace('dc1', 'datacenter1')
     expect(
       listAuthMessages(`#- compose.yaml\nservices:\n${['db1', 'db2', 'db3'].map(service).join('')}${schema}`),
-    ).toEqual([expect.stringMatching(/^info: .*one node down blocks some logins/)])
+    ).toEqual([expect.stringMatching(/^info: .*one node down will block some logins/)])
   })
 })
 
@@ -138,7 +138,7 @@ ${sizes.map((size, index) => `      - { metadata: { name: dc${index + 1} }, size
 
   test('a datacenter of two nodes blocks logins there', () => {
     expect(listAuthMessages(resource('5.0.2', [3, 2]))).toEqual([
-      expect.stringMatching(/^warning: Keyspace system_auth has RF 2 in dc2, .*use at least 3 nodes/),
+      expect.stringMatching(/^warning: Keyspace `system_auth` has RF 2 in dc2, .*use at least 3 nodes/),
     ])
   })
 

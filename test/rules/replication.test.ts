@@ -97,7 +97,7 @@ test('rejects transient replicas if the feature is known to be disabled', () => 
     'replication/statement-refused',
     `#- cassandra: 5.0\n#- cluster: 1x3\n#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': '3/1'};
---                                                                                  ^^^^^ error[replication/statement-refused]: switched off
+--                                                                                  ^^^^^ error[replication/statement-refused]: transient replication is disabled
 `,
   )
 })
@@ -227,7 +227,7 @@ test('system keyspaces cannot be dropped', () => {
     `#- isolated
 #- schema.cql
 DROP KEYSPACE system_auth;
---            ^^^^^^^^^^^ error[replication/statement-refused]: its own
+--            ^^^^^^^^^^^ error[replication/statement-refused]: is a system keyspace
 DROP KEYSPACE IF EXISTS shop;
 `,
   )
@@ -242,4 +242,14 @@ test('assumes that an ALTER of system_auth ran before a joining datacenter was a
       `${withoutDc2}#- foretell.yaml\ndatacenters: { dc2: { state: joining } }\n`,
     ),
   ).toEqual([])
+})
+
+test.each([
+  ["'dc1': 3, 'dc2': 2", 'LOCAL_QUORUM tolerates no replica down in datacenter dc2, but 1 in dc1.'],
+  ["'dc1': 4, 'dc2': 3", 'LOCAL_QUORUM tolerates 1 replica down in each datacenter, but LOCAL_ONE tolerates fewer'],
+])('compares the failures that uneven replication factors tolerate: %s', (factors, expected) => {
+  const text = `#- cluster: 2x4\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = ${nts(`, ${factors}`)};\n`
+  expect(getFindings('replication/uneven-factors', text).map(({ message }) => message)).toEqual([
+    expect.stringContaining(expected),
+  ])
 })

@@ -12,9 +12,11 @@ import {
 } from '../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
+import { code } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
 import type { LocalityAssertion, SurvivalAssertion } from '../model/project-config/assertion.ts'
+import { operationNouns } from '../simulation/operation-nouns.ts'
 import {
   type ClientLocations,
   type ClientRequest,
@@ -46,7 +48,7 @@ export function listAssertedRequests(
         isLocalLevel(level) &&
         cluster.datacenters.length > 1
       )
-        return err(`foretell.yaml does not say in which datacenter the clients of ${keyspace.name} are`)
+        return err(`foretell.yaml does not say which datacenter the clients of keyspace ${code(keyspace)} are in`)
       for (const client of resolved.clients) {
         const key = `${operation} ${level} ${client}`
         const failover = [...(requests.get(key)?.failover ?? []), ...resolved.failover].filter(name => name !== client)
@@ -61,8 +63,8 @@ export function listAssertedRequests(
     }
   }
   if (requests.size > 0) return ok([...requests.values()])
-  const operationClause = assertion.operation ? ` with ${assertion.operation}` : ''
-  return err(`no workload of ${keyspace.name}${operationClause} is known, and the promise names no level`)
+  const operationClause = assertion.operation ? ` for ${operationNouns[assertion.operation]}` : ''
+  return err(`it names no consistency level, and keyspace ${code(keyspace)} has no known workload${operationClause}`)
 }
 
 const locateAnywhere = (datacenters: readonly string[]): ClientLocations => ({

@@ -106,14 +106,15 @@ export function toFailureUnit(unit: AssertedUnit, name: string): FailureUnit {
 export function describeMissingTopology(cluster: Cluster, projection: ClusterProjection, unit: AssertedUnit): string {
   const template = cluster.templates[0]
   const [unknown] = projection.unknown.filter(({ fact }) => unit === 'rack' || !fact.startsWith('rack of'))
-  if (unknown) return `${unknown.fact}: ${unknown.why}`
-  if (template) return `${template.name} is a template and stands for an unknown number of nodes`
-  return 'not every node is here'
+  if (unknown) return `the files do not show the ${unknown.fact} (${unknown.why})`
+  if (template) return `${template.name} is a template for an unknown number of nodes`
+  return 'the files do not include every node'
 }
 
 /** Explains why the token ring is unknown. */
 export function describeMissingTokens({ topology }: ClusterProjection): string {
   const names = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(({ name }) => name)
-  if (names.length === 0) return 'the partitioner is not one whose ring is known'
-  return `the tokens of ${formatList(names, 4)} are not known (initial_token, or a token file in foretell.yaml)`
+  if (names.length === 0) return 'Foretell cannot compute the token ring for this partitioner'
+  const nodes = `${names.length === 1 ? 'node' : 'nodes'} ${formatList(names, 4)}`
+  return `the tokens of ${nodes} are unknown (they come from initial_token or a token file in foretell.yaml)`
 }

@@ -2,9 +2,11 @@
  * Evaluates an assertion from foretell.yaml against a cluster. A failed assertion comes with the smallest
  * counterexample, and an undecided one with the fact that is missing.
  */
+
 import { resolveFailureUnits } from '../analysis/network/reachability.ts'
 import { memoize } from '../cache/memoize.ts'
 import { formatDuration } from '../format/duration.ts'
+import { code } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { SurvivalAssertion, ValidAssertion } from '../model/project-config/assertion.ts'
@@ -45,7 +47,7 @@ function evaluateUncached(cluster: Cluster, assertion: ValidAssertion): Assertio
   const keyspaces = assertion.keyspace
     ? cluster.keyspaces.filter(({ name }) => name === assertion.keyspace!.value)
     : cluster.keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
-  if (keyspaces.length === 0) return undecided('no keyspace is in these files')
+  if (keyspaces.length === 0) return undecided('these files define no keyspace')
   return findWorstResult(
     keyspaces.map(keyspace =>
       assertion.kind === 'survives'
@@ -65,7 +67,7 @@ function findWorstResult(results: readonly AssertionResult[]): AssertionResult {
 
 function evaluateKeyspace(cluster: Cluster, keyspace: Keyspace, assertion: SurvivalAssertion): AssertionResult {
   const replication = getRingReplication(keyspace)
-  if (!replication) return undecided(`the replication of ${keyspace.name} is not known`)
+  if (!replication) return undecided(`the replication of keyspace ${code(keyspace)} is unknown`)
   const requests = listAssertedRequests(cluster, keyspace, replication, assertion)
   if (!requests.ok) return undecided(requests.error)
   const projection = projectCluster(cluster)
@@ -94,21 +96,22 @@ function evaluateHintCoverage(
       : [named]
   return failures.flatMap(units => {
     const settings = getOutageSettings(cluster, resolveFailureUnits(topology, network, units).failure, [name])
-    const reason = findRepairReason(settings, outageSeconds)
-    if (reason === undefined) return []
-    return [
-      { kind: 'failed', size: 1, reason: `a repair of ${name} is owed: ${reason}`, keyspace: name, datacenters: [] },
-    ]
+    const cause = findRepairReason(settings, outageSeconds)
+    if (cause === undefined) return []
+    const reason = `keyspace ${code(name)} will need a repair after the outage (${cause})`
+    return [{ kind: 'failed', size: 1, reason, keyspace: name, datacenters: [] }]
   })
 }
 
 function findRepairReason(settings: ReturnType<typeof getOutageSettings>, forSeconds: number): string | undefined {
-  if (settings.noHintsReason !== undefined)
-    return `${settings.hintsEnabled ? 'some writes have no hints' : 'no hints are stored'}, because ${settings.noHintsReason}`
+  if (settings.noHintsReason !== undefined) {
+    const problem = settings.hintsEnabled ? 'some writes get no hints' : 'no hints are stored'
+    return `${problem} because ${settings.noHintsReason}`
+  }
   if (settings.maxHintWindow < forSeconds)
-    return `hints are stored for ${formatDuration(settings.maxHintWindow * 1000, 'rounded')} only`
+    return `hints are stored for only ${formatDuration(settings.maxHintWindow * 1000, 'rounded')}`
   const expired = settings.tables?.find(({ gcGraceSeconds }) => gcGraceSeconds < forSeconds)
   if (!expired) return undefined
   const grace = formatDuration(expired.gcGraceSeconds * 1000, 'rounded')
-  return `hints for ${expired.name} expire after its gc_grace_seconds, ${grace}`
+  return `hints for table ${code(expired.name)} expire after its gc_grace_seconds of ${grace}`
 }

@@ -17,6 +17,7 @@ import {
 } from '../analysis/network/reachability.ts'
 import { getRoute } from '../analysis/network/route-table.ts'
 import type { ClusterTopology } from '../analysis/ring/cluster-topology.ts'
+import { joinSentences } from '../format/message-template.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 import type { AssertedEndpoint, AssertedUnit, ReachabilityAssertion } from '../model/project-config/assertion.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
@@ -37,7 +38,7 @@ export function evaluateReachability(cluster: Cluster, assertion: ReachabilityAs
   const units = any.map(({ unit }) => unit)
   if (!network) {
     const dependsOnMesh = units.length === 0 || units.some(unit => unit === 'tunnel' || unit === 'gateway')
-    return dependsOnMesh ? undecided('no WireGuard file of the cluster is here') : passed
+    return dependsOnMesh ? undecided('no WireGuard files were found for the cluster') : passed
   }
   const namedUnits = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
   const { failure } = resolveFailureUnits(topology, network, namedUnits)
@@ -47,7 +48,9 @@ export function evaluateReachability(cluster: Cluster, assertion: ReachabilityAs
     if (result) return result
   }
   if (!isClusterComplete(cluster)) return undecided(describeMissingTopology(cluster, projection, 'node'))
-  return projection.isNetworkKnown ? passed : undecided(network.assumptions[0]!)
+  if (projection.isNetworkKnown) return passed
+  // The assumption is a whole sentence, and the caller adds the final period.
+  return undecided(joinSentences('the network is only partly known.', network.assumptions[0]).replace(/\.$/, ''))
 }
 
 function* listNodePairs(
@@ -87,18 +90,17 @@ function evaluatePair(
 ): AssertionResult | undefined {
   const { topology } = mesh
   const [from, to] = [topology.nodes[a]!, topology.nodes[b]!]
-  const problem = `${from.name} in ${from.datacenter} does not reach ${to.name} in ${to.datacenter}`
+  const problem = `node ${from.name} in ${from.datacenter} cannot reach node ${to.name} in ${to.datacenter}`
   const datacenters = [from.datacenter, to.datacenter]
   if (!canNodesCommunicate(mesh, failure, a, b)) {
     const alreadyFails = !canNodesCommunicate(mesh, noFailure, a, b)
-    const reason = `${problem}${alreadyFails ? ', with nothing lost' : ''}`
+    const reason = `${problem}${alreadyFails ? ', even with all nodes and tunnels up' : ''}`
     return { kind: 'failed', size: alreadyFails ? 0 : 1, reason, datacenters }
   }
   for (const unit of units) {
     const unitName = findDisconnectingUnit(mesh, unit, [a, b]) ?? findDisconnectingUnit(mesh, unit, [b, a])
     if (unitName === undefined) continue
-    const kind = unit === 'gateway' || unit === 'node' ? '' : `${unit} `
-    return { kind: 'failed', size: 1, reason: `${problem} without ${kind}${unitName}`, datacenters }
+    return { kind: 'failed', size: 1, reason: `${problem} while ${unit} ${unitName} is down`, datacenters }
   }
   return undefined
 }

@@ -24,7 +24,7 @@ import {
 import { getRequirements } from '../analysis/requests/request-requirements.ts'
 import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
 import { memoize } from '../cache/memoize.ts'
-import { msg } from '../format/message-template.ts'
+import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 import type { AssertedFailure, AssertedUnit } from '../model/project-config/assertion.ts'
@@ -54,7 +54,7 @@ type UnitAllowance = AssertedFailure['any'][number]
 export function evaluateSurvival(context: AssertedRequest, { any, named }: AssertedFailure): AssertionResult {
   const units = [...any, ...named].map(({ unit }) => unit)
   if (!context.projection.network && units.some(unit => unit === 'tunnel' || unit === 'gateway'))
-    return undecided('no WireGuard file of the cluster is here')
+    return undecided('no WireGuard files were found for the cluster')
   const fixed = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
   const [only] = any
   return only && any.length === 1 && fixed.length === 0
@@ -75,7 +75,7 @@ const unitKindByUnit: { readonly [U in AssertedUnit]: FailureUnitKind } = {
 function evaluateByCutSets(context: AssertedRequest, { count, unit }: UnitAllowance): AssertionResult {
   const { cluster, projection, request } = context
   const row = findResilienceRow(context)
-  if (!row) return undecided(`no node of ${request.client} is here`)
+  if (!row) return undecided(`the files include no node of datacenter ${request.client}`)
   const cutSets = row.smallestFatal[unitKindByUnit[unit]]
   const isFullyKnown = areUnitsKnown(cluster, unit)
   const clientUnits = listClientUnits(projection, request.client, unit)
@@ -130,7 +130,9 @@ function evaluateSearchBounds(
   if (size !== null && size <= allowance.count) return undecided(describeMissingFact(context))
   if (atLeast === undefined || atLeast > allowance.count) return passed
   if (topology.nodes.length <= maxNodesToEnumerate) return evaluateByEnumeration(context, [allowance], [])
-  return undecided(`${topology.nodes.length} nodes with tunnels to different others have too many losses to try`)
+  return undecided(
+    `${topology.nodes.length} nodes with different sets of tunnels can fail in too many ways to simulate`,
+  )
 }
 
 /** Resilience rows, keyed by replication, operation, consistency levels and client datacenter. */
@@ -182,24 +184,27 @@ function reportSingleFailure(
   { kind, datacenter, units, short }: SinglePointOfFailure,
 ): AssertionResult {
   const [name = ''] = units
-  const failedUnits = {
-    node: `any node of ${datacenter} that holds the data`,
-    rack: units.length === 1 ? `rack ${datacenter}/${name}` : `one of the racks ${formatList(units)} of ${datacenter}`,
-    datacenter,
-    tunnel: `tunnel ${name}`,
-    gateway: `gateway ${name}`,
+  const outage = {
+    node: `any node in datacenter ${datacenter} that holds the data is down`,
+    rack:
+      units.length === 1
+        ? `rack ${datacenter}/${name} is down`
+        : `one of the racks ${formatList(units)} in datacenter ${datacenter} is down`,
+    datacenter: `datacenter ${datacenter} is down`,
+    tunnel: `tunnel ${name} is down`,
+    gateway: `gateway ${name} is down`,
   }[kind]
-  return createFailedResult(context, { size: 1, failedUnits, reason: describeShortage(short) })
+  return createFailedResult(context, { size: 1, outage, reason: describeShortage(short) })
 }
 
 function reportUnnamedCutSet(context: AssertedRequest, size: number, unit: AssertedUnit): AssertionResult {
   return createFailedResult(context, {
     size,
-    failedUnits:
+    outage:
       size === 1
-        ? `a ${unit} that holds the data`
-        : `${size} ${unitKindByUnit[unit]} that hold copies of the same data`,
-    reason: 'some of it is not served',
+        ? `a ${unit} that holds the data is down`
+        : `${size} ${unitKindByUnit[unit]} that hold replicas of the same data are down`,
+    reason: 'part of the data is unavailable',
   })
 }
 
@@ -248,7 +253,7 @@ function evaluateByEnumeration(
   for (let size = 0; size <= maxSize; size++)
     for (const chosen of enumerateChoices(pools, size)) {
       if (++tried > maxEnumeratedFailures)
-        return undecided(`more than ${maxEnumeratedFailures} different losses would have to be tried`)
+        return undecided(`more than ${maxEnumeratedFailures} combinations of failures would have to be simulated`)
       const result = evaluateFailure(context, [...fixed, ...chosen])
       if (result.kind === 'failed') return result
       if (result.kind === 'undecidable') firstUndecided ??= result
@@ -317,7 +322,7 @@ function evaluateFailure(context: AssertedRequest, units: readonly FailureUnit[]
   // failure.
   if (!isClusterComplete(cluster) && evaluateAvailability(context, noFailure).kind !== 'served')
     return undecided(describeMissingTopology(cluster, projection, 'node'))
-  return createFailedResult(context, { size: units.length, failedUnits: formatUnits(units), reason: outcome.reason })
+  return createFailedResult(context, { size: units.length, outage: describeOutage(units), reason: outcome.reason })
 }
 
 /** Describes the unknown fact that would decide whether the request succeeds. */
@@ -325,32 +330,46 @@ function describeMissingFact({ projection, replication, request }: AssertedReque
   const { operation, level, client } = request
   const read = resolveRequest(projection.simulated, replication, { operation, level, datacenter: client })
   if (read?.emptyRead || (read && hasScatteredEmptyReplicas(read)))
-    return msg`${read.emptyDatacenters} [is|are] joining and may answer, and [holds|hold] no data until nodetool rebuild has ended`
+    return joinSentences(
+      msg`[datacenter|datacenters] ${read.emptyDatacenters} [is|are] joining`,
+      'and may answer reads without data until `nodetool rebuild` has finished',
+    )
   return describeMissingTokens(projection)
 }
 
 interface Counterexample {
   readonly size: number
-  /** The failed units, as text. */
-  readonly failedUnits: string
+  /** A clause that names the failed units, such as `node db1 is down`. */
+  readonly outage: string
   readonly reason: string
 }
 
 function createFailedResult(
   { keyspace, request }: AssertedRequest,
-  { size, failedUnits, reason }: Counterexample,
+  { size, outage, reason }: Counterexample,
 ): AssertionResult {
   const { operation, level, client } = request
-  const effect = `${operationNouns[operation]} of ${keyspace} at ${level} from ${client} fail`
-  const condition = size === 0 ? 'with nothing lost' : `without ${failedUnits}`
-  return { kind: 'failed', size, reason: `${condition}, ${effect}: ${reason}`, keyspace, datacenters: [client] }
+  const requests = `${operationNouns[operation]} of keyspace ${code(keyspace)} at ${level} from datacenter ${client}`
+  const condition = size === 0 ? 'even with all nodes up' : `while ${outage}`
+  return {
+    kind: 'failed',
+    size,
+    reason: `${condition}, ${requests} will fail (${reason})`,
+    keyspace,
+    datacenters: [client],
+  }
 }
 
-function formatUnits(units: readonly FailureUnit[]): string {
-  const names = units.map(unit => {
-    if (unit.kind === 'rack') return `rack ${unit.datacenter}/${unit.rack}`
-    if (unit.kind === 'tunnel') return `tunnel ${unit.between.join('/')}`
-    return unit.kind === 'gateway' ? `gateway ${unit.name}` : unit.name
-  })
-  return formatList(names, 6)
+/** Describes failed units in a clause, such as `nodes db1 and db2 are down`. */
+function describeOutage(units: readonly FailureUnit[]): string {
+  const kinds = new Set(units.map(({ kind }) => kind))
+  if (units.length > 1 && kinds.size === 1)
+    return `${units[0]!.kind}s ${formatList(units.map(formatUnitName), 6)} are down`
+  const labels = units.map(unit => `${unit.kind} ${formatUnitName(unit)}`)
+  return `${formatList(labels, 6)} ${units.length === 1 ? 'is' : 'are'} down`
+}
+
+function formatUnitName(unit: FailureUnit): string {
+  if (unit.kind === 'rack') return `${unit.datacenter}/${unit.rack}`
+  return unit.kind === 'tunnel' ? unit.between.join('/') : unit.name
 }

@@ -8,6 +8,7 @@ import { computeMinLatency } from '../analysis/estimates/minimum-latency.ts'
 import { resolveFailureUnits } from '../analysis/network/reachability.ts'
 import { getSerialReadLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { formatEstimate } from '../format/estimate.ts'
+import { code } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
@@ -16,6 +17,7 @@ import { projectCluster } from '../simulation/cluster-projection.ts'
 import { forecastHints } from '../simulation/estimates/hint-forecast.ts'
 import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
 import { forecastRebuild } from '../simulation/estimates/streaming-forecast.ts'
+import { operationNouns } from '../simulation/operation-nouns.ts'
 import type { ClientRequest } from '../simulation/workload-requests.ts'
 import { listAssertedRequests } from './asserted-requests.ts'
 import { type AssertionResult, passed, toFailureUnit, undecided } from './assertion-result.ts'
@@ -37,27 +39,36 @@ export function evaluateHintDelivery(
   const { topology, network } = projectCluster(cluster)
   const units = failure.named.map(({ unit, name }) => toFailureUnit(unit, name.value))
   const result = forecastHints(cluster, resolveFailureUnits(topology, network, units).failure, outageSeconds)
-  if (!result.ok) return undecided(`foretell.yaml does not say ${formatList(result.error)}`)
+  if (!result.ok) return undecided(`the files do not state ${formatList(result.error)}`)
   const forecast = result.value
-  if (!forecast) return undecided('foretell.yaml declares no writesPerSecond and meanWriteSize of a workload')
+  if (!forecast) return undecided('no workload in foretell.yaml has writesPerSecond and meanWriteSize')
   const { backlog, datacenter } = forecast
   if (backlog.needsRepair)
-    return createFailedResult('some writes of that time have no hints: only a repair brings them', [datacenter])
-  if (backlog.rate === undefined) return undecided('nothing that is declared limits the delivery')
-  const time = `their delivery takes ${formatLowerBound(backlog.deliverySeconds)}`
+    return createFailedResult('some writes during the outage will get no hints, so a repair will be needed', [
+      datacenter,
+    ])
+  if (backlog.rate === undefined) return undecided('the files state no limit on the speed of hint delivery')
+  const time = `hint delivery will take ${formatLowerBound(backlog.deliverySeconds)}`
   return backlog.deliverySeconds > withinSeconds
     ? createFailedResult(time, [datacenter])
     : { kind: 'unrefuted', detail: time }
 }
 
+const streamingLimitNames = {
+  throttle: 'streaming throttle',
+  link: 'link between the datacenters',
+  interface: 'network interfaces of the nodes',
+} as const
+
 export function evaluateRebuild(cluster: Cluster, { failure, withinSeconds }: RebuildAssertion): AssertionResult {
   const name = failure.named[0]!.name.value
   const datacenter = cluster.datacenters.find(candidate => candidate.name === name)!
   const forecast = forecastRebuild(cluster, datacenter)
-  if (!forecast) return undecided(`foretell.yaml does not say the load of ${name}, or no other datacenter is known`)
+  if (!forecast)
+    return undecided(`foretell.yaml does not state the load of datacenter ${name}, or no other datacenter is known`)
   const { minSeconds, limitedBy } = forecast
-  if (limitedBy === 'nothing known') return undecided('nothing that is declared limits the streams')
-  const time = `it takes ${formatLowerBound(minSeconds)}, limited by the ${limitedBy}`
+  if (limitedBy === 'nothing known') return undecided('the files state no limit on the speed of streaming')
+  const time = `the rebuild will take ${formatLowerBound(minSeconds)}, limited by the ${streamingLimitNames[limitedBy]}`
   return minSeconds > withinSeconds ? createFailedResult(time, [name]) : { kind: 'unrefuted', detail: time }
 }
 
@@ -67,7 +78,7 @@ export function evaluateRebuild(cluster: Cluster, { failure, withinSeconds }: Re
  */
 export function evaluateLocality(cluster: Cluster, keyspace: Keyspace, assertion: LocalityAssertion): AssertionResult {
   const replication = getRingReplication(keyspace)
-  if (!replication) return undecided(`the replication of ${keyspace.name} is not known`)
+  if (!replication) return undecided(`the replication of keyspace ${code(keyspace)} is unknown`)
   const requests = listAssertedRequests(cluster, keyspace, replication, assertion)
   if (!requests.ok) return undecided(requests.error)
   if (cluster.datacenters.length === 1) return passed
@@ -82,10 +93,10 @@ export function evaluateLocality(cluster: Cluster, keyspace: Keyspace, assertion
       { replication, failedReplicas: new Map(), localMillis: 0, getRoundTrip: () => 1, tokenAware: true },
       timed,
     )
-  const description = `${nonLocal.operation} at ${nonLocal.level} from ${nonLocal.client}`
+  const description = `${operationNouns[nonLocal.operation]} at ${nonLocal.level} from datacenter ${nonLocal.client}`
   if (time && time.minMillis > 0)
-    return createFailedResult(`${description} waits for another datacenter`, [nonLocal.client], keyspace.name)
-  return undecided(`${description} may be answered by another datacenter; LOCAL_ levels are sure to stay`)
+    return createFailedResult(`${description} will wait for another datacenter`, [nonLocal.client], keyspace.name)
+  return undecided(`${description} may be answered by another datacenter (only LOCAL_* levels always stay local)`)
 }
 
 function isLocalRequest({ level, commitLevel }: ClientRequest): boolean {

@@ -2,7 +2,7 @@
  * Violations that tell the user that a rule or a reader failed. They are not a rule of their own, because they do not
  * check any file.
  */
-import { msg } from '../format/message-template.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import type { Span } from '../source/span.ts'
 import type { Violation } from './rule.ts'
 
@@ -16,9 +16,10 @@ export function createInternalErrorViolation(component: string, error: unknown, 
     effect: 'informs',
     certainty: 'proven',
     cause: component,
-    message:
-      msg`The ${component} failed here (${errorName}). This is a fault of Foretell, not of your files: report it. ` +
-      'All else is judged. Check by hand what this one looks for.',
+    message: joinSentences(
+      msg`The ${component} failed here (${errorName}). All other checks ran, but you need to do this one manually.`,
+      'This is a bug in Foretell, not a problem in your files. Please report it.',
+    ),
   }
 }
 
@@ -26,8 +27,9 @@ export function createInternalErrorViolation(component: string, error: unknown, 
 export function createTooManyNodesViolation(fileKind: string, maxNodes: number, span: Span): Violation {
   return {
     ...createInternalErrorViolation(`reader of ${fileKind}`, undefined, span),
-    message:
-      msg`The ${fileKind} declare more than ${maxNodes} nodes: none of them is judged. ` +
+    message: joinSentences(
+      msg`The ${fileKind} declare more than ${maxNodes} nodes, so none of these nodes was checked.`,
       'Exclude some of these files in foretell.yaml.',
+    ),
   }
 }

@@ -2,9 +2,9 @@
 import type { Node } from '../model/node/node.ts'
 
 /**
- * Returns the node's name. If several nodes share its file or are rendered from it, returns the same phrase for all of
- * them, so that their findings are merged.
+ * Returns a noun phrase such as `node db1`. If several nodes share the node's file or are rendered from it, returns the
+ * same phrase for all of them, so that their findings are merged.
  */
 export function describeNode({ name, yamlIsShared, role }: Pick<Node, 'name' | 'yamlIsShared' | 'role'>): string {
-  return yamlIsShared || role === 'template' ? 'any node with this file' : name
+  return yamlIsShared || role === 'template' ? 'any node with this file' : `node ${name}`
 }

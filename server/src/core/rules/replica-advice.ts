@@ -60,7 +60,7 @@ export function adviseOnUnmetLevel(
   request: ReplicatedRequest,
   { datacenter, needed, remaining }: ReplicaShortage,
 ): string {
-  if (remaining === 0) return msg`Add replicas${datacenter !== null && ` in ${datacenter}`}.`
+  if (remaining === 0) return msg`Add replicas${datacenter !== null && ` in datacenter ${datacenter}`}.`
   if (fixedReplicaCounts[request.level] !== undefined) return adviseOnRf(request, [datacenter], needed)
   return 'Add nodes, or lower the replication factor to the number of nodes.'
 }

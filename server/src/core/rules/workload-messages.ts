@@ -2,7 +2,9 @@
  * Message text, spans and fixes shared by the rules that check workloads. These rules report one finding per workload,
  * consistency level and cause, regardless of which datacenters the clients are in.
  */
+
 import type { SinglePointOfFailure } from '../analysis/failure/single-points-of-failure.ts'
+import { code, msg } from '../format/message-template.ts'
 import { formatDecimal, formatList } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { datacenterEntity, type Entity, workloadEntity } from '../model/entity.ts'
@@ -11,18 +13,14 @@ import type { LinkConfig } from '../model/project-config/project-config.ts'
 import type { UseTolerance } from '../simulation/workload-tolerance.ts'
 import type { Fix, Violation } from './rule.ts'
 
-const operationNames = { read: 'reads', write: 'writes', serial: 'conditional updates' } as const
+const operationNames = { read: 'reads', write: 'writes', serial: 'lightweight transactions' } as const
 
-/** Describes a workload use, such as `reads and writes of shop at LOCAL_QUORUM`. */
+/** Describes a workload use, such as "reads and writes of keyspace `shop` at LOCAL_QUORUM". */
 export function describeUse(keyspace: Keyspace, use: WorkloadUse): string {
-  return `${formatList(use.kinds.map(kind => operationNames[kind]))} of ${keyspace.name} at ${use.level}`
+  return msg`${use.kinds.map(kind => operationNames[kind])} of keyspace ${code(keyspace)} at ${use.level}`
 }
 
-export function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1)
-}
-
-export const assumedLevelNote = '(LOCAL_QUORUM is assumed: foretell.yaml declares no workload for it.)'
+export const assumedLevelNote = '(LOCAL_QUORUM is assumed because foretell.yaml declares no consistency level.)'
 
 /**
  * Returns the span of a consistency level in foretell.yaml, with the keyspace's statement as a related location.
@@ -36,7 +34,7 @@ export function locateLevel(
 ): Pick<Violation, 'span' | 'related'> {
   if (!config) return { span: keyspace.statement }
   const span = (kind && config.spans.get(kind)) ?? use.span ?? config.spans.get('keyspace') ?? config.span
-  return { span, related: [{ span: keyspace.statement, message: `replication of ${keyspace.name}` }] }
+  return { span, related: [{ span: keyspace.statement, message: `replication of keyspace ${keyspace.name}` }] }
 }
 
 export function locateUse({ workload, use }: UseTolerance): Pick<Violation, 'span' | 'related'> {
@@ -67,10 +65,15 @@ export function formatShare(share: number): string {
   return percent < 0.1 ? 'less than 0.1 %' : `${percent < 10 ? formatDecimal(percent) : Math.round(percent)} %`
 }
 
-/** Formats the client datacenters as a clause, such as ` from dc1`. Empty if the clients can be anywhere. */
+/** Formats the client datacenters as a clause, such as ` from datacenter dc1`. Empty if they can be anywhere. */
 export function formatClientClause(uses: readonly UseTolerance[]): string {
   const clients = uses.flatMap(({ client }) => client ?? [])
-  return clients.length === 0 ? '' : ` from ${formatList(clients, 4)}`
+  return clients.length === 0 ? '' : ` from ${formatDatacenters(clients)}`
+}
+
+/** Formats datacenter names with their noun, such as `datacenters dc1 and dc2`. */
+export function formatDatacenters(names: readonly string[], maxNames = 4): string {
+  return `${names.length === 1 ? 'datacenter' : 'datacenters'} ${formatList(names, maxNames)}`
 }
 
 /**
@@ -100,7 +103,7 @@ export function toLocalLevel(level: string): string | undefined {
 
 /**
  * Creates a fix that replaces the consistency level of a use in foretell.yaml, for each of its operations: reads,
- * writes and conditional updates.
+ * writes and lightweight transactions.
  */
 export function createLevelFixes(
   { workload, use }: Pick<UseTolerance, 'workload' | 'use'>,

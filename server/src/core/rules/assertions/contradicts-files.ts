@@ -1,5 +1,6 @@
 /** Reports a datacenter, rack or address in foretell.yaml that contradicts the node's own files. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { settingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -13,11 +14,16 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'fact of foretell.yaml that a file tells otherwise',
-  rationale:
-    'foretell.yaml adds what no file says. Where a file of the node says something else, the file counts, and the line in foretell.yaml is out of date or about another node.',
-  remedy: 'Correct the one that is wrong; where the file is right, the line in foretell.yaml can go.',
-  sources: ['Foretell: files count over foretell.yaml'],
+  title: "node details in foretell.yaml that contradict the node's files",
+  description:
+    "Reports a datacenter, rack or address in foretell.yaml that differs from the value in the node's own files.",
+  rationale: joinSentences(
+    'foretell.yaml only adds facts that the other files do not contain.',
+    'If a file of the node has a different value, Foretell uses the value from that file.',
+    'The line in foretell.yaml is then out of date or describes another node.',
+  ),
+  remedy: "Correct the value that is wrong. If the node's file is right, you can remove the line from foretell.yaml.",
+  sources: ['Foretell: the files of a node take precedence over foretell.yaml'],
   invalid: `
 #- cluster: 1x3
 #- foretell.yaml
@@ -65,10 +71,13 @@ function* checkProperty(
   const { span, value } = fact
   yield {
     span: configured.span,
-    message: `foretell.yaml gives ${node.name} the ${property} ${configured.value}, ${span.file.path} says ${value}; the file counts.`,
-    related: [{ span, message: `${property} of ${node.name}` }],
+    message: joinSentences(
+      msg`foretell.yaml gives node ${node} the ${property} ${configured.value}, but ${span.file.path} has ${value}.`,
+      'Foretell uses the value from that file. Correct the value that is wrong.',
+    ),
+    related: [{ span, message: `${property} of node ${node.name}` }],
     entities: [settingEntity(node, property)],
     relatedEntities: [node],
-    fixes: () => [{ title: `Write ${value} here`, safe: false, edits: [{ span: configured.span, newText: value }] }],
+    fixes: () => [{ title: `Replace with ${value}`, safe: false, edits: [{ span: configured.span, newText: value }] }],
   }
 }

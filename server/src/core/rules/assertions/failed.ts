@@ -1,6 +1,8 @@
 /** Reports an assertion in foretell.yaml that fails. */
 
 import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
 import { datacenterEntity, keyspaceEntity, workloadEntity } from '../../model/entity.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
 import { defineRule } from '../rule.ts'
@@ -11,10 +13,19 @@ export default defineRule({
   effects: ['breaks-promise'],
   certainty: 'proven',
   versions: 'all',
-  title: 'promise that does not hold',
-  rationale:
-    'foretell.yaml promises what the cluster survives, and these files do not keep it: there is a loss within the promise after which requests fail.',
-  remedy: 'Change factors, racks, levels or tunnels until it holds; or change the promise.',
+  title: 'failed assertion',
+  description: joinSentences(
+    'Reports an assertion in foretell.yaml that the cluster does not meet,',
+    'with the smallest failure that disproves it.',
+  ),
+  rationale: joinSentences(
+    'An assertion states what the cluster must survive.',
+    'If it fails, there is an outage that you expect the cluster to tolerate, but that will cause errors.',
+  ),
+  remedy: joinSentences(
+    'Change the replication factors, racks, consistency levels or tunnels until the assertion passes,',
+    'or change the assertion.',
+  ),
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Cassandra: NetworkTopologyStrategy'],
   invalid: `
 #- cluster: 2x3
@@ -46,8 +57,8 @@ assertions:
       const entity = result.keyspace === undefined ? undefined : keyspaceEntity(cluster, result.keyspace)
       yield {
         span: source.span,
-        message: `"${source.value}" is not kept: ${result.reason}.`,
-        related: keyspace ? [{ span: keyspace.statement, message: `replication of ${keyspace.name}` }] : [],
+        message: `Assertion "${source.value}" failed. ${capitalize(result.reason)}.`,
+        related: keyspace ? [{ span: keyspace.statement, message: `replication of keyspace ${keyspace.name}` }] : [],
         entities: [entity ?? cluster],
         relatedEntities: [
           ...(supersedesFailureRules && keyspace ? [workloadEntity(keyspace)] : []),

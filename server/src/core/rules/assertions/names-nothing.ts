@@ -21,11 +21,15 @@ export default defineRule({
   effects: ['breaks-promise', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'name in foretell.yaml that stands for nothing',
-  rationale:
-    'A promise or a workload about a keyspace, datacenter, rack or node that does not exist is never checked: a mistyped name looks like a kept promise. A promise about something that is nowhere is broken; of a workload it is a warning.',
-  remedy: 'Use the name as the files have it; case counts.',
-  sources: ['Foretell: names of foretell.yaml are those of the files'],
+  title: 'unknown name in foretell.yaml',
+  description:
+    'Reports a name in foretell.yaml that matches no keyspace, datacenter, rack, node, tunnel or gateway in the files.',
+  rationale: joinSentences(
+    'An assertion or workload with an unknown name is never checked, so a typo could look like a passing assertion.',
+    'An unknown name is an error in an assertion and a warning elsewhere.',
+  ),
+  remedy: 'Use the name exactly as it appears in the files. Names are case-sensitive.',
+  sources: ['Foretell: names in foretell.yaml must match the names in the files'],
   invalid: `
 #- cluster: 2x3
 #- schema.cql
@@ -44,7 +48,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 assertions:
 workloads:
   - { keyspace: shop, read: ONE, write: ONE, clients: [dc-1] }
-#                                                      ^^^^ 💡 warning[assertions/names-nothing]: dc1 is meant
+#                                                      ^^^^ 💡 warning[assertions/names-nothing]: Did you mean "dc1"?
 `,
   ],
   valid: `
@@ -75,8 +79,8 @@ assertions:
       yield {
         span,
         message: joinSentences(
-          `There is no ${unit} "${name}"${formatSuggestion(suggestion, names)}.`,
-          isInAssertion ? 'The promise is not kept.' : 'What is said of it has no effect.',
+          `There is no ${unit} "${name}", so ${isInAssertion ? 'the assertion fails' : 'this entry has no effect'}.`,
+          formatSuggestion(suggestion, names),
         ),
         effect: isInAssertion ? 'breaks-promise' : 'breaks-later',
         entities: [missingEntity(clusters[0]!, unit === 'datacenter or node' ? 'datacenter' : unit, name)],
@@ -88,15 +92,15 @@ assertions:
 })
 
 function formatSuggestion(suggestion: string | undefined, names: readonly string[]): string {
-  if (suggestion !== undefined) return `; ${suggestion} is meant, it seems`
-  return names.length > 0 && names.length <= 12 ? ` (known: ${formatList(names, 12)})` : ''
+  if (suggestion !== undefined) return `Did you mean "${suggestion}"?`
+  return names.length > 0 && names.length <= 12 ? `Known names: ${formatList(names, 12)}.` : ''
 }
 
 function createRenameFixes({ name, span }: AssertedEntity, suggestion: string): readonly Fix[] {
   const text = getSpanText(span)
   if (text !== name && text !== `"${name}"`) return []
   const newText = text === name ? suggestion : `"${suggestion}"`
-  return [{ title: `Write ${suggestion}`, safe: false, edits: [{ span, newText }] }]
+  return [{ title: `Replace with ${suggestion}`, safe: false, edits: [{ span, newText }] }]
 }
 
 /** Checks whether two names differ only in their numbers. `dc3` is another name, not a misspelling of `dc1`. */

@@ -2,7 +2,7 @@
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { type AssertedEntity, checkEntityExists, listAssertedEntities } from '../../assertions/assertion-result.ts'
 import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
@@ -16,11 +16,20 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'promise that cannot be judged',
-  rationale:
-    'Whether the promise holds depends on something that these files do not say: tokens, a node that is not here, the datacenter of the clients. It is neither kept nor broken as far as can be seen.',
-  remedy: 'Add the missing fact: the file of the node, its tokens, or the datacenter of the clients in foretell.yaml.',
-  sources: ['Foretell: facts that are not known'],
+  title: 'assertion that cannot be checked',
+  description: joinSentences(
+    'Reports an assertion whose result depends on facts that are missing from the files.',
+    'Also reports a workload at a local consistency level that does not say which datacenter its clients are in.',
+  ),
+  rationale: joinSentences(
+    'The result can depend on tokens, on a node whose files are missing, or on the datacenter of the clients.',
+    'Without these facts, Foretell cannot tell whether the assertion passes or fails.',
+  ),
+  remedy: joinSentences(
+    'Add the missing information: the files of the node, its tokens,',
+    'or the datacenter of the clients in foretell.yaml.',
+  ),
+  sources: ['Foretell: unknown facts are never guessed'],
   invalid: `
 #- cluster: 1x6
 #- dc1/db4/cassandra-rackdc.properties
@@ -63,7 +72,7 @@ assertions:
         : undefined
       if (noClusterReason !== undefined) undecided.push({ cluster: clusters[0]!, reason: noClusterReason })
       for (const { cluster, reason } of undecided)
-        yield { span, message: `Cannot tell whether "${value}" is kept: ${reason}.`, entities: [cluster] }
+        yield { span, message: `Assertion "${value}" cannot be checked because ${reason}.`, entities: [cluster] }
     }
     for (const cluster of clusters) yield* checkClientDatacenters(cluster)
   },
@@ -80,8 +89,8 @@ function explainNoMatchingCluster(clusters: readonly Cluster[], assertion: Valid
   if (clusters.length === 0 || entities.some(entity => checkEachCluster(entity).every(exists => exists === 'no')))
     return undefined
   const unconfirmed = entities.find(entity => !checkEachCluster(entity).includes('yes'))
-  if (unconfirmed) return `no ${unconfirmed.unit} "${unconfirmed.name}" is in these files`
-  return `no cluster has all of ${formatList(entities.map(({ name }) => name))}`
+  if (unconfirmed) return `these files contain no ${unconfirmed.unit} "${unconfirmed.name}"`
+  return `no single cluster contains ${formatList(entities.map(({ name }) => name))}`
 }
 
 /** Reports workloads that use a local consistency level but do not list the datacenters of their clients. */
@@ -95,8 +104,9 @@ function* checkClientDatacenters({ keyspaces, datacenters }: Cluster): Generator
       yield {
         span: localUse.span ?? config.spans.get('keyspace') ?? config.span,
         message: joinSentences(
-          `Cannot tell what ${keyspace.name} survives at ${level}: the workload does not say where its clients are.`,
-          msg`Add clients: [${datacenters[0]!.name}].`,
+          msg`Foretell cannot check which failures keyspace ${code(keyspace)} tolerates at ${level},`,
+          'because the workload does not say which datacenter its clients are in.',
+          msg`Add the datacenter to the workload, for example ${code(`clients: [${datacenters[0]!.name}]`)}.`,
         ),
         entities: [keyspace],
         relatedEntities: [workloadEntity(keyspace)],

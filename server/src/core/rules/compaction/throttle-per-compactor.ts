@@ -1,6 +1,7 @@
 /** Reports a `compaction_throughput` that is too low for the number of compactors, which all share the limit. */
 
-import { formatBytes } from '../../format/text-format.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatBytes, pluralize } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -17,10 +18,13 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   appliesTo: 'production',
-  title: 'many compactors under a small limit',
-  rationale:
-    'compaction_throughput is the sum over all compactors. Many of them with a few MiB/s each fall behind the writes: reads touch more and more files.',
-  remedy: 'Raise the limit, or run fewer compactors.',
+  title: 'compaction throughput too low for the number of compactors',
+  description: 'Reports a compaction_throughput that leaves less than 8 MiB/s for each of the concurrent_compactors.',
+  rationale: joinSentences(
+    'All compactors share compaction_throughput.',
+    'With only a few MiB/s each, compaction falls behind the writes, and reads have to access more and more SSTables.',
+  ),
+  remedy: 'Raise compaction_throughput or lower concurrent_compactors.',
   sources: ['cassandra.yaml: compaction_throughput', 'Cassandra: CompactionManager'],
   supersededBy: [outOfRangeRule],
   invalid: `
@@ -51,8 +55,12 @@ compaction_throughput: 64MiB/s
       return
     yield {
       span: compactors.span ?? node.span,
-      message: `${formatBytes(rate)}/s over ${compactorCount} compactors is ${formatBytes(rate / compactorCount)}/s each: compaction falls behind the writes. Raise the limit or run fewer.`,
-      related: limit.kind === 'known' && limit.span ? [{ span: limit.span, message: 'the limit' }] : [],
+      message: joinSentences(
+        `The compaction throughput of ${formatBytes(rate)}/s is shared by ${pluralize(compactorCount, 'compactor')},`,
+        `which leaves ${formatBytes(rate / compactorCount)}/s for each. Compaction will fall behind the writes.`,
+        'Raise the throughput limit or lower concurrent_compactors.',
+      ),
+      related: limit.kind === 'known' && limit.span ? [{ span: limit.span, message: 'throughput limit' }] : [],
       entities: [nodeSettingEntity(node, 'compaction_throughput')],
       relatedEntities: [node],
     }

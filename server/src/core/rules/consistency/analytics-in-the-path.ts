@@ -1,11 +1,11 @@
 /** Reports operational requests whose consistency level may make them wait for an analytics or search datacenter. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
-import { capitalize, createLevelFixes, describeUse, locateLevel, toLocalLevel } from '../workload-messages.ts'
+import { createLevelFixes, describeUse, locateLevel, toLocalLevel } from '../workload-messages.ts'
 
 const nonLocalLevels = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'])
 
@@ -16,9 +16,16 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'requests that may wait for an analytics datacenter',
-  rationale:
-    'A datacenter for analytics or search is kept apart so that long scans do not slow the operational one. Levels that count its copies send requests there again: they wait for its busiest hour.',
-  remedy: 'Use LOCAL_ONE or LOCAL_QUORUM in the operational datacenter.',
+  description: joinSentences(
+    'Reports a workload whose consistency level counts replicas in a datacenter that foretell.yaml declares as',
+    'analytics or search, although the clients are elsewhere.',
+  ),
+  rationale: joinSentences(
+    'An analytics or search datacenter is kept separate so that long scans do not slow down the application.',
+    'A consistency level that counts its replicas sends requests there anyway.',
+    'These requests become slow whenever that datacenter is busy.',
+  ),
+  remedy: 'Use LOCAL_ONE or LOCAL_QUORUM in the datacenter that serves the application.',
   sources: ['Apache Cassandra documentation: Dynamo, multiple datacenters', 'Cassandra: ConsistencyLevel'],
   invalid: `
 #- cluster: 2x3
@@ -60,8 +67,8 @@ workloads:
         yield {
           ...locateLevel(workload, use),
           message: joinSentences(
-            msg`${capitalize(describeUse(keyspace, use))} may wait for ${remote}, which [runs|run] ${roles}.`,
-            msg`${toLocalLevel(use.level)} does not.`,
+            msg`${capitalize(describeUse(keyspace, use))} may wait for [datacenter|datacenters] ${remote},`,
+            msg`which you use for ${roles}. Use ${toLocalLevel(use.level)} to avoid this.`,
           ),
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace), ...remote],

@@ -2,6 +2,7 @@
 
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import {
@@ -13,7 +14,7 @@ import {
 import { adviseOnUnmetLevel } from '../replica-advice.ts'
 import { defineRule } from '../rule.ts'
 import { locationNameRules } from '../shared-supersessions.ts'
-import { assumedLevelNote, capitalize, describeUse, formatClientClause, locateUse } from '../workload-messages.ts'
+import { assumedLevelNote, describeUse, formatClientClause, locateUse } from '../workload-messages.ts'
 
 /** Describes a shortage, such as `2 replicas in dc1 must respond, and there is only 1`. */
 function describeMissingReplicas({ datacenter, needed, remaining }: ReplicaShortage): string {
@@ -29,13 +30,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'consistency level that can never be met',
-  rationale:
-    'The number of replicas that a consistency level waits for depends on the configured replication factor, not on the nodes that exist. LOCAL_* levels count only replicas in the datacenter of the coordinator. If too few replicas exist, every request fails as unavailable although all nodes are up.',
-  remedy:
-    'Add replicas where the clients are, match the replication factor to the number of nodes, or use another consistency level.',
+  description: joinSentences(
+    'Reports a workload whose consistency level needs more replicas than exist,',
+    'so that its requests fail even with all nodes up.',
+  ),
+  rationale: joinSentences(
+    'The number of replicas that a consistency level waits for depends on the configured replication factor,',
+    'not on the nodes that exist.',
+    'LOCAL_* levels count only replicas in the datacenter of the coordinator.',
+    'If too few replicas exist, every request fails as unavailable although all nodes are up.',
+  ),
+  remedy: joinSentences(
+    'Add replicas where the clients are, match the replication factor to the number of nodes,',
+    'or use another consistency level.',
+  ),
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: [
     'Cassandra: ConsistencyLevel.blockFor',
-    'Measured on 3.11 to 6.0: a local datacenter outside the replication map answers required 1, alive 0',
+    'Measured on 3.11 to 6.0: a local datacenter that is not in the replication map reports required 1, alive 0',
   ],
   supersededBy: [
     ...locationNameRules,
@@ -101,7 +113,8 @@ workloads:
         ...locateUse(first),
         effect: workload.levelsAssumed ? 'informs' : 'never-works',
         message: joinSentences(
-          msg`${capitalize(describeUse(keyspace, use))}${formatClientClause(group)} always fail, even with every node up: ${describeMissingReplicas(healthyShortage)}.`,
+          msg`${capitalize(describeUse(keyspace, use))}${formatClientClause(group)} will always fail,`,
+          msg`even with every node up: ${describeMissingReplicas(healthyShortage)}.`,
           adviseOnUnmetLevel({ cluster, replication, level: use.level }, healthyShortage),
           workload.levelsAssumed ? assumedLevelNote : 'Alternatively, use another consistency level.',
         ),

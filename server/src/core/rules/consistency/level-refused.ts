@@ -2,6 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { isLevelRejected, type WorkloadOperation } from '../../model/keyspace/workload.ts'
@@ -15,9 +16,12 @@ import { defineRule } from '../rule.ts'
 const operationTexts: {
   readonly [K in WorkloadOperation]: { readonly noun: string; readonly rejectionReason: string }
 } = {
-  read: { noun: 'reads', rejectionReason: 'ANY exists only for writes' },
-  write: { noun: 'plain writes', rejectionReason: 'serial levels are for conditional updates (IF …) and for reads' },
-  serial: { noun: 'conditional updates', rejectionReason: 'they take SERIAL or LOCAL_SERIAL' },
+  read: { noun: 'reads', rejectionReason: 'ANY is only valid for writes. Use another consistency level.' },
+  write: {
+    noun: 'writes',
+    rejectionReason: 'Serial levels are only valid for lightweight transactions and reads. Use a non-serial level.',
+  },
+  serial: { noun: 'lightweight transactions', rejectionReason: 'Use SERIAL or LOCAL_SERIAL.' },
 }
 
 export default defineRule({
@@ -27,9 +31,28 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'consistency level that Cassandra rejects',
-  rationale:
-    'Some levels exist for reads or for writes only, NODE_LOCAL needs a flag at the start of the node, and from 4.1 an operator can forbid levels with a guardrail. Each request at such a level comes back as invalid.',
-  remedy: 'Use a level that the operation takes, or allow it on every node that clients talk to.',
+  description: joinSentences(
+    'Reports a workload whose consistency level is invalid for the operation,',
+    'or is not allowed on the nodes that its clients connect to.',
+  ),
+  rationale: joinSentences(
+    'Some consistency levels are valid only for reads or only for writes.',
+    'NODE_LOCAL needs a system property at startup.',
+    'From 4.1 on, a guardrail can disallow any level.',
+    'Cassandra rejects every request at such a level as invalid.',
+  ),
+  remedy: joinSentences(
+    'Use a consistency level that is valid for the operation,',
+    'or allow the level on every node that clients connect to.',
+  ),
+  errorMessages: [
+    'InvalidRequestException',
+    'ANY ConsistencyLevel is only supported for writes',
+    'You must use conditional updates for serializable writes',
+    'Invalid consistency for conditional update. Must be one of SERIAL or LOCAL_SERIAL',
+    'NODE_LOCAL consistency level is highly dangerous and should be used only for debugging purposes',
+    'Provided values … are not allowed for … (disallowed values are: …)',
+  ],
   sources: [
     'Cassandra: ConsistencyLevel.validateForRead, validateForWrite',
     'Cassandra: Guardrails.readConsistencyLevels, writeConsistencyLevels',
@@ -61,8 +84,11 @@ workloads:
         if (level === undefined || !rejection) continue
         yield {
           span: workload.spans.get(kind) ?? workload.span,
-          message: `Cassandra rejects ${operationTexts[kind].noun} of ${keyspace.name} at ${level}: ${rejection.reason}.`,
-          related: rejection.span ? [{ span: rejection.span, message: 'forbidden here' }] : [],
+          message: joinSentences(
+            msg`Cassandra will reject ${operationTexts[kind].noun} of keyspace ${code(keyspace)} at ${level}.`,
+            rejection.reason,
+          ),
+          related: rejection.span ? [{ span: rejection.span, message: 'disallowed here' }] : [],
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace)],
         }
@@ -78,14 +104,17 @@ function findRejection(
 ): { readonly reason: string; readonly span?: Span | undefined } | undefined {
   if (isLevelRejected(kind, level)) return { reason: operationTexts[kind].rejectionReason }
   if (level === 'NODE_LOCAL') {
-    if (isCertainlyBefore(keyspace.version, '4.0')) return { reason: 'NODE_LOCAL exists from 4.0 on' }
+    if (isCertainlyBefore(keyspace.version, '4.0')) return { reason: 'NODE_LOCAL needs Cassandra 4.0 or later.' }
     const nodeWithoutFlag = listCoordinators(keyspace, workload).find(node => {
       const facts = getJvmFacts(node)
       return facts.isComplete && facts.properties.get('cassandra.enable_nodelocal_queries')?.value !== 'true'
     })
     return (
       nodeWithoutFlag && {
-        reason: `it needs -Dcassandra.enable_nodelocal_queries=true, and ${nodeWithoutFlag.name} starts without`,
+        reason: joinSentences(
+          'NODE_LOCAL needs `-Dcassandra.enable_nodelocal_queries=true`,',
+          msg`but node ${nodeWithoutFlag} starts without this option.`,
+        ),
       }
     )
   }
@@ -96,7 +125,8 @@ function findRejection(
       candidate.levels.includes(level) &&
       listCoordinators(keyspace, workload).includes(candidate.node),
   )
-  return guardrail && { reason: `${settingName} of ${guardrail.node.name} forbids it`, span: guardrail.span }
+  if (!guardrail) return undefined
+  return { reason: msg`Node ${guardrail.node} lists this level in ${settingName}.`, span: guardrail.span }
 }
 
 interface LevelGuardrail {

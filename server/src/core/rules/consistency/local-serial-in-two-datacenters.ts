@@ -1,12 +1,12 @@
-/** Reports conditional updates at LOCAL_SERIAL from several datacenters, each of which runs Paxos independently. */
+/** Reports lightweight transactions at LOCAL_SERIAL from several datacenters, which run Paxos independently. */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
-import { createLevelFixes, locateLevel } from '../workload-messages.ts'
+import { createLevelFixes, formatDatacenters, locateLevel } from '../workload-messages.ts'
 
 export default defineRule({
   id: 'consistency/local-serial-in-two-datacenters',
@@ -15,9 +15,14 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'LOCAL_SERIAL used from several datacenters',
-  rationale:
-    'LOCAL_SERIAL lets the copies of one datacenter decide who wins. Two datacenters that decide about the same row do not see each other: both conditional updates can be told that they won, and the later timestamp stays.',
-  remedy: 'Use SERIAL, or make conditional updates of a keyspace in one datacenter only.',
+  description:
+    'Reports a keyspace on which clients in two or more datacenters run lightweight transactions at LOCAL_SERIAL.',
+  rationale: joinSentences(
+    'At LOCAL_SERIAL, only the replicas in one datacenter take part in Paxos.',
+    'Transactions on the same row in two datacenters do not see each other.',
+    'Both can be reported as applied, and the write with the later timestamp wins.',
+  ),
+  remedy: 'Use SERIAL, or run the lightweight transactions of a keyspace in only one datacenter.',
   sources: ['Cassandra: Paxos, electorate of LOCAL_SERIAL'],
   invalid: `
 #- cluster: 2x3
@@ -76,15 +81,16 @@ workloads:
     yield {
       span: location.span,
       message: joinSentences(
-        msg`Clients in ${datacenters} update ${keyspace.name} conditionally at LOCAL_SERIAL.`,
-        'Each datacenter decides alone, so two conditional updates of one row can both win.',
+        msg`Clients in ${formatDatacenters(datacenters, 3)} run lightweight transactions`,
+        msg`on keyspace ${code(keyspace)} at LOCAL_SERIAL.`,
+        'Each datacenter runs Paxos on its own, so two conflicting updates of the same row can both be applied.',
         toleratesDatacenterFailure(replication)
-          ? 'Use SERIAL, or update from one datacenter.'
-          : 'Update from one datacenter, or use SERIAL, which fails when a datacenter is lost.',
+          ? 'Use SERIAL, or run the transactions in only one datacenter.'
+          : 'Run the transactions in only one datacenter, or use SERIAL, which will fail during a datacenter outage.',
       ),
       related: serialUses.slice(serialUses.indexOf(first) + 1).map(({ workload, use }) => ({
         span: locateLevel(workload, use, 'serial').span,
-        message: `from ${formatList(workload.clients)} here`,
+        message: `also used by clients in ${formatList(workload.clients)}`,
       })),
       entities: [keyspace],
       relatedEntities: [workloadEntity(keyspace), ...datacenters.map(name => datacenterEntity(cluster, name))],

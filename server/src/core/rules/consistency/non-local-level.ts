@@ -1,17 +1,18 @@
 /** Reports a consistency level that may make requests wait for another datacenter. */
+
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
+import { capitalize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
 import {
-  capitalize,
   createLevelFixes,
   describeUse,
   findLinkWithRoundTrip,
+  formatDatacenters,
   locateLevel,
   toLocalLevel,
 } from '../workload-messages.ts'
@@ -24,10 +25,16 @@ export default defineRule({
   effects: ['costs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'level that may wait for another datacenter',
-  rationale:
-    'ONE, TWO, THREE, QUORUM, ALL and SERIAL count the copies of every datacenter. A request may then wait for a round trip over the WAN, and it depends on the link between the datacenters.',
-  remedy: 'Use LOCAL_ONE, LOCAL_QUORUM or LOCAL_SERIAL unless the other datacenter must take part.',
+  title: 'consistency level that may wait for another datacenter',
+  description: joinSentences(
+    'Reports a workload that uses ONE, TWO, THREE, QUORUM,',
+    'ALL or SERIAL on a keyspace with replicas in a remote datacenter.',
+  ),
+  rationale: joinSentences(
+    'These consistency levels count the replicas in every datacenter.',
+    'A request may wait for a cross-datacenter round trip, and it depends on the link between the datacenters.',
+  ),
+  remedy: 'Use LOCAL_ONE, LOCAL_QUORUM or LOCAL_SERIAL, unless the other datacenter must take part in the request.',
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
   invalid: `
 #- cluster: 2x3
@@ -60,8 +67,8 @@ workloads:
         yield {
           ...locateLevel(workload, use),
           message: joinSentences(
-            msg`${capitalize(describeUse(keyspace, use))} may wait for ${remote}.`,
-            msg`${toLocalLevel(use.level)} stays in the datacenter of the clients.`,
+            msg`${capitalize(describeUse(keyspace, use))} may wait for replicas in ${remote}.`,
+            msg`Use ${toLocalLevel(use.level)} to wait only for replicas in the datacenter of the clients.`,
           ),
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace)],
@@ -84,13 +91,13 @@ function describeRemoteDatacenters(
     .filter(({ config }) => config?.role !== 'analytics' && config?.role !== 'search')
     .map(({ name }) => name as string)
     .filter(name => replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0)
-  if (clients.length === 0) return replicaDatacenters.length > 1 ? formatList(replicaDatacenters, 4) : undefined
+  if (clients.length === 0) return replicaDatacenters.length > 1 ? formatDatacenters(replicaDatacenters) : undefined
   const remoteNames = replicaDatacenters.filter(name => clients.some(client => client !== name))
   const descriptions = remoteNames.map(name => {
     const roundTrips = clients.flatMap(client =>
       client === name ? [] : (findLinkWithRoundTrip(cluster, client, name)?.roundTripMillis ?? []),
     )
-    return roundTrips.length > 0 ? `${name} (${formatDuration(Math.max(...roundTrips))} away)` : name
+    return roundTrips.length > 0 ? `${name} (${formatDuration(Math.max(...roundTrips))} round trip)` : name
   })
-  return descriptions.length > 0 ? formatList(descriptions, 4) : undefined
+  return descriptions.length > 0 ? formatDatacenters(descriptions) : undefined
 }

@@ -11,7 +11,7 @@ import {
 } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
@@ -25,11 +25,20 @@ export default defineRule({
   effects: ['informs', 'breaks-promise'],
   certainty: 'proven',
   versions: 'all',
-  title: 'reads that may miss the last write',
-  rationale:
-    'A read sees the last acknowledged write for sure only when the copies that answer the read and the copies that took the write must overlap: when both numbers together exceed the number of copies that both draw on.',
-  remedy:
-    'Read and write at LOCAL_QUORUM within one datacenter; across datacenters write at EACH_QUORUM, or read and write at QUORUM.',
+  title: 'reads that may miss the latest write',
+  description: joinSentences(
+    'Reports a workload whose read and write consistency levels do not guarantee that a read sees the latest write.',
+    'This is an error if the workload has `strong: true`.',
+  ),
+  rationale: joinSentences(
+    'A read is guaranteed to see the latest acknowledged write only if at least one replica takes part in both.',
+    'This requires R + W > RF, where R and W are the numbers of replicas that the read and the write wait for among',
+    'the same set of replicas.',
+  ),
+  remedy: joinSentences(
+    'Within one datacenter, read and write at LOCAL_QUORUM.',
+    'Across datacenters, write at EACH_QUORUM and read at LOCAL_QUORUM, or read and write at QUORUM.',
+  ),
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Quorum arithmetic: R + W > N'],
   invalid: `
 #- cluster: 1x3
@@ -69,7 +78,7 @@ workloads:
       const problem = describeFirstStaleRead(keyspace, replication, workload, { read: read.level, write: write.level })
       if (!problem) continue
       const { strong } = workload.config
-      const strongNote = strong ? ' The workload is declared strong.' : ''
+      const strongNote = strong ? ' The workload requires strong consistency (`strong: true`).' : ''
       const location = locateLevel(workload, read, 'read')
       const writeSpan = locateLevel(workload, write, 'write').span
       yield {
@@ -114,8 +123,9 @@ function describeFirstStaleRead(
   if (reader === undefined) return undefined
   const writer = datacenters.find(other => other !== reader && !seesWrite(reader, other))!
   return joinSentences(
-    msg`Clients in ${reader} read ${keyspace.name} at ${read} and may miss what clients in ${writer} just wrote at ${write}:`,
-    'the copies that answer the read need not be among those that took the write.',
+    msg`Reads of keyspace ${code(keyspace)} at ${read} from datacenter ${reader} may miss`,
+    msg`the latest writes at ${write} from datacenter ${writer}.`,
+    'The read and the write may have no replica in common.',
   )
 }
 
@@ -129,10 +139,14 @@ function describeSameDatacenterStaleRead(
   const writeCount = write === 'ANY' ? 0 : computeBlockFor(write, replication, client)
   const areBothLocal = isLocalLevel(read) && isLocalLevel(write) && replication.kind !== 'simple'
   const rf = areBothLocal ? getDatacenterRf(replication, client) : getTotalRf(replication)
-  const inDatacenter = areBothLocal && ` in ${client}`
-  const explanation =
+  const inDatacenter = areBothLocal && ` in datacenter ${client}`
+  return joinSentences(
+    msg`Reads of keyspace ${code(name)} at ${read} may miss the latest write at ${write}.`,
     writeCount + readCount <= rf
-      ? msg`${writeCount} + ${readCount} is not more than the ${rf} [copy|copies]${inDatacenter}`
-      : msg`they need not share a copy${inDatacenter}`
-  return msg`Writes of ${name} at ${write}, reads at ${read}: ${explanation}, so a read may miss the last write.`
+      ? joinSentences(
+          msg`A write waits for ${writeCount} [replica|replicas] and a read for ${readCount},`,
+          msg`and ${writeCount} + ${readCount} does not exceed RF ${rf}${inDatacenter}.`,
+        )
+      : msg`The read and the write may have no replica in common${inDatacenter}.`,
+  )
 }

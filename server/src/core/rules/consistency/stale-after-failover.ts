@@ -3,11 +3,11 @@
  * datacenter.
  */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
-import { locateLevel } from '../workload-messages.ts'
+import { formatDatacenters, locateLevel } from '../workload-messages.ts'
 
 export default defineRule({
   id: 'consistency/stale-after-failover',
@@ -15,11 +15,22 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'failover after local writes',
-  rationale:
-    'A write at a LOCAL level is acknowledged by the local copies; the other datacenter gets it a moment later, or from hints, or only by repair. Clients that move there may miss the last writes, and miss them again when they move back too early.',
-  remedy:
-    'Plan for it: move back only after hints are delivered, or after a repair when the outage was longer than the hint window. Data that must not be missed needs EACH_QUORUM writes, which stop when a datacenter does.',
+  title: 'stale reads after a failover',
+  description: joinSentences(
+    'Reports a workload that writes at a local consistency level and can fail over to another',
+    'datacenter with replicas.',
+  ),
+  rationale: joinSentences(
+    'Only local replicas acknowledge a write at a LOCAL_* level.',
+    'Other datacenters receive the write a moment later, from hints, or only through repair.',
+    'Clients that fail over may miss the latest writes, and may miss writes again if they move back too early.',
+  ),
+  remedy: joinSentences(
+    'Move clients back only after hints have been delivered,',
+    'or after a repair if the outage was longer than the hint window.',
+    'If reads must never miss a write, write at EACH_QUORUM.',
+    'These writes fail while any datacenter is down.',
+  ),
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Hints'],
   invalid: `
 #- cluster: 2x3
@@ -53,8 +64,9 @@ workloads:
       yield {
         ...locateLevel(workload, use, 'write'),
         message: joinSentences(
-          msg`After a failover to ${failover}, reads of ${keyspace.name} may miss the last writes at ${use.level}.`,
-          'Move clients back only when hints are delivered, or after a repair.',
+          msg`After a failover to ${formatDatacenters(failover, 3)}, reads of keyspace ${code(keyspace)}`,
+          msg`may miss the latest ${use.level} writes.`,
+          'Move clients back only after hints have been delivered or a repair has finished.',
         ),
         entities: [keyspace],
         relatedEntities: [workloadEntity(keyspace), ...failover.map(name => datacenterEntity(cluster, name))],

@@ -1,7 +1,7 @@
 /** Reports a schema that uses a feature that is disabled on every node. */
 
 import { addToGroup } from '../../collections/group-by.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -13,19 +13,25 @@ import { defineRule, type Violation } from '../rule.ts'
 interface FeatureText {
   /** The name of the feature in messages. */
   readonly label: string
-  /** An alternative to the feature, or a caveat about enabling it. */
+  /** Continues "Set … on every node" with an alternative to the feature or a caveat about enabling it. */
   readonly advice: string
 }
 
 const featureTexts: { readonly [F in GatedFeature]: FeatureText } = {
   materialized_views_enabled: {
     label: 'materialized views',
-    advice: 'or keep a second table, since views are experimental',
+    advice: 'or maintain a second table instead, because materialized views are experimental',
   },
-  user_defined_functions_enabled: { label: 'functions', advice: 'or work the value out in the application' },
-  sasi_indexes_enabled: { label: 'SASI indexes', advice: 'or use another index, since SASI is experimental' },
-  drop_compact_storage_enabled: { label: 'DROP COMPACT STORAGE', advice: 'for as long as the change takes' },
-  cdc_enabled: { label: 'change data capture', advice: 'or leave the option out' },
+  user_defined_functions_enabled: {
+    label: 'user-defined functions',
+    advice: 'or compute the value in the application',
+  },
+  sasi_indexes_enabled: { label: 'SASI indexes', advice: 'or use another index type, because SASI is experimental' },
+  drop_compact_storage_enabled: {
+    label: 'DROP COMPACT STORAGE statements',
+    advice: 'but only until the schema change is complete',
+  },
+  cdc_enabled: { label: 'change data capture (CDC)', advice: 'or remove the cdc option from the table' },
 }
 
 export default defineRule({
@@ -34,10 +40,25 @@ export default defineRule({
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'schema that uses a feature which its nodes have switched off',
-  rationale:
-    'Views, functions, SASI indexes and DROP COMPACT STORAGE are refused while their switch in cassandra.yaml is off, which is the default from 4.0 on. A table with cdc = true is taken, but nothing writes its change log.',
-  remedy: 'Set the switch that the message names on every node and restart them one by one, or do without the feature.',
+  title: 'schema that uses a disabled feature',
+  description: joinSentences(
+    'Reports a materialized view, user-defined function, SASI index,',
+    'DROP COMPACT STORAGE statement or CDC table when that feature is disabled on every node.',
+  ),
+  rationale: joinSentences(
+    'Cassandra rejects materialized views, user-defined functions,',
+    'SASI indexes and DROP COMPACT STORAGE while they are disabled in cassandra.yaml,',
+    'which is the default from 4.0 on.',
+    'It accepts a table with `cdc = true`, but writes no change data capture (CDC) log for it.',
+  ),
+  remedy:
+    'Enable the setting that the message names on every node and do a rolling restart, or do not use the feature.',
+  errorMessages: [
+    'Materialized views are disabled. Enable in cassandra.yaml to use.',
+    'User-defined functions are disabled in cassandra.yaml',
+    'SASI indexes are disabled. Enable in cassandra.yaml to use.',
+    'DROP COMPACT STORAGE is disabled. Enable in cassandra.yaml to use.',
+  ],
   sources: [
     'Cassandra: CreateViewStatement.apply, UDFunction.assertUdfsEnabled, CreateIndexStatement.apply, AlterTableStatement',
     "Cassandra: SchemaKeyspace (Only add CDC-enabled flag to schema if it's enabled on the node)",
@@ -49,7 +70,7 @@ export default defineRule({
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY, customer uuid)
   WITH cdc = true;
---           ^^^^ error[cql/feature-switched-off]: change log
+--           ^^^^ error[cql/feature-switched-off]: change data capture
 CREATE MATERIALIZED VIEW shop.by_customer AS SELECT * FROM shop.orders
 --                            ^^^^^^^^^^^ error[cql/feature-switched-off]: materialized_views_enabled
   WHERE customer IS NOT NULL AND id IS NOT NULL PRIMARY KEY (customer, id);
@@ -79,17 +100,17 @@ function createViolation(node: Node, feature: GatedFeature, [first, ...rest]: re
   const name = getNodeSettingName(node, feature)
   const isAccepted = feature === 'cdc_enabled'
   const problem = isAccepted
-    ? `No node writes a change log of this table: \`${name}\` is false.`
-    : `Cassandra refuses this statement: ${label} need \`${name}: true\`, and it is false on every node.`
+    ? `No node will write a ${label} log for this table because ${name} is false.`
+    : `Cassandra will reject this statement because ${label} are disabled on every node.`
   return {
     span: first!.span,
     effect: isAccepted ? 'never-works' : 'refuses',
     message: joinSentences(
       problem,
-      `Set it on every node, ${advice}.`,
-      rest.length > 0 && `The same holds for ${pluralize(rest.length, 'more statement')}.`,
+      `Set ${code(`${name}: true`)} on every node, ${advice}.`,
+      rest.length > 0 && `The same applies to ${pluralize(rest.length, 'more statement')}.`,
     ),
-    related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'needs it, too' })),
+    related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'also needs this feature' })),
     entities: [nodeSettingEntity(node, feature)],
   }
 }

@@ -1,6 +1,6 @@
 /** Reports a table whose `memtable` option names a configuration that no node defines. */
 import { listSeriesBetween } from '../../catalog/cassandra-version.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
@@ -12,10 +12,17 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: listSeriesBetween('4.1', '6.0'),
-  title: "table's memtable that no node has configured",
-  rationale:
-    'A table names its memtable by a configuration of cassandra.yaml. Without one of that name the statement is refused, and the table is missing. 6.0 takes the statement, and the table gets the default memtable.',
-  remedy: 'Add the configuration to memtable.configurations of every node, or leave the option out.',
+  title: 'memtable configuration that no node defines',
+  description:
+    'Reports a table whose memtable option names a configuration that is not in the cassandra.yaml of any node.',
+  rationale: joinSentences(
+    'The memtable option of a table refers to a configuration in cassandra.yaml.',
+    'If no configuration has that name, Cassandra 4.1 and 5.0 reject the statement, and the table is not created.',
+    'Cassandra 6.0 accepts the statement and uses the default memtable.',
+  ),
+  remedy:
+    'Add the configuration to memtable.configurations on every node, or remove the memtable option from the table.',
+  errorMessages: ['Memtable configuration "…" not found.'],
   sources: ['Cassandra: MemtableParams.parseConfiguration (not found.)'],
   invalid: `
 #- cluster: 1x3
@@ -44,8 +51,9 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
       yield {
         span: memtable.span,
         message: joinSentences(
-          `Cassandra refuses this statement: no node has a memtable named ${memtable.value}.`,
-          'Add it to memtable.configurations of every node, or leave the option out.',
+          'Cassandra will reject this statement because no node has a memtable configuration',
+          `named ${code(memtable.value)}.`,
+          'Add it to memtable.configurations on every node, or remove the memtable option.',
         ),
       }
     }

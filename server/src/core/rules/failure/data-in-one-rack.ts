@@ -1,13 +1,13 @@
 /** Reports a keyspace that keeps all replicas of some data in one rack, although the cluster has other racks. */
 
 import { findRacksWithAllReplicas } from '../../analysis/failure/replica-concentration.ts'
-import { getTotalRf } from '../../analysis/ring/cluster-topology.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineRule, type Effect, type Violation } from '../rule.ts'
 import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
 import { formatShare } from '../workload-messages.ts'
 
@@ -18,11 +18,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'data whose copies are all in one rack',
-  rationale:
-    'Copies help only when not all of them are lost at once. SimpleStrategy puts copies on the next nodes of the ring, whichever racks they are in; and a keyspace that is kept in one datacenter of a single rack has nowhere else to be.',
-  remedy:
-    'Use NetworkTopologyStrategy over racks: it spreads the copies of each range over as many racks as there are; or keep copies in a second datacenter.',
+  title: 'all replicas of some data in one rack',
+  description: joinSentences(
+    'Reports a keyspace that stores, or may store, all replicas of some data in one rack,',
+    'although the cluster has other racks.',
+  ),
+  rationale: joinSentences(
+    'Replicas protect data only if they do not all fail together.',
+    'SimpleStrategy places replicas on the next nodes in the token ring and ignores racks.',
+    'A keyspace that is replicated only to a datacenter with a single rack has the same problem.',
+  ),
+  remedy: joinSentences(
+    'Use NetworkTopologyStrategy, which spreads the replicas of each token range across racks,',
+    'or add replicas in a second datacenter.',
+    'Reads can miss data until the new replicas have been repaired or rebuilt.',
+  ),
   sources: ['Cassandra: SimpleStrategy', 'Cassandra: NetworkTopologyStrategy'],
   supersededBy: [
     ...locationNameRules,
@@ -85,17 +95,7 @@ CREATE KEYSPACE shop WITH replication =
     if (!cluster || !replication || keyspace.isSystem || !isClusterComplete(cluster) || getTotalRf(replication) < 2)
       return
     if (cluster.datacenters.some(({ racksUnknown }) => racksUnknown)) return
-    const racks = cluster.datacenters.flatMap(({ racks, name }) =>
-      racks.map(rack => ({ rack, datacenter: name as string })),
-    )
-    if (racks.length < 2) return
-    const createViolation = (message: string, effect: NonNullable<Violation['effect']>, name: string): Violation => ({
-      span: keyspace.replication.span,
-      effect,
-      message,
-      entities: [keyspace],
-      relatedEntities: [datacenterEntity(cluster, name)],
-    })
+    if (listRacks(cluster).length < 2) return
     if (replication.kind === 'networkTopology') {
       const replicaDatacenters = cluster.datacenters.filter(
         ({ name }) => (replication.rfByDatacenter.get(name)?.total ?? 0) > 0,
@@ -104,43 +104,72 @@ CREATE KEYSPACE shop WITH replication =
       if (!datacenter || replicaDatacenters.length > 1 || datacenter.racks.length !== 1 || datacenter.nodes.length < 2)
         return
       yield createViolation(
+        keyspace,
         joinSentences(
-          msg`All copies of ${keyspace.name} are in rack ${datacenter.racks[0]!.name} of ${datacenter.name}, the only rack there.`,
-          'If the rack is lost, the data is lost. Keep copies in another datacenter, too.',
+          msg`All replicas of keyspace ${code(keyspace)} are in rack ${datacenter.racks[0]!.name},`,
+          msg`the only rack in datacenter ${datacenter}.`,
+          'If that rack is destroyed, the data will be lost. Add replicas in another datacenter.',
         ),
         'breaks-later',
         datacenter.name,
       )
       return
     }
-    const { ring, topology } = projectCluster(cluster).simulated
-    if (ring) {
-      const colocated = findRacksWithAllReplicas(ring, replication)
-      const [rackIndex] = colocated.racks
-      if (rackIndex === undefined) return
-      const rack = topology.racks[rackIndex]!
-      const portion = colocated.share === undefined ? 'Part' : formatShare(colocated.share)
-      const rackLabel = msg`rack ${rack.name} of ${topology.datacenters[rack.datacenter]}`
-      yield createViolation(
-        joinSentences(
-          msg`${portion} of ${keyspace.name} has all its copies in one rack, such as ${rackLabel}.`,
-          'If the rack is lost, that data is lost. NetworkTopologyStrategy spreads copies over racks.',
-        ),
-        'breaks-later',
-        topology.datacenters[rack.datacenter]!,
-      )
-      return
-    }
-    const replicas = Math.min(replication.rf.total, cluster.nodes.length)
-    const largeRack = racks.find(({ rack }) => rack.nodes.length >= replicas)
-    if (!largeRack || replicas < 2) return
-    yield createViolation(
-      joinSentences(
-        msg`SimpleStrategy does not look at racks: all ${replicas} copies of some data of ${keyspace.name}`,
-        msg`may be in one rack, such as ${largeRack.rack.name} of ${largeRack.datacenter}. NetworkTopologyStrategy spreads them.`,
-      ),
-      'informs',
-      largeRack.datacenter,
-    )
+    yield* checkSimpleStrategy(keyspace, cluster, replication)
   },
 })
+
+function* checkSimpleStrategy(
+  keyspace: Keyspace,
+  cluster: Cluster,
+  replication: Extract<RingReplication, { kind: 'simple' }>,
+): Generator<Violation> {
+  const { ring, topology } = projectCluster(cluster).simulated
+  if (ring) {
+    const colocated = findRacksWithAllReplicas(ring, replication)
+    const [rackIndex] = colocated.racks
+    if (rackIndex === undefined) return
+    const rack = topology.racks[rackIndex]!
+    const portion = colocated.share === undefined ? 'part' : formatShare(colocated.share)
+    const rackLabel = msg`rack ${rack.name} in datacenter ${topology.datacenters[rack.datacenter]}`
+    yield createViolation(
+      keyspace,
+      joinSentences(
+        msg`For ${portion} of the data in keyspace ${code(keyspace)}, all replicas are in one rack,`,
+        msg`such as ${rackLabel}. If that rack is destroyed, its data will be lost.`,
+        'Use NetworkTopologyStrategy, which spreads replicas across racks.',
+      ),
+      'breaks-later',
+      topology.datacenters[rack.datacenter]!,
+    )
+    return
+  }
+  const replicas = Math.min(replication.rf.total, cluster.nodes.length)
+  const largeRack = listRacks(cluster).find(({ rack }) => rack.nodes.length >= replicas)
+  if (!largeRack || replicas < 2) return
+  yield createViolation(
+    keyspace,
+    joinSentences(
+      msg`For part of the data in keyspace ${code(keyspace)},`,
+      msg`all ${replicas} replicas may be in one rack,`,
+      msg`such as rack ${largeRack.rack.name} in datacenter ${largeRack.datacenter}.`,
+      'SimpleStrategy ignores racks. Use NetworkTopologyStrategy, which spreads replicas across racks.',
+    ),
+    'informs',
+    largeRack.datacenter,
+  )
+}
+
+function listRacks({ datacenters }: Cluster) {
+  return datacenters.flatMap(({ racks, name }) => racks.map(rack => ({ rack, datacenter: name as string })))
+}
+
+function createViolation(keyspace: Keyspace, message: string, effect: Effect, datacenter: string): Violation {
+  return {
+    span: keyspace.replication.span,
+    effect,
+    message,
+    entities: [keyspace],
+    relatedEntities: [datacenterEntity(keyspace.cluster!, datacenter)],
+  }
+}

@@ -5,9 +5,9 @@ import { formatShare } from '../workload-messages.ts'
 
 /**
  * Describes how requests fail when replicas are unreachable. The text follows the subject of a sentence, for example
- * `fail for 40 % of the data: 2 copies in dc2 must answer, and none can be reached.`
+ * `will fail for 40 % of the data: 2 replicas in dc2 must respond, but none is reachable.`
  */
 export function describeUnreachableReplicas({ short, share }: SinglePointOfFailure): string {
   const portion = share === undefined || share > 0.9995 ? '' : ` for ${formatShare(share)} of the data`
-  return `fail${portion}: ${describeShortage(short, true)}.`
+  return `will fail${portion}: ${describeShortage(short, true)}.`
 }

@@ -1,7 +1,7 @@
 /** Reports a workload whose consistency level depends on another datacenter being available. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
 import { describeShortage } from '../../simulation/shortage-messages.ts'
 import type { UseTolerance } from '../../simulation/workload-tolerance.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
@@ -9,7 +9,6 @@ import { defineRule } from '../rule.ts'
 import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
-  capitalize,
   createLevelFixes,
   describeUse,
   getFailureEntities,
@@ -24,10 +23,19 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'workload that stops with another datacenter',
-  rationale:
-    'QUORUM counts the copies of all datacenters: of two equal ones neither has a majority alone. EACH_QUORUM and ALL need every datacenter. When the other one is lost or cut off, requests fail here although all local copies are up.',
-  remedy: 'Use LOCAL_QUORUM; or, where a majority over datacenters is wanted, three datacenters with copies.',
+  title: 'workload that fails with one datacenter down',
+  description: joinSentences(
+    'Reports a workload whose requests fail while another datacenter is down or unreachable,',
+    'or that still fails after its clients have failed over.',
+  ),
+  rationale: joinSentences(
+    'QUORUM counts the replicas in all datacenters.',
+    'With two equal datacenters, neither has a majority on its own.',
+    'EACH_QUORUM and ALL need every datacenter.',
+    'While the other datacenter is down or unreachable, requests fail although all local replicas are up.',
+  ),
+  remedy: 'Use LOCAL_QUORUM. If you need a majority across datacenters, place replicas in three datacenters.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor'],
   supersededBy: [
     ...locationNameRules,
@@ -73,7 +81,8 @@ workloads:
         ...locateUse(first),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`${capitalize(describeUse(keyspace, use))} fail ${uses.map(describeFailureCase).join('; ')}: ${describeShortage(short)}.`,
+          msg`${capitalize(describeUse(keyspace, use))} will fail ${uses.map(describeFailureCase).join(', and ')}:`,
+          `${describeShortage(short)}.`,
           workload.levelsAssumed ? assumedLevelNote : suggestLocalQuorum(use.level),
         ),
         // The clients' datacenters are left out of the related entities because they are not the ones that fail.
@@ -86,16 +95,16 @@ workloads:
 
 function describeFailureCase({ client, failures }: UseTolerance): string {
   const failedNames = failures[0]!.critical.map(({ datacenter }) => datacenter)
-  if (client === undefined) return `when ${formatAnyOf(failedNames)} is lost or cut off`
+  if (client === undefined) return `while ${formatAnyOf(failedNames)} is down or unreachable`
   const remoteNames = failedNames.filter(name => name !== client)
-  if (remoteNames.length === 0) return `when ${client} is lost, also after failover`
-  return `from ${client} when ${formatAnyOf(remoteNames)} is lost or cut off`
+  if (remoteNames.length === 0) return `while datacenter ${client} is down, even after a failover`
+  return `for clients in ${client} while ${formatAnyOf(remoteNames)} is down or unreachable`
 }
 
 function formatAnyOf(names: readonly string[]): string {
-  return names.length === 1 ? names[0]! : `any of ${formatList(names, 4)}`
+  return names.length === 1 ? `datacenter ${names[0]}` : `any of the datacenters ${formatList(names, 4)}`
 }
 
 function suggestLocalQuorum(level: string): string | false {
-  return ['QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) && 'LOCAL_QUORUM needs only the local copies.'
+  return ['QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) && 'Use LOCAL_QUORUM, which needs only local replicas.'
 }

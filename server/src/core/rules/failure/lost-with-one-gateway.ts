@@ -86,11 +86,16 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'workload that stops with one gateway',
-  rationale:
-    'WireGuard picks the peer for an address from AllowedIPs and never looks for another way: when the gateway that carries the traffic is down, its peers stay unreachable, even if a second gateway could reach them.',
-  remedy: 'Give the nodes tunnels to each other, or move the prefixes to a standby gateway when the first one is lost.',
-  sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Measured: a dead peer stays the route'],
+  title: 'workload that fails with one gateway down',
+  description: 'Reports a workload whose requests fail while a single WireGuard gateway is down.',
+  rationale: joinSentences(
+    'WireGuard selects the peer for an address from AllowedIPs and never tries another route.',
+    'While a gateway is down, the hosts behind it stay unreachable, even if a second gateway could reach them.',
+  ),
+  remedy:
+    'Add direct tunnels between the nodes, or move the AllowedIPs to a standby gateway when the first gateway fails.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
+  sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Measured: traffic is still routed to a peer that is down'],
   supersededBy: [
     ...locationNameRules,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
@@ -140,10 +145,11 @@ workloads:
         ...locateUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`${gateways[0]} carries the traffic of ${formatList(routedNodes, 4)}.`,
-          msg`While it is down, ${describeUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
-          gateways.length > 1 && msg`The same holds for ${gateways.slice(1)}.`,
-          workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not look for another way.',
+          msg`While gateway ${gateways[0]} is down, ${describeUse(keyspace, use)}${formatClientClause(uses)}`,
+          describeUnreachableReplicas(failures[0]!),
+          `This gateway carries the traffic of ${formatList(routedNodes, 4)}.`,
+          gateways.length > 1 && msg`The same applies to [gateway|gateways] ${gateways.slice(1)}.`,
+          workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not fail over to another route.',
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

@@ -25,14 +25,19 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'consistency level that fails with one node down',
+  description: 'Reports a workload whose requests fail for part of the data while any single node is down.',
   rationale: joinSentences(
-    'A request fails if its consistency level needs every replica. That is the case for ALL with any replication factor,',
-    'for a quorum with RF 1 or 2, for TWO with RF 2 and for THREE with RF 3. Even a restart of one node then causes errors.',
+    'A request fails if its consistency level needs every replica.',
+    'That is the case for ALL with any replication factor, for a quorum with RF 1 or 2,',
+    'for TWO with RF 2 and for THREE with RF 3.',
+    'Even a restart of one node then causes errors.',
   ),
   remedy: joinSentences(
-    'Use RF 3 for a quorum or TWO and RF 4 for THREE, with at least that many nodes, or use a weaker consistency level.',
+    'Use RF 3 for a quorum or TWO and RF 4 for THREE, with at least that many nodes,',
+    'or use a weaker consistency level.',
     'No replication factor helps ALL.',
   ),
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
   supersededBy: [
     ...locationNameRules,
@@ -48,7 +53,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- foretell.yaml
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: ONE, clients: [dc1] }
-#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-node]: any one node of dc1
+#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-node]: any one node in datacenter dc1
 `,
   moreInvalid: [
     `
@@ -73,13 +78,13 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       const request = { cluster: keyspace.cluster!, replication: getRingReplication(keyspace)!, level: use.level }
       const shortages = failures.map(({ short }) => short)
       const isUncertain = worst.certainty === 'possible'
-      const datacenterClause = datacenters.some(name => name !== '') && ` of ${datacenters.join(' or ')}`
+      const datacenterClause = datacenters.some(name => name !== '') && ` in datacenter ${datacenters.join(' or ')}`
       yield {
         ...locateUse(uses[0]!),
         effect: isUncertain || workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
           msg`While any one node${datacenterClause} is down, ${describeUse(keyspace, use)}${formatClientClause(uses)}`,
-          msg`${isUncertain ? 'may fail' : 'fail'} for part of the data: ${describeShortage(worst.short)}.`,
+          msg`${isUncertain ? 'may fail' : 'will fail'} for part of the data: ${describeShortage(worst.short)}.`,
           workload.levelsAssumed ? assumedLevelNote : describeRemedies(request, shortages),
         ),
         ...getFailureEntities(keyspace, uses, failures),

@@ -9,7 +9,6 @@ import { defineRule } from '../rule.ts'
 import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
-  capitalize,
   describeUse,
   formatClientClause,
   formatShare,
@@ -25,10 +24,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'workload that stops with one rack',
-  rationale:
-    'Racks fail as a whole: a switch, a power feed, a maintenance window. Where one rack holds so many copies of some data that too few are left for the consistency level, requests for that data fail until the rack is back.',
-  remedy: 'Use as many racks as copies, each with the same number of nodes, or a level that needs fewer copies.',
+  title: 'workload that fails with one rack down',
+  description: 'Reports a workload whose requests fail, or may fail, for part of the data while a single rack is down.',
+  rationale: joinSentences(
+    'A switch, a power feed or maintenance can take down a whole rack.',
+    'If that rack holds too many replicas of some data, the remaining replicas cannot meet the consistency level.',
+    'Requests for that data fail until the rack is back.',
+  ),
+  remedy: joinSentences(
+    'Use as many racks as the replication factor, each with the same number of nodes,',
+    'or use a consistency level that needs fewer replicas.',
+  ),
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: ConsistencyLevel.blockFor'],
   supersededBy: [
     ...locationNameRules,
@@ -46,7 +53,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- foretell.yaml
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
-#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-rack]: 2 of 3 copies
+#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-rack]: 2 of 3 replicas
 `,
   moreInvalid: [
     `
@@ -65,7 +72,7 @@ dc=dc1
 rack=r2
 #- schema.cql
 CREATE KEYSPACE shop
---^^^^^^^^^^^^^^^^^^ info[failure/lost-with-one-rack]: It holds 2 of 3 copies
+--^^^^^^^^^^^^^^^^^^ info[failure/lost-with-one-rack]: holds 2 of 3 replicas
 WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
 `,
   ],
@@ -90,9 +97,11 @@ workloads:
         ...locateUse(uses[0]!),
         effect: worst.certainty === 'possible' || levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`${capitalize(describeUse(keyspace, use))}${formatClientClause(uses)} ${worst.certainty === 'possible' ? 'may fail' : 'fail'}`,
-          msg`for part of the data while ${failures.map(describeRackFailure).join('; or ')}.`,
-          levelsAssumed ? assumedLevelNote : 'Use as many racks as copies.',
+          msg`While ${failures.map(describeRacks).join(' or ')} is down,`,
+          msg`${describeUse(keyspace, use)}${formatClientClause(uses)}`,
+          `${worst.certainty === 'possible' ? 'may fail' : 'will fail'} for part of the data.`,
+          ...failures.map(describeReplicasInRack),
+          levelsAssumed ? assumedLevelNote : 'Use as many racks as the replication factor.',
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }
@@ -100,23 +109,21 @@ workloads:
   },
 })
 
-function describeRackFailure({
-  datacenter,
-  units,
-  certainty,
-  failedReplicas,
-  placed,
-  short,
-  share,
-}: SinglePointOfFailure): string {
-  const shortageMessage = describeShortage(short)
-  const portion = share !== undefined && share < 0.9995 && ` of ${formatShare(share)} of the data`
-  if (certainty === 'exact')
-    return msg`rack ${units[0]} of ${datacenter} is down. It holds ${failedReplicas} of ${placed} copies${portion}: ${shortageMessage}`
-  const rackLabel = units.length === 1 ? `rack ${units[0]}` : `one of the racks ${formatList(units, 4)}`
+function describeRacks({ datacenter, units, certainty }: SinglePointOfFailure): string {
+  const racks =
+    certainty === 'exact' || units.length === 1 ? `rack ${units[0]}` : `one of the racks ${formatList(units, 4)}`
+  return `${racks} in datacenter ${datacenter}`
+}
+
+function describeReplicasInRack(failure: SinglePointOfFailure): string {
+  const { datacenter, units, certainty, failedReplicas, placed, short, share } = failure
+  const replicas = `${failedReplicas} of ${placed} replicas`
+  const shortage = describeShortage(short)
+  const portion = share !== undefined && share < 0.9995 && ` for ${formatShare(share)} of the data`
+  if (certainty === 'exact') return msg`Rack ${units[0]} in ${datacenter} holds ${replicas}${portion} (${shortage}).`
   return certainty === 'certain'
-    ? msg`${rackLabel} of ${datacenter} is down. At least ${failedReplicas} of ${placed} copies are in one rack: ${shortageMessage}`
-    : msg`${rackLabel} of ${datacenter} is down. It may hold ${failedReplicas} of ${placed} copies, the tokens decide: ${shortageMessage}`
+    ? `One rack in ${datacenter} holds at least ${replicas} (${shortage}).`
+    : `Depending on the tokens, one rack in ${datacenter} may hold ${replicas} (${shortage}).`
 }
 
 function keepFirstPerDatacenter(failures: readonly SinglePointOfFailure[]): readonly SinglePointOfFailure[] {

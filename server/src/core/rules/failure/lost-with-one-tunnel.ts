@@ -47,10 +47,15 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'workload that stops with one tunnel',
-  rationale:
-    'Between two gateways there is one tunnel, and WireGuard knows no other way: while it is down the datacenters do not reach each other, and levels that need copies on the other side fail although every node is up.',
-  remedy: 'Use a level that stays in the datacenter, or give the nodes tunnels of their own (any to any).',
+  title: 'workload that fails with one tunnel down',
+  description: 'Reports a workload whose requests fail while a single WireGuard tunnel between gateways is down.',
+  rationale: joinSentences(
+    'Two gateways are connected by one tunnel, and WireGuard never tries another route.',
+    'While that tunnel is down, the datacenters cannot reach each other.',
+    'Consistency levels that need replicas on the other side fail although every node is up.',
+  ),
+  remedy: 'Use a local consistency level, or connect every node directly to every other node (a full mesh).',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Cassandra: ConsistencyLevel.blockFor'],
   supersededBy: [
     ...locationNameRules,
@@ -116,9 +121,10 @@ workloads:
         ...locateUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`While the tunnel ${tunnels} is down, ${describeUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
-          gateways.length > 0 && msg`The same happens while ${gateways} [is|are] down.`,
-          workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not look for another way.',
+          msg`While [tunnel|any of the tunnels] ${tunnels} is down,`,
+          msg`${describeUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
+          gateways.length > 0 && msg`The same will happen while [gateway|any of the gateways] ${gateways} is down.`,
+          workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not fail over to another route.',
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

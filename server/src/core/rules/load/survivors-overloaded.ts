@@ -13,11 +13,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'nodes that cannot take the reads of a lost one',
-  rationale:
-    'Reads of a lost node are answered by the other replicas of its ranges: of three nodes with three copies each one that is left answers half as many again at LOCAL_QUORUM. Nodes that are at their limit before do not bear that, and the outage spreads.',
-  remedy: 'Add nodes, or read less: a cluster has to serve its load with one rack lost.',
-  sources: ['Cassandra: ReplicaPlans.contactForRead', 'Foretell: a load that is spread evenly over the live replicas'],
+  title: 'nodes overloaded with reads after a failure',
+  description: joinSentences(
+    'Reports a datacenter whose nodes will exceed the read capacity in foretell.yaml while one node,',
+    'one rack or another datacenter is down.',
+  ),
+  rationale: joinSentences(
+    'While a node is down, the other replicas serve its reads.',
+    'With three nodes, RF 3 and LOCAL_QUORUM, each remaining node serves 50 % more reads.',
+    'Nodes that were already near their limit become overloaded, and the outage spreads.',
+  ),
+  remedy: 'Add nodes or reduce the read load. A cluster should be able to serve its load with one rack down.',
+  sources: [
+    'Cassandra: ReplicaPlans.contactForRead',
+    'Foretell: reads are assumed to be spread evenly over the live replicas',
+  ],
   invalid: `
 #- cluster: 1x3
 #- schema.cql
@@ -52,9 +62,10 @@ workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond
         yield {
           span: datacenter.config!.span,
           message: joinSentences(
-            `Without ${name} a node of ${datacenter.name} answers about ${Number(maxReads.toPrecision(2))} reads a second,`,
-            `and foretell.yaml says that one serves ${capacity}.`,
-            'Add nodes, or what is left goes down as well.',
+            `While ${name} is down, a node in datacenter ${datacenter.name} will have to serve`,
+            `about ${Number(maxReads.toPrecision(2))} reads per second,`,
+            `but its capacity in foretell.yaml is ${capacity}.`,
+            'The overload will take down the remaining nodes too. Add nodes.',
           ),
           entities: [datacenter],
         }
@@ -93,6 +104,6 @@ function listFailureUnits(
     })),
     ...cluster.datacenters
       .filter(other => other.name !== name)
-      .map(other => ({ unit: { kind: 'datacenter', name: other.name } as const, name: other.name })),
+      .map(other => ({ unit: { kind: 'datacenter', name: other.name } as const, name: `datacenter ${other.name}` })),
   ]
 }

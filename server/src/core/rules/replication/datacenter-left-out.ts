@@ -1,5 +1,6 @@
 /** Reports a keyspace that has no replicas in an operational datacenter of its cluster. */
 
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
@@ -7,6 +8,7 @@ import { getReplicationFactors } from '../../model/keyspace/replication-factors.
 import { createSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { locationNameRules } from '../shared-supersessions.ts'
+import { formatDatacenters } from '../workload-messages.ts'
 import { findReplicationMap, listOperationalDatacenters } from './replication-messages.ts'
 
 export default defineRule({
@@ -15,10 +17,20 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'keyspace without copies in an operational datacenter',
-  rationale:
-    'Clients of that datacenter read and write over the wide-area network, and LOCAL_QUORUM or LOCAL_ONE always fail there.',
-  remedy: 'Add the datacenter to the replication map and rebuild it, or declare its role in foretell.yaml.',
+  title: 'keyspace without replicas in a datacenter',
+  description: joinSentences(
+    'Reports a keyspace that has no replicas in a datacenter that serves clients.',
+    'Analytics, search and joining datacenters are not reported.',
+  ),
+  rationale: joinSentences(
+    'Clients in that datacenter have to read and write across the WAN,',
+    'and their LOCAL_QUORUM and LOCAL_ONE requests always fail.',
+  ),
+  remedy: joinSentences(
+    'Add the datacenter to the replication map and run `nodetool rebuild` on its nodes,',
+    'or declare its role in foretell.yaml.',
+  ),
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Apache Cassandra documentation: Adding a datacenter to a cluster', 'Cassandra: ConsistencyLevel.blockFor'],
   supersededBy: locationNameRules,
   invalid: `
@@ -52,9 +64,12 @@ CREATE KEYSPACE shop WITH replication =
     const names = missing.map(datacenter => datacenter.name as string)
     yield {
       span: replication.span,
-      message: `${name} keeps nothing in ${formatList(names, 6)}: there LOCAL_QUORUM and LOCAL_ONE on it always fail. Add ${
-        names.length === 1 ? 'it' : 'them'
-      } to the map and run nodetool rebuild, if clients use it there.`,
+      message: joinSentences(
+        msg`Keyspace ${code(name)} has no replicas in ${formatDatacenters(names, 6)},`,
+        'so LOCAL_QUORUM and LOCAL_ONE requests will always fail there.',
+        msg`If clients use the keyspace there, add ${names.length === 1 ? 'the datacenter' : 'the datacenters'}`,
+        'to the replication map and run `nodetool rebuild`.',
+      ),
       entities: [keyspace],
       relatedEntities: names.map(name => datacenterEntity(cluster, name)),
       fixes: () => {
@@ -71,7 +86,7 @@ CREATE KEYSPACE shop WITH replication =
           .map(datacenter => `, '${datacenter.name}': ${Math.min(rf, datacenter.nodes.length)}`)
           .join('')
         const span = createSpan(lastEntry.span.file, lastEntry.span.end, lastEntry.span.end)
-        return [{ title: `Add ${formatList(names, 6)}`, safe: false, edits: [{ span, newText }] }]
+        return [{ title: `Add replicas in ${formatList(names, 6)}`, safe: false, edits: [{ span, newText }] }]
       },
     }
   },

@@ -1,6 +1,6 @@
 /** Reports a keyspace with `durable_writes = false`, whose writes skip the commit log. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { defineRule } from '../rule.ts'
 
@@ -11,10 +11,13 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'production',
-  title: 'durable_writes switched off',
-  rationale:
-    'Without the commit log, a write is only in memory until its memtable is flushed. A crash of the process or the host loses it, on every replica that crashes.',
-  remedy: 'Leave durable_writes at true.',
+  title: 'keyspace with durable_writes disabled',
+  description: 'Reports a keyspace with `durable_writes = false`, whose writes skip the commit log.',
+  rationale: joinSentences(
+    'Without the commit log, a write exists only in memory until its memtable is flushed.',
+    'Every replica whose process or host crashes before then loses the write.',
+  ),
+  remedy: 'Set `durable_writes = true`, which is the default.',
   sources: [
     'Cassandra: KeyspaceParams.durableWrites',
     'Apache Cassandra documentation: CREATE KEYSPACE, durable_writes',
@@ -38,11 +41,11 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     yield {
       span,
       message: joinSentences(
-        msg`Writes to ${name} skip the commit log: a node that crashes loses what it had not flushed to disk.`,
-        'Write durable_writes = true.',
+        msg`Writes to keyspace ${code(name)} skip the commit log.`,
+        'A node that crashes will lose all writes that it has not flushed to disk. Set `durable_writes = true`.',
       ),
       entities: [keyspace],
-      fixes: () => [{ title: 'Switch durable_writes on', safe: false, edits: [{ span, newText: 'true' }] }],
+      fixes: () => [{ title: 'Set durable_writes to true', safe: false, edits: [{ span, newText: 'true' }] }],
     }
   },
 })

@@ -4,7 +4,7 @@
  * Cassandra does not create the extra replicas, but consistency levels still count them.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
@@ -23,9 +23,20 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'replication factor above the number of nodes',
-  rationale:
-    'Cassandra stores at most one replica per node, but calculates a quorum from the configured replication factor. With two nodes and RF 3, LOCAL_QUORUM needs both nodes.',
+  description: joinSentences(
+    'Reports a replication factor that is higher than the number of nodes in the datacenter or, with SimpleStrategy,',
+    'in the cluster.',
+  ),
+  rationale: joinSentences(
+    'Cassandra stores at most one replica per node, but calculates a quorum from the configured replication factor.',
+    'With two nodes and RF 3, LOCAL_QUORUM needs both nodes.',
+  ),
   remedy: 'Add nodes, or lower the replication factor to the number of nodes.',
+  errorMessages: [
+    'Your replication factor … for keyspace … is higher than the number of nodes …',
+    'UnavailableException',
+    'Cannot achieve consistency level …',
+  ],
   sources: ['Cassandra: NetworkTopologyStrategy.maybeWarnOnOptions, ConsistencyLevel.blockFor'],
   supersededBy: locationNameRules,
   invalid: `
@@ -55,7 +66,7 @@ CREATE KEYSPACE shop WITH replication =
       yield {
         span,
         message: joinSentences(
-          msg`Keyspace ${name} has RF ${rf}, but ${scope} has only ${pluralize(nodeCount, 'node')}.`,
+          msg`Keyspace ${code(name)} has RF ${rf}, but ${scope} has only ${pluralize(nodeCount, 'node')}.`,
           msg`${level} needs ${computeQuorum(rf)} replicas${computeQuorum(rf) > nodeCount && ' and will always fail'}.`,
           'Add nodes or lower the replication factor.',
         ),

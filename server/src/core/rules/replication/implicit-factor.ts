@@ -6,8 +6,7 @@
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { getKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
 import {
   findReplicationStatement,
@@ -17,6 +16,7 @@ import {
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
+import { formatDatacenters } from '../workload-messages.ts'
 import { findReplicationMap, formatNetworkTopologyMap } from './replication-messages.ts'
 
 export default defineRule({
@@ -26,10 +26,17 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
   appliesTo: 'multi-node',
-  title: 'factor that expands to the datacenters of today',
-  rationale:
-    '`replication_factor` with NetworkTopologyStrategy is written out for the datacenters that are known when the statement runs. One that joins later gets no copy until somebody alters the keyspace, and the file does not show it.',
-  remedy: 'Write every datacenter with its factor.',
+  title: 'replication factor that is not set per datacenter',
+  description: joinSentences(
+    'Reports NetworkTopologyStrategy with the replication_factor option,',
+    'or with no datacenters when default_keyspace_rf is 1.',
+  ),
+  rationale: joinSentences(
+    'Cassandra applies such a replication factor only to the datacenters that exist when the statement runs.',
+    'A datacenter that is added later gets no replicas until the keyspace is altered.',
+    'The schema file does not show this.',
+  ),
+  remedy: 'List every datacenter with its replication factor.',
   sources: ['Cassandra: NetworkTopologyStrategy.prepareOptions', 'NEWS.txt of 4.0 and 4.1'],
   invalid: `
 #- cluster: 2x3
@@ -70,20 +77,18 @@ CREATE KEYSPACE shop WITH replication =
           transient > 0 ? `${total}/${transient}` : total,
         ]),
       )
-      return [{ title: 'Write the datacenters out', safe: false, edits: [{ span: map.span, newText }] }]
+      return [{ title: 'List each datacenter', safe: false, edits: [{ span: map.span, newText }] }]
     }
     const entry = map.entries.findLast(({ key }) => key.text === 'replication_factor')
     const scopeText =
-      names.length > 0
-        ? `in ${formatList(names, 6)}, the datacenters of today`
-        : 'in the datacenters that are known when this runs'
+      names.length > 0 ? `in ${formatDatacenters(names, 6)}` : 'in the datacenters that exist when the statement runs'
     if (entry) {
       yield {
         span: entry.span,
         effect: 'informs',
         message: joinSentences(
-          msg`${name} gets ${entry.value?.text ?? 'its'} copies ${scopeText}. A datacenter that is added later gets none.`,
-          'Write each datacenter with its factor.',
+          msg`Keyspace ${code(name)} will get ${entry.value ? `RF ${entry.value.text}` : 'replicas'} ${scopeText},`,
+          'but no replicas in a datacenter that is added later. List each datacenter with its replication factor.',
         ),
         entities: [keyspace],
         fixes,
@@ -104,8 +109,8 @@ CREATE KEYSPACE shop WITH replication =
       span: map.span,
       effect: 'breaks-later',
       message: joinSentences(
-        msg`${name} names no datacenter, so it gets default_keyspace_rf, which is 1: one copy ${scopeText}.`,
-        'Write each datacenter with its factor.',
+        msg`Keyspace ${code(name)} lists no datacenters, so default_keyspace_rf applies.`,
+        `The keyspace will get RF 1 ${scopeText}. List each datacenter with its replication factor.`,
       ),
       entities: [keyspace],
       fixes,

@@ -1,9 +1,9 @@
 /**
- * Messages and fixes for the errors with which Cassandra rejects a keyspace statement (table 3.6 of the rule catalog).
+ * Messages and fixes for the errors with which Cassandra rejects a keyspace statement.
  */
 import { listKeyspaceProperties, maxKeyspaceNameLength, usableStrategies } from '../../catalog/cql-replication.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { listKnownDatacenterNames } from '../../model/keyspace/keyspace-validation.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
@@ -36,39 +36,53 @@ function describeReplicationError(
   switch (kind) {
     case 'no-replication':
       return joinSentences(
-        msg`Cassandra refuses this statement: keyspace ${name} has no \`replication\`.`,
-        'Say which datacenters keep how many copies.',
+        msg`Cassandra will reject this statement because keyspace ${code(name)} has no replication option.`,
+        'Add one that lists the replication factor of each datacenter.',
       )
     case 'replication-not-a-map':
-      return `Cassandra refuses \`replication = ${text}\`: it must be a map such as ${formatNetworkTopologyMap([['dc1', 3]])}.`
+      return joinSentences(
+        `Cassandra will reject ${code(`replication = ${text}`)}.`,
+        `Use a map such as ${code(formatNetworkTopologyMap([['dc1', 3]]))}.`,
+      )
     case 'no-class':
       return joinSentences(
-        "Cassandra refuses this replication: it has no 'class'.",
-        text !== '' && msg`'${text}' is another key, because case counts.`,
-        "Write 'class': 'NetworkTopologyStrategy'.",
+        "Cassandra will reject this replication map because it has no 'class' key.",
+        text !== '' && msg`Keys are case-sensitive, so '${text}' does not match.`,
+        "Add `'class': 'NetworkTopologyStrategy'`.",
       )
     case 'strategy':
-      return `${serverName} refuses the strategy "${text}": ${explainRejectedStrategy(text, detail)}. Write NetworkTopologyStrategy.`
+      return joinSentences(
+        `${serverName} will reject the replication strategy "${text}"`,
+        `because ${explainRejectedStrategy(text, detail)}.`,
+        'Use NetworkTopologyStrategy.',
+      )
     case 'bad-factor':
       return joinSentences(
-        msg`Cassandra refuses "${text}" as the number of copies of ${detail}: write a whole number that is not negative.`,
+        msg`Cassandra will reject "${text}" as the value for '${detail}'.`,
+        'A replication factor must be a non-negative integer.',
         text.includes('/') &&
-          'From 4.0 on total/transient is taken, with fewer transient copies than there are in all.',
+          'From 4.0 on, `total/transient` is also valid if the number of transient replicas is below the total.',
       )
     case 'simple-without-factor':
-      return `${serverName} refuses SimpleStrategy without 'replication_factor': nothing says how many copies ${name} keeps.`
+      return joinSentences(
+        `${serverName} will reject SimpleStrategy without 'replication_factor'.`,
+        `Add the replication factor of keyspace ${code(name)}.`,
+      )
     case 'simple-with-option':
       return joinSentences(
-        msg`Cassandra refuses '${text}' with SimpleStrategy, which only takes 'replication_factor'.`,
-        'To place copies by datacenter write NetworkTopologyStrategy.',
+        msg`Cassandra will reject '${text}' because SimpleStrategy only accepts 'replication_factor'.`,
+        'To place replicas by datacenter, use NetworkTopologyStrategy.',
       )
     case 'factor-option-in-network-topology':
       return joinSentences(
-        msg`${serverName} refuses 'replication_factor' with NetworkTopologyStrategy (from 4.0 on it is taken).`,
-        'Write a factor for each datacenter by name.',
+        msg`${serverName} will reject 'replication_factor' with NetworkTopologyStrategy, which needs 4.0 or later.`,
+        'List each datacenter with its replication factor.',
       )
     case 'no-datacenter':
-      return `${serverName} refuses this replication: no datacenter of it keeps a copy of ${name}. Name at least one with a factor above 0.`
+      return joinSentences(
+        `${serverName} will reject this replication map because it gives keyspace ${code(name)} no replicas.`,
+        'List at least one datacenter with a replication factor above 0.',
+      )
     default:
       return undefined
   }
@@ -78,53 +92,60 @@ function describeReplicationError(
 function describeStatementError({ kind, text, detail }: KeyspaceError, keyspace: Keyspace, command: string): string {
   const { name, version } = keyspace
   const serverName = formatServerName(version)
+  const rejectedValue = `Cassandra will reject "${text}" for '${detail}'`
+  const rejectedRf = `Cassandra will reject RF ${text} for keyspace ${code(name)}`
   switch (kind) {
     case 'transient-off':
-      return `Cassandra refuses "${text}" for ${detail}: transient replication is switched off in cassandra.yaml.`
+      return `${rejectedValue} because transient replication is disabled in cassandra.yaml.`
     case 'transient-with-vnodes':
-      return `Cassandra refuses "${text}" for ${detail}: transient replication works only with num_tokens 1.`
+      return `${rejectedValue} because transient replication needs ${code('num_tokens: 1')}.`
     case 'unknown-property':
       return joinSentences(
-        msg`Cassandra refuses the property \`${text}\`: a keyspace has ${listKeyspaceProperties(version.series)}.`,
-        text.startsWith('strategy_') && 'Cassandra 1.1 wrote replication this way.',
+        msg`Cassandra will reject the unknown keyspace property ${code(text)}.`,
+        text.startsWith('strategy_') && 'It belongs to the replication syntax of Cassandra 1.1.',
+        msg`The valid properties are ${listKeyspaceProperties(version.series)}.`,
       )
     case 'bad-durable-writes':
-      return `${serverName} refuses \`durable_writes = ${text}\`; write true or false.`
+      return `${serverName} will reject \`durable_writes = ${text}\`. Use \`true\` or \`false\`.`
     case 'bad-fast-path':
-      return `${serverName} refuses \`fast_path = ${text}\`; write 'simple'.`
+      return `${serverName} will reject \`fast_path = ${text}\`. Use \`'simple'\`.`
     case 'bad-name':
-      return text.length > maxKeyspaceNameLength
-        ? `Cassandra refuses the keyspace name "${text}": it has ${text.length} characters, ${maxKeyspaceNameLength} are the most.`
-        : `Cassandra refuses the keyspace name "${text}": only letters, digits and underscores can be in it.`
+      return joinSentences(
+        `Cassandra will reject the keyspace name "${text}".`,
+        text.length > maxKeyspaceNameLength
+          ? `It has ${text.length} characters, and the maximum is ${maxKeyspaceNameLength}.`
+          : 'Use only letters, digits and underscores.',
+      )
     case 'system-keyspace':
-      return `Cassandra refuses ${command} ${text}: this keyspace is its own and cannot be changed.`
+      return `Cassandra will reject ${command} because ${code(text)} is a system keyspace that cannot be changed.`
     case 'already-exists':
-      return `Cassandra will reject this statement because keyspace ${text} already exists. Remove the statement.`
+      return `Cassandra will reject this statement because keyspace ${code(text)} already exists. Remove the statement.`
     case 'does-not-exist':
-      return `Cassandra refuses this statement: ${serverName} has no keyspace ${text}.`
+      return `Cassandra will reject this statement because ${serverName} has no keyspace ${code(text)}.`
     case 'system-auth-without-datacenter':
       return joinSentences(
-        msg`${serverName} refuses to leave ${text} without copies of system_auth.`,
-        'Name every datacenter that has nodes.',
+        `${serverName} will reject this statement because keyspace \`system_auth\``,
+        `would have no replicas in datacenter ${text}.`,
+        'List every datacenter that has nodes.',
       )
     case 'below-minimum-factor':
-      return `Cassandra refuses ${text} copies of ${name}: minimum_replication_factor_fail_threshold is ${detail}.`
+      return `${rejectedRf} because minimum_replication_factor_fail_threshold is ${detail}.`
     case 'above-maximum-factor':
-      return `Cassandra refuses ${text} copies of ${name}: maximum_replication_factor_fail_threshold is ${detail}.`
+      return `${rejectedRf} because maximum_replication_factor_fail_threshold is ${detail}.`
     case 'simple-strategy-off':
-      return `Cassandra refuses SimpleStrategy for ${name}: simplestrategy_enabled is false in cassandra.yaml.`
+      return `Cassandra will reject SimpleStrategy for keyspace ${code(name)} because simplestrategy_enabled is false.`
     default:
-      return `Cassandra refuses this statement (${text}).`
+      return `Cassandra will reject this statement (${text}).`
   }
 }
 
 function explainRejectedStrategy(className: string, status: string | undefined): string {
-  if (status === 'internal') return 'it is for internal use'
+  if (status === 'internal') return 'it is reserved for internal use'
   if (status === 'removed') return 'it was removed in 4.0'
-  if (status === 'cluster-metadata') return 'it is only for the metadata of the cluster'
-  if (status === 'no-strategy') return 'this class is no replication strategy'
-  if (/^EverywhereStrategy$/.test(className)) return 'only DataStax Enterprise has it'
-  return 'there is no such class, and case counts'
+  if (status === 'cluster-metadata') return 'it is reserved for cluster metadata'
+  if (status === 'no-strategy') return 'this class is not a replication strategy'
+  if (/^EverywhereStrategy$/.test(className)) return 'it exists only in DataStax Enterprise'
+  return 'there is no such class (names are case-sensitive)'
 }
 
 /** Builds fixes that make Cassandra accept the statement, if there is one likely intent. */
@@ -139,21 +160,21 @@ export function buildKeyspaceErrorFixes(
       const name =
         findClosestName(simpleName, usableStrategies) ??
         usableStrategies.find(usable => usable.toLowerCase() === simpleName.toLowerCase())
-      return name ? [{ title: `Write ${name}`, safe: false, edits: [{ span, newText: `'${name}'` }] }] : []
+      return name ? [{ title: `Replace with ${name}`, safe: false, edits: [{ span, newText: `'${name}'` }] }] : []
     }
     case 'unknown-property': {
       const name = findClosestName(text, listKeyspaceProperties(series))
-      return name ? [{ title: `Write ${name}`, safe: false, edits: [{ span, newText: name }] }] : []
+      return name ? [{ title: `Replace with ${name}`, safe: false, edits: [{ span, newText: name }] }] : []
     }
     case 'bad-durable-writes':
-      return [{ title: 'Write true', safe: false, edits: [{ span, newText: 'true' }] }]
+      return [{ title: 'Set durable_writes to true', safe: false, edits: [{ span, newText: 'true' }] }]
     case 'no-class': {
       if (!text) return []
       const mapText = getSpanText(span)
       const keyOffset = mapText.indexOf(`'${text}'`)
       if (keyOffset < 0) return []
       const keySpan = createSpan(span.file, span.start + keyOffset, span.start + keyOffset + text.length + 2)
-      return [{ title: "Write 'class'", safe: true, edits: [{ span: keySpan, newText: "'class'" }] }]
+      return [{ title: "Replace with 'class'", safe: true, edits: [{ span: keySpan, newText: "'class'" }] }]
     }
     case 'factor-option-in-network-topology': {
       const names = listKnownDatacenterNames(keyspace)
@@ -164,7 +185,7 @@ export function buildKeyspaceErrorFixes(
       const newText = names.map(name => `'${name}': ${text}`).join(', ')
       return [
         {
-          title: `Name the datacenters: ${names.join(', ')}`,
+          title: `List each datacenter: ${names.join(', ')}`,
           safe: true,
           edits: [{ span: createSpan(span.file, span.start, span.start + entry[0].length), newText }],
         },

@@ -1,11 +1,11 @@
 /** Reports a user keyspace with SimpleStrategy, which ignores datacenters and racks. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
+import { formatDatacenters } from '../workload-messages.ts'
 import { formatNetworkTopologyMap } from './replication-messages.ts'
 
 export default defineRule({
@@ -15,10 +15,22 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'SimpleStrategy for data of users',
-  rationale:
-    'SimpleStrategy takes the next nodes of the ring, wherever they stand. Copies of one row may all be in one rack or one datacenter, LOCAL_QUORUM depends on chance, and a second datacenter can only be added after a change of strategy and a full repair.',
-  remedy: 'Use NetworkTopologyStrategy with a factor for each datacenter, then run a full repair of the keyspace.',
+  title: 'user keyspace with SimpleStrategy',
+  description:
+    'Reports a user keyspace that uses SimpleStrategy. This is a warning if the cluster has more than one datacenter.',
+  rationale: joinSentences(
+    'SimpleStrategy places replicas on the next nodes in the token ring and ignores racks and datacenters.',
+    'All replicas of a row may be in one rack or one datacenter, so LOCAL_QUORUM can fail for some rows.',
+    'Before you can add a second datacenter, you have to change the strategy and run a full repair.',
+  ),
+  remedy: joinSentences(
+    'Change to NetworkTopologyStrategy with a replication factor for each datacenter,',
+    'then run a full repair of the keyspace.',
+    'ALTER KEYSPACE reassigns replicas immediately but moves no data,',
+    'so reads can miss existing data until the repair has finished.',
+    'Do not run `nodetool cleanup` before then.',
+  ),
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Apache Cassandra documentation: Dynamo, replication strategies', 'Cassandra: SimpleStrategy'],
   supersededBy: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],
   invalid: `
@@ -34,7 +46,7 @@ CREATE KEYSPACE shop WITH replication =
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
 {'class': 'SimpleStrategy', 'replication_factor': 3};
---^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/simple-strategy]: does not look at racks
+--^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/simple-strategy]: ignores racks
 `,
   ],
   valid: `
@@ -59,15 +71,20 @@ CREATE KEYSPACE shop WITH replication =
     yield {
       span: replication.span,
       effect: isMultiDatacenter ? 'breaks-later' : 'informs',
-      message: isMultiDatacenter
-        ? joinSentences(
-            msg`SimpleStrategy puts the copies of ${name} on any nodes of ${formatList(names, 5)}.`,
-            'LOCAL_QUORUM and LOCAL_ONE count only those that happen to be local. Use NetworkTopologyStrategy.',
-          )
-        : joinSentences(
-            msg`SimpleStrategy does not look at racks when it places ${name}, nor at a datacenter that is added later.`,
-            msg`Use NetworkTopologyStrategy with '${names[0]}'.`,
-          ),
+      message: joinSentences(
+        msg`Keyspace ${code(name)} uses SimpleStrategy, which`,
+        isMultiDatacenter
+          ? joinSentences(
+              `places replicas on any nodes in ${formatDatacenters(names, 5)}.`,
+              'LOCAL_QUORUM and LOCAL_ONE count only the replicas that happen to be local.',
+              'Use NetworkTopologyStrategy.',
+            )
+          : joinSentences(
+              'ignores racks and any datacenter that you add later.',
+              `Use NetworkTopologyStrategy with datacenter ${names[0]}.`,
+            ),
+        'If the keyspace has data, reads can miss some of it after the change until a full repair has finished.',
+      ),
       entities: [keyspace],
       fixes: () => {
         if (rf === undefined || cluster.mayHaveExternalNodes) return []

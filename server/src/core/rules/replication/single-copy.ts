@@ -1,6 +1,6 @@
 /** Reports a keyspace with replication factor 1. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { countNodesByDatacenter, isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
@@ -17,9 +17,11 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'keyspace with a single replica',
+  description: 'Reports a user keyspace whose replication factor is 1 in total.',
   rationale:
     'With RF 1, a disk failure loses data permanently, and part of the data is unavailable whenever a node is down.',
   remedy: 'Use RF 3 in each datacenter, with at least three nodes in different racks, then run a full repair.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, replication factor'],
   invalid: `
 #- cluster: 1x3
@@ -49,8 +51,8 @@ CREATE KEYSPACE shop WITH replication =
     yield {
       span: replication.span,
       message: joinSentences(
-        msg`Keyspace ${name} has RF 1, so a disk failure will lose data,`,
-        'and part of the data is unavailable while any node is down.',
+        msg`Keyspace ${code(name)} has RF 1, so a disk failure will lose data,`,
+        'and part of the data will be unavailable while any node is down.',
         formatAdvice(keyspace),
       ),
       entities: [keyspace],

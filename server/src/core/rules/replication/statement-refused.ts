@@ -2,7 +2,7 @@
 
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { cqlFalseValues, cqlTrueValues, replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace, RunStatement } from '../../model/cluster/cluster.ts'
 import { findKeyspaceErrors, getServerState, isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { authKeyspaceName, findLogins } from '../../model/keyspace/logins.ts'
@@ -25,11 +25,32 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'keyspace statement that Cassandra rejects or ignores',
-  rationale:
-    'A rejected statement changes nothing. The keyspace is missing or keeps its previous replication, and later statements that depend on it fail too. CREATE KEYSPACE never changes system_auth, system_distributed or system_traces, because they already exist.',
+  description:
+    'Reports a CREATE, ALTER or DROP KEYSPACE statement with valid syntax that Cassandra rejects, ignores or misreads.',
+  rationale: joinSentences(
+    'A rejected statement changes nothing.',
+    'The keyspace is missing or keeps its previous replication, and later statements that depend on it fail too.',
+    'CREATE KEYSPACE never changes `system_auth`, `system_distributed` or `system_traces`, because they already exist.',
+  ),
   remedy: 'Correct the part of the statement that the message names. Use ALTER KEYSPACE for a system keyspace.',
+  errorMessages: [
+    "Missing mandatory option 'replication'",
+    'Missing replication strategy class',
+    "Unable to find replication strategy class '…'",
+    'Unrecognized strategy option {…} passed to SimpleStrategy for keyspace …',
+    'SimpleStrategy requires a replication_factor strategy option.',
+    'replication_factor is an option for SimpleStrategy, not NetworkTopologyStrategy',
+    'Replication factor must be non-negative',
+    'Configuration for at least one datacenter must be present',
+    'Following datacenters have active nodes and must be present in replication options for keyspace …',
+    'Transient replication is not enabled on this node',
+    "Unknown property '…'",
+    'Multiple definition for property …',
+    'Cannot add existing keyspace "…"',
+    "System keyspace '…' is not user-modifiable",
+  ],
   sources: [
-    'Answers of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured on Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
     'Cassandra: KeyspaceAttributes, ReplicationParams, NetworkTopologyStrategy',
   ],
   invalid: `
@@ -65,7 +86,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       yield {
         span,
         effect: 'refuses',
-        message: `Cassandra refuses to drop ${keyspace.name}: this keyspace is its own.`,
+        message: `Cassandra will reject DROP KEYSPACE because ${code(keyspace)} is a system keyspace.`,
         entities: [keyspace],
       }
     for (const executed of keyspace.statements) {
@@ -106,7 +127,7 @@ function* checkCreateOfSystemKeyspace(keyspace: Keyspace, executed: RunStatement
     span: statement.name!.span,
     effect: statement.conditional ? 'breaks-later' : 'refuses',
     message: joinSentences(
-      msg`Keyspace ${keyspace.name} already exists because Cassandra creates it at startup.`,
+      msg`Keyspace ${code(keyspace)} already exists because Cassandra creates it at startup.`,
       statement.conditional
         ? 'With IF NOT EXISTS, this statement does nothing and the keyspace keeps its default replication.'
         : 'Cassandra will reject this statement.',
@@ -150,12 +171,12 @@ function checkDuplicateName(keyspace: Keyspace, { statement }: RunStatement): Vi
   const name = statement.span.file.text.slice(result.start, result.end)
   const problem =
     result.reason === 'duplicate-key'
-      ? `the key ${name} stands twice in one map`
-      : `the property ${name} is given twice`
+      ? `the key ${name} appears twice in the same map`
+      : `the property ${name} appears twice`
   return {
     span,
     effect: 'refuses',
-    message: `Cassandra refuses this statement: ${problem}. Keep one of the two.`,
+    message: `Cassandra will reject this statement because ${problem}. Remove one of them.`,
     entities: [keyspace],
   }
 }
@@ -172,10 +193,11 @@ function* checkDurableWritesValue(keyspace: Keyspace, { statement }: RunStatemen
     span: value.span,
     effect: 'breaks-later',
     message: joinSentences(
-      msg`Cassandra 3.x reads \`durable_writes = ${value.text}\` as false: writes to ${keyspace.name} skip the commit log.`,
-      'From 4.0 on it refuses the statement. Write true or false.',
+      msg`Cassandra 3.x reads \`durable_writes = ${value.text}\` as false,`,
+      msg`so writes to keyspace ${code(keyspace)} will skip the commit log.`,
+      'Cassandra 4.0 and later will reject the statement. Use `true` or `false`.',
     ),
     entities: [keyspace],
-    fixes: () => [{ title: 'Write true', safe: false, edits: [{ span: value.span, newText: 'true' }] }],
+    fixes: () => [{ title: 'Set durable_writes to true', safe: false, edits: [{ span: value.span, newText: 'true' }] }],
   }
 }

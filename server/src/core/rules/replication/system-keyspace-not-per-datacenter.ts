@@ -28,6 +28,7 @@ import {
   recommendedRf,
 } from '../replica-advice.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { formatDatacenters } from '../workload-messages.ts'
 import { formatNetworkTopologyMap } from './replication-messages.ts'
 
 export default defineRule({
@@ -37,15 +38,28 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'system_auth with too few replicas for logins',
+  description: joinSentences(
+    'Reports replication of `system_auth` with which logins fail while one node is down or depend',
+    'on another datacenter.',
+    'This includes the default replication if no file changes it.',
+  ),
   rationale: joinSentences(
-    'With authentication enabled, every login reads its role from system_auth, which has SimpleStrategy and RF 1 by default.',
+    'With authentication enabled, every login reads its role from `system_auth`,',
+    'which has SimpleStrategy and RF 1 by default.',
     'The read uses LOCAL_ONE before 4.1 and auth_read_consistency_level (LOCAL_QUORUM by default) since then.',
-    'The default superuser cassandra is always read at QUORUM. If that read fails, the user cannot log in.',
+    'The default superuser `cassandra` is always read at QUORUM.',
+    'If that read fails, the user cannot log in.',
   ),
   remedy: joinSentences(
-    'Use ALTER KEYSPACE to give system_auth NetworkTopologyStrategy with RF 3 in every datacenter, then repair it.',
-    'Do the same for system_distributed and system_traces.',
+    'Use ALTER KEYSPACE to give `system_auth` NetworkTopologyStrategy with RF 3 in every datacenter, then repair it.',
+    'Do the same for `system_distributed` and `system_traces`.',
   ),
+  errorMessages: [
+    'Unable to perform authentication: …',
+    'Unable to perform authorization of permissions: …',
+    'UnavailableException',
+    'Cannot achieve consistency level …',
+  ],
   sources: [
     'Apache Cassandra documentation: Security, authentication ("increase the replication factor")',
     'Cassandra: AuthKeyspace',
@@ -110,13 +124,13 @@ function checkDatacenters({ cluster, replication }: ReplicatedRequest): Problem 
   const advice = 'Use NetworkTopologyStrategy with replicas in every datacenter, then run a full repair.'
   if (replication.kind === 'simple') {
     if (cluster.datacenters.length < 2) return undefined
-    const problem = 'Keyspace system_auth uses SimpleStrategy, so logins depend on nodes in other datacenters.'
+    const problem = 'Keyspace `system_auth` uses SimpleStrategy, so logins depend on nodes in other datacenters.'
     return { effect: 'breaks-later', message: joinSentences(problem, advice) }
   }
   const missing = cluster.datacenters.filter(({ name }) => getDatacenterRf(replication, name) === 0)
   if (missing.length === 0) return undefined
-  const problem = msg`Keyspace system_auth has no replicas in ${missing},`
-  const consequence = 'so logins there fail or depend on another datacenter.'
+  const problem = `Keyspace \`system_auth\` has no replicas in ${formatDatacenters(missing.map(({ name }) => name))},`
+  const consequence = 'so logins there will fail or depend on another datacenter.'
   return { effect: 'breaks-later', message: joinSentences(problem, consequence, advice) }
 }
 
@@ -125,7 +139,8 @@ function checkReads(request: ReplicatedRequest, logins: Logins, isSetByOperator:
   const { withAllUp, withNodeDown } = findShortages(request)
   const shortages = withAllUp ? [withAllUp] : withNodeDown
   if (shortages.length === 0) return undefined
-  const facts = msg`Keyspace system_auth has ${formatFactors(replication, shortages)}, and logins read it at ${level}.`
+  const factors = formatFactors(replication, shortages)
+  const facts = `Keyspace \`system_auth\` has ${factors}, and logins read it at ${level}.`
   const weakerLevel = isCertainlySince(cluster.version, '4.1') && !withAllUp && findWeakerLevel(request, shortages)
   const operatorAdvice = 'The operator sets RF to the size of the datacenter, up to 3, so use at least 3 nodes.'
   const advice = withAllUp ? adviseOnUnmetLevel(request, withAllUp) : adviseOnNodeFailure(request, shortages)
@@ -138,7 +153,7 @@ function checkReads(request: ReplicatedRequest, logins: Logins, isSetByOperator:
       withAllUp ? 'Logins will fail even with every node up.' : 'While one node is down, some or all logins will fail.',
       isSetByOperator && level !== 'ALL' && level !== 'THREE' ? operatorAdvice : advice,
       weakerLevel && level !== 'ALL' && msg`Alternatively, set auth_read_consistency_level to ${weakerLevel}.`,
-      dependsOnAssumption && msg`(${level} is assumed, because the files do not settle the version or the setting.)`,
+      dependsOnAssumption && msg`(${level} is assumed because the Cassandra version or the setting is unknown.)`,
     ),
   }
 }
@@ -150,8 +165,8 @@ function checkSuperuserReads({ cluster, replication }: ReplicatedRequest): Probl
   return {
     effect: 'informs',
     message: joinSentences(
-      msg`Keyspace system_auth has ${formatFactors(replication, withNodeDown)},`,
-      'and the default superuser cassandra is read at QUORUM.',
+      msg`Keyspace \`system_auth\` has ${formatFactors(replication, withNodeDown)},`,
+      'and the default superuser `cassandra` is read at QUORUM.',
       'One node down can block its login. Other roles are not affected.',
       adviseOnNodeFailure(request, withNodeDown),
     ),
@@ -173,15 +188,16 @@ function checkDefault(cluster: Cluster, logins: Logins | undefined): Violation |
   const altersSystemKeyspace = cluster.keyspaces.some(({ name }) => replicatedSystemKeyspaces.includes(name))
   if (!logins && (!userKeyspace || altersSystemKeyspace)) return undefined
   const [node] = cluster.nodes as [Node]
-  const consequence = toleratesNodeDown ? 'logins depend on other datacenters' : 'one node down blocks some logins'
+  const consequence = toleratesNodeDown ? 'logins depend on other datacenters' : 'one node down will block some logins'
   return {
     span: userKeyspace?.nameSpan ?? findFactSpan(getClassSetting(node, 'authenticator')) ?? node.span,
     // Administrators often run this one statement manually, so the default is only an assumption.
     effect: 'informs',
     message: joinSentences(
-      msg`Keyspace system_auth has SimpleStrategy with RF ${rf} by default, and no file here changes it.`,
-      `${logins ? 'Unless it was changed by hand' : 'With authentication enabled'}, ${consequence}.`,
-      'Use ALTER KEYSPACE to give it, system_distributed and system_traces replicas in every datacenter, then repair them.',
+      msg`Keyspace \`system_auth\` has SimpleStrategy with RF ${rf} by default, and no file here changes it.`,
+      `${logins ? 'Unless it was changed manually' : 'With authentication enabled'}, ${consequence}.`,
+      'Use ALTER KEYSPACE to replicate `system_auth`, `system_distributed` and `system_traces` to every datacenter,',
+      'then repair them.',
     ),
     fixes: () => (userKeyspace ? fixReplication(cluster, logins, map => appendAlterStatements(userKeyspace, map)) : []),
   }

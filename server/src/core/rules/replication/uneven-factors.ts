@@ -1,6 +1,8 @@
 /** Reports a keyspace whose replication factor differs between operational datacenters. */
 
-import { formatList } from '../../format/text-format.ts'
+import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { formatList, pluralize } from '../../format/text-format.ts'
 import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
@@ -13,11 +15,17 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'different factors in operational datacenters',
-  rationale:
-    'The datacenter with fewer copies loses LOCAL_QUORUM with fewer lost nodes; when clients fail over to it, they get less than they had.',
-  remedy:
-    'Use one factor for all datacenters that serve users; declare the role of an analytics or search datacenter in foretell.yaml.',
+  title: 'different replication factors across datacenters',
+  description: 'Reports a keyspace whose replication factor differs between the datacenters that serve clients.',
+  rationale: joinSentences(
+    'A datacenter with fewer replicas tolerates fewer failures at LOCAL_ONE, and often at LOCAL_QUORUM too.',
+    'Clients that fail over to it can be less protected than before.',
+    'LOCAL_QUORUM tolerates no replica down with RF 1 or 2, one with RF 3 or 4, and two with RF 5 or 6.',
+  ),
+  remedy: joinSentences(
+    'Use the same replication factor in all datacenters that serve clients.',
+    'If a datacenter is used for analytics or search, declare its role in foretell.yaml.',
+  ),
   sources: [
     'Cassandra: ConsistencyLevel.localQuorumFor',
     'Apache Cassandra documentation: Dynamo, multi-datacenter replication',
@@ -28,7 +36,7 @@ export default defineRule({
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 2};
---  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[replication/uneven-factors]: 3 in dc1
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[replication/uneven-factors]: RF 3 in dc1
 `,
   valid: `
 #- cluster: 2x3
@@ -49,13 +57,31 @@ CREATE KEYSPACE shop WITH replication =
       undefined,
     )
     if (!lowest || replicated.every(({ total }) => total === lowest.total)) return
+    const highest = replicated.reduce((a, b) => (b.total > a.total ? b : a))
+    const factorLabels = replicated.map(({ name, total }) => `RF ${total} in ${name}`)
     yield {
       span: keyspace.replication.span,
-      message: `${keyspace.name} keeps ${formatList(
-        replicated.map(({ name, total }) => `${total} in ${name}`),
-        6,
-      )}: ${lowest.name} tolerates less than the others, also when it has to take over their clients.`,
+      message: joinSentences(
+        `Keyspace ${code(keyspace)} has ${formatList(factorLabels, 6)}.`,
+        compareTolerance(lowest, highest),
+        `This also affects clients that fail over to ${lowest.name}.`,
+      ),
       entities: [keyspace],
     }
   },
 })
+
+interface DatacenterRf {
+  readonly name: string
+  readonly total: number
+}
+
+/** Compares the failures that two datacenters tolerate. One more replica does not always help a quorum. */
+function compareTolerance(lowest: DatacenterRf, highest: DatacenterRf): string {
+  const countTolerated = ({ total }: DatacenterRf) => total - computeQuorum(total)
+  const [min, max] = [countTolerated(lowest), countTolerated(highest)]
+  const tolerance = `LOCAL_QUORUM tolerates ${min === 0 ? 'no replica' : pluralize(min, 'replica')} down`
+  return min < max
+    ? `${tolerance} in datacenter ${lowest.name}, but ${max} in ${highest.name}.`
+    : `${tolerance} in each datacenter, but LOCAL_ONE tolerates fewer failures in datacenter ${lowest.name}.`
+}

@@ -1,6 +1,7 @@
 /** Reports a keyspace that replicates to a datacenter that has no nodes. */
 
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter } from '../../model/keyspace/keyspace-validation.ts'
@@ -14,10 +15,20 @@ export default defineRule({
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'keyspace that names a datacenter without nodes',
-  rationale:
-    'Names of datacenters are compared letter by letter. Cassandra 4.0 and later refuse an unknown one; 3.x takes it and stores no copy anywhere for it, while levels that count it fail.',
-  remedy: 'Write the name as the nodes have it, or add the datacenter before the statement runs.',
+  title: 'replication to an unknown datacenter',
+  description: 'Reports a replication map that names a datacenter without any nodes.',
+  rationale: joinSentences(
+    'Datacenter names must match exactly, including case.',
+    'Cassandra 4.0 and later reject an unknown name.',
+    'Cassandra 3.x accepts the name but stores no replicas for it,',
+    'so consistency levels that count those replicas fail.',
+  ),
+  remedy: 'Use the datacenter name exactly as the nodes have it, or add the datacenter before you run the statement.',
+  errorMessages: [
+    'Unrecognized strategy option {…} passed to NetworkTopologyStrategy for keyspace …',
+    'UnavailableException',
+    'Cannot achieve consistency level …',
+  ],
   sources: ['Cassandra: AbstractReplicationStrategy.validateExpectedOptions, NetworkTopologyStrategy'],
   supersededBy: [...locationNameRules, { rule: 'replication/statement-refused', sharing: 'keyspace' }],
   invalid: `
@@ -36,7 +47,7 @@ commitlog_sync_period_in_ms: 10000
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1,
 'dc2': 1};
---^^^ 💡 error[replication/unknown-datacenter]: stores no copy
+--^^^ 💡 error[replication/unknown-datacenter]: store no replicas
 `,
   ],
   valid: `
@@ -59,15 +70,19 @@ CREATE KEYSPACE shop WITH replication =
       yield {
         span: datacenter.span,
         effect: isRejected ? 'refuses' : 'never-works',
-        message: `No node is in "${name}" (known: ${formatList([...nodeCounts.keys()], 6)}): Cassandra ${
-          isRejected ? 'refuses the statement' : '4.0 and later refuse the statement, 3.x stores no copy there'
-        }.${suggestion ? ` Did you mean "${suggestion}"?` : ''}`,
+        message: joinSentences(
+          `No node is in datacenter "${name}" (known datacenters: ${formatList([...nodeCounts.keys()], 6)}).`,
+          isRejected
+            ? 'Cassandra will reject this statement.'
+            : 'Cassandra 3.x will store no replicas for it, and 4.0 and later will reject this statement.',
+          suggestion && `Did you mean "${suggestion}"?`,
+        ),
         entities: [keyspace, ...keyspaceDatacenterEntities(keyspace, name)],
         fixes: () =>
           suggestion
             ? [
                 {
-                  title: `Write '${suggestion}'`,
+                  title: `Replace with '${suggestion}'`,
                   safe: false,
                   edits: [{ span: datacenter.span, newText: `'${suggestion.replaceAll("'", "''")}'` }],
                 },

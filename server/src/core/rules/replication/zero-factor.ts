@@ -2,7 +2,9 @@
  * Reports a datacenter with replication factor 0, which breaks EACH_QUORUM before Cassandra 4.0 and has no effect
  * since.
  */
+
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
 import { createSpan } from '../../source/span.ts'
@@ -15,10 +17,15 @@ export default defineRule({
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'datacenter with factor 0',
-  rationale:
-    'Cassandra 3.x keeps the entry, and EACH_QUORUM then asks for one answer of no copies in that datacenter: it always fails. 4.0 and later drop the entry.',
-  remedy: 'Leave the datacenter out of the map.',
+  title: 'datacenter with replication factor 0',
+  description: 'Reports a datacenter with replication factor 0 in a replication map.',
+  rationale: joinSentences(
+    'Cassandra 3.x keeps the entry.',
+    'EACH_QUORUM then needs one response from a datacenter without replicas, so it always fails.',
+    'Cassandra 4.0 and later drop the entry.',
+  ),
+  remedy: 'Remove the datacenter from the replication map.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level EACH_QUORUM in DC …'],
   sources: ['Cassandra: NetworkTopologyStrategy, ConsistencyLevel.eachQuorumForRead'],
   invalid: `
 #- cassandra: 3.11
@@ -33,7 +40,7 @@ CREATE KEYSPACE shop WITH replication =
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3,
 'dc2': 0};
---^^^^^^ 💡 hint[replication/zero-factor]: is dropped
+--^^^^^^ 💡 hint[replication/zero-factor]: will drop
 `,
   ],
   valid: `
@@ -56,9 +63,11 @@ CREATE KEYSPACE shop WITH replication =
       yield {
         span: entry.span,
         effect: keepsEntry ? 'breaks-later' : 'tidies',
-        message: keepsEntry
-          ? `${datacenter} with 0 copies makes EACH_QUORUM on ${name} fail always. Leave it out of the map.`
-          : `${datacenter} with 0 copies is dropped from the map of ${name}; leave it out.`,
+        message: joinSentences(
+          `Keyspace ${code(name)} has RF 0 in datacenter ${datacenter},`,
+          keepsEntry ? 'so EACH_QUORUM requests will always fail.' : 'so Cassandra will drop this entry.',
+          'Remove the datacenter from the replication map.',
+        ),
         entities: [keyspace, ...keyspaceDatacenterEntities(keyspace, datacenter)],
         fixes: () => {
           const previous = map.entries[i - 1]
