@@ -16,7 +16,7 @@ describe('drift in a cluster', () => {
   test('reports a guardrail that one node lacks', () => {
     const guardrail = { tables_fail_threshold: '150' }
     expect(listMessages(`#- cassandra: 5.0\n${threeNodes(guardrail, guardrail, {})}`)).toEqual([
-      'warning[drift/differs-in-cluster] tables_fail_threshold is -1 (the default) on db3, but 150 on db1 and db2. What a client may do depends on the node it talks to. Use one value.',
+      'warning[drift/differs-in-cluster] tables_fail_threshold is -1 (the default) on node db3, but 150 on nodes db1 and db2. Requests will behave differently depending on the node that handles them. Use the same value on all nodes.',
     ])
   })
   test('treats an explicit default as equal to an omitted setting', () => {
@@ -53,7 +53,7 @@ describe('drift in a cluster', () => {
       `#- cassandra: 4.1\n${threeNodes(encrypted, encrypted, { client_encryption_options: '{ enabled: false, keystore_password: two }' })}`,
       'drift/differs-in-cluster',
     )
-    expect(message).toContain('client_encryption_options.enabled is false on db3, but true on db1 and db2')
+    expect(message).toContain('client_encryption_options.enabled is false on node db3, but true on nodes db1 and db2')
     expect(message).not.toContain('two')
   })
   test('the fix sets the value of the other nodes', () => {
@@ -109,7 +109,14 @@ describe('drift in a datacenter', () => {
       `#- cassandra: 4.1\n${threeNodes({}, {}, {}, `${heap('db1', '8G')}${heap('db2', '8G')}${heap('db3', '4G')}`)}`,
     )
     expect(messages).toEqual([
-      'info[drift/differs-in-datacenter] heap of db3 is 4 GiB, but 8 GiB on db1 and db2 of dc1. Use one value.',
+      'info[drift/differs-in-datacenter] The heap size is 4 GiB on node db3, but 8 GiB on nodes db1 and db2 in datacenter dc1. Use the same value on all nodes of the datacenter.',
+    ])
+  })
+  test('names a JVM flag that one node lacks', () => {
+    const options = (node: string, flags: string) => `#- dc1/${node}/jvm-server.options\n-XX:+UseTLAB\n${flags}`
+    const files = options('db1', '-XX:+AlwaysPreTouch\n') + options('db2', '-XX:+AlwaysPreTouch\n') + options('db3', '')
+    expect(listMessages(`#- cassandra: 4.1\n${threeNodes({}, {}, {}, files)}`)).toEqual([
+      expect.stringContaining('The JVM runs without -XX:+AlwaysPreTouch on node db3, but with -XX:+AlwaysPreTouch on'),
     ])
   })
 })
@@ -127,7 +134,7 @@ seed_provider:
 ${extra}`
   test('is reported', () => {
     expect(listMessages(withoutRackdc(), 'drift/file-missing')).toEqual([
-      'warning[drift/file-missing] db4 has no cassandra-rackdc.properties here, and the 3 other nodes have one. Add the file of that host, or say in foretell.yaml where it stands.',
+      'warning[drift/file-missing] Node db4 has no cassandra-rackdc.properties, but the other 3 nodes have one. Add the file, or declare the datacenter and rack of the node in foretell.yaml.',
     ])
   })
   test('is not reported if foretell.yaml provides its values', () => {

@@ -9,15 +9,19 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'command that goes past the entry point',
-  rationale: joinSentences(
-    'Only the entry point of the image writes CASSANDRA_* variables into the files.',
-    'A command that starts Cassandra by itself leaves the shipped files: localhost, Test Cluster.',
-    'Images of 4.0 and later have the script on the PATH, not at the root.',
+  title: 'container command that bypasses the entrypoint',
+  description: joinSentences(
+    'Reports a container command that starts Cassandra without the entrypoint script of the image,',
+    'or that calls the script at a path that does not exist.',
   ),
-  remedy: 'Let the command end in `docker-entrypoint.sh cassandra -f`.',
+  rationale: joinSentences(
+    'Only the entrypoint script writes the CASSANDRA_* variables into the configuration files.',
+    'A command that starts Cassandra directly keeps the defaults, such as localhost and "Test Cluster".',
+    'In images for 4.0 and later, the script is on the PATH and not in the root directory.',
+  ),
+  remedy: 'End the command with `docker-entrypoint.sh cassandra -f`.',
   sources: [
-    "Measured: the official image with `bash -c 'cassandra -f'` keeps the shipped cassandra.yaml whatever the variables",
+    "Measured: with `bash -c 'cassandra -f'`, the official image writes no variables to cassandra.yaml",
     'docker-library/cassandra: Dockerfile.template (backwards compat link for 3.x only)',
   ],
   invalid: `
@@ -45,15 +49,15 @@ services:
         ? {
             span,
             message: joinSentences(
-              msg`The command goes past the image's entry point: ${variables} [has|have] no effect.`,
-              'Let it end in `docker-entrypoint.sh cassandra -f`.',
+              msg`This command bypasses the entrypoint of the image, so ${variables} will have no effect.`,
+              'End the command with `docker-entrypoint.sh cassandra -f`.',
             ),
           }
         : {
             span,
             message: joinSentences(
-              msg`This image has no ${missingPath}: the container of ${node} ends at once.`,
-              'Write docker-entrypoint.sh without a path.',
+              msg`The container of node ${node} will exit immediately because this image has no ${missingPath}.`,
+              'Use `docker-entrypoint.sh` without a path.',
             ),
           }
   },

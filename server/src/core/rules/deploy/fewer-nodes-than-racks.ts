@@ -10,10 +10,13 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'datacenter with more racks than nodes',
-  rationale: 'The operator puts a node into every rack, and refuses a datacenter that has too few nodes for that.',
+  description:
+    'Reports a Kubernetes operator resource in which the size of a datacenter is smaller than its number of racks.',
+  rationale:
+    'The operator places at least one node in every rack, and rejects a datacenter that has too few nodes for that.',
   remedy: 'Raise size to the number of racks, or list fewer racks.',
   sources: [
-    'Measured: cass-operator, SplitRacks, answers a size below the number of racks with an error',
+    'Measured: SplitRacks in cass-operator returns an error for a size below the number of racks',
     'k8ssandra/cass-operator: CassandraDatacenter',
   ],
   invalid: `
@@ -46,8 +49,8 @@ spec:
       yield {
         span,
         message: joinSentences(
-          msg`The operator refuses ${nodes} nodes for ${racks} racks: each rack gets one.`,
-          msg`Write ${racks}, or list fewer racks.`,
+          msg`The operator will reject this datacenter because it has ${racks} racks but only ${nodes} [node|nodes].`,
+          msg`Each rack needs a node. Set size to ${racks}, or list fewer racks.`,
         ),
       }
   },

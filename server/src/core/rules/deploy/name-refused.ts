@@ -1,5 +1,5 @@
 /** Reports a name that an operator rejects because it cannot derive Kubernetes object names from it. */
-import { msg } from '../../format/message-template.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
@@ -9,12 +9,16 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'name that the operator refuses',
-  rationale:
-    'Operators make names of Kubernetes objects from those of datacenters and racks, and refuse what gives none.',
-  remedy: 'Take lower-case letters and digits; casskop allows no hyphen.',
+  title: 'name that the Kubernetes operator rejects',
+  description:
+    'Reports a name in an operator resource that the operator cannot use in the names of Kubernetes objects.',
+  rationale: joinSentences(
+    'Operators derive the names of Kubernetes objects from datacenter and rack names.',
+    'They reject a name that does not produce a valid object name.',
+  ),
+  remedy: 'Use lowercase letters and digits. CassKop does not allow hyphens.',
   sources: [
-    'Measured: casskop refuses a datacenter or rack whose name holds a hyphen',
+    'Measured: CassKop rejects a datacenter or rack name that contains a hyphen',
     'Orange-OpenSource/casskop: CassandraCluster',
   ],
   invalid: `
@@ -50,8 +54,8 @@ spec:
         span,
         message:
           allowed === 'label'
-            ? msg`The operator refuses the name ${name}: take lower-case letters, digits and hyphens.`
-            : msg`The operator refuses the name ${name}: take one without a hyphen.`,
+            ? msg`The operator will reject the name "${name}". Use only lowercase letters, digits and hyphens.`
+            : msg`The operator will reject the name "${name}". Use a name without a hyphen.`,
       }
   },
 })

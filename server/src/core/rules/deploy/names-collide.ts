@@ -10,14 +10,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'two clusters that share a seed service',
+  description:
+    'Reports two clusters in one Kubernetes namespace whose names the operator converts to the same object name.',
   rationale: joinSentences(
-    'The operator names the service of the seeds after the cluster, in lower case and without what Kubernetes refuses.',
-    'Two clusters of one namespace with the same result have one such service, which names the seeds of either.',
-    'A node ignores those of a cluster with another name, and does not start without seeds of its own.',
+    'The operator names the seed service after the cluster,',
+    'in lowercase and without the parts that Kubernetes does not allow.',
+    'If two clusters in one namespace get the same name, they share one service that lists the seeds of both.',
+    'A node ignores seeds with another cluster name, and will not start without a seed of its own cluster.',
   ),
-  remedy: 'Give the clusters names that differ in letters or digits at their beginning, or namespaces of their own.',
+  remedy: 'Give the clusters names that differ in their first letters or digits, or put them in separate namespaces.',
+  errorMessages: ['ClusterName mismatch from …', 'Unable to gossip with any peers'],
   sources: [
-    'Measured: cass-operator makes `ring` of both `Ring 8` and `Ring 9`',
+    'Measured: cass-operator converts both `Ring 8` and `Ring 9` to `ring`',
     'k8ssandra/cass-operator: CleanupForKubernetes, newSeedServiceForCassandraDatacenter',
   ],
   invalid: `
@@ -50,11 +54,11 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
       yield {
         span,
         message: joinSentences(
-          msg`The operator makes ${sharedName} of this name and of ${otherName.value}:`,
-          'the two clusters share a seed service, and nodes of one that find only seeds of the other do not start.',
-          'Choose another name, or another namespace.',
+          msg`The operator converts both this cluster name and "${otherName.value}" to "${sharedName}",`,
+          'so the two clusters will share a seed service.',
+          'A node that finds only seeds of the other cluster will not start. Use another name or another namespace.',
         ),
-        related: [{ span: otherName.span, message: 'the other name' }],
+        related: [{ span: otherName.span, message: 'name of the other cluster' }],
       }
   },
 })

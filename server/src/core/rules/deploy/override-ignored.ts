@@ -9,14 +9,18 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'value of a datacenter that the operator ignores',
-  rationale: joinSentences(
-    'k8ssandra-operator merges the settings of the cluster and of each datacenter.',
-    'It takes false, 0 and an empty text of a datacenter for nothing said, and keeps the value of the cluster.',
+  title: 'datacenter override that the operator ignores',
+  description: joinSentences(
+    'Reports a datacenter in a K8ssandraCluster that overrides a cluster-level setting with false,',
+    '0 or an empty string.',
   ),
-  remedy: 'Delete the setting for the whole cluster, and set it in each datacenter.',
+  rationale: joinSentences(
+    'k8ssandra-operator merges the cluster-level settings with those of each datacenter.',
+    'It treats false, 0 and an empty string in a datacenter as not set, and keeps the cluster-level value.',
+  ),
+  remedy: 'Remove the setting at the cluster level, and set it in each datacenter.',
   sources: [
-    'Measured: k8ssandra-operator keeps `true` of the cluster where a datacenter says `false`',
+    'Measured: k8ssandra-operator keeps the cluster-level `true` when a datacenter sets `false`',
     'k8ssandra/k8ssandra-operator: pkg/cassandra/datacenter.go, Coalesce',
   ],
   invalid: `
@@ -36,7 +40,7 @@ spec:
         config:
           cassandraYaml:
             hinted_handoff_enabled: false
-#                                   ^^^^^ error[deploy/override-ignored]: stays true
+#                                   ^^^^^ error[deploy/override-ignored]: will keep the cluster-level value true
 `,
   valid: `
 #- cluster.yaml
@@ -58,11 +62,11 @@ spec:
       yield {
         span,
         message: joinSentences(
-          msg`${setting} stays ${clusterValue.value}, as for the whole cluster:`,
-          'the operator takes this value for nothing said.',
-          'Delete the setting there, and set it in each datacenter.',
+          'The operator treats this value as not set,',
+          msg`so ${setting} will keep the cluster-level value ${clusterValue.value}.`,
+          'Remove the setting at the cluster level, and set it in each datacenter.',
         ),
-        related: [{ span: clusterValue.span, message: 'for the whole cluster' }],
+        related: [{ span: clusterValue.span, message: 'cluster-level value' }],
         cause: setting,
       }
   },

@@ -11,15 +11,20 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'configuration mounted read-only under an image that writes into it',
+  title: 'read-only mount of a file that the entrypoint must write',
+  description:
+    'Reports a configuration file that is mounted read-only, although the entrypoint of the image writes to it.',
   rationale: joinSentences(
-    "At every start the official image's entry point writes seeds and addresses into cassandra.yaml,",
-    'and CASSANDRA_DC and CASSANDRA_RACK into cassandra-rackdc.properties. Where it cannot, the container stops.',
+    'At every start, the entrypoint of the official image writes seeds and addresses into cassandra.yaml.',
+    'It also writes CASSANDRA_DC and CASSANDRA_RACK into cassandra-rackdc.properties.',
+    'If it cannot write, the container exits.',
   ),
-  remedy:
-    'Mount the file so that it can be written, or copy it into an image of your own. A ConfigMap cannot be written: let an init container copy it to a volume.',
+  remedy: joinSentences(
+    'Mount the file as writable, or copy it into your own image.',
+    'A ConfigMap is always read-only, so use an init container to copy it to a volume.',
+  ),
   sources: [
-    'Measured: docker-entrypoint.sh with a read-only bind mount of cassandra.yaml ends with status 1',
+    'Measured: docker-entrypoint.sh with a read-only bind mount of cassandra.yaml exits with status 1',
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
   ],
   invalid: `
@@ -29,7 +34,7 @@ services:
     image: cassandra:4.1
     volumes:
       - ./cassandra.yaml:/etc/cassandra/cassandra.yaml:ro
-      # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[deploy/read-only-mount]: stops
+      # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[deploy/read-only-mount]: will exit
 #- cassandra.yaml
 cluster_name: shop
 num_tokens: 16
@@ -66,11 +71,11 @@ seed_provider:
       yield {
         span,
         message: joinSentences(
-          msg`The container of ${node} stops at its start:`,
-          msg`the entry point has to write into ${baseName(target)}, which is mounted read-only.`,
+          msg`The container of node ${node} will exit at startup.`,
+          msg`The entrypoint must write to ${baseName(target)}, which is mounted read-only.`,
           isAlwaysReadOnly
-            ? 'What comes from a ConfigMap or config always is: copy it to a volume before the start.'
-            : 'Mount it so that it can be written.',
+            ? 'A file from a ConfigMap or Compose config is always read-only, so copy it to a volume before startup.'
+            : 'Mount the file as writable.',
         ),
       }
   },

@@ -9,14 +9,16 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'section that the operator refuses for this release',
+  title: 'config section that the operator rejects for this version',
+  description:
+    'Reports a config section in an operator resource that belongs to another Cassandra version or server type.',
   rationale: joinSentences(
-    'Options of Java stand in jvm-options up to 3.11, and in jvm-server-options from 4.0 on.',
-    "The operator's webhook refuses a resource that has the other one.",
+    'JVM options belong in jvm-options up to Cassandra 3.11, and in jvm-server-options from 4.0 on.',
+    'The webhook of the operator rejects a resource that uses the wrong section.',
   ),
-  remedy: 'Move the options to the section that this release has.',
+  remedy: 'Move the options to the section for this Cassandra version.',
   sources: [
-    'Measured: the webhook of cass-operator, ValidateSingleDatacenter, refuses jvm-options with serverVersion 4.0.0',
+    'Measured: the cass-operator webhook (ValidateSingleDatacenter) rejects jvm-options with serverVersion 4.0.0',
     'k8ssandra/cass-operator: CassandraDatacenter',
   ],
   invalid: `
@@ -53,10 +55,10 @@ spec:
       yield {
         span,
         message: joinSentences(
-          msg`The operator refuses ${section} for Cassandra ${version.value}.`,
-          alternative === undefined ? 'Delete it.' : msg`Write ${alternative}.`,
+          msg`The operator will reject the section ${section} for Cassandra ${version.value}.`,
+          alternative === undefined ? 'Remove the section.' : msg`Use ${alternative} instead.`,
         ),
-        related: [{ span: version.span, message: 'the release' }],
+        related: [{ span: version.span, message: 'Cassandra version' }],
       }
   },
 })

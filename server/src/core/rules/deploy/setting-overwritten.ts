@@ -9,10 +9,14 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'setting that the operator sets by itself',
-  rationale:
-    'Addresses, seeds, the snitch and the name of the cluster come from the operator, whatever the resource says.',
-  remedy: 'Delete the setting; where the resource has a field for it, use that.',
+  title: 'setting that the operator overwrites',
+  description:
+    'Reports a cassandra.yaml setting in an operator resource that the operator replaces with its own value.',
+  rationale: joinSentences(
+    'The operator sets the addresses, the seeds, the snitch and the cluster name itself.',
+    'Values for these settings in the resource have no effect.',
+  ),
+  remedy: 'Remove the setting. If the resource has a dedicated field for it, use that field.',
   sources: [
     'Measured: the configuration builder of k8ssandra-client writes listen_address, seed_provider and endpoint_snitch',
     'k8ssandra/k8ssandra-client: pkg/config/builder.go',
@@ -50,10 +54,7 @@ spec:
     for (const { span, setting } of listDeploymentFaults(node, 'setting-overwritten'))
       yield {
         span,
-        message: joinSentences(
-          msg`The operator sets ${setting} by itself: what is written here has no effect.`,
-          'Delete it.',
-        ),
+        message: msg`The operator overwrites ${setting}, so this value will have no effect. Remove the setting.`,
         cause: setting,
       }
   },

@@ -9,14 +9,18 @@ export default defineRule({
   effects: ['never-works', 'refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'variable whose value does not arrive in the file',
-  rationale: joinSentences(
-    'The entry point of the official image writes the values of its variables with sed, without quotes.',
-    'What YAML or sed reads as a sign of its own (` #`, `: `, `&`, `/`) ends up as another value, or stops the container.',
+  title: 'environment variable that the entrypoint corrupts',
+  description: joinSentences(
+    'Reports an environment variable whose value changes, or breaks the file,',
+    'when the entrypoint of the image writes it into a configuration file.',
   ),
-  remedy: 'Choose a value of letters, digits, blanks, dots, hyphens and underscores, or put quotes inside the value.',
+  rationale: joinSentences(
+    'The entrypoint of the official image writes the values of its variables with sed and without quotes.',
+    'Characters that are special in YAML or sed (` #`, `: `, `&`, `/`) change the value or make the container exit.',
+  ),
+  remedy: 'Use only letters, digits, spaces, dots, hyphens and underscores, or include quotes in the value.',
   sources: [
-    "Measured: docker-entrypoint.sh with CASSANDRA_CLUSTER_NAME='Prod #1' writes `cluster_name: Prod #1`, which is Prod",
+    "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
   ],
   invalid: `
@@ -36,7 +40,7 @@ services:
     image: cassandra:4.1
     environment:
       CASSANDRA_CLUSTER_NAME: "Prod: East"
-      #                        ^^^^^^^^^^ error[deploy/value-mangled]: cannot be read
+      #                        ^^^^^^^^^^ error[deploy/value-mangled]: will not start
 `,
   ],
   valid: `
@@ -54,17 +58,17 @@ services:
             span,
             effect: 'refuses',
             message: joinSentences(
-              msg`The entry point writes ${variable} without quotes, and the file cannot be read after that.`,
-              msg`${node} does not start.`,
-              'Leave out `#`, `: `, `&` and `/`.',
+              msg`Node ${node} will not start.`,
+              msg`The entrypoint writes ${variable} without quotes, which makes the configuration file invalid.`,
+              'Remove `#`, `: `, `&` and `/` from the value.',
             ),
           }
         : {
             span,
             effect: 'never-works',
             message: joinSentences(
-              msg`The entry point writes ${variable} without quotes: Cassandra reads ${actualValue}.`,
-              'Put quotes inside the value, or leave out what YAML reads as a sign of its own.',
+              msg`The entrypoint writes ${variable} without quotes, so Cassandra will read it as "${actualValue}".`,
+              'Include quotes in the value, or remove the characters that are special in YAML.',
             ),
           }
   },

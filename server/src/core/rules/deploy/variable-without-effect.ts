@@ -9,12 +9,14 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'variable that the image does not read',
+  title: 'environment variable that the image does not read',
+  description: 'Reports an environment variable that belongs to another Cassandra image and has no effect in this one.',
   rationale: joinSentences(
-    "The official image and Bitnami's call the same things by different names:",
-    'CASSANDRA_DC and CASSANDRA_DATACENTER, for one. A name that the image does not know changes nothing.',
+    'The official image and the Bitnami image use different variable names,',
+    'such as CASSANDRA_DC and CASSANDRA_DATACENTER.',
+    'An image ignores variables that it does not know.',
   ),
-  remedy: 'Write the name that this image reads, or take the image that the names are for.',
+  remedy: 'Use the variable name that this image reads, or switch to the image that the variables are meant for.',
   sources: [
     'Measured: docker-entrypoint.sh with CASSANDRA_DATACENTER=ams leaves dc=dc1',
     'docker-library/cassandra: docker-entrypoint.sh',
@@ -44,8 +46,8 @@ services:
       yield {
         span,
         message: joinSentences(
-          msg`This image does not read ${variable}, so it changes nothing.`,
-          alternative === undefined ? 'Delete it.' : msg`Write ${alternative}.`,
+          msg`This image does not read ${variable}, so the variable has no effect.`,
+          alternative === undefined ? 'Remove it.' : msg`Use ${alternative} instead.`,
         ),
         cause: variable,
       }

@@ -22,10 +22,18 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'failure detector that is faster than a tunnel recovers',
-  rationale:
-    'When one end of a tunnel restarts, the other notices it only when its next packet has no answer. Without keepalive traffic stands still for up to 16.1 seconds, and a phi below 7 marks the node down in that time.',
-  remedy: 'Set PersistentKeepalive = 25 on the peers, or phi_convict_threshold to 10 or more.',
+  title: 'failure detection faster than tunnel recovery',
+  description: joinSentences(
+    'Reports a phi_convict_threshold below 7 in a cluster whose nodes have WireGuard peers without',
+    'PersistentKeepalive.',
+  ),
+  rationale: joinSentences(
+    'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',
+    'Without keepalive, traffic stalls for up to 16.1 seconds.',
+    'With a phi_convict_threshold below 7, the node is marked down during that time.',
+  ),
+  remedy: 'Set `PersistentKeepalive = 25` on the peers, or set phi_convict_threshold to 10 or more.',
+  errorMessages: ['InetAddress … is now DOWN'],
   sources: ['Cassandra: FailureDetector', 'WireGuard protocol: REKEY_TIMEOUT and keepalive (measured)'],
   supersededBy: [outOfRangeRule],
   invalid: `
@@ -73,12 +81,12 @@ AllowedIPs = 10.20.1.11/32
     yield {
       span: findFactSpan(phi) ?? first.span,
       message: joinSentences(
-        `Without keepalive a restarted tunnel stands still for up to ${maxStallSeconds} s.`,
-        msg`${lowPhiNodes} [marks|mark] nodes down after ${formatDecimal(value * Math.LN10)} s already`,
-        `(phi ${formatDecimal(value)}).`,
-        'Set PersistentKeepalive = 25, or a phi of 10.',
+        msg`[Node|Nodes] ${lowPhiNodes} will mark other nodes down after only ${formatDecimal(value * Math.LN10)} s`,
+        `(phi_convict_threshold is ${formatDecimal(value)}),`,
+        `but a restarted tunnel without keepalive can stall for up to ${maxStallSeconds} s.`,
+        'Set `PersistentKeepalive = 25`, or raise phi_convict_threshold to 10.',
       ),
-      related: [{ span: peer.section.header, message: `no keepalive on ${peer.iface.host.name}` }],
+      related: [{ span: peer.section.header, message: `no keepalive on host ${peer.iface.host.name}` }],
       entities: [cluster],
       relatedEntities: lowPhiNodes.slice(0, 100),
     }

@@ -24,10 +24,17 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'failure detector tuned for a local network',
-  rationale:
-    'phi_convict_threshold says how long a node may be silent before others mark it down: 8 means about 18 seconds. Between datacenters such silences happen without a fault. Nodes then go down and up again, hints pile up and requests fail.',
-  remedy: 'Set phi_convict_threshold to 10 or 12 on all nodes of a cluster over several datacenters.',
+  title: 'phi_convict_threshold too low for multiple datacenters',
+  description:
+    'Reports a phi_convict_threshold below 10 in a cluster with several datacenters. A value below 8 is a warning.',
+  rationale: joinSentences(
+    'phi_convict_threshold determines how long a node can be silent before other nodes mark it down.',
+    'The default of 8 means about 18 seconds.',
+    'Between datacenters, such pauses can occur although no node has failed.',
+    'Nodes then flap between down and up, hints accumulate, and requests fail.',
+  ),
+  remedy: 'In a cluster with several datacenters, set phi_convict_threshold to 10 or 12 on all nodes.',
+  errorMessages: ['InetAddress … is now DOWN'],
   sources: [
     'Cassandra: FailureDetector',
     'cassandra.yaml: phi_convict_threshold',
@@ -72,12 +79,13 @@ phi_convict_threshold: 12
         span: first.span,
         effect,
         message: joinSentences(
-          msg`${nodes.length === cluster.nodes.length ? 'All nodes' : nodes} [marks|mark] another one down`,
-          msg`after ${formatDecimal(phi * secondsPerPhi)} s of silence (phi ${formatDecimal(phi)}).`,
-          'Between datacenters that happens without a fault:',
-          `set phi_convict_threshold to 12 (${formatDecimal(12 * secondsPerPhi)} s).`,
+          nodes.length === cluster.nodes.length ? 'All nodes' : msg`[Node|Nodes] ${nodes}`,
+          `will mark another node down after ${formatDecimal(phi * secondsPerPhi)} s without a heartbeat`,
+          `(phi_convict_threshold is ${formatDecimal(phi)}).`,
+          'Between datacenters, such a pause can occur although no node has failed.',
+          `Set phi_convict_threshold to 12 (${formatDecimal(12 * secondsPerPhi)} s).`,
         ),
-        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`and ${shared.nodes}` })),
+        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),
         entities: [cluster],
         relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'phi_convict_threshold')]),
         fixes: () => [

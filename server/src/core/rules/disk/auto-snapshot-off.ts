@@ -1,5 +1,6 @@
 /** Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible. */
 
+import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -13,10 +14,19 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'production',
-  title: 'dropped and truncated tables without a snapshot',
-  rationale:
-    'Before a table is dropped or truncated Cassandra keeps a snapshot of it. With auto_snapshot: false the data is gone with the statement, on every node at once.',
-  remedy: 'Take the line out, and remove old snapshots with nodetool clearsnapshot.',
+  title: 'no snapshot before DROP or TRUNCATE',
+  description: 'Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible.',
+  rationale: joinSentences(
+    'By default, Cassandra takes a snapshot before it drops or truncates a table.',
+    'With `auto_snapshot: false`, the statement deletes the data immediately on every node.',
+  ),
+  remedy: joinSentences(
+    'Set auto_snapshot to true, or remove the line.',
+    'To free disk space, list the snapshots with `nodetool listsnapshots` and remove the ones that you no longer',
+    'need with `nodetool clearsnapshot -t NAME`.',
+    'Always give a name.',
+    'Without one, Cassandra 3.11 deletes all snapshots, including backups, and later versions reject the command.',
+  ),
   sources: ['cassandra.yaml: auto_snapshot', 'Cassandra: ColumnFamilyStore.truncateBlocking'],
   invalid: `
 #- cluster: 1x1
@@ -35,10 +45,13 @@ auto_snapshot: true
     const span = setting.span
     yield {
       span,
-      message: `After a mistaken DROP or TRUNCATE ${describeNode(node)} has nothing to restore the table from. Write true.`,
+      message: joinSentences(
+        `After an accidental DROP or TRUNCATE, ${describeNode(node)} will have no snapshot to restore the table from.`,
+        'Set auto_snapshot to true.',
+      ),
       entities: [nodeSettingEntity(node, 'auto_snapshot')],
       relatedEntities: [node],
-      fixes: () => [{ title: 'Write true', safe: false, edits: [{ span, newText: 'true' }] }],
+      fixes: () => [{ title: 'Set auto_snapshot to true', safe: false, edits: [{ span, newText: 'true' }] }],
     }
   },
 })

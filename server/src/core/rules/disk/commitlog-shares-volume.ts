@@ -20,10 +20,15 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   appliesTo: 'production',
-  title: 'commit log and data on one volume',
-  rationale:
-    'A write waits when the last sync of the commit log is late. On a volume that also compacts and reads data files that happens more often, and both fill up together.',
-  remedy: 'Put commitlog_directory on a volume of its own; on a fast SSD this matters less.',
+  title: 'commit log and data on the same volume',
+  description:
+    'Reports a commitlog_directory on the same volume as a data directory, according to the volumes in foretell.yaml.',
+  rationale: joinSentences(
+    'Writes have to wait when a commit log sync is late.',
+    'This happens more often on a volume that also serves compactions and reads.',
+    'The commit log and the data also run out of space together.',
+  ),
+  remedy: 'Move commitlog_directory to a separate volume. This matters less on a fast SSD.',
   sources: [
     'cassandra.yaml: commitlog_directory (when running on magnetic HDD, this should be a separate spindle)',
     'Apache Cassandra documentation: Hardware choices',
@@ -50,8 +55,9 @@ nodes:
     yield {
       span: commitLog.span ?? node.span,
       message: joinSentences(
-        `Commit log and data (${dataDirectory}) of ${describeNode(node)} share ${volume}:`,
-        'while compactions keep it busy, the log is synced late and writes wait. Give the log a volume of its own.',
+        `On ${describeNode(node)}, the commit log and the data directory ${dataDirectory} share volume ${volume}.`,
+        'While compactions keep the volume busy, commit log syncs will be late and writes will wait.',
+        'Move the commit log to a separate volume.',
       ),
       entities: [nodeSettingEntity(node, 'commitlog_directory')],
       relatedEntities: [node],

@@ -16,10 +16,17 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   appliesTo: 'production',
-  title: 'node that goes on with a failing disk',
-  rationale:
-    'With disk_failure_policy ignore a node stays in the cluster although it cannot read or write its disk: requests to it fail, and the others still think it healthy. ignore also counts when the line is missing.',
-  remedy: 'Write stop, as the shipped file does: the node leaves the cluster and stays for inspection.',
+  title: 'node that ignores disk failures',
+  description: 'Reports `disk_failure_policy: ignore`, and a missing disk_failure_policy, which has the same effect.',
+  rationale: joinSentences(
+    'With this policy, a node stays in service although it cannot read or write its disk.',
+    'Requests to it fail, but the other nodes still consider it healthy.',
+  ),
+  remedy: joinSentences(
+    'Set `disk_failure_policy: stop`, as in the cassandra.yaml that comes with Cassandra.',
+    'After a disk failure, the node then stops gossip and client connections,',
+    'but keeps running so that you can inspect it.',
+  ),
   sources: ['Cassandra: Config.disk_failure_policy', 'cassandra.yaml: disk_failure_policy'],
   supersededBy: [misspelledKeyRule],
   invalid: `
@@ -48,12 +55,12 @@ disk_failure_policy: stop
       yield {
         span,
         message: joinSentences(
-          `When a disk of ${describeNode(node)} fails, requests to it fail,`,
-          'and the other nodes still think it healthy. Write stop.',
+          `If a disk fails on ${describeNode(node)}, requests to that node will fail,`,
+          'but the other nodes will still consider it healthy. Set disk_failure_policy to `stop`.',
         ),
         entities: [nodeSettingEntity(node, 'disk_failure_policy')],
         relatedEntities: [node],
-        fixes: () => [{ title: 'Write stop', safe: false, edits: [{ span, newText: 'stop' }] }],
+        fixes: () => [{ title: 'Set disk_failure_policy to stop', safe: false, edits: [{ span, newText: 'stop' }] }],
       }
     }
     if (policy.kind === 'known' && policy.value === 'ignore' && !policy.span && node.yaml?.root)
@@ -61,8 +68,8 @@ disk_failure_policy: stop
         span: node.span,
         effect: 'informs',
         message: joinSentences(
-          `disk_failure_policy is not set on ${describeNode(node)}: Cassandra then ignores a failing disk.`,
-          'Write stop, as the shipped file does.',
+          `disk_failure_policy is not set on ${describeNode(node)}, so Cassandra will ignore disk failures.`,
+          'Add `disk_failure_policy: stop`, as in the cassandra.yaml that comes with Cassandra.',
         ),
         entities: [nodeSettingEntity(node, 'disk_failure_policy')],
         relatedEntities: [node],
@@ -72,7 +79,7 @@ disk_failure_policy: stop
             neighborLines && !neighborLines.toLowerCase().includes('ignore')
               ? neighborLines
               : 'disk_failure_policy: stop'
-          return [{ title: `Insert ${line}`, safe: false, edits: [appendLines(node.yaml!.root!.span, line)] }]
+          return [{ title: `Add ${line}`, safe: false, edits: [appendLines(node.yaml!.root!.span, line)] }]
         },
       }
   },

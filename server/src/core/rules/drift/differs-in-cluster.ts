@@ -41,9 +41,16 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'cluster-wide setting that differs between nodes',
-  rationale:
-    'Logins, guardrails, Paxos and schema features are decided by the node that a client talks to. Where nodes differ, one request works on one node and is refused by the next. A change log (cdc_enabled) that one node does not keep has gaps.',
-  remedy: 'Give all nodes the same value; roll a change out to every node.',
+  description: joinSentences(
+    'Reports a setting that should be the same on all nodes but is not, such as the authenticator or a guardrail.',
+    'Also reports differing cassandra-topology.properties files.',
+  ),
+  rationale: joinSentences(
+    'The node that a client connects to decides on authentication, guardrails, Paxos and schema features.',
+    'If nodes differ, the same request succeeds on one node and is rejected by another.',
+    'If only some nodes have cdc_enabled, the change data capture log has gaps.',
+  ),
+  remedy: 'Use the same value on all nodes, and roll out every change to the whole cluster.',
   sources: [
     'Cassandra: DatabaseDescriptor, Guardrails, AuthConfig',
     'Montecristo (Apache Cassandra health checks): configuration drift',
@@ -77,16 +84,19 @@ authenticator: PasswordAuthenticator
         yield {
           span: outlier.span ?? outlier.node.span,
           message: joinSentences(
-            msg`${name} is ${formatNodeValue(outlier, name)} on ${listNodes(minority)},`,
-            msg`but ${formatNodeValue(example, name)} on ${listNodes(majority!)}.`,
-            'What a client may do depends on the node it talks to. Use one value.',
+            msg`${name} is ${formatNodeValue(outlier, name)} on [node|nodes] ${listNodes(minority)},`,
+            msg`but ${formatNodeValue(example, name)} on [node|nodes] ${listNodes(majority!)}.`,
+            'Requests will behave differently depending on the node that handles them.',
+            'Use the same value on all nodes.',
           ),
-          related: example.span ? [{ span: example.span, message: `${name} on ${example.node.name}` }] : [],
+          related: example.span ? [{ span: example.span, message: `${name} on node ${example.node.name}` }] : [],
           entities: [nodeSettingEntity(outlier.node, name)],
           relatedEntities: minority.nodes.slice(0, 20).flatMap(({ node }) => [node, nodeSettingEntity(node, name)]),
           fixes: () => {
             const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
-            return edits.length === 0 ? [] : [{ title: `Use the value of ${example.node.name}`, safe: false, edits }]
+            return edits.length === 0
+              ? []
+              : [{ title: `Use the value of node ${example.node.name}`, safe: false, edits }]
           },
         }
       }
@@ -98,8 +108,9 @@ authenticator: PasswordAuthenticator
       yield {
         span: file.entries[0]?.span ?? outlier!.node.span,
         message: joinSentences(
-          msg`${listNodes(minority)} [has|have] another cassandra-topology.properties than ${listNodes(majority!)}:`,
-          'they look for replicas on different nodes. Use the same file on every node.',
+          msg`cassandra-topology.properties on [node|nodes] ${listNodes(minority)}`,
+          msg`differs from the file on [node|nodes] ${listNodes(majority!)}.`,
+          'These nodes will disagree about where the replicas are. Use the same file on every node.',
         ),
         entities: [fileEntity(file.file)],
         relatedEntities: minority.nodes.slice(0, 20).map(({ node }) => node),

@@ -25,22 +25,32 @@ const excludedSettingPattern = /director|class_name|disk_access_mode/
 /** The properties that are compared in addition to the settings of cassandra.yaml. */
 const otherProperties: readonly {
   readonly name: string
+  /** The subject and verb of the message, such as `The heap size is`. */
+  readonly subject: string
   readonly getFact: (node: Node) => Fact<string>
   readonly format: (value: string, otherValue: string) => string
 }[] = [
   {
     name: 'heap',
+    subject: 'The heap size is',
     getFact: memoize(node => toStringFact(getJvmFacts(node).maxHeapBytes)),
     format: value => formatBytes(Number(value)),
   },
-  { name: 'garbage collector', getFact: node => getJvmFacts(node).gc, format: value => value },
+  {
+    name: 'garbage collector',
+    subject: 'The garbage collector is',
+    getFact: node => getJvmFacts(node).gc,
+    format: value => value,
+  },
   {
     name: 'JVM flags',
+    subject: 'The JVM runs',
     getFact: node => getComparableFlags(node),
-    format: (value, otherValue) => formatExtraFlags(value, otherValue),
+    format: formatFlagDifference,
   },
   {
     name: 'wireguard-tools',
+    subject: 'The wireguard-tools version is',
     getFact: ({ config }) => (config.wireguardTools === undefined ? absent : known(config.wireguardTools, config.span)),
     format: value => value,
   },
@@ -58,9 +68,16 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'setting that differs from the rest of its datacenter',
-  rationale:
-    'Nodes of a datacenter carry the same load. One with other timeouts, throttles, caches or heap behaves differently under it, and the difference is usually a change that was tried once and never rolled out or back.',
-  remedy: 'Use the value of the other nodes, or roll the new one out.',
+  description: joinSentences(
+    'Reports a node whose performance settings, heap size, garbage collector,',
+    'JVM flags or wireguard-tools version differ from those of at least two thirds of the nodes in its datacenter.',
+  ),
+  rationale: joinSentences(
+    'The nodes of a datacenter carry the same load.',
+    'A node with different timeouts, throttles, caches or heap size behaves differently under that load.',
+    'The difference is usually left over from an experiment that was never rolled out or reverted.',
+  ),
+  remedy: 'Use the value of the other nodes, or roll out the new value to all of them.',
   sources: [
     'Cassandra: YamlConfigurationLoader',
     'Montecristo (Apache Cassandra health checks): configuration drift',
@@ -93,6 +110,7 @@ phi_convict_threshold: 8
         const outlier = minority.nodes.find(({ span }) => span) ?? minority.nodes[0]!
         const difference = {
           name,
+          subject: `${name} is`,
           minorityValue: formatNodeValue(outlier, name),
           majorityValue: formatNodeValue(example, name),
         }
@@ -100,17 +118,20 @@ phi_convict_threshold: 8
           ...createViolation(datacenter, minority, majority!, difference),
           fixes: () => {
             const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
-            return edits.length === 0 ? [] : [{ title: `Use the value of ${example.node.name}`, safe: false, edits }]
+            return edits.length === 0
+              ? []
+              : [{ title: `Use the value of node ${example.node.name}`, safe: false, edits }]
           },
         }
       }
     }
-    for (const { name, getFact, format } of otherProperties) {
+    for (const { name, subject, getFact, format } of otherProperties) {
       const [majority, ...minorities] = groupByValue(nodes, getFact)
       if (!majority || !isTwoThirdsMajority(majority, nodes)) continue
       for (const minority of minorities)
         yield createViolation(datacenter, minority, majority, {
           name,
+          subject,
           minorityValue: format(minority.value, majority.value),
           majorityValue: format(majority.value, minority.value),
         })
@@ -124,6 +145,7 @@ function isTwoThirdsMajority(majority: ValueGroup<string>, nodes: readonly Node[
 
 interface Difference {
   readonly name: string
+  readonly subject: string
   readonly minorityValue: string
   readonly majorityValue: string
 }
@@ -132,18 +154,18 @@ function createViolation(
   datacenter: Datacenter,
   minority: ValueGroup<string>,
   majority: ValueGroup<string>,
-  { name, minorityValue, majorityValue }: Difference,
+  { name, subject, minorityValue, majorityValue }: Difference,
 ): Violation {
   const outlier = minority.nodes.find(({ span }) => span) ?? minority.nodes[0]!
   const example = majority.nodes.find(({ span }) => span)
-  const verb = name.endsWith('flags') ? 'are' : 'is'
   return {
     span: outlier.span ?? outlier.node.span,
     message: joinSentences(
-      msg`${name} of ${minority.nodes.map(({ node }) => node)} ${verb} ${minorityValue},`,
-      msg`but ${majorityValue} on ${majority.nodes.map(({ node }) => node)} of ${datacenter}. Use one value.`,
+      msg`${subject} ${minorityValue} on [node|nodes] ${minority.nodes.map(({ node }) => node)},`,
+      msg`but ${majorityValue} on [node|nodes] ${majority.nodes.map(({ node }) => node)} in datacenter ${datacenter}.`,
+      'Use the same value on all nodes of the datacenter.',
     ),
-    related: example?.span ? [{ span: example.span, message: `${name} on ${example.node.name}` }] : [],
+    related: example?.span ? [{ span: example.span, message: `${name} on node ${example.node.name}` }] : [],
     entities: [nodeSettingEntity(outlier.node, name)],
     relatedEntities: [
       datacenter,
@@ -172,8 +194,15 @@ const getComparableFlags: (node: Node) => Fact<string> = memoize(node => {
   return known([...byName.values()].sort().join(' '), facts.flags[0]!.span)
 })
 
-function formatExtraFlags(value: string, otherValue: string): string {
+/** Describes the flags that only `value` has or, if there are none, the flags that it lacks. */
+function formatFlagDifference(value: string, otherValue: string): string {
+  const extraFlags = subtractFlags(value, otherValue)
+  return extraFlags.length > 0
+    ? `with ${formatList(extraFlags, 4)}`
+    : `without ${formatList(subtractFlags(otherValue, value), 4)}`
+}
+
+function subtractFlags(value: string, otherValue: string): readonly string[] {
   const otherFlags = new Set(otherValue.split(' '))
-  const extraFlags = value.split(' ').filter(flag => flag !== '' && !otherFlags.has(flag))
-  return extraFlags.length === 0 ? 'without those' : formatList(extraFlags, 4)
+  return value.split(' ').filter(flag => flag !== '' && !otherFlags.has(flag))
 }

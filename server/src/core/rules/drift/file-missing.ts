@@ -9,16 +9,20 @@ const fileKinds: readonly {
   readonly name: string
   readonly isPresent: (node: Node) => boolean
   readonly isNeeded: (node: Node) => boolean
+  /** The facts that foretell.yaml can declare instead of the file. */
+  readonly alternative: string
 }[] = [
   {
     name: 'cassandra-rackdc.properties',
     isPresent: ({ rackdc }) => rackdc !== undefined,
     isNeeded: ({ config }) => config.datacenter === undefined && config.rack === undefined,
+    alternative: 'datacenter and rack',
   },
   {
     name: 'WireGuard file',
     isPresent: ({ wireguard }) => wireguard.length > 0,
     isNeeded: ({ config }) => config.address === undefined,
+    alternative: 'address',
   },
 ]
 
@@ -28,10 +32,14 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   versions: 'all',
-  title: 'file that every other node has',
-  rationale:
-    'A node whose rackdc or WireGuard file is not in the repository is configured by hand, or not at all: nothing here can tell where it stands or how it is reached, and rebuilding it from the repository fails.',
-  remedy: 'Add the file, or say in foretell.yaml where the node stands.',
+  title: 'node without a file that all other nodes have',
+  description: 'Reports the only node of a cluster that has no cassandra-rackdc.properties or no WireGuard file.',
+  rationale: joinSentences(
+    'If the file is not in the repository, the node is configured manually or not at all.',
+    'Foretell cannot tell which datacenter and rack the node is in, or how it is reached.',
+    'The node also cannot be recreated from the repository.',
+  ),
+  remedy: 'Add the file. Alternatively, declare the datacenter and rack of the node, or its address, in foretell.yaml.',
   sources: [
     'Montecristo (Apache Cassandra health checks): configuration drift',
     'Cassandra: GossipingPropertyFileSnitch',
@@ -48,15 +56,15 @@ cluster_name: prod
   *check(cluster) {
     const { nodes } = cluster
     if (nodes.length < 3 || cluster.templates.length > 0) return
-    for (const { name, isPresent, isNeeded } of fileKinds) {
+    for (const { name, isPresent, isNeeded, alternative } of fileKinds) {
       const nodesWithoutFile = nodes.filter(node => !isPresent(node))
       const [outlier] = nodesWithoutFile
       if (!outlier || nodesWithoutFile.length > 1 || !isNeeded(outlier)) continue
       yield {
         span: outlier.span,
         message: joinSentences(
-          `${outlier.name} has no ${name} here, and the ${nodes.length - 1} other nodes have one.`,
-          'Add the file of that host, or say in foretell.yaml where it stands.',
+          `Node ${outlier.name} has no ${name}, but the other ${nodes.length - 1} nodes have one.`,
+          `Add the file, or declare the ${alternative} of the node in foretell.yaml.`,
         ),
         entities: [outlier],
       }

@@ -15,11 +15,20 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesSince('4.1'),
   appliesTo: 'multi-node',
-  title: 'room for hints that is used up before max_hint_window',
-  rationale:
-    'max_hints_size_per_host caps the hints that a coordinator keeps for each lost node. What comes later is dropped without a word: clients are told that the write went well, and the node lacks it until a repair.',
-  remedy:
-    'Raise max_hints_size_per_host to what is written in max_hint_window, or repair after shorter outages already.',
+  title: 'hint size limit reached before the hint window ends',
+  description: joinSentences(
+    'Reports a max_hints_size_per_host that the declared write load reaches during a datacenter outage before',
+    'max_hint_window ends.',
+  ),
+  rationale: joinSentences(
+    'max_hints_size_per_host limits the hints that a coordinator stores for each node that is down.',
+    'Further hints are dropped silently.',
+    'Clients see successful writes, but the node misses them until it is repaired.',
+  ),
+  remedy: joinSentences(
+    'Raise max_hints_size_per_host to the amount of data that is written during max_hint_window,',
+    'or run a repair after shorter outages too.',
+  ),
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hints_size_per_host, max_hint_window'],
   invalid: `
 #- cluster: 2x3
@@ -66,9 +75,10 @@ workloads:
     yield {
       span: lowestCap.span,
       message: joinSentences(
-        `Without ${forecast.failedDatacenter} this is reached after ${timeToCap},`,
-        `and hints are kept for ${formatDuration(window)} otherwise.`,
-        'What is written later is lost to the node until a repair: raise it, or repair earlier.',
+        `If datacenter ${forecast.failedDatacenter} goes down, hints will reach max_hints_size_per_host`,
+        `after ${timeToCap}, although the hint window is ${formatDuration(window)}.`,
+        'Its nodes will miss all later writes until they are repaired.',
+        'Raise the limit, or run a repair after any outage that is longer than this.',
       ),
       entities: [nodeSettingEntity(lowestCap.node, 'max_hints_size_per_host')],
       relatedEntities: [lowestCap.node],

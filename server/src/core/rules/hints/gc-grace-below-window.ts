@@ -6,7 +6,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { tableEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -22,10 +22,17 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'gc_grace_seconds shorter than the hint window',
-  rationale:
-    'A hint is stored with the smallest gc_grace_seconds of its table as its time to live. Below max_hint_window, hints for a node that was down expire before the window ends; at 0 none is ever replayed. Only repair brings those writes back.',
-  remedy:
-    'Set gc_grace_seconds to at least max_hint_window, better to more than the interval of repairs; or repair after every outage.',
+  description: 'Reports a table whose gc_grace_seconds is 0 or shorter than max_hint_window.',
+  rationale: joinSentences(
+    'A hint expires after the smallest gc_grace_seconds of the tables that it writes to.',
+    'If that is shorter than max_hint_window, hints expire before the window ends.',
+    'With 0, no hint is ever replayed.',
+    'Only a repair restores the missed writes.',
+  ),
+  remedy: joinSentences(
+    'Set gc_grace_seconds to at least max_hint_window, and preferably to more than the repair interval.',
+    'Otherwise, run a repair after every outage.',
+  ),
   sources: ['Cassandra: Hint, HintsService', 'Apache Cassandra documentation: Hints'],
   supersededBy: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],
   invalid: `
@@ -51,19 +58,20 @@ CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;
       const seconds = gcGraceSeconds.value
       if (seconds !== 0 && (window === undefined || seconds * 1000 >= window)) continue
       const span = gcGraceSeconds.span
-      const tableName = `${name}.${table.name.value}`
+      const tableName = code(`${name}.${table.name.value}`)
       yield {
         span,
         message:
           seconds === 0
             ? joinSentences(
-                `Hints of ${tableName} are never replayed, since gc_grace_seconds is 0:`,
-                'writes that a node misses come back only by repair.',
+                `Hints for table ${tableName} will never be replayed because gc_grace_seconds is 0.`,
+                'Only a repair will restore the writes that a node misses while it is down.',
               )
             : joinSentences(
-                `Hints of ${tableName} are kept for ${formatDuration(seconds * 1000)} only,`,
-                `not for the ${formatDuration(window!)} of max_hint_window:`,
-                'what a node misses in between comes back only by repair.',
+                `Hints for table ${tableName} will expire after ${formatDuration(seconds * 1000)} (gc_grace_seconds),`,
+                `although max_hint_window is ${formatDuration(window!)}.`,
+                'If a node is down for longer than gc_grace_seconds,',
+                'only a repair will restore the writes that it missed.',
               ),
         entities: [tableEntity(keyspace, table)],
         relatedEntities: [keyspace],
@@ -72,7 +80,7 @@ CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;
             ? []
             : [
                 {
-                  title: `Write ${Math.ceil(window / 1000)}`,
+                  title: `Set gc_grace_seconds to ${Math.ceil(window / 1000)}`,
                   safe: false,
                   edits: [{ span, newText: String(Math.ceil(window / 1000)) }],
                 },

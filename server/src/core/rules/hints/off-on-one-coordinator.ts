@@ -11,10 +11,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'hints for a datacenter that only some coordinators keep',
-  rationale:
-    'The coordinator of a write stores its hints. Where some coordinators leave a datacenter out, the writes that happen to go through them are missing there after an outage, and all others are not: nobody notices, and only a repair mends it.',
-  remedy: 'Name the same datacenters in hinted_handoff_disabled_datacenters on every node.',
+  title: 'hints for a datacenter disabled on only some nodes',
+  description: joinSentences(
+    'Reports a datacenter that some nodes in other datacenters list in hinted_handoff_disabled_datacenters,',
+    'while others do not.',
+  ),
+  rationale: joinSentences(
+    'The coordinator of a write stores its hints.',
+    'After an outage, the datacenter misses exactly the writes that went through the coordinators without hints.',
+    'This is hard to notice, and only a repair restores these writes.',
+  ),
+  remedy: 'List the same datacenters in hinted_handoff_disabled_datacenters on every node.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: hinted_handoff_disabled_datacenters'],
   invalid: `
 #- cluster: 2x3
@@ -42,9 +49,11 @@ hinted_handoff_disabled_datacenters: [dc2]
       yield {
         span,
         message: joinSentences(
-          msg`${disabledOn} [keeps|keep] no hints for ${name}, and the other coordinators do:`,
-          `after an outage ${name} lacks what went through ${disabledOn.length === 1 ? 'it' : 'them'}, until a repair.`,
-          'Write the same list on every node.',
+          msg`[Node|Nodes] ${disabledOn} [stores|store] no hints for datacenter ${name},`,
+          'but the other coordinators do.',
+          `After an outage, ${name} will miss the writes that went through`,
+          `${disabledOn.length === 1 ? 'this node' : 'these nodes'} until it is repaired.`,
+          'Use the same hinted_handoff_disabled_datacenters on every node.',
         ),
         entities: [datacenterEntity(cluster, name)],
         relatedEntities: disabledOn

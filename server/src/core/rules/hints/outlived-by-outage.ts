@@ -2,7 +2,7 @@
 
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
@@ -16,10 +16,17 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'outage that is longer than hints are kept',
-  rationale:
-    'Once a node is down for longer than max_hint_window, coordinators stop to keep writes for it. When it comes back it answers without them, and beyond gc_grace_seconds even with rows that were deleted.',
-  remedy: 'Repair before the datacenter serves again, or keep hints longer: the window costs disk on the coordinators.',
+  title: 'outage longer than the hint window',
+  description: 'Reports a longestOutage in foretell.yaml that is longer than the max_hint_window of at least one node.',
+  rationale: joinSentences(
+    'When a node has been down for longer than max_hint_window, coordinators stop storing hints for it.',
+    'After it comes back, it serves reads without those writes.',
+    'If the outage was longer than gc_grace_seconds, it can also return deleted rows.',
+  ),
+  remedy: joinSentences(
+    'Run a repair before the datacenter serves clients again, or raise max_hint_window.',
+    'A longer window needs more disk space on the coordinators.',
+  ),
   sources: [
     'Cassandra: StorageProxy.shouldHint',
     'Apache Cassandra documentation: Hints',
@@ -57,15 +64,17 @@ longestOutage: 2h
     yield {
       span: outage.span,
       message: joinSentences(
-        `An outage may last ${formatDuration(outage.value)}, but hints are kept for ${formatDuration(minWindow)} only`,
-        msg`on ${affectedNodes.length === cluster.nodes.length ? 'all nodes' : affectedNodes}.`,
-        'Repair the nodes that were down before they serve again,',
+        `An outage may last ${formatDuration(outage.value)} (longestOutage),`,
+        `but hints are stored for only ${formatDuration(minWindow)}`,
+        affectedNodes.length === cluster.nodes.length ? 'on all nodes.' : msg`on [node|nodes] ${affectedNodes}.`,
+        tablesAtRisk.length > 0 &&
+          msg`Deleted rows may reappear in [table|tables] ${tablesAtRisk.map(({ name }) => code(name.value))}.`,
+        'Repair the nodes that were down before they serve clients again,',
         `or raise ${getNodeSettingName(minWindowNode, 'max_hint_window')}.`,
-        tablesAtRisk.length > 0 && msg`Deleted rows of ${tablesAtRisk.map(({ name }) => name.value)} may return.`,
       ),
       related:
         setting.kind === 'known' && setting.span
-          ? [{ span: setting.span, message: `hints are kept for ${formatDuration(minWindow)}` }]
+          ? [{ span: setting.span, message: `hints are stored for ${formatDuration(minWindow)}` }]
           : [],
       entities: [cluster],
       relatedEntities: affectedNodes.slice(0, 50).flatMap(node => [node, nodeSettingEntity(node, 'max_hint_window')]),

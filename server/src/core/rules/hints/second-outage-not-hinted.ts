@@ -18,10 +18,18 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesSince('4.1'),
   appliesTo: 'multi-node',
-  title: 'second outage that is not hinted while hints of the first one wait',
-  rationale:
-    'With hint_window_persistent_enabled a coordinator stores no hint for a node while a file of older hints than max_hint_window waits for it. A node that is lost again before its hints are delivered misses every write of that time, and nothing says so.',
-  remedy: 'Deliver hints faster (hinted_handoff_throttle), and repair after a second outage.',
+  title: 'no hints for a second outage',
+  description: joinSentences(
+    'Reports a cluster in which hints from the longest expected outage are still undelivered after max_hint_window,',
+    'so that a second outage would get no hints.',
+  ),
+  rationale: joinSentences(
+    'With hint_window_persistent_enabled, a coordinator stores no new hints for a node while it still has hints for',
+    'that node that are older than max_hint_window.',
+    'If the node goes down again before its hints are delivered,',
+    'it silently misses all writes during the second outage.',
+  ),
+  remedy: 'Raise hinted_handoff_throttle to deliver hints faster, and run a repair after a second outage.',
   sources: [
     'Cassandra: StorageProxy.shouldHint',
     'Cassandra: HintsStore.findOldestHintTimestamp',
@@ -55,7 +63,7 @@ longestOutage: 2h
     const [firstGap] = forecastDatacenterOutages(cluster, outage.value / 1000).flatMap(
       ({ failedDatacenter, backlog }) => {
         const gap = findSignificantHintGap(backlog)
-        return gap ? [{ lost: failedDatacenter, ...gap }] : []
+        return gap ? [{ failedDatacenter, ...gap }] : []
       },
     )
     if (!firstGap) return
@@ -63,10 +71,12 @@ longestOutage: 2h
     yield {
       span: outage.span,
       message: joinSentences(
-        `Hints of ${formatDuration(outage.value)} without ${firstGap.lost} wait for longer than max_hint_window.`,
-        `From ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
-        `to ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })} after the loss a second one is not hinted:`,
-        'repair after it.',
+        `After an outage of ${formatDuration(outage.value)}, some hints for datacenter ${firstGap.failedDatacenter}`,
+        'will still be undelivered when they are older than max_hint_window.',
+        'If the datacenter goes down again during that time, no new hints will be stored',
+        `(from ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
+        `to ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })} after the first outage began).`,
+        'Run a repair after such a second outage.',
       ),
       entities: [cluster],
     }

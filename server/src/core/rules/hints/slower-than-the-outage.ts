@@ -15,11 +15,22 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'hints that take longer to deliver than the outage lasted',
-  rationale:
-    'Each coordinator sends hints to a returned node with hinted_handoff_throttle divided by the number of all other nodes, and serves only max_hints_delivery_threads nodes at a time. Until that is over the returned nodes lack writes, and reads that they answer alone are old.',
-  remedy:
-    'Raise hinted_handoff_throttle, at the latest with nodetool sethintedhandoffthrottlekb before the nodes are back, and keep clients away until hints are delivered.',
+  title: 'hint delivery that takes longer than the outage',
+  description: joinSentences(
+    'Reports a cluster in which hints take longer to deliver than the longestOutage in foretell.yaml,',
+    'given the declared write load.',
+  ),
+  rationale: joinSentences(
+    'A coordinator sends hints at hinted_handoff_throttle divided by the number of other nodes in the cluster,',
+    'and to at most max_hints_delivery_threads nodes at a time.',
+    'Until delivery ends, the recovered nodes miss writes.',
+    'Reads that only they answer can return stale data.',
+  ),
+  remedy: joinSentences(
+    'Raise hinted_handoff_throttle.',
+    'During an outage, you can still do this with `nodetool sethintedhandoffthrottlekb` before the nodes come back.',
+    'Keep clients away from these nodes until the hints have been delivered.',
+  ),
   sources: [
     'Cassandra: HintsDispatchExecutor.DispatchHintsTask',
     'cassandra.yaml: hinted_handoff_throttle, max_hints_delivery_threads',
@@ -53,15 +64,15 @@ longestOutage: 2h
     yield {
       span: outage.span,
       message: joinSentences(
-        `After ${formatDuration(outage.value)} without ${worst.failedDatacenter} its hints take`,
+        `After datacenter ${worst.failedDatacenter} has been down for ${formatDuration(outage.value)},`,
+        'its hints will take',
         `${formatEstimate({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })} to deliver,`,
-        `for ${getNodeSettingName(node, 'hinted_handoff_throttle')} is divided by all other nodes.`,
-        `Until then ${worst.failedDatacenter} lacks writes: raise it before the nodes are back.`,
+        'and it will be missing writes until then.',
+        `Cassandra divides ${getNodeSettingName(node, 'hinted_handoff_throttle')} by the number of other nodes.`,
+        'Raise this setting before the nodes come back.',
       ),
       related:
-        throttle.kind === 'known' && throttle.span
-          ? [{ span: throttle.span, message: 'what is divided by the other nodes' }]
-          : [],
+        throttle.kind === 'known' && throttle.span ? [{ span: throttle.span, message: 'hint delivery throttle' }] : [],
       entities: [cluster],
       relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_throttle')],
     }

@@ -21,10 +21,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'production',
-  title: 'hints switched off',
-  rationale:
-    'A coordinator keeps writes for a replica that is down and replays them when it is back. Without hints every restart leaves the node without the writes of that time, until a repair.',
-  remedy: 'Leave hinted_handoff_enabled at true; where hints are off on purpose, repair after every outage.',
+  title: 'hinted handoff disabled',
+  description: joinSentences(
+    'Reports nodes with `hinted_handoff_enabled: false`,',
+    'and datacenters that are listed in hinted_handoff_disabled_datacenters.',
+  ),
+  rationale: joinSentences(
+    'A coordinator stores writes for a replica that is down and replays them when the replica is back.',
+    'Without hints, a node misses the writes made during every restart until it is repaired.',
+  ),
+  remedy: 'Set hinted_handoff_enabled to true. If hints are disabled on purpose, run a repair after every outage.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Apache Cassandra documentation: Hints'],
   supersededBy: [{ rule: 'hints/off-on-one-coordinator', sharing: 'setting' }],
   invalid: `
@@ -38,7 +44,7 @@ hinted_handoff_enabled: false
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
 hinted_handoff_disabled_datacenters: [dc1]
-#                                     ^^^ info[hints/switched-off]: nodes of dc1
+#                                     ^^^ info[hints/switched-off]: datacenter dc1
 `,
   ],
   valid: '#- cluster: 1x3',
@@ -52,17 +58,18 @@ hinted_handoff_disabled_datacenters: [dc1]
       yield {
         span: first.span,
         message: joinSentences(
-          msg`${disabledOn} [keeps|keep] no hints: writes that a node misses while it is down come back only by repair.`,
-          'Write true.',
+          msg`[Node|Nodes] ${disabledOn} [stores|store] no hints.`,
+          'Only a repair will restore the writes that another node misses while it is down.',
+          'Set hinted_handoff_enabled to true.',
         ),
-        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`and ${shared.nodes}` })),
+        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),
         entities: [cluster],
         relatedEntities: disabledOn
           .slice(0, 100)
           .flatMap(node => [node, nodeSettingEntity(node, 'hinted_handoff_enabled')]),
         fixes: () => [
           {
-            title: 'Write true',
+            title: 'Set hinted_handoff_enabled to true',
             safe: false,
             edits: sharedSpans.map(shared => ({ span: shared.span, newText: 'true' })),
           },
@@ -77,7 +84,10 @@ hinted_handoff_disabled_datacenters: [dc1]
         yield {
           span,
           effect: 'informs',
-          message: `No hints are kept for nodes of ${value}: writes that they miss come back only by repair.`,
+          message: joinSentences(
+            `No hints are stored for the nodes in datacenter ${value}.`,
+            'Only a repair will restore the writes that they miss while they are down.',
+          ),
           entities: [datacenterEntity(cluster, value)],
           relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')],
         }

@@ -15,10 +15,11 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'hints disabled for a datacenter that does not exist',
+  title: 'hints disabled for an unknown datacenter',
+  description: 'Reports a name in hinted_handoff_disabled_datacenters that matches no datacenter of the cluster.',
   rationale:
-    'Cassandra does not check the names in hinted_handoff_disabled_datacenters. A misspelt one disables nothing.',
-  remedy: 'Write the name as the nodes have it, letter by letter.',
+    'Cassandra does not validate the names in hinted_handoff_disabled_datacenters. A misspelled name has no effect.',
+  remedy: 'Use the datacenter name exactly as the nodes have it. Names are case-sensitive.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Cassandra: DatabaseDescriptor.hintedHandoffDisabledDCs'],
   supersededBy: locationNameRules,
   invalid: `
@@ -42,15 +43,15 @@ hinted_handoff_disabled_datacenters:
         yield {
           span,
           message: joinSentences(
-            `There is no datacenter "${value}", only ${formatList([...datacenterNames], 5)}.`,
-            'Cassandra does not check the name, and the line has no effect.',
+            `There is no datacenter "${value}" (known datacenters: ${formatList([...datacenterNames], 5)}).`,
+            'Cassandra does not validate the name, so this entry has no effect.',
           ),
           entities: [datacenterEntity(cluster, value)],
           relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')],
           fixes: () =>
             suggestion === undefined
               ? []
-              : [{ title: `Write ${suggestion}`, safe: false, edits: [{ span, newText: suggestion }] }],
+              : [{ title: `Replace with ${suggestion}`, safe: false, edits: [{ span, newText: suggestion }] }],
         }
       }
     }

@@ -13,15 +13,22 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'nodes of one cluster with different cluster names',
+  title: 'different cluster names in one cluster',
+  description: 'Reports a node whose cluster_name differs from that of most other nodes in its cluster.',
   rationale: joinSentences(
-    'A gossip message that names another cluster is dropped unread,',
-    'so a node with a different cluster_name never sees the others. Names are compared letter by letter.',
+    'Cassandra drops gossip messages that carry another cluster name,',
+    'so a node with a different cluster_name never sees the other nodes.',
+    'Names must match exactly, including case.',
   ),
   remedy: joinSentences(
-    'Give a new node the name of the others. A node that already holds data refuses to start under another name:',
-    'find out first which cluster it belongs to.',
+    'Give a new node the same cluster_name as the other nodes.',
+    'A node that already has data will not start under another name, so first find out which cluster it belongs to.',
   ),
+  errorMessages: [
+    'ClusterName mismatch from …',
+    'Unable to gossip with any peers',
+    'Saved cluster name … != configured name …',
+  ],
   sources: [
     'Cassandra: GossipDigestSynVerbHandler (ClusterName mismatch)',
     'Cassandra: SystemKeyspace (Saved cluster name)',
@@ -44,17 +51,17 @@ cluster_name: Prod
         yield {
           span: reportSpan,
           message: joinSentences(
-            msg`${node} calls its cluster "${group.value}", the other nodes "${majority.value}".`,
-            msg`They ignore its gossip: ${node} never joins. Write the same name on all nodes.`,
+            msg`Node ${node} has cluster_name "${group.value}", but the other nodes have "${majority.value}".`,
+            msg`They will ignore its gossip, so ${node} will never join the cluster. Use the same name on all nodes.`,
           ),
-          related: reference.span ? [{ span: reference.span, message: `"${majority.value}" here` }] : [],
+          related: reference.span ? [{ span: reference.span, message: `cluster_name "${majority.value}"` }] : [],
           entities: [nodeSettingEntity(node, 'cluster_name')],
           relatedEntities: [node],
           fixes: () =>
             span && reference.span
               ? [
                   {
-                    title: `Write ${getSpanText(reference.span)} (only if ${node.name} is new)`,
+                    title: `Set cluster_name to ${getSpanText(reference.span)} (only if ${node.name} is new)`,
                     safe: false,
                     edits: [{ span, newText: getSpanText(reference.span) }],
                   },

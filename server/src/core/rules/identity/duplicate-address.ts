@@ -11,15 +11,17 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'two nodes of a cluster with one address',
+  title: 'two nodes with the same address',
+  description: 'Reports two nodes of a cluster that have the same broadcast address.',
   rationale: joinSentences(
-    'A node is known to the others by its broadcast address.',
-    'The second node that comes with the same one is refused because such a node already exists.',
+    'Nodes identify each other by their broadcast addresses.',
+    'A second node with the same address cannot join the cluster.',
   ),
   remedy: joinSentences(
-    'Give each node its own listen_address (and broadcast_address, where it is set).',
-    'Usually a file was copied and this line forgotten.',
+    'Give each node its own listen_address, and its own broadcast_address if that is set.',
+    'The usual cause is a copied file in which the address was not changed.',
   ),
+  errorMessages: ['A node with address … already exists, cancelling join.'],
   sources: ['Cassandra: StorageService.checkForEndpointCollision (A node with address … already exists)'],
   invalid: `
 #- cluster: 1x3
@@ -34,12 +36,12 @@ listen_address: 10.20.1.12
       yield {
         span: span ?? node.span,
         message: joinSentences(
-          msg`${node} has the address ${address} of ${first}: whichever of the two starts second is refused.`,
-          msg`Give ${node} an address of its own.`,
+          msg`Node ${node} has the same address as node ${first} (${address}).`,
+          msg`Whichever starts second will not be able to join the cluster. Give ${node} its own address.`,
         ),
         related:
           firstAddress.kind === 'known' && firstAddress.span
-            ? [{ span: firstAddress.span, message: `${first.name} has it too` }]
+            ? [{ span: firstAddress.span, message: `address of node ${first.name}` }]
             : [],
         entities: [node, first],
         relatedEntities: [nodeSettingEntity(node, 'listen_address')],

@@ -17,15 +17,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   supersededBy: [entrypointBypassedRule],
-  title: 'node of a cluster that announces a loopback address',
+  title: 'loopback address in a multi-node cluster',
+  description: joinSentences(
+    'Reports a node of a multi-node cluster that announces a loopback address to other nodes or to clients.',
+    'Test clusters that run on one host are not reported.',
+  ),
   rationale: joinSentences(
-    'Every host has its own 127.0.0.1: a node that announces it is reachable from its own host only.',
-    'With rpc_address it is the clients that must live on the same host.',
+    'A loopback address such as 127.0.0.1 is reachable only from the same host.',
+    'Nodes on other hosts cannot reach a node that announces it.',
+    'If rpc_address is a loopback address, only clients on the same host can connect.',
   ),
   remedy: joinSentences(
-    'Write the address that the other nodes reach: the one in the mesh, or that of the private network.',
-    'For clients set rpc_address, or 0.0.0.0 with broadcast_rpc_address.',
+    'Use an address that the other nodes can reach, such as the WireGuard or private network address of the node.',
+    'For clients, set rpc_address to a reachable address, or to 0.0.0.0 together with broadcast_rpc_address.',
   ),
+  errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: DatabaseDescriptor.applyAddressConfig',
     'Apache Cassandra documentation: cassandra.yaml, listen_address and rpc_address',
@@ -65,10 +71,12 @@ rpc_address: localhost
         span: first.span,
         effect: 'informs',
         message: joinSentences(
-          msg`Only clients on the same host can connect to ${[first, ...rest].flatMap(shared => shared.nodes)}:`,
-          msg`rpc_address is ${knownValue(first.nodes[0]!.addresses.rpc)}. Write an address that clients reach.`,
+          'Only clients on the same host can connect to',
+          msg`[node|nodes] ${[first, ...rest].flatMap(shared => shared.nodes)},`,
+          msg`because rpc_address is ${knownValue(first.nodes[0]!.addresses.rpc)}.`,
+          'Use an address that the clients can reach.',
         ),
-        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: 'likewise here' })),
+        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: 'also a loopback address' })),
         entities: [cluster],
         relatedEntities: first.nodes.flatMap(node => [node, nodeSettingEntity(node, 'rpc_address')]),
       }
@@ -85,14 +93,14 @@ function reportLoopbackAddress(cluster: Cluster, { span, nodes }: SharedSpan): V
   return {
     span,
     message: joinSentences(
-      msg`The other nodes cannot reach ${nodes} at ${address}: on every host that is the host itself.`,
-      'Write the address at which the others reach it.',
+      msg`The other nodes cannot reach [node|nodes] ${nodes} at the loopback address ${address}.`,
+      'Use an address that is reachable from the other hosts.',
     ),
     entities: [cluster],
     relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_address')]),
     fixes: () =>
       suggestion !== undefined && nodes.length === 1 && findFactSpan(broadcast)
-        ? [{ title: `Write ${suggestion}`, safe: false, edits: [{ span, newText: suggestion }] }]
+        ? [{ title: `Replace with ${suggestion}`, safe: false, edits: [{ span, newText: suggestion }] }]
         : [],
   }
 }
@@ -103,10 +111,10 @@ function reportAllOnLoopback(cluster: Cluster, sharedSpans: readonly SharedSpan[
   return {
     span: first!.span,
     message: joinSentences(
-      msg`${nodes} announce a loopback address: no node can reach another.`,
-      'Write addresses that the others reach.',
+      msg`Nodes ${nodes} announce a loopback address, so no node can reach any other.`,
+      'Use addresses that are reachable from the other hosts.',
     ),
-    related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: 'likewise here' })),
+    related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: 'also a loopback address' })),
     entities: [cluster],
     relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_address')]),
   }

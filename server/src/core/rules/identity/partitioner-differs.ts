@@ -12,12 +12,18 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'nodes of one cluster with different partitioners',
+  title: 'different partitioners in one cluster',
+  description: 'Reports a node whose partitioner differs from that of most other nodes in its cluster.',
   rationale: joinSentences(
-    'The partitioner decides which token a key has. Nodes with another partitioner would look for data elsewhere,',
+    'The partitioner maps each partition key to a token.',
+    'Nodes with different partitioners would look for data in different places,',
     'so Cassandra drops gossip between them.',
   ),
-  remedy: 'Give a new node the partitioner of the others. On a node with data it cannot be changed.',
+  remedy: joinSentences(
+    'Give a new node the same partitioner as the other nodes.',
+    'The partitioner cannot be changed on a node that has data.',
+  ),
+  errorMessages: ['Partitioner mismatch from …', 'Unable to gossip with any peers'],
   sources: ['Cassandra: GossipDigestSynVerbHandler (Partitioner mismatch)', 'Cassandra: DatabaseDescriptor'],
   invalid: `
 #- cluster: 1x3
@@ -35,17 +41,18 @@ partitioner: RandomPartitioner
         yield {
           span: span ?? node.span,
           message: joinSentences(
-            msg`${node} uses ${group.value}, the other nodes ${majority.value}.`,
-            msg`They ignore its gossip: ${node} never joins. Use one partitioner on all nodes.`,
+            msg`Node ${node} uses ${group.value}, but the other nodes use ${majority.value}.`,
+            msg`They will ignore its gossip, so ${node} will never join the cluster.`,
+            'Use the same partitioner on all nodes.',
           ),
-          related: reference.span ? [{ span: reference.span, message: `${majority.value} here` }] : [],
+          related: reference.span ? [{ span: reference.span, message: `uses ${majority.value}` }] : [],
           entities: [nodeSettingEntity(node, 'partitioner')],
           relatedEntities: [node],
           fixes: () =>
             span && reference.span
               ? [
                   {
-                    title: `Write ${majority.value} (only if ${node.name} is new)`,
+                    title: `Set partitioner to ${majority.value} (only if ${node.name} is new)`,
                     safe: false,
                     edits: [{ span, newText: getSpanText(reference.span) }],
                   },

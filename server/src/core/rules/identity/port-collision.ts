@@ -17,12 +17,18 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'two listeners of a node on one port',
-  rationale: joinSentences(
-    'A port at an address belongs to one listener. The second cannot bind,',
-    'and the node stops or stays deaf on that service.',
+  title: 'two services of a node on the same port',
+  description: joinSentences(
+    'Reports two services of one node, such as internode messaging, the native transport or JMX,',
+    'that listen on the same address and port.',
   ),
-  remedy: 'Give each service a port of its own: 7000 between nodes, 9042 for clients, 7199 for JMX are usual.',
+  rationale: joinSentences(
+    'Only one service can listen on an address and port.',
+    'The second service cannot bind, so the node stops or runs without that service.',
+  ),
+  remedy:
+    'Give each service its own port. The defaults are 7000 for internode traffic, 9042 for clients and 7199 for JMX.',
+  errorMessages: ['… is in use by another process.', 'Failed to bind port … on …'],
   sources: ['bind(2): EADDRINUSE', 'cassandra.yaml: storage_port, native_transport_port'],
   invalid: `
 #- cluster: 1x1
@@ -43,8 +49,8 @@ native_transport_port: 7000
         yield {
           span,
           message: joinSentences(
-            msg`${a.name} and ${b.name} of ${describeNode(node)} both use port ${String(a.port)}: one of them cannot start.`,
-            'Give each a port of its own.',
+            msg`${a.name} and ${b.name} both use port ${String(a.port)} on ${describeNode(node)}.`,
+            'One of the two services will not start. Give each service its own port.',
           ),
           related: a.span && a.span !== span ? [{ span: a.span, message: a.name }] : [],
           entities: [node],

@@ -12,12 +12,13 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   supersededBy: [entrypointBypassedRule],
-  title: 'several nodes under the stock name "Test Cluster"',
+  title: 'default cluster name "Test Cluster"',
+  description: 'Reports a cluster in which two or more nodes use the default cluster_name, "Test Cluster".',
   rationale: joinSentences(
-    'The name is the only thing that keeps two clusters apart when a node of one is given a seed of the other.',
-    'The shipped name protects from nothing, and it cannot be changed once nodes hold data.',
+    'If a node is given a seed of another cluster, only the cluster name keeps the two clusters from merging.',
+    'The default name offers no such protection, and the name cannot be changed once nodes have data.',
   ),
-  remedy: 'Choose a name of your own before the first start. A running cluster keeps its name.',
+  remedy: 'Choose a unique name before the first start. Do not rename a running cluster.',
   sources: [
     'Cassandra: SystemKeyspace (Saved cluster name … != configured name)',
     'Apache Cassandra documentation: cassandra.yaml, cluster_name',
@@ -57,9 +58,9 @@ seed_provider:
     yield {
       span: span ?? first.span,
       message: joinSentences(
-        msg`${defaultNamed.length} nodes call their cluster "Test Cluster", as every fresh installation does.`,
-        'Two such clusters merge when a node of one gets a seed of the other.',
-        'Choose your own name before the first start: it cannot be changed later.',
+        msg`${defaultNamed.length} nodes use the default cluster_name "Test Cluster".`,
+        'Two clusters with the same name will merge if a node of one is given a seed of the other.',
+        'Choose a unique name before the first start, because it cannot be changed later.',
       ),
       entities: [cluster],
       relatedEntities: defaultNamed,

@@ -15,12 +15,17 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: listSeriesBefore('4.0'),
-  title: 'nodes of a 3.x cluster with different storage ports',
-  rationale: joinSentences(
-    'Before 4.0 a node dials every other on its own storage_port (with TLS on its ssl_storage_port).',
-    'Nodes with another one are never reached.',
+  title: 'different storage ports in a 3.x cluster',
+  description: joinSentences(
+    'Reports a node before Cassandra 4.0 whose storage_port differs from that of most other nodes.',
+    'With internode encryption, ssl_storage_port is compared too.',
   ),
-  remedy: 'Use one port on all nodes. From 4.0 ports may differ.',
+  rationale: joinSentences(
+    'Before 4.0, a node connects to other nodes on the port in its own storage_port, or ssl_storage_port with TLS.',
+    'It cannot reach nodes that listen on a different port.',
+  ),
+  remedy: 'Use the same port on all nodes. Ports can differ from Cassandra 4.0 on.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: OutboundTcpConnectionPool', 'NEWS 4.0: nodes may use different ports'],
   supersededBy: [{ rule: 'seeds/port-mismatch', sharing: 'node' }],
   invalid: `
@@ -46,8 +51,9 @@ storage_port: 7010
           yield {
             span: span ?? node.span,
             message: joinSentences(
-              msg`${node} has ${name} ${String(group.value)}, the other nodes ${String(majority.value)}.`,
-              'In 3.x a node dials the others on its own port, so they never meet. Use one port.',
+              msg`Node ${node} has ${name} ${String(group.value)}, but the other nodes have ${String(majority.value)}.`,
+              'Cassandra 3.x assumes that all nodes use the same port, so they will not be able to connect.',
+              'Use the same port on all nodes.',
             ),
             entities: [nodeSettingEntity(node, name)],
             relatedEntities: [node],

@@ -4,6 +4,7 @@
  * A heap slightly above 32 GiB holds fewer objects than one slightly below.
  */
 
+import { joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -18,9 +19,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'heap just too large for compressed object pointers',
-  rationale:
-    'Up to just under 32 GiB Java stores references in four bytes, above in eight. A heap of 32 GiB holds about what one of 20 does, and collections take longer.',
-  remedy: 'Use at most 31 GiB, or clearly more than 48 GiB with a collector made for it.',
+  description: joinSentences(
+    'Reports a heap between about 32 GiB and 48 GiB,',
+    'which is too large for compressed object pointers (compressed oops).',
+  ),
+  rationale: joinSentences(
+    'With a heap just below 32 GiB, Java stores object references in 4 bytes.',
+    'With a larger heap, it needs 8 bytes.',
+    'A 32 GiB heap then holds about as much as a 20 GiB heap, and garbage collections take longer.',
+  ),
+  remedy: 'Use at most 31 GiB, or well over 48 GiB with a garbage collector that is designed for large heaps.',
   sources: [
     'OpenJDK 17: UseCompressedOops (measured: true at -Xmx32736m with G1, false at -Xmx32g)',
     'Apache Cassandra documentation: Hardware choices, Memory',
@@ -57,11 +65,14 @@ export default defineRule({
     const xmsFlags = flags.filter(flag => flag.text.startsWith('-Xms'))
     yield {
       span,
-      message: `With a heap of ${formatBytes(heap)} object pointers double in size: 31 GiB holds about as much. Use 31G.`,
+      message: joinSentences(
+        `A heap of ${formatBytes(heap)} is too large for compressed object pointers, so each pointer doubles in size.`,
+        'A heap of 31 GiB holds about as much data. Set the heap size to `31G`.',
+      ),
       entities: [node],
       fixes: () => {
         const sourceText = getSpanText(span)
-        const title = 'Write 31G'
+        const title = 'Set the heap size to 31G'
         if (/^\d/.test(sourceText)) return [{ title, safe: false, edits: [{ span, newText: '31G' }] }]
         if (!/^-Xmx/.test(sourceText)) return []
         const xmsEdits = xmsFlags

@@ -14,39 +14,43 @@ export const dangerousProperties: readonly DangerousProperty[] = [
   {
     name: 'ignore_dc',
     unsafeValue: /^true$/i,
-    consequence: 'the node starts although its datacenter differs from that of its data',
+    consequence: 'The node will start even if its datacenter has changed since it stored its data.',
   },
   {
     name: 'ignore_rack',
     unsafeValue: /^true$/i,
-    consequence: 'the node starts although its rack differs from that of its data',
+    consequence: 'The node will start even if its rack has changed since it stored its data.',
   },
   {
     name: 'allow_unsafe_replace',
     unsafeValue: /^true$/i,
-    consequence: 'a node may replace another without streaming its data',
+    consequence: 'The node can replace another node without streaming its data.',
   },
-  { name: 'allow_unsafe_join', unsafeValue: /^true$/i, consequence: 'a node may join ranges without their data' },
+  {
+    name: 'allow_unsafe_join',
+    unsafeValue: /^true$/i,
+    consequence: 'The node can take over token ranges without their data.',
+  },
   {
     name: 'override_decommission',
     unsafeValue: /^true$/i,
-    consequence: 'a decommissioned node joins again with its old data',
+    consequence: 'A decommissioned node will rejoin the cluster with its old data.',
   },
   {
     name: 'join_ring',
     unsafeValue: /^(?!true$)/i,
-    consequence: 'the node never takes its tokens',
+    consequence: 'The node will not join the ring.',
     keepsNodeOffline: true,
   },
   {
     name: 'consistent.rangemovement',
     unsafeValue: /^(?!true$)/i,
-    consequence: 'nodes may join at once and stream from replicas that miss writes',
+    consequence: 'Several nodes can bootstrap at once and stream from replicas that are missing writes.',
   },
   {
     name: 'start_gossip',
     unsafeValue: /^(?!true$)/i,
-    consequence: 'the node does not talk to the others',
+    consequence: 'The node will not gossip with the other nodes.',
     keepsNodeOffline: true,
   },
 ]

@@ -1,5 +1,6 @@
 /** Reports a system property that is meant for a single emergency start but remains in a configuration file. */
 
+import { code, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { defineRule } from '../rule.ts'
@@ -12,10 +13,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'production',
-  title: 'system property that switches off a safety check',
-  rationale:
-    'Such a property is meant for one start under supervision. In a file it acts at every start, also at the one where the check would have saved the data.',
-  remedy: 'Remove the line; give the property on the command line of the one start that needs it.',
+  title: 'system property that disables a safety check',
+  description: joinSentences(
+    'Reports a system property for emergencies, such as `-Dcassandra.ignore_rack=true`,',
+    'that is set in a configuration file.',
+  ),
+  rationale: joinSentences(
+    'Such a property is meant for a single supervised start.',
+    'In a file, it applies to every start, including one at which the check would have prevented data loss.',
+  ),
+  remedy: 'Remove the line. Pass the property on the command line only for the start that needs it.',
   sources: ['Cassandra: StartupChecks', 'Cassandra: StorageService', 'Cassandra: CassandraRelevantProperties'],
   invalid: `
 #- cluster: 1x1
@@ -37,7 +44,7 @@ export default defineRule({
       yield {
         span: flag.span,
         ...(keepsNodeOffline ? { appliesTo: 'all' } : {}),
-        message: `\`${flag.text}\` switches off a safety check at every start: ${consequence}. Remove it.`,
+        message: `${code(flag.text)} disables a safety check at every start. ${consequence} Remove this option.`,
         entities: [settingEntity(node, name)],
         relatedEntities: [node],
         fixes: () => {
@@ -48,7 +55,7 @@ export default defineRule({
             ? []
             : [
                 {
-                  title: 'Comment the line out',
+                  title: 'Comment out the line',
                   safe: false,
                   edits: [{ span: { file, start, end: start }, newText: '#' }],
                 },

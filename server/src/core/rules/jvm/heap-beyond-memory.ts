@@ -13,10 +13,13 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   versions: 'all',
-  title: 'heap above half of the memory',
-  rationale:
-    'Beside the heap, Cassandra keeps memtables, bloom filters and buffers off-heap, and reads data through the page cache. Without room for them the node swaps or is killed.',
-  remedy: 'Give the heap at most half of the memory; a quarter is usual.',
+  title: 'heap larger than half of the memory',
+  description: 'Reports a heap that is larger than half of the memory that foretell.yaml declares for the node.',
+  rationale: joinSentences(
+    'Cassandra also needs memory outside the heap for memtables, bloom filters, buffers and the page cache.',
+    'Without enough of it, the node swaps or is killed by the operating system.',
+  ),
+  remedy: 'Set the heap to at most half of the memory. A quarter is common.',
   sources: ['cassandra-env.sh: calculate_heap_sizes', 'Apache Cassandra documentation: Hardware choices, Memory'],
   invalid: `
 #- cluster: 1x1
@@ -48,10 +51,11 @@ nodes:
     yield {
       span: maxHeapBytes.span ?? node.span,
       message: joinSentences(
-        `The heap of ${describeNode(node)} takes ${formatBytes(heap)} of ${formatBytes(memory)}:`,
-        `${remaining > 0 ? formatBytes(remaining) : 'nothing'} is left for everything else. Use at most ${formatBytes(memory / 2)}.`,
+        `On ${describeNode(node)}, the heap takes ${formatBytes(heap)} of ${formatBytes(memory)} of memory,`,
+        `which leaves ${remaining > 0 ? formatBytes(remaining) : 'nothing'} for off-heap data and the page cache.`,
+        `Set the heap size to at most ${formatBytes(memory / 2)}.`,
       ),
-      related: node.config.span ? [{ span: node.config.span, message: 'the memory is declared here' }] : [],
+      related: node.config.span ? [{ span: node.config.span, message: 'memory of the node' }] : [],
       entities: [node],
     }
   },

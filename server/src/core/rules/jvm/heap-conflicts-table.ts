@@ -29,18 +29,21 @@ function* checkOptionFileHeap(node: Node, flags: readonly JvmFlag[]): Generator<
   const [xmx, xms, xmn] = ['-Xmx', '-Xms', '-Xmn'].map(name => fileFlags.findLast(({ text }) => text.startsWith(name)))
   const mayBeSet = (name: string) => flags.some(({ text }) => text.startsWith(name))
   if (xmx && !mayBeSet('-Xms'))
-    yield { span: xmx.span, message: 'the option files set -Xmx without -Xms. Set both to the same size.' }
+    yield { span: xmx.span, message: 'The JVM option files set -Xmx without -Xms. Set both to the same size.' }
   if (xms && !mayBeSet('-Xmx'))
-    yield { span: xms.span, message: 'the option files set -Xms without -Xmx. Set both to the same size.' }
+    yield { span: xms.span, message: 'The JVM option files set -Xms without -Xmx. Set both to the same size.' }
   if (xmn && !mayBeSet('-Xmx') && !xms)
-    yield { span: xmn.span, message: '-Xmn needs -Xmx in the option files. Set the heap too, or remove it.' }
+    yield {
+      span: xmn.span,
+      message: 'The JVM option files set -Xmn without -Xmx. Set the heap size too, or remove -Xmn.',
+    }
   if (xmn && fileFlags.some(isG1) && isCertainlySince(node.version, '4.0'))
     yield {
       span: xmn.span,
-      message: 'with G1 a fixed young generation is refused. Remove -Xmn.',
+      message: 'A fixed young generation size is not allowed with G1. Remove -Xmn.',
       fixes: () => [
         {
-          title: 'Comment -Xmn out',
+          title: 'Comment out -Xmn',
           safe: false,
           edits: [{ span: { ...xmn.span, end: xmn.span.start }, newText: '#' }],
         },
@@ -54,7 +57,7 @@ const isG1 = ({ text }: JvmFlag): boolean => text === '-XX:+UseG1GC'
 function* checkInitialHeapSize(xms: JvmFlag, xmx: JvmFlag): Generator<HeapConflict> {
   const [initialSize, maxSize] = [xms, xmx].map(({ text }) => text.slice(4))
   if ((parseJvmSize(initialSize!) ?? 0) <= (parseJvmSize(maxSize!) ?? Infinity)) return
-  const message = `the initial heap ${initialSize} is larger than the maximum ${maxSize}. Set both to the same size.`
+  const message = `The initial heap size ${initialSize} exceeds the maximum ${maxSize}. Set both to the same size.`
   yield { span: xms.span, message }
 }
 
@@ -79,10 +82,10 @@ function* checkScriptHeap(node: Node, flags: readonly JvmFlag[]): Generator<Heap
   if (heapSize && !newSize && !mayBeSet('HEAP_NEWSIZE'))
     yield {
       span: heapSize.span,
-      message: 'MAX_HEAP_SIZE without HEAP_NEWSIZE, and the collector is not G1. Set both or neither.',
+      message: 'MAX_HEAP_SIZE is set without HEAP_NEWSIZE, which only G1 allows. Set both or neither.',
     }
   if (newSize && !heapSize && !mayBeSet('MAX_HEAP_SIZE'))
-    yield { span: newSize.span, message: 'HEAP_NEWSIZE without MAX_HEAP_SIZE. Set both or neither.' }
+    yield { span: newSize.span, message: 'HEAP_NEWSIZE is set without MAX_HEAP_SIZE. Set both or neither.' }
 }
 
 const gcByFlag: Readonly<Record<string, GarbageCollector>> = {
@@ -103,7 +106,7 @@ function* checkMissingCollector(flags: readonly JvmFlag[]): Generator<HeapConfli
   if (last?.text !== '-XX:-UseG1GC' || (last.java ?? 8) < 9) return
   const selectsCollector = ({ text }: JvmFlag) => text.startsWith('-XX:+') && text.slice(5) in gcByFlag
   if (!flags.some(selectsCollector))
-    yield { span: last.span, message: 'G1 is switched off, and no other collector is chosen. Remove the line.' }
+    yield { span: last.span, message: 'G1 is disabled, and no other garbage collector is selected. Remove the line.' }
 }
 
 /** Finds two garbage collectors selected among the flags that one Java version reads. */
@@ -122,8 +125,8 @@ function* checkMultipleCollectors(flags: readonly JvmFlag[]): Generator<HeapConf
     if (!first || !last) continue
     yield {
       span: last[1].span,
-      message: `two collectors are chosen, ${first[0]} and ${last[0]}. Keep one.`,
-      related: [{ span: first[1].span, message: `${first[0]} is chosen here` }],
+      message: `Two garbage collectors are selected, ${first[0]} and ${last[0]}. Remove one of them.`,
+      related: [{ span: first[1].span, message: `${first[0]} is selected here` }],
     }
   }
 }

@@ -16,9 +16,17 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'JVM option that has no effect',
-  rationale:
-    'The start script takes only lines that begin with a dash, from the files of its release. Of two values for one flag java uses the last.',
-  remedy: 'Begin the line with the dash, put it into the file that is read, and keep one value per flag.',
+  description: joinSentences(
+    'Reports a JVM option that does not start with a dash, is in a file that this Cassandra version does not read,',
+    'or is overridden by a later line.',
+    'Also reports `-Dcassandra.settings.*` properties that are not enabled.',
+  ),
+  rationale: joinSentences(
+    'The startup script reads only the option files of its own Cassandra version,',
+    'and only lines that start with a dash.',
+    'If a flag has two values, Java uses the last one.',
+  ),
+  remedy: 'Start the line with a dash, put it in a file that Cassandra reads, and set each flag only once.',
   sources: ['cassandra.in.sh (grep "^-")', 'Cassandra: YamlConfigurationLoader (cassandra.settings.)'],
   supersededBy: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
   invalid: `
@@ -46,8 +54,8 @@ Xss1m
           yield {
             span: line.span,
             message: joinSentences(
-              `\`${redactJvmFlag(line.text)}\` has no effect:`,
-              'the start script takes only lines that begin with a dash.',
+              `\`${redactJvmFlag(line.text)}\` has no effect`,
+              'because the startup script reads only lines that start with a dash.',
             ),
             entities: [settingEntity(node, getJavaOptionName(line.span))],
             relatedEntities: [node],
@@ -57,8 +65,8 @@ Xss1m
         yield {
           span: line.span,
           message: joinSentences(
-            `\`${redactJvmFlag(line.text)}\` has no effect:`,
-            `the line must begin with the dash${isIndented ? ', without blanks before it' : ''}.`,
+            `\`${redactJvmFlag(line.text)}\` has no effect because the line does not start with a dash.`,
+            isIndented ? 'Remove the indentation.' : 'Add the dash.',
           ),
           entities: [settingEntity(node, getJavaOptionName(line.span))],
           relatedEntities: [node],
@@ -67,7 +75,7 @@ Xss1m
             const lineStart = source.text.lastIndexOf('\n', start - 1) + 1
             return [
               {
-                title: isIndented ? 'Remove the blanks' : 'Add the dash',
+                title: isIndented ? 'Remove the indentation' : 'Add the dash',
                 safe: true,
                 edits: [{ span: { file: source, start: lineStart, end: start }, newText: isIndented ? '' : '-' }],
               },
@@ -89,8 +97,8 @@ function* checkUnreadFile(node: Node, file: Node['jvmOptions'][number]): Generat
   yield {
     span: line.span,
     message: joinSentences(
-      `Cassandra 4.0 and later do not read ${baseName(file.file.path)}: nothing in it has an effect.`,
-      'Move the lines to jvm-server.options.',
+      `Cassandra 4.0 and later do not read ${baseName(file.file.path)}, so its options have no effect.`,
+      'Move them to jvm-server.options.',
     ),
     entities: [fileEntity(file.file)],
     relatedEntities: [node],
@@ -114,10 +122,10 @@ function* checkOverriddenFlags(node: Node): Generator<Violation> {
       yield {
         span: previous.span,
         message: joinSentences(
-          `\`${redactJvmFlag(previous.text)}\` has no effect:`,
-          `\`${redactJvmFlag(flag.text)}\` follows, and the last one counts.`,
+          `\`${redactJvmFlag(previous.text)}\` has no effect`,
+          `because \`${redactJvmFlag(flag.text)}\` overrides it later in the file.`,
         ),
-        related: [{ span: flag.span, message: 'this one counts' }],
+        related: [{ span: flag.span, message: 'overridden here' }],
         entities: [settingEntity(node, getJavaOptionName(previous.span))],
         relatedEntities: [node],
       }
@@ -145,8 +153,9 @@ function* checkSettingProperties(node: Node): Generator<Violation> {
       yield {
         span: flag.span,
         message: joinSentences(
-          `\`${redactJvmFlag(flag.text)}\` has no effect:`,
-          'settings on the command line need -Dcassandra.config.allow_system_properties=true.',
+          `\`${redactJvmFlag(flag.text)}\` has no effect.`,
+          'Cassandra reads settings from system properties only with',
+          '`-Dcassandra.config.allow_system_properties=true`.',
         ),
         entities: [settingEntity(node, getJavaOptionName(flag.span))],
         relatedEntities: [node],

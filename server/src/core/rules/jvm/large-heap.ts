@@ -14,11 +14,16 @@ export default defineRule({
   effects: ['costs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'heap above 16 GiB',
-  rationale:
-    'The larger the heap, the longer a full collection stops the node. Other nodes mark it down meanwhile, and its share of requests times out.',
-  remedy:
-    'Start with 8 to 16 GiB and leave the rest of the memory to the page cache; with G1 up to 31 GiB, when measurements ask for it.',
+  title: 'heap larger than 16 GiB',
+  description: 'Reports a heap that is larger than 16 GiB, unless the garbage collector is ZGC or Shenandoah.',
+  rationale: joinSentences(
+    'The larger the heap, the longer a full GC pauses the node.',
+    'During a long pause, requests to the node time out and other nodes mark it down.',
+  ),
+  remedy: joinSentences(
+    'Start with 8 to 16 GiB and leave the remaining memory to the page cache.',
+    'With G1, use up to 31 GiB if measurements show that you need it.',
+  ),
   sources: [
     'Apache Cassandra documentation: Hardware choices, Memory',
     'cassandra-env.sh: calculate_heap_sizes (at most 8192 MB)',
@@ -58,8 +63,8 @@ export default defineRule({
     yield {
       span: maxHeapBytes.span ?? node.span,
       message: joinSentences(
-        `With a heap of ${formatBytes(heap)} a full collection can stop ${describeNode(node)} for so long`,
-        'that the others mark it down. Use 8 to 16 GiB, unless measurements ask for more.',
+        `With a heap of ${formatBytes(heap)}, a full GC can pause ${describeNode(node)} for so long`,
+        'that other nodes mark it down. Use 8 to 16 GiB, unless measurements show that you need more.',
       ),
       entities: [node],
     }

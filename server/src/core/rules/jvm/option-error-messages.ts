@@ -1,5 +1,5 @@
 /** Messages that explain why the JVM rejects an option and how to correct it. */
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import type { JavaOptionError } from '../../validation/java/java-option.ts'
 
@@ -18,7 +18,7 @@ export function describeRemovedOptions(names: readonly string[], java: string): 
     names.flatMap(name => replacementFlags.find(([pattern]) => pattern.test(name))?.[1] ?? []),
   )
   return joinSentences(
-    msg`${java} has no ${names} any more.`,
+    msg`${java} no longer supports ${names}.`,
     replacements.size > 0 ? msg`Use ${[...replacements]} instead.` : msg`Remove ${names.length === 1 ? 'it' : 'them'}.`,
   )
 }
@@ -28,43 +28,54 @@ export function describeJavaOptionError(error: JavaOptionError, java: string): s
   const { name } = error
   switch (error.kind) {
     case 'misspelt':
-      return `Java has no option ${name}. Write ${error.nearest}.`
+      return `Java has no option ${name}. Did you mean ${error.nearest}?`
     case 'gone':
       return describeRemovedOptions([name], java)
     case 'too-new':
-      return `${name} exists from Java ${error.since} on, and ${java} reads this file.`
+      return `${name} needs Java ${error.since} or later, but this file is read by ${java}.`
     case 'locked':
-      return `${name} is ${error.lock} and works only behind ${getUnlockFlag(error.lock)}. Put that line before it.`
+      return `The option ${name} is ${error.lock}. Add ${code(getUnlockFlag(error.lock))} before it to unlock it.`
     case 'without-sign':
-      return `${name} is a switch: write -XX:+${name} or -XX:-${name}.`
+      return `${name} is a boolean option. ${suggestBooleanOption(name)}`
     case 'sign-and-value':
       return error.isBoolean
-        ? `${name} is a switch and takes no value: write -XX:+${name} or -XX:-${name}.`
-        : `${name} wants a value: write -XX:${name}=….`
+        ? `${name} is a boolean option and takes no value. ${suggestBooleanOption(name)}`
+        : `${name} needs a value. Use ${code(`-XX:${name}=…`)}.`
     case 'malformed':
-      return `${name} takes ${expectedByType[error.type]}, not ${error.value || 'nothing'}.`
+      return `${name} takes ${expectedByType[error.type]}, but ${describeValue(error.value)}.`
     case 'out-of-range':
       return `${name} must be ${describeRange(error)}, not ${error.value}.`
     case 'malformed-size':
-      return `${name} takes a number and k, m or g, not ${error.value || 'nothing'}: write ${name}8g.`
+      return joinSentences(
+        `${name} takes a number followed by k, m or g, but ${describeValue(error.value)}.`,
+        `Use a size such as ${code(`${name}8g`)}.`,
+      )
     case 'too-small':
-      return `${error.value} is too small for ${name}: the least is ${error.min}.`
+      return `${error.value} is too small for ${name}. The minimum is ${error.min}.`
     case 'unknown-option':
       return `Java has no option ${name}. Correct it or remove it.`
     case 'unknown-word':
       return error.words.length > 0
-        ? msg`${name} takes ${error.words}, not ${error.value || 'nothing'}.`
-        : `${name} has no \`${error.value}\`. \`java ${name}:help\` lists what it takes.`
+        ? msg`${name} accepts only ${error.words}, but ${describeValue(error.value)}.`
+        : `${name} does not accept ${code(error.value)}. Run ${code(`java ${name}:help`)} to list the valid values.`
     case 'without-modules':
-      return `${name} names no modules. Write them on the same line, behind an equals sign.`
+      return `${name} lists no modules. Add them on the same line, after an equals sign.`
   }
+}
+
+function suggestBooleanOption(name: string): string {
+  return `Use ${code(`-XX:+${name}`)} or ${code(`-XX:-${name}`)}.`
+}
+
+function describeValue(value: string): string {
+  return value === '' ? 'the value is empty' : `the value is ${value}`
 }
 
 const expectedByType = {
   boolean: 'no value',
-  number: 'a whole number, with k, m or g for sizes',
+  number: 'an integer (with k, m or g for sizes)',
   decimal: 'a number',
-  text: 'a text',
+  text: 'a string',
 } as const
 
 function describeRange({ name, min, max }: Extract<JavaOptionError, { kind: 'out-of-range' }>): string {
@@ -76,10 +87,10 @@ function describeRange({ name, min, max }: Extract<JavaOptionError, { kind: 'out
 /** Describes a rejected token that is not the first on its line. The startup script splits lines at spaces. */
 export function describeSplitOption(token: string, line: string): string {
   return joinSentences(
-    `the start script cuts a line at its blanks, and java cannot use \`${token}\`.`,
+    `The startup script splits each line at spaces, and ${code(token)} is not a valid Java option.`,
     line.startsWith('-XX:OnOutOfMemoryError=')
-      ? 'Write -XX:+ExitOnOutOfMemoryError.'
-      : 'Write the value without blanks.',
+      ? 'Use `-XX:+ExitOnOutOfMemoryError` instead.'
+      : 'Remove the spaces from the value.',
   )
 }
 

@@ -18,14 +18,14 @@ export function* findSystemPropertyErrors(node: Node): Generator<SystemPropertyE
   for (const name of integerProperties) {
     const flag = properties.get(`cassandra.${name}`)
     if (flag && !flag.placeholder && flag.value !== '' && !/^[-+]?\d{1,10}$/.test(flag.value))
-      yield { span: flag.span, message: `cassandra.${name} takes a whole number of milliseconds, not ${flag.value}.` }
+      yield { span: flag.span, message: `-Dcassandra.${name} must be an integer (milliseconds), not ${flag.value}.` }
   }
   for (const name of ['replace_address', 'replace_address_first_boot']) {
     const flag = properties.get(`cassandra.${name}`)
     if (!flag || flag.placeholder) continue
     const isBoolean = /^(?:true|false|yes|no)$/i.test(flag.value)
     const message = isBoolean
-      ? `cassandra.${name} takes the address of the dead node, not ${flag.value}.`
+      ? `-Dcassandra.${name} must be the address of the dead node, not ${flag.value}.`
       : findReplacementConflict(node, name)
     if (message) yield { span: flag.span, message }
   }
@@ -40,11 +40,11 @@ function findReplacementConflict(node: Node, name: string): string | undefined {
   if (name.endsWith('_first_boot') && node.config.state !== 'new') return undefined
   if (/^true$/i.test(properties.get('cassandra.allow_unsafe_replace')?.value ?? '')) return undefined
   if (knownValue(getBooleanSetting(node, 'auto_bootstrap', true)) === false)
-    return 'a node that replaces another must bootstrap. Remove auto_bootstrap: false.'
+    return 'A node must bootstrap to replace another node. Remove `auto_bootstrap: false`.'
   const ownAddress = knownValue(node.addresses.effectiveBroadcast)
   const isSeed =
     ownAddress !== undefined && (knownValue(node.seeds) ?? []).some(({ value }) => value.address === ownAddress)
   return isSeed
-    ? 'a seed does not bootstrap, so it cannot replace a node. Take it out of its own seed list until it has joined.'
+    ? 'A seed does not bootstrap, so it cannot replace a node. Remove it from its own seed list until it has joined.'
     : undefined
 }

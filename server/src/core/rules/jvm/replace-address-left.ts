@@ -13,10 +13,15 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'replace_address that stays in the options',
-  rationale:
-    'The property replaces a dead node at the first start. When it is still there at the next restart, the node, now bootstrapped, refuses to start.',
-  remedy: 'Use replace_address_first_boot, which later starts ignore, or remove the line once the node has joined.',
+  title: 'replace_address left in the JVM options',
+  description: 'Reports `-Dcassandra.replace_address` in the JVM options of a node.',
+  rationale: joinSentences(
+    'This property makes a node replace a dead node at its first start.',
+    'If it is still set at the next restart, the node has already bootstrapped and will not start.',
+  ),
+  remedy:
+    'Use replace_address_first_boot, which is ignored at later starts, or remove the line after the node has joined.',
+  errorMessages: ['Cannot replace address with a node that is already bootstrapped'],
   sources: ['Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)'],
   supersededBy: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
   invalid: `
@@ -36,8 +41,8 @@ export default defineRule({
     yield {
       span: flag.span,
       message: joinSentences(
-        `The next restart of ${describeNode(node)} fails:`,
-        `a node that has joined cannot replace ${flag.placeholder ? 'another' : flag.value}.`,
+        `The next restart of ${describeNode(node)} will fail,`,
+        `because a node that has already joined cannot replace ${flag.placeholder ? 'another node' : flag.value}.`,
         'Use replace_address_first_boot, or remove the line after the first start.',
       ),
       entities: [node],

@@ -1,5 +1,6 @@
 /** Reports a small JVM size without a unit, which the JVM reads as bytes. */
 
+import { code, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { defineRule } from '../rule.ts'
@@ -19,10 +20,13 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'JVM size without a unit',
-  rationale:
-    'java counts a size without k, m or g in bytes. Where that is too little to work with, it takes the least size and says nothing, or does not start.',
-  remedy: 'Write the unit: -XX:G1HeapRegionSize=32m.',
-  sources: ['Measured: OpenJDK 11, 17 and 21 make 1 MiB of -XX:G1HeapRegionSize=32'],
+  description: 'Reports a JVM size option with a value below 65536 and no unit.',
+  rationale: joinSentences(
+    'Java reads a size without k, m or g as bytes.',
+    'If the result is too small, Java silently uses the minimum size or does not start.',
+  ),
+  remedy: 'Add the unit, as in `-XX:G1HeapRegionSize=32m`.',
+  sources: ['Measured: OpenJDK 11, 17 and 21 use 1 MiB for -XX:G1HeapRegionSize=32'],
   supersededBy: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
   invalid: `
 #- cluster: 1x1
@@ -50,11 +54,11 @@ export default defineRule({
         continue
       yield {
         span: flag.span,
-        message: `${flag.text} counts ${digits} bytes, not megabytes. Write ${flag.text}m.`,
+        message: `${code(flag.text)} means ${digits} bytes, not megabytes. Use ${code(`${flag.text}m`)}.`,
         entities: [settingEntity(node, getJavaOptionName(flag.span))],
         relatedEntities: [node],
         fixes: () => [
-          { title: `Write ${digits}m`, safe: false, edits: [{ span: flag.span, newText: `${flag.text}m` }] },
+          { title: `Set the size to ${digits}m`, safe: false, edits: [{ span: flag.span, newText: `${flag.text}m` }] },
         ],
       }
     }

@@ -1,6 +1,8 @@
 /** Reports JVM options that the JVM or cassandra-env.sh rejects, so that the node will not start. */
 
 import { addToGroup } from '../../collections/group-by.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
 import { settingEntity } from '../../model/entity.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
@@ -28,12 +30,34 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'JVM options with which Cassandra does not start',
-  rationale:
-    'java stops at the first option that it does not know, that is locked, or whose value it cannot read, and cassandra-env.sh wants heap sizes in pairs. The node is down before Cassandra writes a line to its log.',
-  remedy: 'Use the options of the Java that reads the file, one a line, and set -Xms and -Xmx together and equal.',
+  title: 'JVM options that prevent startup',
+  description: joinSentences(
+    'Reports JVM options, heap settings and system properties that Java, the startup script or Cassandra rejects.',
+    'Also reports a Java version that this Cassandra version does not support.',
+  ),
+  rationale: joinSentences(
+    'Java exits at the first option that is unknown, is locked or has an invalid value.',
+    'cassandra-env.sh requires heap sizes to be set in pairs.',
+    'In both cases, the node stops before Cassandra writes anything to its log.',
+  ),
+  remedy: 'Use only options that your Java version supports, one per line. Set both -Xms and -Xmx, to the same size.',
+  errorMessages: [
+    'Error: Could not create the Java Virtual Machine.',
+    "Unrecognized VM option '…'",
+    'Unrecognized option: …',
+    "Improperly specified VM option '…'",
+    'Invalid maximum heap size: …',
+    "VM option '…' is experimental and must be enabled via -XX:+UnlockExperimentalVMOptions.",
+    'Multiple garbage collectors selected',
+    'Garbage collector not selected (default collector explicitly disabled)',
+    'Initial heap size set to a larger value than the maximum heap size',
+    'Could not find or load main class #',
+    'Please set or unset -Xmx and -Xms flags in pairs',
+    'set or unset MAX_HEAP_SIZE and HEAP_NEWSIZE in pairs',
+    'Replacing a node without bootstrapping risks invalidating consistency',
+  ],
   sources: [
-    'Asked of OpenJDK 11.0.13, 17.0.15 and 21.0.8; for Java 8 the source of jdk8u',
+    'Measured on OpenJDK 11.0.13, 17.0.15 and 21.0.8; Java 8 is based on the source of jdk8u',
     'cassandra-env.sh (Please set or unset MAX_HEAP_SIZE and HEAP_NEWSIZE in pairs)',
     'JEP 363: Remove the Concurrent Mark Sweep Garbage Collector',
     'Cassandra: DatabaseDescriptor.getReplaceAddress, StorageService.prepareForReplacement',
@@ -46,9 +70,9 @@ export default defineRule({
 -Xmx8GB
 #^^^^^^ 💡 error[jvm/startup-refused]: k, m or g
 -XX:+PrintGCDateStamps
-#^^^^^^^^^^^^^^^^^^^^^ 💡 error[jvm/startup-refused]: Java 11 has no PrintGCDateStamps
+#^^^^^^^^^^^^^^^^^^^^^ 💡 error[jvm/startup-refused]: Java 11 no longer supports PrintGCDateStamps
 -XX:MaxGCPauseMillis=300ms
-#^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[jvm/startup-refused]: a whole number
+#^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[jvm/startup-refused]: an integer
 -XX:OnOutOfMemoryError=kill -9 %p
 #                           ^^ error[jvm/startup-refused]: ExitOnOutOfMemoryError
 --add-exports java.base/jdk.internal.misc=ALL-UNNAMED
@@ -73,7 +97,7 @@ export default defineRule({
 function createViolation(node: Node, span: Span, message: string): Violation {
   return {
     span,
-    message: `${describeNode(node)} does not start: ${message}`,
+    message: `${capitalize(describeNode(node))} will not start. ${message}`,
     entities: [settingEntity(node, getJavaOptionName(span))],
     relatedEntities: [node],
   }
@@ -122,12 +146,12 @@ function createFixes({ flag, error }: RejectedJavaOption): readonly Fix[] {
   if (flag.fromScript) return []
   if (error.kind === 'locked') {
     const unlock = getUnlockFlag(error.lock)
-    return [{ title: `Put ${unlock} before it`, safe: false, edits: [insertAbove(flag.span, unlock)] }]
+    return [{ title: `Add ${unlock} before this option`, safe: false, edits: [insertAbove(flag.span, unlock)] }]
   }
   const corrected = suggestOption(flag.text, error)
   return corrected === undefined
     ? []
-    : [{ title: `Write ${corrected}`, safe: false, edits: [{ span: flag.span, newText: corrected }] }]
+    : [{ title: `Replace with ${corrected}`, safe: false, edits: [{ span: flag.span, newText: corrected }] }]
 }
 
 /** Returns the corrected option if only its spelling or unit is wrong. */
@@ -152,7 +176,7 @@ function createCommentOutFix(flags: readonly JvmFlag[]): Fix {
   const edits = flags
     .filter(({ fromScript, span }) => !fromScript && (span.start === 0 || span.file.text[span.start - 1] === '\n'))
     .map(({ span }) => ({ span: { ...span, end: span.start }, newText: '#' }))
-  return { title: flags.length === 1 ? 'Comment it out' : 'Comment them out', safe: false, edits }
+  return { title: flags.length === 1 ? 'Comment out the option' : 'Comment out the options', safe: false, edits }
 }
 
 /**
@@ -170,11 +194,11 @@ function* checkTrailingComments(node: Node): Generator<Violation> {
         ...createViolation(
           node,
           commentSpan,
-          'a comment behind an option is handed to java, too. Put it on a line of its own.',
+          'A comment after an option is passed to Java as an argument. Move the comment to its own line.',
         ),
         fixes: () => [
           {
-            title: 'Put the comment above',
+            title: 'Move the comment to the line above',
             safe: true,
             edits: [
               insertAbove(span, text.slice(spaceIndex + 1)),
@@ -193,6 +217,7 @@ function* checkJavaVersion(node: Node): Generator<Violation> {
   if (java === undefined) return
   const supports = node.version.candidates.map(findJavaSupport)
   if (supports.some(support => support === undefined || support.accepts(java))) return
-  const message = `Cassandra ${node.version.series} needs ${supports[0]!.description}, and Java ${java} is declared.`
+  const required = supports[0]!.description
+  const message = `Cassandra ${node.version.series} needs ${required}, but foretell.yaml declares Java ${java}.`
   yield createViolation(node, span ?? node.span, message)
 }
