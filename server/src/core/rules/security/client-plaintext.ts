@@ -18,11 +18,23 @@ export default defineRule({
   effects: ['exposes', 'informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'clients that may talk without encryption',
+  title: 'unencrypted client connections',
+  description: joinSentences(
+'Reports nodes of a multi-datacenter cluster that accept unencrypted client connections on an address that other',
+'hosts can reach and that is not a WireGuard address.',
+),
   rationale:
-    'Without TLS everybody on the way can read queries, data and passwords. A tunnel between the nodes covers clients only where they dial an address of that tunnel. With native_transport_port_ssl the other port stays open and plain.',
+    joinSentences(
+'Without TLS, anyone on the network path can read queries, data and passwords. A tunnel between the nodes',
+'protects clients only if they connect to an address inside that tunnel. With native_transport_port_ssl, the',
+'regular client port stays open and unencrypted.',
+),
   remedy:
-    'Set enabled: true in client_encryption_options and take native_transport_port_ssl out: one port does both. While clients change, optional: true lets old ones in.',
+    joinSentences(
+'Set `enabled: true` in client_encryption_options and remove native_transport_port_ssl, because one port can',
+'serve both encrypted and unencrypted clients. While you migrate clients, `optional: true` still allows',
+'unencrypted connections.',
+),
   sources: [
     'cassandra.yaml: client_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption, client to node',
@@ -85,13 +97,12 @@ client_encryption_options:
       span: first.span,
       effect: openNodes.length > 0 ? 'exposes' : 'informs',
       message: joinSentences(
-        msg`Clients can talk to ${nodes} without encryption,`,
-        `on ${address === undefined ? '' : `${address} `}port ${port}${describeExposure(openNodes.length > 0, isOutsideMesh)}.`,
-        hasSeparateTlsPort(node!)
-          ? 'native_transport_port_ssl encrypts its own port only: take it out, and one port does both.'
-          : 'Set enabled: true in client_encryption_options.',
-      ),
-      related: rest.slice(0, 20).map(group => ({ span: group.span, message: msg`and ${group.nodes}` })),
+msg`[Node|Nodes] ${nodes} [accepts|accept] unencrypted client connections on`,
+address,
+`port ${port}${describeExposure(openNodes.length > 0, isOutsideMesh)}.`,
+describeRemedy(node!),
+),
+      related: rest.slice(0, 20).map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
       entities: [cluster],
       relatedEntities: nodes
         .slice(0, 100)
@@ -101,8 +112,16 @@ client_encryption_options:
 })
 
 function describeExposure(isOpen: boolean, isOutsideMesh: boolean): string {
-  if (isOpen) return ', from every network that reaches it'
-  return isOutsideMesh ? ', which is no address of the mesh' : ''
+  if (isOpen) return ', from every network that can reach the port'
+  return isOutsideMesh ? ', outside the WireGuard mesh' : ''
+}
+
+function describeRemedy(node: Node): string {
+  if (hasSeparateTlsPort(node))
+    return 'native_transport_port_ssl encrypts only its own port. Remove it to use TLS on the regular port.'
+  return knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true
+    ? 'When all clients use TLS, set `optional: false` in client_encryption_options.'
+    : 'Set `enabled: true` in client_encryption_options.'
 }
 
 const hasSeparateTlsPort = (node: Node): boolean =>

@@ -14,11 +14,22 @@ export default defineRule({
   effects: ['exposes'],
   certainty: 'advice',
   versions: 'all',
-  title: 'WireGuard secret key in the file',
+  title: 'WireGuard secret key in a configuration file',
+  description: joinSentences(
+'Reports a WireGuard private key or preshared key that is written in a configuration file, including in a',
+'comment.',
+),
   rationale:
-    'A PrivateKey in a repository is known to everybody who ever gets a copy of it: they can join the mesh in the place of this host and read what is sent to it. It stays in the history when the line is deleted.',
+    joinSentences(
+'Anyone who ever gets a copy of the repository knows the private key. With it, they can impersonate this host in',
+'the mesh and read the traffic that is sent to it. The key stays in the repository history after you delete the',
+'line.',
+),
   remedy:
-    'Make a new key on the host and keep it there: `PostUp = wg set %i private-key FILE`; PresharedKey likewise with `wg set %i peer KEY preshared-key FILE`.',
+    joinSentences(
+'Generate a new key on the host and keep it there. Load it with `PostUp = wg set %i private-key FILE`. Load a',
+'preshared key with `PostUp = wg set %i peer KEY preshared-key FILE`.',
+),
   sources: [
     'noseyparker: rules np.wireguard.1 and np.wireguard.2',
     'wireguard-tools: src/man/wg.8, private-key and preshared-key take files',
@@ -69,10 +80,10 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
       yield {
         span,
         message: joinSentences(
-          'A private key is in the repository, and whoever has a copy of that knows it.',
-          presharedSpans.length > 0 && msg`So [is|are] ${presharedSpans.length} preshared [key|keys].`,
-          'Make a new one on the host and let a hook set it.',
-        ),
+'This private key is in the repository, so anyone with a copy of the repository knows it.',
+presharedSpans.length > 0 && msg`The file also contains ${presharedSpans.length} preshared [key|keys].`,
+'Generate a new key on the host, and load it from a file with a PostUp hook.',
+),
         related: toRelatedLocations(presharedSpans),
         entities: [settingEntity(parsed, 'PrivateKey')],
         fixes: () => replaceKeysWithHooks(parsed),
@@ -81,9 +92,10 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
       yield {
         span: presharedSpans[0]!,
         message: joinSentences(
-          msg`${presharedSpans.length} preshared [key is|keys are] in the repository, and known to whoever has a copy of that.`,
-          'Make new ones and let hooks set them.',
-        ),
+msg`${presharedSpans.length} preshared [key is|keys are] in the repository,`,
+'where anyone with a copy of the repository can read the value.',
+'Generate new keys, and load them from files on the host with PostUp hooks.',
+),
         related: toRelatedLocations(presharedSpans.slice(1)),
         entities: [settingEntity(parsed, 'PresharedKey')],
         fixes: () => replaceKeysWithHooks(parsed),
@@ -94,7 +106,10 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
       yield {
         span: commented,
         message:
-          'A secret key stands in a comment of this file: treat it as known. Make a new one and delete the line.',
+          joinSentences(
+'A comment in this file contains a secret key, so treat the key as compromised.',
+'Generate a new key and remove the line.',
+),
         related: toRelatedLocations(otherCommented),
       }
   },
@@ -111,11 +126,11 @@ function replaceKeysWithHooks({ interface: iface, peers }: ParsedWireGuard): rea
   ]
   const header = iface.headers[0]
   if (hooks.length === 0 || !header) return []
-  const title = hooks.length === 1 ? 'Let a hook set the key from a file' : 'Let hooks set the keys from files'
+  const title = hooks.length === 1 ? 'Load the key from a file' : 'Load the keys from files'
   const hookEdit = privateKey ? replaceSpan(privateKey.lineSpan, hooks.join('\n')) : insertBelow(header, ...hooks)
   return [
     {
-      title: `${title} on the host`,
+      title: `${title} on the host with PostUp`,
       safe: false,
       edits: [hookEdit, ...peerHooks.map(({ line }) => deleteLines(line))],
     },

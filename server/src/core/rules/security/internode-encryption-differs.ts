@@ -15,11 +15,20 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'nodes that cannot talk because only some encrypt',
+  title: 'incompatible internode encryption settings',
+  description: 'Reports a node that sends unencrypted traffic to a node that accepts only TLS.',
   rationale:
-    'A node with internode_encryption all accepts TLS only, unless optional is true. A node that sends plain is refused, and each marks the other as down.',
+    joinSentences(
+'A node with `internode_encryption: all` accepts only TLS, unless optional is true. It rejects connections from a',
+'node that does not encrypt, and the two nodes mark each other as down.',
+),
   remedy:
-    'Use one value on all nodes. To change a running cluster from 4.0 on, give all nodes their keystores first, with none; then the new value with optional: true; then take optional away.',
+    joinSentences(
+'Use the same internode_encryption on all nodes. On a running cluster with Cassandra 4.0 or later, change it in',
+'three steps. First give all nodes their keystores while the value is still `none`. Then set the new value',
+'together with `optional: true`. Finally, remove `optional: true`.',
+),
+  errorMessages: ['Failed to properly handshake with peer …. Closing the channel.', 'Rejected incoming TLS connection before negotiating from … to …. TLS is explicitly disabled by configuration.', 'peer … attempted to establish an unencrypted connection (broadcast address …)'],
   sources: [
     'Cassandra: EncryptionOptions.ServerEncryptionOptions',
     'Cassandra: InboundConnectionInitiator',
@@ -59,14 +68,14 @@ server_encryption_options:
         yield {
           span: findFactSpan(getInternodeEncryption(node)) ?? node.span,
           message: joinSentences(
-            msg`${node} sends plain to ${[receiver, ...tlsOnlyNodes.filter(tlsNode => tlsNode !== receiver)]},`,
-            msg`which [accepts|accept] only TLS: each marks the other as down.`,
-            remedy,
-          ),
+msg`Node ${node} sends unencrypted traffic`,
+msg`to [node|nodes] ${withFirst(receiver, tlsOnlyNodes)}, which [accepts|accept] only TLS.`,
+effectAndRemedy,
+),
           related: [
             {
               span: findFactSpan(getInternodeEncryption(receiver)) ?? receiver.span,
-              message: `${receiver.name} takes TLS only`,
+              message: `node ${receiver.name} accepts only TLS`,
             },
           ],
           entities: [nodeSettingEntity(node, 'server_encryption_options')],
@@ -79,14 +88,14 @@ server_encryption_options:
         yield {
           span: findFactSpan(getInternodeEncryption(node)) ?? node.span,
           message: joinSentences(
-            msg`${node} accepts only TLS, and ${senders} [sends|send] plain to it: each marks the other as down.`,
-            remedy,
-          ),
+msg`Node ${node} accepts only TLS, but [node|nodes] ${senders} [sends|send] unencrypted traffic to it.`,
+effectAndRemedy,
+),
           related: first
             ? [
                 {
                   span: findFactSpan(getInternodeEncryption(first)) ?? first.span,
-                  message: `${first.name} sends plain`,
+                  message: `node ${first.name} sends unencrypted traffic`,
                 },
               ]
             : [],
@@ -97,7 +106,15 @@ server_encryption_options:
   },
 })
 
-const remedy = 'Use one value everywhere; while you change it, set optional: true.'
+const effectAndRemedy = joinSentences(
+  'The nodes will mark each other as down.',
+  'Use the same internode_encryption on all nodes, and set `optional: true` while you change it.',
+)
+
+const withFirst = (first: Node, nodes: readonly Node[]): readonly Node[] => [
+  first,
+  ...nodes.filter(node => node !== first),
+]
 
 interface EncryptionConflict {
   readonly node: Node

@@ -12,7 +12,7 @@ import { defineRule } from '../rule.ts'
 
 function describeOpenJmx(node: Node, port: string | undefined): string {
   const portText = port === undefined ? 'the JMX port' : `port ${port}`
-  return `Whoever reaches ${portText} controls ${describeNode(node)}: remote JMX asks for no password.`
+  return `Anyone who can reach ${portText} can control ${describeNode(node)}, because remote JMX requires no password.`
 }
 
 export default defineRule({
@@ -21,10 +21,17 @@ export default defineRule({
   effects: ['exposes'],
   certainty: 'advice',
   versions: 'all',
-  title: 'remote JMX without a password',
+  title: 'remote JMX without authentication',
+  description: joinSentences(
+'Reports a node that enables remote JMX and disables JMX authentication, in its JVM options or in',
+'jmx_server_options.',
+),
   rationale:
-    'Over JMX a node can be stopped, emptied and made to load code. With remote access and without authentication everybody who reaches the port can do so.',
-  remedy: 'Leave LOCAL_JMX=yes, or keep authenticate=true with a password file and TLS.',
+    joinSentences(
+'JMX can stop a node, delete its data and make it load code. With remote access and no authentication, anyone who',
+'can reach the JMX port can do all of this.',
+),
+  remedy: 'Keep `LOCAL_JMX=yes`, or keep `authenticate=true` with a password file and TLS.',
   sources: ['cassandra-env.sh: LOCAL_JMX', 'Apache Cassandra documentation: Security, JMX access', 'CVE-2015-0225'],
   invalid: `
 #- cluster: 1x1
@@ -54,9 +61,9 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
         span: authFlag.span,
         message: joinSentences(
           describeOpenJmx(node, /^\d+$/.test(remotePort.value) ? remotePort.value : undefined),
-          isSetByEnvScript ? 'Write authenticate=true, or LOCAL_JMX=yes.' : 'Write authenticate=true.',
+          isSetByEnvScript ? 'Set `authenticate=true` or `LOCAL_JMX=yes`.' : 'Set `authenticate=true`.',
         ),
-        related: [{ span: remotePort.span, message: 'JMX is remote' }],
+        related: [{ span: remotePort.span, message: 'remote JMX is enabled here' }],
         entities: [node],
       }
     const authSetting = getBooleanSetting(node, 'jmx_server_options.authenticate', true)
@@ -70,7 +77,7 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
       span: findFactSpan(authSetting) ?? node.span,
       message: joinSentences(
         describeOpenJmx(node, port === undefined ? undefined : String(port)),
-        'Write authenticate: true.',
+        'Set `authenticate: true` in jmx_server_options.',
       ),
       entities: [nodeSettingEntity(node, 'jmx_server_options')],
       relatedEntities: [node],

@@ -17,11 +17,23 @@ export default defineRule({
   effects: ['exposes', 'informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'cluster without login',
+  title: 'cluster without authentication',
+  description: joinSentences(
+'Reports nodes that use AllowAllAuthenticator and accept clients from other hosts, in a cluster of two or more',
+'nodes.',
+),
   rationale:
-    'With AllowAllAuthenticator, the default, whoever reaches the port for clients can read, change and drop everything.',
+    joinSentences(
+'With AllowAllAuthenticator, which is the default, anyone who can reach the client port can read, change and drop',
+'all data.',
+),
   remedy:
-    'In this order, or clients are cut off: give all clients a name and a password; replicate system_auth to every datacenter and repair it; set authenticator: PasswordAuthenticator node by node; make the roles and their grants, and change the password of cassandra; set authorizer: CassandraAuthorizer last.',
+    joinSentences(
+'Follow this order, or clients will be locked out. First give all clients a username and a password. Replicate',
+'keyspace `system_auth` to every datacenter and repair it. Set `authenticator: PasswordAuthenticator`, one node',
+'at a time. Create the roles and their grants, and change the password of the `cassandra` role. Set `authorizer:',
+'CassandraAuthorizer` last.',
+),
   sources: ['cassandra.yaml: authenticator', 'Apache Cassandra documentation: Security, internal authentication'],
   supersededBy: [misspelledKeyRule],
   invalid: `
@@ -36,7 +48,7 @@ broadcast_rpc_address: 10.20.1.11
 #- cluster: 1x2
 #- dc1/db1/cassandra.yaml (patch)
 rpc_address: 10.20.1.11
-#            ^^^^^^^^^^ info[security/open-login]: no login
+#            ^^^^^^^^^^ info[security/open-login]: Authentication is disabled
 `,
   ],
   valid: `
@@ -63,10 +75,12 @@ authorizer: CassandraAuthorizer
       span: first.span,
       effect: exposed.length > 0 ? 'exposes' : 'informs',
       message: joinSentences(
-        msg`Whoever reaches ${knownValue(node!.addresses.rpc)} port ${port} can read and change everything:`,
-        msg`${nodes} [asks|ask] for no login. Give clients their passwords first, then set PasswordAuthenticator.`,
-      ),
-      related: rest.slice(0, 20).map(group => ({ span: group.span, message: msg`and ${group.nodes}` })),
+msg`Authentication is disabled on [node|nodes] ${nodes}, so anyone who can reach`,
+knownValue(node!.addresses.rpc),
+`port ${port} can read and change all data.`,
+'First give clients their passwords, then set `authenticator: PasswordAuthenticator`.',
+),
+      related: rest.slice(0, 20).map(group => ({ span: group.span, message: msg`authentication is also disabled on [node|nodes] ${group.nodes}` })),
       entities: [cluster],
       relatedEntities: nodes
         .slice(0, 100)

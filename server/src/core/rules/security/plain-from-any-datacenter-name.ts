@@ -18,10 +18,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'production',
-  title: 'node that takes plain connections from whoever claims to be near',
+  title: 'internode encryption that a spoofed address can bypass',
+  description: 'Reports `internode_encryption: dc` and `internode_encryption: rack`.',
   rationale:
-    'With internode_encryption dc or rack a node accepts connections without TLS from its own datacenter or rack. Where a connection comes from, it is told by the one who connects: a stranger names an address of the same datacenter and needs no certificate.',
-  remedy: 'Set internode_encryption: all on every node; while it is rolled out, with optional: true.',
+    joinSentences(
+'With internode_encryption set to `dc` or `rack`, a node accepts unencrypted connections from its own datacenter',
+'or rack. The node trusts the address that the connecting side states in the handshake. An attacker can state an',
+'address in the same datacenter or rack and connect without a certificate.',
+),
+  remedy: 'Set `internode_encryption: all` on every node. Use `optional: true` while you roll out the change.',
+  errorMessages: ["Setting require_client_auth is incompatible with 'rack' and 'dc' internode_encryption values."],
   sources: [
     'Cassandra: InboundConnectionInitiator, EncryptionOptions',
     'Measured: nodes of 4.1.10 and 5.0.9 with dc accept a plain handshake that names an address of their datacenter',
@@ -65,10 +71,10 @@ server_encryption_options:
       span: mode.span,
       effect: requiresCertificates ? 'exposes' : 'informs',
       message: joinSentences(
-        msg`${describeNode(node)} takes plain connections from whoever says that he is in the same ${scope}.`,
-        requiresCertificates && 'It asks him for no certificate, although require_client_auth is true.',
-        'Set internode_encryption: all.',
-      ),
+msg`Any host that claims to be in the same ${scope} can connect to ${describeNode(node)} without TLS.`,
+requiresCertificates && 'Such a host needs no certificate, although require_client_auth is true.',
+'Set `internode_encryption: all`.',
+),
       entities: [nodeSettingEntity(node, 'server_encryption_options')],
       relatedEntities: [node],
     }

@@ -12,10 +12,20 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'password in plain text',
+  description: joinSentences(
+'Reports a password that is written in a configuration file. The default password is reported only if encryption',
+'uses it.',
+),
   rationale:
-    'Configuration files are copied, backed up and kept in repositories. Whoever reads a keystore password and gets the keystore can pose as the node.',
+    joinSentences(
+'Configuration files are copied, backed up and stored in repositories. Anyone who has both a keystore and its',
+'password can impersonate the node.',
+),
   remedy:
-    'Fill the password in when the file is delivered, from a vault or a variable; from 6.0 on the …_password_file settings name a file that holds it. Change a password that was published.',
+    joinSentences(
+'Insert the password at deployment time, from a vault or a variable. Since Cassandra 6.0, the `…_password_file`',
+'settings can name a file that contains it. Change any password that has been exposed.',
+),
   sources: [
     'cassandra.yaml: server_encryption_options, client_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption',
@@ -45,12 +55,15 @@ server_encryption_options:
     yield {
       span: first.span,
       message: passwords.every(({ isDefault }) => isDefault)
-        ? msg`${keys} [is|are] the shipped password, which everybody knows, although encryption is on. Choose your own.`
+        ? joinSentences(
+msg`Encryption is enabled, but ${keys} still [has|have] the default password, which is publicly known.`,
+'Set your own password.',
+)
         : joinSentences(
-            msg`${keys} [stands|stand] here in plain text.`,
-            'Fill it in when the file is delivered, and change what was published.',
-          ),
-      related: rest.slice(0, 20).map(password => ({ span: password.span, message: password.key })),
+msg`This file contains ${keys} in plain text.`,
+'Insert passwords at deployment time, and change any password that has been exposed.',
+),
+      related: rest.slice(0, 20).map(password => ({ span: password.span, message: `${password.key} is also in plain text` })),
       entities: keys.map(key => settingEntity(parsed, key)),
     }
   },

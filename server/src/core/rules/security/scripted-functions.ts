@@ -14,10 +14,17 @@ export default defineRule({
   effects: ['exposes'],
   certainty: 'proven',
   versions: listSeriesBefore('5.0'),
-  title: 'JavaScript functions without threads of their own',
+  title: 'JavaScript user-defined functions that can escape the sandbox',
+  description: 'Reports a node that enables user-defined functions (UDFs) and scripted UDFs, and disables UDF threads.',
   rationale:
-    'With these three settings whoever may create a function can leave the sandbox of JavaScript and run commands on the host (CVE-2021-44521).',
-  remedy: 'Take user_defined_functions_threads_enabled: false out, and switch functions in JavaScript off.',
+    joinSentences(
+'With this combination of three settings, anyone who is allowed to create a function can escape the JavaScript',
+'sandbox and run commands on the host (CVE-2021-44521).',
+),
+  remedy: joinSentences(
+'Remove `user_defined_functions_threads_enabled: false` (`enable_user_defined_functions_threads: false` before',
+'Cassandra 4.1), and disable JavaScript UDFs.',
+),
   sources: ['CVE-2021-44521', 'CASSANDRA-17352'],
   supersededBy: [{ rule: 'settings/startup-conflict', sharing: 'setting' }],
   invalid: `
@@ -46,12 +53,12 @@ scripted_user_defined_functions_enabled: true
     yield {
       span,
       message: joinSentences(
-        `Whoever may create a function on ${describeNode(node)} can run commands on its host (CVE-2021-44521).`,
-        'Write true, and switch functions in JavaScript off.',
-      ),
+`Anyone who can create a function on ${describeNode(node)} can run commands on its host (CVE-2021-44521).`,
+'Set this value to `true`, and disable JavaScript user-defined functions.',
+),
       entities: [nodeSettingEntity(node, 'user_defined_functions_threads_enabled')],
       relatedEntities: [node],
-      fixes: () => [{ title: 'Write true', safe: false, edits: [{ span, newText: 'true' }] }],
+      fixes: () => [{ title: 'Enable threads for user-defined functions', safe: false, edits: [{ span, newText: 'true' }] }],
     }
   },
 })

@@ -18,16 +18,20 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'node that joins without its data',
+  title: 'node that joins without bootstrapping',
+  description: joinSentences(
+'Reports `auto_bootstrap: false` on a node that is not a seed, unless foretell.yaml marks its datacenter as new',
+'or joining.',
+),
   rationale: joinSentences(
-    'With auto_bootstrap: false a new node takes over its part of the data without copying it,',
-    'and answers reads with nothing. It may not replace a dead node.',
-  ),
+'With `auto_bootstrap: false`, a new node takes over its token ranges without streaming their data, so it returns',
+'empty results for reads. Cassandra also does not allow such a node to replace a dead node.',
+),
   remedy: joinSentences(
-    'Remove the line.',
-    'Keep it only while a new datacenter is built, which nodetool rebuild then fills:',
-    'declare that datacenter as joining in foretell.yaml.',
-  ),
+'Remove the line. Keep it only while you build a new datacenter that `nodetool rebuild` will fill. In that case,',
+'set `state: joining` for the datacenter in foretell.yaml.',
+),
+  errorMessages: ['Replacing a node without bootstrapping risks invalidating consistency guarantees'],
   sources: [
     'Cassandra: StorageService.shouldBootstrap',
     'Cassandra: StorageService (Replacing a node without bootstrapping …)',
@@ -48,15 +52,16 @@ auto_bootstrap: false
     yield {
       span: first.span,
       message: joinSentences(
-        msg`\`auto_bootstrap: false\`: a node that joins with the file of ${nodes} copies no data`,
-        'and answers reads with nothing. Remove the line.',
-      ),
-      related: rest.slice(0, 20).map(location => ({ span: location.span, message: msg`${location.nodes} too` })),
+msg`auto_bootstrap is false on [node|nodes] ${nodes}.`,
+'A node that joins with this setting will not stream any data, so it will return empty results for reads.',
+'Remove the line.',
+),
+      related: rest.slice(0, 20).map(location => ({ span: location.span, message: msg`same setting on [node|nodes] ${location.nodes}` })),
       entities: [cluster],
       relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'auto_bootstrap')]),
       fixes: () => [
         {
-          title: 'Write true',
+          title: 'Set auto_bootstrap to true',
           safe: false,
           edits: locations.map(location => ({ span: location.span, newText: 'true' })),
         },

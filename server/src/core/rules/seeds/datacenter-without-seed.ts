@@ -21,13 +21,18 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   versions: 'all',
-  title: 'datacenter without a seed of its own',
+  title: 'datacenter without a local seed',
+  description: joinSentences(
+'Reports a datacenter whose nodes list only seeds in other datacenters. It skips datacenters that are marked as',
+'new or joining, and Cassandra 6.0 and later.',
+),
   rationale: joinSentences(
-    'While the link to the other datacenters is down, a new node of this one finds nobody to ask and cannot join.',
-    'Up to Cassandra 5.0 a restarted node, too, waits for a seed or a running node:',
-    'after a power loss the datacenter does not start by itself.',
-  ),
-  remedy: 'Add two nodes of this datacenter, from different racks, to the list of every node.',
+'While the other datacenters are unreachable, a new node in this datacenter cannot contact a seed, so it cannot',
+'join. Up to Cassandra 5.0, a restarted node also needs an answer from a seed or from a running node. If the',
+'whole datacenter restarts while it is cut off, for example after a power failure, none of its nodes will start.',
+),
+  remedy: 'Add two nodes of this datacenter, from different racks, to the seed list of every node.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Apache Cassandra documentation, FAQ, What are seeds?: "pick two (or more) nodes per data center as seed nodes"',
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',
@@ -69,17 +74,17 @@ seed_provider:
     yield {
       span: findFactSpan(first.seeds) ?? first.span,
       message: joinSentences(
-        msg`All seeds of ${name} are in ${[...seedDatacenters]}.`,
-        msg`While the link there is down, no node can join ${name}.`,
-        isBefore(cluster.version.series, '6.0') && msg`After a power loss ${name} does not start by itself.`,
-        msg`Add two nodes of ${name} to every seed list.`,
-      ),
+msg`All seeds of datacenter ${name} are in [datacenter|datacenters] ${[...seedDatacenters]}.`,
+msg`While ${name} is cut off from its seeds, no new node can join it.`,
+isBefore(cluster.version.series, '6.0') && 'If all of its nodes restart during that time, they will not start.',
+msg`Add two nodes of ${name} to every seed list.`,
+),
       related: nodes
         .slice(1, 20)
         .flatMap(node =>
           node.yaml === first.yaml
             ? []
-            : [{ span: findFactSpan(node.seeds) ?? node.span, message: msg`the seeds of ${node}` }],
+            : [{ span: findFactSpan(node.seeds) ?? node.span, message: msg`seed list of node ${node}` }],
         ),
       entities: [datacenter],
       relatedEntities: [cluster, ...nodes],
@@ -95,7 +100,7 @@ seed_provider:
           ...added.filter(seed => !current.includes(seed)),
         ])
         return added.length > 0 && edits.length > 0
-          ? [{ title: msg`Add ${added} to every list`, safe: false, edits }]
+          ? [{ title: msg`Add ${added} to every seed list`, safe: false, edits }]
           : []
       },
     }

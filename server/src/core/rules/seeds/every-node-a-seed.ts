@@ -18,11 +18,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'cluster in which every node is a seed',
+  description: joinSentences(
+'Reports a cluster of four or more nodes in which every seed list names every node, unless each datacenter has',
+'only one node.',
+),
   rationale: joinSentences(
-    'A node that finds its own address among its seeds copies no data when it joins,',
-    'and may not replace a dead node.',
-  ),
-  remedy: 'Keep two seeds per datacenter, the same on all nodes.',
+'A node that finds its own address in its seed list does not bootstrap, so it joins without data. Cassandra also',
+'does not allow such a node to replace a dead node.',
+),
+  remedy: 'Keep two seeds per datacenter, and use the same seed list on all nodes.',
+  errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node.', 'Replacing a node without bootstrapping risks invalidating consistency guarantees'],
   sources: [
     'Cassandra: StorageService.shouldBootstrap',
     'Cassandra: StorageService (Replacing a node without bootstrapping …)',
@@ -57,16 +62,16 @@ seed_provider:
       span: findFactSpan(first.seeds) ?? first.span,
       message: joinSentences(
         msg`All ${cluster.nodes.length} nodes are seeds.`,
-        'A seed copies no data when it joins, and may not replace a dead node: none of these nodes can be replaced.',
+        'A seed does not bootstrap and cannot replace a dead node, so you cannot replace any node with this seed list.',
         sharedNames.length === 0
           ? 'Keep two seeds per datacenter.'
-          : msg`${sharedNames} [stands|stand] for several nodes: write the names of two per datacenter.`,
+          : msg`${sharedNames} [resolves|resolve] to several nodes, so list two nodes per datacenter by name instead.`,
       ),
       entities: [cluster],
       fixes: () => {
         const seeds = chooseCommonSeeds(cluster)
         const edits = seeds.length === 0 ? [] : rewriteSeedLists(cluster.nodes, () => seeds)
-        return edits.length > 0 ? [{ title: msg`Keep ${seeds} as seeds`, safe: false, edits }] : []
+        return edits.length > 0 ? [{ title: msg`Keep only ${seeds} as seeds`, safe: false, edits }] : []
       },
     }
   },

@@ -18,12 +18,17 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'nodes of one cluster with different seed lists',
+  description: joinSentences(
+'Reports nodes whose seed list differs from the most common list in the cluster, and nodes that are a seed only',
+'in their own list.',
+),
   rationale: joinSentences(
-    'A new node learns of the cluster from its seeds, and every node gossips with its seeds more often than with others.',
-    'With one list everywhere both work the same on all nodes. Nodes that have joined remember the others.',
-    'A node that stands in its own list copies no data when it joins.',
-  ),
-  remedy: 'Use one list everywhere: two nodes of each datacenter, in different racks.',
+'A new node discovers the cluster through its seeds, and every node gossips with its seeds more often than with',
+'other nodes. With a single seed list, both work the same way on every node. Nodes that have already joined',
+'remember their peers. A node that is in its own seed list does not bootstrap, so it joins without data.',
+),
+  remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter, in different racks.',
+  errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node.'],
   sources: [
     'Apache Cassandra documentation, FAQ, What are seeds?: "sync the seed list to all your nodes"',
     'Apache Cassandra documentation, FAQ, What are seeds?: "Seeds do not auto bootstrap"',
@@ -78,7 +83,7 @@ seed_provider:
 function normalizeSeedList(cluster: Cluster, node: Node): Fact<string> {
   const list = getSeedMap(cluster).editableLists.get(node)
   if (node.seeds.kind !== 'known') return node.seeds
-  if (!list) return unknown('a program keeps the list')
+  if (!list) return unknown('a program manages the seed list')
   const isSelfSeeded = isSeedForItselfOnly(cluster, node)
   const kept = list.filter(({ entry, target }) => entry.value.text !== '' && !(isSelfSeeded && target === node))
   return known([...new Set(kept.map(({ entry }) => normalizeSeed(entry)))].sort().join(','), node.seeds.span)
@@ -91,13 +96,13 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
     effect: 'breaks-later',
     certainty: 'proven',
     message: joinSentences(
-      msg`${nodes} [lists itself|list themselves] as a seed, and no other list does.`,
-      'A node that is its own seed copies no data when it joins: it answers reads with nothing until it is repaired.',
-      'Use one seed list on all nodes.',
-    ),
+msg`[Node|Nodes] ${nodes} [lists itself|list themselves] as a seed, but no other node lists [it|them].`,
+'A seed joins without bootstrapping, so it will return empty results for reads until it is repaired.',
+'Use the same seed list on all nodes.',
+),
     related: rest
       .slice(0, 20)
-      .map(node => ({ span: findFactSpan(node.seeds) ?? node.span, message: msg`${node} lists itself` })),
+      .map(node => ({ span: findFactSpan(node.seeds) ?? node.span, message: msg`node ${node} also lists itself as a seed` })),
     entities: [cluster],
     relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'seed_provider')]),
     fixes: () => {
@@ -117,12 +122,12 @@ function reportDifferentList(cluster: Cluster, minority: ValueGroup<string>, maj
   return {
     span: outlier.span ?? outlier.node.span,
     message: joinSentences(
-      msg`${nodes} [has|have] another seed list than ${reference.node}.`,
-      missing.length > 0 && msg`${missing} [is|are] missing.`,
-      added.length > 0 && msg`${added} [is|are] added.`,
-      'Use one list on all nodes.',
-    ),
-    related: reference.span ? [{ span: reference.span, message: msg`the list of ${reference.node}` }] : [],
+msg`The seed list of [node|nodes] ${nodes} differs from the seed list of node ${reference.node}.`,
+missing.length > 0 && msg`[Seed|Seeds] ${missing} [is|are] missing.`,
+added.length > 0 && msg`[Seed|Seeds] ${added} [is|are] extra.`,
+'Use the same seed list on all nodes.',
+),
+    related: reference.span ? [{ span: reference.span, message: msg`seed list of node ${reference.node}` }] : [],
     entities: [nodeSettingEntity(outlier.node, 'seed_provider')],
     relatedEntities: [cluster, ...nodes],
     fixes: () => buildAlignmentFix(cluster, nodes, reference.node),
@@ -144,5 +149,5 @@ function buildAlignmentFix(cluster: Cluster, outliers: readonly Node[], referenc
   const newSeeds = isSound ? texts.filter(text => text !== '') : chooseCommonSeeds(cluster)
   const edits = newSeeds.length === 0 ? [] : rewriteSeedLists(isSound ? outliers : cluster.nodes, () => newSeeds)
   if (edits.length === 0) return []
-  return [{ title: isSound ? msg`Use the list of ${reference}` : 'Use one list on all nodes', safe: false, edits }]
+  return [{ title: isSound ? msg`Use the seed list of node ${reference}` : 'Use the same seed list on all nodes', safe: false, edits }]
 }

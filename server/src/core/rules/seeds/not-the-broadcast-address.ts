@@ -2,7 +2,7 @@
  * Reports a seed that is listed by its listen address, although Cassandra identifies seeds by their broadcast address.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { getSeedMap } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -17,12 +17,15 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'seed list that names the listen address of a node with a broadcast address',
+  title: 'seed listed by its listen address instead of its broadcast address',
+  description: 'Reports a seed entry that is the listen_address of a node with a different broadcast_address.',
   rationale: joinSentences(
-    'A node knows that it is a seed when its broadcast address is on the list.',
-    'Under its listen address it does not find itself: when all nodes start at once, it waits for another seed.',
-  ),
-  remedy: 'List the broadcast address.',
+'A node recognizes itself as a seed only if its broadcast address is in the seed list. If the list has its listen',
+'address instead, the node behaves like a non-seed. When all nodes start at the same time, it waits for another',
+'seed.',
+),
+  remedy: 'Replace the listen address in the seed list with the broadcast address.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: StorageService.isSeed', 'Cassandra: FBUtilities.getBroadcastAddressAndPort'],
   supersededBy: [loopbackRule],
   invalid: `
@@ -60,16 +63,16 @@ seed_provider:
       yield {
         span: spans[0]!,
         message: joinSentences(
-          msg`${address} is the listen address of ${target}, which announces ${replacement}.`,
-          msg`So ${target} does not know that it is a seed: when all nodes start at once, it waits for another one.`,
-          msg`Write ${replacement}.`,
-        ),
-        related: spans.slice(1, 20).map(span => ({ span, message: 'and here' })),
+msg`Seed ${address} is the listen address of node ${target}, but its broadcast address is ${replacement}.`,
+msg`Node ${target} will not recognize itself as a seed, so it will wait for another seed when all nodes start.`,
+msg`Replace the seed with ${code(replacement)}.`,
+),
+        related: spans.slice(1, 20).map(span => ({ span, message: 'same seed in another list' })),
         entities: [target],
         relatedEntities: [nodeSettingEntity(target, 'seed_provider')],
         fixes: () => [
           {
-            title: `Write ${replacement}`,
+            title: `Replace with ${replacement}`,
             safe: true,
             edits: spans.map(span => ({
               span,

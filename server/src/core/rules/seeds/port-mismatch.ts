@@ -4,7 +4,7 @@
  */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { getSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -20,12 +20,18 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'seed entry with a port on which that node does not listen',
+  title: 'seed entry with the wrong port',
+  description: joinSentences(
+'Reports a seed entry whose port is not the storage_port of that seed. Before Cassandra 4.0, it reports every',
+'seed entry that has a port.',
+),
   rationale: joinSentences(
-    'From 4.0 an entry without a port means this node’s own storage_port.',
-    'Before 4.0 an entry with a port is looked up as a host name and skipped.',
-  ),
-  remedy: 'Write the storage_port of the seed; before 4.0 leave the port out.',
+'A node cannot contact a seed on the wrong port. Since Cassandra 4.0, an entry without a port uses the',
+'storage_port of the node that reads the list. Before 4.0, an entry with a port is looked up as a host name, and',
+'is skipped when the lookup fails.',
+),
+  remedy: 'Use the storage_port of the seed in the entry. Before Cassandra 4.0, remove the port.',
+  errorMessages: ['Unable to gossip with any peers', "Seed provider couldn't lookup host …"],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: InetAddressAndPort.getByName'],
   supersededBy: [loopbackRule],
   invalid: `
@@ -57,10 +63,13 @@ function checkUnsupportedPort(node: Node, { entry }: ResolvedSeed): Violation | 
   if (port === undefined) return undefined
   return {
     span: entry.span,
-    message: msg`Cassandra 3.x looks up "${text}" as a host name and skips this seed. Leave the port out.`,
+    message: joinSentences(
+msg`Cassandra 3.x will skip the seed ${code(text)}, because it looks up the whole entry as a host name.`,
+'Remove the port.',
+),
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node],
-    fixes: () => [{ title: msg`Write ${host}`, safe: true, edits: [replaceSpan(entry.span, host)] }],
+    fixes: () => [{ title: msg`Replace with ${host}`, safe: true, edits: [replaceSpan(entry.span, host)] }],
   }
 }
 
@@ -75,12 +84,12 @@ function checkPortMismatch(node: Node, { entry, target }: ResolvedSeed): Violati
   return {
     span: entry.span,
     message: joinSentences(
-      msg`${node} asks seed ${text} on port ${String(entryPort)}, but ${target} listens on ${String(seedPort)}.`,
-      msg`Write ${replacement}.`,
-    ),
-    related: portSpan ? [{ span: portSpan, message: msg`the storage_port of ${target}` }] : [],
+msg`Node ${node} will contact seed ${text} on port ${String(entryPort)},`,
+msg`but node ${target} listens on port ${String(seedPort)}. Replace the seed with ${code(replacement)}.`,
+),
+    related: portSpan ? [{ span: portSpan, message: msg`storage_port of node ${target}` }] : [],
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node, target],
-    fixes: () => [{ title: msg`Write ${replacement}`, safe: true, edits: [replaceSpan(entry.span, replacement)] }],
+    fixes: () => [{ title: msg`Replace with ${replacement}`, safe: true, edits: [replaceSpan(entry.span, replacement)] }],
   }
 }

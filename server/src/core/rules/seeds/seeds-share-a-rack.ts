@@ -17,9 +17,14 @@ export default defineRule({
   effects: ['costs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'seeds of a datacenter that all stand in one rack',
-  rationale: 'When the rack fails, all seeds of the datacenter fail at once, and new nodes there find no seed nearby.',
-  remedy: 'Replace one of them by a node from another rack, on all lists.',
+  title: 'datacenter with all its seeds in one rack',
+  description: 'Reports a datacenter that has several racks and several seeds, with all of those seeds in one rack.',
+  rationale: joinSentences(
+'If that rack fails, all seeds of the datacenter are down at the same time, and new nodes in the datacenter have',
+'no local seed.',
+),
+  remedy: 'Replace one of the seeds with a node from another rack, in every seed list.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',
     'Apache Cassandra documentation, FAQ, Does single seed mean single point of failure?',
@@ -58,9 +63,9 @@ rack=r1
     yield {
       span: first.seeds.kind === 'known' && first.seeds.span ? first.seeds.span : first.span,
       message: joinSentences(
-        msg`All seeds of ${name} are in rack ${rack} and fail with it.`,
-        'Replace one by a node of another rack.',
-      ),
+msg`All seeds of datacenter ${name} are in rack ${rack}, so a failure of that rack will take them all down.`,
+'Replace one seed with a node from another rack.',
+),
       entities: [datacenter],
       relatedEntities: [first],
       fixes: () => {
@@ -74,7 +79,7 @@ rack=r1
           list.includes(addedText) ? list : list.map(seed => (seed === removed ? addedText : seed)),
         )
         return edits.length > 0
-          ? [{ title: `Replace ${removed} by ${addedText} in every list`, safe: false, edits }]
+          ? [{ title: `Replace ${removed} with ${addedText} in every seed list`, safe: false, edits }]
           : []
       },
     }

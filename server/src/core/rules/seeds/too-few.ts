@@ -18,11 +18,14 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'datacenter with a single seed',
+  description: 'Reports a cluster or a datacenter that has three or more nodes but only one seed.',
   rationale: joinSentences(
-    'A new node, or one whose data is gone, needs a live seed to join. While the only one is down,',
-    'no node can join.',
-  ),
-  remedy: 'List a second node of the datacenter, from another rack, on all nodes.',
+'A new node, or a node that has lost its data, needs a live seed to join. While the only seed of the cluster is',
+'down, no node can join. While the only seed of a datacenter is down, its new nodes depend on the seeds in other',
+'datacenters.',
+),
+  remedy: 'Add a second node of the datacenter, from another rack, to the seed list of every node.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',
     'Apache Cassandra documentation, FAQ, Does single seed mean single point of failure?',
@@ -53,7 +56,7 @@ seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: "10.20.1.11,10.20.1.12,10.20.2.11,10.20.2.12"
-#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[seeds/too-few]: only seed of dc1
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[seeds/too-few]: only seed of datacenter dc1
 #- dc1/db2/cassandra-rackdc.properties
 dc=dc2
 rack=r2
@@ -74,15 +77,21 @@ rack=r2
       span: findFactSpan(first.seeds) ?? first.span,
       effect: isOnlyClusterSeed ? 'breaks-later' : 'costs',
       message: isOnlyClusterSeed
-        ? msg`${seed} is the only seed: while it is down, no node can join the cluster. Add a second one to every list.`
-        : msg`${seed} is the only seed of ${name}: while it is down, new nodes there depend on other datacenters.`,
+        ? joinSentences(
+msg`Node ${seed} is the only seed. While it is down, no node can join the cluster.`,
+'Add a second seed to every seed list.',
+)
+        : joinSentences(
+msg`Node ${seed} is the only seed of datacenter ${name}.`,
+'While it is down, new nodes in this datacenter will depend on seeds in other datacenters.',
+),
       entities: [datacenter],
       relatedEntities: [first],
       fixes: () => {
         const added = listSeedCandidates(datacenter, seeds).map(node => formatSeedAddress(node)!)[0]
         if (added === undefined) return []
         const edits = rewriteSeedLists(cluster.nodes, list => (list.includes(added) ? list : [...list, added]))
-        return [{ title: msg`Add ${added} to every list`, safe: false, edits }]
+        return [{ title: msg`Add ${added} to every seed list`, safe: false, edits }]
       },
     }
   },

@@ -20,18 +20,23 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'datacenter and rack that the snitch does not use',
+  title: 'datacenter and rack that the snitch ignores',
+  description: joinSentences(
+'Reports a datacenter and rack in cassandra-rackdc.properties or in container variables that the snitch does not',
+'read. Before Cassandra 6.0, it also reports an entry of cassandra-topology.properties that contradicts the',
+'cassandra-rackdc.properties of a node.',
+),
   rationale: joinSentences(
-    'Only GossipingPropertyFileSnitch takes dc and rack from cassandra-rackdc.properties.',
-    'SimpleSnitch, which is also what a container image starts with, puts every node in datacenter1, rack1.',
-    'Before 6.0 GossipingPropertyFileSnitch also believes cassandra-topology.properties about a node that has not',
-    'gossiped yet, so that a stale entry places it wrongly after a restart.',
-  ),
+'Only GossipingPropertyFileSnitch reads dc and rack from cassandra-rackdc.properties. SimpleSnitch, which is also',
+'the default in container images, puts every node in datacenter1, rack1. Before Cassandra 6.0,',
+'GossipingPropertyFileSnitch falls back to cassandra-topology.properties for a node that has not gossiped yet.',
+'After a restart, a stale entry in that file puts the node in the wrong datacenter or rack.',
+),
   remedy: joinSentences(
-    'Nodes without data: set endpoint_snitch to GossipingPropertyFileSnitch.',
-    'Nodes with data refuse to start in another datacenter or rack than before:',
-    'write their present names into cassandra-rackdc.properties first.',
-  ),
+'On nodes without data, set endpoint_snitch to GossipingPropertyFileSnitch. A node with data will not start if',
+'its datacenter or rack changes, so first put its current datacenter and rack in cassandra-rackdc.properties.',
+),
+  errorMessages: ["Cannot start node if snitch's data center (…) differs from previous data center (…).", "Cannot start node if snitch's rack (…) differs from previous rack (…)."],
   sources: [
     'Cassandra: GossipingPropertyFileSnitch',
     'Cassandra: SimpleSnitch',
@@ -81,14 +86,14 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
       message: isFromContainerVariable(first!.entry.valueSpan)
         ? describeIgnoredVariables(nodes, snitch)
         : joinSentences(
-            msg`${snitch} does not read the cassandra-rackdc.properties of ${nodes}.`,
-            describeEffectiveLocation(nodes),
-            'New nodes: use GossipingPropertyFileSnitch.',
-            'Nodes that hold data refuse to start in another place: write the present names into the file first.',
-          ),
+msg`${snitch} does not read the cassandra-rackdc.properties of [node|nodes] ${nodes}.`,
+describeEffectiveLocation(nodes),
+'On new nodes, use GossipingPropertyFileSnitch.',
+'A node with data will not start in another datacenter or rack, so first put its current names in the file.',
+),
       related: [
-        ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch' }] : []),
-        ...rest.slice(0, 20).map(({ node, entry }) => ({ span: entry.valueSpan, message: msg`${node} too` })),
+        ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),
+        ...rest.slice(0, 20).map(({ node, entry }) => ({ span: entry.valueSpan, message: msg`also ignored on node ${node}` })),
       ],
       entities: [cluster],
       relatedEntities: ignored.flatMap(({ node }) => [node, fileEntity(node.rackdc!.file)]),
@@ -101,10 +106,11 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
  */
 function describeIgnoredVariables(nodes: readonly Node[], snitch: string): string {
   return joinSentences(
-    msg`The datacenter and rack that ${nodes} [is|are] given have no effect: ${snitch} does not read them.`,
-    describeEffectiveLocation(nodes),
-    'Add CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch; nodes that hold data refuse to start with it.',
-  )
+msg`The datacenter and rack variables of [node|nodes] ${nodes} have no effect, because ${snitch} ignores them.`,
+describeEffectiveLocation(nodes),
+'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.',
+'A node that already has data will not start after this change.',
+)
 }
 
 /**
@@ -127,11 +133,15 @@ function findIgnoredEntry(node: Node): PropertyEntry | undefined {
 function describeEffectiveLocation(nodes: readonly Node[]): string | undefined {
   const labels = new Set(nodes.map(({ location }) => formatLocation(location)))
   const [label] = labels
-  return labels.size === 1 && label !== undefined ? msg`To Cassandra ${nodes} [is|are] in ${label}.` : undefined
+  return labels.size === 1 && label !== undefined ? msg`Cassandra puts ${nodes} in ${label}.` : undefined
+}
+
+function describeLocation(datacenter: string, rack: string): string {
+  return `datacenter ${datacenter}, rack ${rack}`
 }
 
 function formatLocation({ datacenter, rack }: Node['location']): string | undefined {
-  return datacenter.kind === 'known' && rack.kind === 'known' ? `${datacenter.value}, ${rack.value}` : undefined
+  return datacenter.kind === 'known' && rack.kind === 'known' ? describeLocation(datacenter.value, rack.value) : undefined
 }
 
 /**
@@ -161,16 +171,16 @@ function* checkTopologyConflicts(cluster: Cluster): Generator<Violation> {
 function checkStaleEntry(reader: Node, node: Node, entry: PropertyEntry): Violation | undefined {
   const listed = parseTopologyLocation(entry)
   const actual = formatLocation(node.location)
-  if (actual === undefined || actual === `${listed.datacenter}, ${listed.rack}`) return undefined
+  if (actual === undefined || actual === describeLocation(listed.datacenter, listed.rack)) return undefined
   const { file } = reader.topology!
   const datacenterSpan = findFactSpan(node.location.datacenter)
   return {
     span: entry.valueSpan,
     message: joinSentences(
-      msg`${node} is in ${actual}, but ${baseName(file.path)} says ${listed.datacenter}, ${listed.rack}.`,
-      msg`${reader} believes that until ${node} gossips. Delete the file.`,
-    ),
-    related: datacenterSpan ? [{ span: datacenterSpan, message: msg`what ${node} says` }] : [],
+msg`Node ${node} is in ${actual}, but ${baseName(file.path)} says ${listed.datacenter}, ${listed.rack}.`,
+msg`Node ${reader} will use the wrong location until ${node} gossips. Delete the file.`,
+),
+    related: datacenterSpan ? [{ span: datacenterSpan, message: msg`actual datacenter of node ${node}` }] : [],
     entities: [fileEntity(file)],
     relatedEntities: [reader, node],
   }

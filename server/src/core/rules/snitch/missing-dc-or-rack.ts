@@ -1,6 +1,6 @@
 /** Reports a cassandra-rackdc.properties without `dc` or `rack`, both of which GossipingPropertyFileSnitch requires. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterLocationEntity, fileEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
@@ -19,11 +19,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'cassandra-rackdc.properties without dc or rack',
+  description: joinSentences(
+'Reports a cassandra-rackdc.properties that lacks the key dc or rack, or misspells it, when the snitch reads that',
+'file.',
+),
   rationale: joinSentences(
-    'GossipingPropertyFileSnitch (6.0: RackDCFileLocationProvider) needs both keys, in lower case,',
-    'and refuses to start when one is missing.',
-  ),
-  remedy: 'Write both lines: dc=… and rack=….',
+'GossipingPropertyFileSnitch (RackDCFileLocationProvider in Cassandra 6.0) needs both keys, in lowercase. The',
+'node will not start if one is missing.',
+),
+  remedy: 'Set both `dc=…` and `rack=…`.',
+  errorMessages: ['DC or rack not found in snitch properties, check your configuration in: …'],
   sources: [
     'Cassandra: GossipingPropertyFileSnitch (DC or rack not found in snitch properties)',
     'Java: java.util.Properties (keys are case-sensitive)',
@@ -74,15 +79,13 @@ function reportMisspelledKey(node: Node, { file }: ParsedProperties, { key, entr
   return {
     span: entry.keySpan,
     message: joinSentences(
-      msg`${node} refuses to start: ${baseName(file.path)} has no \`${key}\`.`,
-      entry.key.startsWith('ï»¿')
-        ? 'The file begins with a byte order mark, which becomes part of the first key.'
-        : msg`\`${entry.key}\` is another key.`,
-      msg`Write ${key}=….`,
-    ),
+msg`Node ${node} will not start because ${baseName(file.path)} has no key ${code(key)}.`,
+entry.key.startsWith('ï»¿') ? 'The file begins with a byte order mark, which becomes part of the first key.' : msg`The key ${code(entry.key)} does not match it exactly.`,
+msg`Change the line to ${code(`${key}=…`)}.`,
+),
     entities: [fileEntity(file)],
     relatedEntities: [node, datacenterLocationEntity(node)],
-    fixes: () => [{ title: msg`Write ${key}`, safe: true, edits: [replaceSpan(entry.keySpan, key)] }],
+    fixes: () => [{ title: msg`Rename the key to ${key}`, safe: true, edits: [replaceSpan(entry.keySpan, key)] }],
   }
 }
 
@@ -96,9 +99,9 @@ function reportMissingKeys(
   return {
     span: entries[0]?.span ?? { file, start: 0, end: 0 },
     message: joinSentences(
-      msg`${node} refuses to start: ${baseName(file.path)} lacks ${missing.map(key => `\`${key}\``)}.`,
-      msg`Write ${missing.map(key => `${key}=…`)}.`,
-    ),
+msg`Node ${node} will not start because ${baseName(file.path)} lacks the [key|keys] ${missing.map(code)}.`,
+msg`Add ${missing.map(key => code(`${key}=…`))}.`,
+),
     entities: [fileEntity(file)],
     relatedEntities: [node, datacenterLocationEntity(node)],
     fixes: (): readonly Fix[] => {
@@ -107,7 +110,7 @@ function reportMissingKeys(
         return name === undefined ? [] : [`${key}=${name}`]
       })
       if (lines.length < missing.length) return []
-      return [{ title: msg`Insert ${lines}`, safe: false, edits: [appendLines({ file, start: 0, end: 0 }, ...lines)] }]
+      return [{ title: msg`Add ${lines}`, safe: false, edits: [appendLines({ file, start: 0, end: 0 }, ...lines)] }]
     },
   }
 }

@@ -14,13 +14,17 @@ export default defineRule({
   effects: ['costs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'several datacenters under a snitch that does not gossip',
+  title: 'multi-datacenter cluster with a snitch that does not gossip',
+  description: 'Reports PropertyFileSnitch or RackInferringSnitch in a cluster with several datacenters.',
   rationale: joinSentences(
-    'With PropertyFileSnitch every node needs a file that places all the others;',
-    'with RackInferringSnitch the addresses must spell the places.',
-    'A node that is added or moved has to be told to all.',
-  ),
-  remedy: 'Use GossipingPropertyFileSnitch: each node says its own place. Keep the same names when changing over.',
+'With PropertyFileSnitch, every node needs a file with the datacenter and rack of all other nodes, so adding or',
+'moving a node means updating every node. With RackInferringSnitch, the IP addresses must encode the datacenter',
+'and rack.',
+),
+  remedy: joinSentences(
+'Use GossipingPropertyFileSnitch, with which each node gossips its own datacenter and rack. Keep the same',
+'datacenter and rack names when you switch.',
+),
   sources: [
     'Cassandra: GossipingPropertyFileSnitch',
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
@@ -49,15 +53,11 @@ endpoint_snitch: PropertyFileSnitch
     yield {
       span: (first.snitch.kind === 'known' ? first.snitch.span : undefined) ?? first.span,
       message:
-        knownValue(first.snitch) === 'PropertyFileSnitch'
-          ? joinSentences(
-              msg`With PropertyFileSnitch every node needs a file about all ${cluster.nodes.length} nodes.`,
-              'With GossipingPropertyFileSnitch each node says its own. Keep the same names when you change.',
-            )
-          : joinSentences(
-              'RackInferringSnitch takes datacenter and rack from the second and third number of the address.',
-              'With GossipingPropertyFileSnitch each node says its own. Keep the same names when you change.',
-            ),
+        joinSentences(
+knownValue(first.snitch) === 'PropertyFileSnitch' ? msg`With PropertyFileSnitch, every node needs a topology file that lists all ${cluster.nodes.length} nodes.` : 'RackInferringSnitch takes the datacenter and rack from the second and third octets of the IP address.',
+'With GossipingPropertyFileSnitch, each node configures only its own datacenter and rack.',
+'Keep the same datacenter and rack names when you switch.',
+),
       entities: [cluster],
     }
   },

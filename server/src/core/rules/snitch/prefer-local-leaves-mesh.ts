@@ -15,14 +15,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'prefer_local on nodes that announce their address in the tunnel',
+  title: 'prefer_local that bypasses the WireGuard tunnel',
+  description: joinSentences(
+'Reports `prefer_local=true` when another node in the datacenter broadcasts a WireGuard address but has a',
+'listen_address outside the tunnel.',
+),
   rationale: joinSentences(
-    'With prefer_local=true a node closes its connection to another node of its datacenter,',
-    'and dials that node’s listen_address instead of its broadcast_address.',
-    'Where only the broadcast address is in the WireGuard mesh, that traffic leaves the tunnel:',
-    'unencrypted, or cut off where the local network does not connect the hosts.',
-  ),
-  remedy: 'Write prefer_local=false, or turn on internode encryption where the way beside the tunnel is meant.',
+'With `prefer_local=true`, a node reconnects to the other nodes of its datacenter at their listen_address instead',
+'of their broadcast_address. If only the broadcast address is in the WireGuard mesh, that traffic bypasses the',
+'tunnel. It is then unencrypted, or it fails if the local network does not connect the hosts.',
+),
+  remedy: 'Set `prefer_local=false`. If the traffic is meant to bypass the tunnel, enable internode encryption.',
   sources: ['Cassandra: ReconnectableSnitchHelper.reconnect', 'Cassandra: GossipingPropertyFileSnitch'],
   invalid: `
 #- cluster: 1x2
@@ -68,14 +71,15 @@ prefer_local=false
     yield {
       span: first.span,
       message: joinSentences(
-        msg`With prefer_local=true ${locations.map(({ node }) => node)} [dials|dial] the nodes of ${datacenter}`,
-        'at their listen_address, which is outside of the WireGuard tunnel. Write prefer_local=false.',
-      ),
-      related: rest.slice(0, 20).map(({ node, span }) => ({ span, message: msg`${node} too` })),
+msg`With prefer_local enabled, [node|nodes] ${locations.map(({ node }) => node)} will bypass the WireGuard tunnel`,
+msg`and connect to the other nodes of datacenter ${datacenter} at their listen_address.`,
+'Set `prefer_local=false`.',
+),
+      related: rest.slice(0, 20).map(({ node, span }) => ({ span, message: msg`same setting on node ${node}` })),
       entities: [datacenter],
       relatedEntities: locations.map(({ node }) => node),
       fixes: () => [
-        { title: 'Write false', safe: false, edits: locations.map(({ span }) => replaceSpan(span, 'false')) },
+        { title: 'Set prefer_local to false', safe: false, edits: locations.map(({ span }) => replaceSpan(span, 'false')) },
       ],
     }
   },

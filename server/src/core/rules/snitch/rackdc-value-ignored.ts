@@ -1,6 +1,6 @@
 /** Reports lines of cassandra-rackdc.properties that have no effect. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { locationSources } from '../../model/node/location.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -12,12 +12,19 @@ export default defineRule({
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'line of the rackdc file that has no effect',
+  title: 'line in cassandra-rackdc.properties that has no effect',
+  description: joinSentences(
+'Reports a prefer_local value that is neither `true` nor `false`, and keys in cassandra-rackdc.properties that',
+'the snitch does not read.',
+),
   rationale: joinSentences(
-    'prefer_local counts as true only when it is exactly the word true: yes, 1 or a trailing blank mean false.',
-    'Keys that the snitch does not know are skipped without a word.',
-  ),
-  remedy: 'Write prefer_local=true or prefer_local=false without blanks, and remove keys of other snitches.',
+'Only the value `true` enables prefer_local. Values such as `yes`, `1`, or `true` with a trailing space mean',
+'false. The snitch silently ignores keys that it does not know.',
+),
+  remedy: joinSentences(
+'Set `prefer_local=true` or `prefer_local=false`, without trailing spaces. Remove keys that belong to other',
+'snitches.',
+),
   sources: ['Cassandra: SnitchProperties', 'Java: Boolean.parseBoolean'],
   supersededBy: [{ rule: 'snitch/missing-dc-or-rack', sharing: 'file' }],
   invalid: `
@@ -56,7 +63,7 @@ prefer_local=true
         yield {
           span: entry.keySpan,
           effect: 'tidies',
-          message: msg`${snitch} does not read \`${entry.key}\`. Delete the line.`,
+          message: msg`${snitch} does not read the key ${code(entry.key)}. Remove the line.`,
           entities: [settingEntity(rackdc, entry.key)],
           relatedEntities: [node, fileEntity(rackdc.file)],
         }
@@ -66,13 +73,13 @@ prefer_local=true
           span: entry.valueSpan,
           effect: 'breaks-later',
           message: joinSentences(
-            msg`\`prefer_local=${entry.value}\` counts as false: only the word true means true.`,
-            /\s$/.test(entry.value) && 'There is a blank behind it.',
-          ),
+msg`Cassandra reads ${code(`prefer_local=${entry.value}`)} as false, because only \`true\` enables the setting.`,
+/\s$/.test(entry.value) && 'The value has trailing whitespace.',
+),
           entities: [settingEntity(rackdc, entry.key)],
           relatedEntities: [node, fileEntity(rackdc.file)],
           fixes: () => [
-            { title: `Write ${intended}`, safe: false, edits: [{ span: entry.valueSpan, newText: intended }] },
+            { title: `Set prefer_local to ${intended}`, safe: false, edits: [{ span: entry.valueSpan, newText: intended }] },
           ],
         }
       }

@@ -21,17 +21,22 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'SimpleSnitch in a cluster that names several datacenters',
+  title: 'SimpleSnitch in a multi-datacenter cluster',
+  description: joinSentences(
+'Reports SimpleSnitch when a keyspace replicates to a datacenter other than datacenter1, or when',
+'cassandra-rackdc.properties files and foretell.yaml name several datacenters.',
+),
   rationale: joinSentences(
-    'SimpleSnitch puts every node in datacenter1, rack1, whatever other files say.',
-    'A keyspace that names another datacenter has no node there:',
-    'its statement is refused from 4.0 on, and LOCAL_QUORUM never succeeds.',
-  ),
+'SimpleSnitch puts every node in datacenter1, rack1, regardless of other files. Any other datacenter that a',
+'keyspace names has no nodes. Cassandra 4.0 and later reject the keyspace statement, and LOCAL_QUORUM requests',
+'never succeed.',
+),
   remedy: joinSentences(
-    'Nodes without data: use GossipingPropertyFileSnitch and a cassandra-rackdc.properties for each node.',
-    'Nodes with data refuse to start in another datacenter or rack:',
-    'change the snitch with dc=datacenter1 and rack=rack1, and build the other datacenters from new nodes.',
-  ),
+'On nodes without data, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties. A node',
+'with data will not start if its datacenter or rack changes. On such nodes, set `dc=datacenter1` and `rack=rack1`',
+'when you change the snitch, and build the other datacenters from new nodes.',
+),
+  errorMessages: ['Unrecognized strategy option {…} passed to NetworkTopologyStrategy for keyspace …', 'Cannot achieve consistency level LOCAL_QUORUM', 'UnavailableException'],
   sources: [
     'Cassandra: SimpleSnitch',
     'Cassandra: StartupChecks.checkDatacenter',
@@ -56,20 +61,18 @@ endpoint_snitch: SimpleSnitch
     yield {
       span: isFromVariable ? dcSpan : (findFactSpan(first.snitch) ?? first.span),
       message: joinSentences(
-        'SimpleSnitch puts every node in datacenter1, rack1.',
-        msg`${names} [has|have] no node, so no copies are kept there.`,
-        isFromVariable
-          ? 'New nodes: add CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch.'
-          : 'New nodes: use GossipingPropertyFileSnitch and a cassandra-rackdc.properties each.',
-        'Nodes that hold data must keep datacenter1 and rack1.',
-      ),
+msg`[Datacenter|Datacenters] ${names} will have no nodes and no replicas,`,
+'because SimpleSnitch puts every node in datacenter1, rack1.',
+isFromVariable ? 'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.' : 'On new nodes, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties.',
+'Nodes that already have data must stay in datacenter1, rack1.',
+),
       related: [
         ...[...datacenters.values()]
           .slice(0, 10)
-          .map(({ span, value }) => ({ span, message: msg`${value} is named here` })),
+          .map(({ span, value }) => ({ span, message: msg`datacenter ${value} is named here` })),
         ...nodes.slice(1, 11).flatMap(node => {
           const snitchSpan = findFactSpan(node.snitch)
-          return snitchSpan && node.yaml !== first.yaml ? [{ span: snitchSpan, message: msg`${node} too` }] : []
+          return snitchSpan && node.yaml !== first.yaml ? [{ span: snitchSpan, message: msg`same snitch on node ${node}` }] : []
         }),
       ],
       entities: [cluster],

@@ -5,7 +5,7 @@
  */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { findTopologyEntry, locationSources, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -20,13 +20,18 @@ export default defineRule({
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'topology file without a usable entry',
+  title: 'missing or invalid entry in cassandra-topology.properties',
+  description: joinSentences(
+'Reports a cassandra-topology.properties that has neither an entry for the node nor a default, or that has an',
+'invalid host, location or escape sequence. It applies when the snitch reads that file.',
+),
   rationale: joinSentences(
-    'PropertyFileSnitch (6.0:',
-    'TopologyFileLocationProvider) does not start when the file has neither an entry for this node’s broadcast address nor a default.',
-    'A value that is not DC:RACK silently becomes default:default.',
-  ),
-  remedy: 'Write one line per node, address=DC:RACK, the same file on all nodes.',
+'With PropertyFileSnitch (TopologyFileLocationProvider in Cassandra 6.0), a node will not start if the file has',
+'neither an entry for its broadcast address nor a default. A value that is not in the form `DC:RACK` silently',
+'becomes `default:default`.',
+),
+  remedy: 'Add one line per node in the form `ADDRESS=DC:RACK`, and use the same file on all nodes.',
+  errorMessages: ["Snitch definitions at … do not define a location for this node's broadcast address …", 'Unknown host …'],
   sources: ['Cassandra: PropertyFileSnitch'],
   invalid: `
 #- cluster: 1x1
@@ -46,7 +51,7 @@ endpoint_snitch: PropertyFileSnitch
 #- dc1/db1/cassandra-topology.properties
 10.20.1.12=dc1:r1
 Default=dc1:r1
-#^^^^^^ 💡 error[snitch/topology-entry]: no host is called
+#^^^^^^ 💡 error[snitch/topology-entry]: cannot resolve
 `,
   ],
   valid: `
@@ -73,7 +78,10 @@ endpoint_snitch: PropertyFileSnitch
       yield {
         span: topology.entries[0]?.span ?? { file, start: 0, end: 0 },
         effect: 'refuses',
-        message: msg`${node} refuses to start: the file has no line for ${ownAddress} and no default. Write ${ownAddress}=DC:RACK.`,
+        message: joinSentences(
+msg`Node ${node} will not start because this file has no entry for ${ownAddress} and no default.`,
+msg`Add ${code(`${ownAddress}=DC:RACK`)}.`,
+),
         entities: [fileEntity(file)],
         relatedEntities: [node],
       }
@@ -83,9 +91,9 @@ endpoint_snitch: PropertyFileSnitch
         span: entry.valueSpan,
         effect: 'breaks-later',
         message: joinSentences(
-          msg`\`${entry.value.trim()}\` is not DC:RACK: Cassandra puts ${entry.key} in default:default.`,
-          'Write both parts.',
-        ),
+msg`The value ${code(entry.value.trim())} is not in the form \`DC:RACK\`,`,
+msg`so Cassandra will use the location \`default:default\` for ${entry.key}. Set both the datacenter and the rack.`,
+),
         entities: [settingEntity(topology, entry.key)],
       }
     }
@@ -106,7 +114,10 @@ function* checkInvalidLines(node: Node, topology: ParsedProperties): Generator<V
       yield {
         ...common,
         span: problem.span,
-        message: msg`${node} refuses to start: Java reads no file with \`\\u\` but four hexadecimal digits behind it. Write \`\\\\u\`.`,
+        message: joinSentences(
+msg`Node ${node} will not start because Java cannot read this file.`,
+'The escape `\\u` must be followed by four hexadecimal digits. For a literal backslash, use `\\\\u`.',
+),
       }
   // Since 6.0, Cassandra stops reading at the node's own entry, wherever that comes in the iteration.
   if (!isCertainlyBefore(node.version, '6.0') && mayHaveOwnEntry(node, topology)) return
@@ -120,12 +131,12 @@ function* checkInvalidLines(node: Node, topology: ParsedProperties): Generator<V
       ...common,
       span: entry.keySpan,
       message: joinSentences(
-        msg`${node} refuses to start: no host is called \`${entry.key}\`.`,
-        isDefault ? 'Write `default` in small letters.' : 'Write the address alone, or delete the line.',
-      ),
+msg`Node ${node} will not start because Cassandra cannot resolve ${code(entry.key)} as a host.`,
+isDefault ? 'Change the key to lowercase `default`.' : 'Use only the address as the key, or remove the line.',
+),
       ...(isDefault
         ? {
-            fixes: () => [{ title: 'Write default', safe: true, edits: [{ span: entry.keySpan, newText: 'default' }] }],
+            fixes: () => [{ title: 'Rename the key to default', safe: true, edits: [{ span: entry.keySpan, newText: 'default' }] }],
           }
         : {}),
     }
