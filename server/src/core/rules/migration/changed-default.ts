@@ -17,12 +17,12 @@ import { defineRule, type Violation } from '../rule.ts'
 /** Settings whose changed default an operator would notice, with the effect of the new default. */
 const notableSettings: { readonly [setting: string]: string } = {
   internode_timeout:
-    'Nodes then drop late requests by the clock of the sender: keep all clocks in sync, or write the old value.',
-  compaction_throughput: 'Compactions may then use more of the disk.',
-  materialized_views_enabled: 'New views are then refused; those that exist go on.',
-  start_native_transport: 'Clients can then connect as soon as the node is up.',
-  disk_access_mode: 'Data files are then read in another way, which changes how memory is used.',
-  trickle_fsync: 'Data files are then written to disk in small steps.',
+    "Nodes will then drop late requests based on the sender's clock. Keep all clocks in sync, or set the old value.",
+  compaction_throughput: 'Compaction may then use more disk bandwidth.',
+  materialized_views_enabled: 'Cassandra will then reject new materialized views. Existing views keep working.',
+  start_native_transport: 'Clients will then be able to connect as soon as the node is up.',
+  disk_access_mode: 'Cassandra will then read data files differently, which changes its memory usage.',
+  trickle_fsync: 'Cassandra will then sync data files to disk in small increments.',
   hints_flush_period: '',
   concurrent_materialized_view_builders: '',
   repair_session_space: '',
@@ -35,10 +35,19 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'default that the planned release changes',
-  rationale:
-    'What the file does not say is decided by the release. After the upgrade the node behaves differently, and nothing in the file has changed.',
-  remedy: 'Write the old value into the file before the upgrade, or let the new one come.',
+  title: 'default that changes in the planned upgrade',
+  description: joinSentences(
+    'Reports a notable setting that cassandra.yaml does not set and whose default changes in the version that',
+    'upgradeTo in foretell.yaml names.',
+  ),
+  rationale: joinSentences(
+    'A setting that the file does not set takes the default of the running version. After the upgrade, the node will',
+    'behave differently although the file has not changed.',
+  ),
+  remedy: joinSentences(
+    'To keep the current behavior, set the old value in the file before the upgrade. Otherwise, accept the new',
+    'default.',
+  ),
   sources: ['Cassandra: Config of each release', 'Apache Cassandra NEWS'],
   invalid: `
 #- foretell.yaml
@@ -108,8 +117,8 @@ function createViolation(
   return {
     span,
     message: joinSentences(
-      `\`${name}\` is not set, and its default is ${formatValue(setting, newValue)} since ${since},`,
-      `no longer ${formatValue(setting, oldValue)}.`,
+      `${name} is not set, and its default changes from ${formatValue(setting, oldValue)}`,
+      `to ${formatValue(setting, newValue)} in Cassandra ${since}.`,
       notableSettings[setting],
     ),
     entities: [nodeSettingEntity(node, name)],
@@ -118,7 +127,7 @@ function createViolation(
         ? []
         : [
             {
-              title: `Keep ${formatValue(setting, oldValue)}`,
+              title: `Keep the old default, ${formatValue(setting, oldValue)}`,
               safe: false,
               edits: [appendLines(span, `${name}: ${yamlValue}`)],
             },

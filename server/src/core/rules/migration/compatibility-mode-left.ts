@@ -20,10 +20,21 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: listSeriesBetween('5.0', '6.0'),
-  title: 'compatibility with 4.x after the upgrade',
-  rationale:
-    'With CASSANDRA_4, which is the default, 5.0 gives up what 4.x could not read: times to live end in 2038, and the format bti is refused.',
-  remedy: 'When no node will go back to 4.x, set UPGRADING on all nodes, and when all run with it, NONE.',
+  title: 'storage compatibility mode left on after the upgrade',
+  description:
+    'Reports a cluster in which all nodes run Cassandra 5.0 and storage_compatibility_mode is still `CASSANDRA_4`.',
+  rationale: joinSentences(
+    'With `CASSANDRA_4`, which is the default, Cassandra 5.0 disables the features that 4.x could not read. TTLs',
+    'cannot expire after 2038, and the BTI SSTable format is not allowed.',
+  ),
+  remedy: joinSentences(
+    'When you no longer need to roll back to 4.x, set storage_compatibility_mode to `UPGRADING` on all nodes. After',
+    'all nodes run with that value, set it to `NONE`.',
+  ),
+  errorMessages: [
+    'Request on table … exceeds maximum supported expiration date of …',
+    "Selected sstable format '…' is not available when in storage compatibility mode '…'.",
+  ],
   sources: ['Cassandra: StorageCompatibilityMode (Deletion times will be limited to 2038)'],
   invalid: `
 #- cluster: 1x3
@@ -53,9 +64,10 @@ storage_compatibility_mode: NONE
     yield {
       span: spans[0] ?? nodes[0]!.span,
       message: joinSentences(
-        msg`All ${nodes.length} nodes run 5.0 and still write for 4.x:`,
-        'times to live end in 2038, and the format bti is refused.',
-        'When no node will go back, set UPGRADING on all nodes, and when all run with it, NONE.',
+        msg`All ${nodes.length} nodes run Cassandra 5.0, but storage_compatibility_mode is still \`CASSANDRA_4\`.`,
+        'TTLs cannot expire after 2038, and the BTI SSTable format is not allowed.',
+        'When you no longer need to roll back to 4.x, set `UPGRADING` on all nodes.',
+        'After all nodes run with that value, set `NONE`.',
       ),
       entities: [cluster],
     }

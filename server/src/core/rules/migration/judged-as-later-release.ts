@@ -3,6 +3,7 @@
  * 3.0.
  */
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -11,10 +12,16 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: listSeriesBefore('4.0'),
-  title: 'release that is judged as the next one',
-  rationale:
-    'The facts behind the rules were taken from 3.11 and later. 3.0 reads nearly the same configuration, but not all of it: a key that came with 3.11 is refused there.',
-  remedy: 'Read verdicts about single settings with that in mind, or move on to 3.11, which takes the data of 3.0.',
+  title: 'version 3.0 that is checked as 3.11',
+  description: 'Reports a cluster that runs Cassandra 3.0, which Foretell checks with the settings of 3.11.',
+  rationale: joinSentences(
+    'The rules are based on Cassandra 3.11 and later. Cassandra 3.0 accepts almost the same configuration, but it',
+    'rejects the settings that were added in 3.11.',
+  ),
+  remedy: joinSentences(
+    'Keep this in mind when you read findings about individual settings, or upgrade to 3.11, which can read the data',
+    'of 3.0.',
+  ),
   sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],
   invalid: `
 #- cassandra: 3.0
@@ -52,7 +59,10 @@ seed_provider:
     if (!node) return
     yield {
       span: node.span,
-      message: 'Cassandra 3.0 is judged as 3.11 here: settings that came with 3.11 pass, though 3.0 refuses them.',
+      message: joinSentences(
+        'Foretell checks Cassandra 3.0 as if it were 3.11.',
+        'Settings that were added in 3.11 will pass the check, although 3.0 rejects them.',
+      ),
       entities: [node],
     }
   },

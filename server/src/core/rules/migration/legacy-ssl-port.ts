@@ -20,10 +20,16 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'upgrade from 3.x with encryption between nodes',
-  rationale:
-    'Nodes of 3.x dial ssl_storage_port for TLS. From 4.0 on a node listens there only with legacy_ssl_storage_port_enabled: without it old nodes do not reach upgraded ones.',
-  remedy: 'Give each upgraded node legacy_ssl_storage_port_enabled: true until the last one is upgraded.',
+  title: 'upgrade from 3.x with internode encryption but without the legacy TLS port',
+  description: 'Reports a planned upgrade from Cassandra 3.x to 4.x in a cluster that uses internode encryption.',
+  rationale: joinSentences(
+    'Cassandra 3.x nodes connect to ssl_storage_port for TLS. Since 4.0, a node listens on that port only if the',
+    'legacy TLS port is enabled. Otherwise, old nodes cannot connect to upgraded nodes.',
+  ),
+  remedy: joinSentences(
+    'On each upgraded node, set `legacy_ssl_storage_port_enabled: true` in server_encryption_options until the last',
+    'node is upgraded. In Cassandra 4.0, the setting is called enable_legacy_ssl_storage_port.',
+  ),
   sources: ['Cassandra: InboundSockets (legacy_ssl_storage_port_enabled)'],
   invalid: `
 #- foretell.yaml
@@ -42,8 +48,21 @@ seed_provider:
       - seeds: 10.0.0.1
 server_encryption_options:
   internode_encryption: all
-#                       ^^^ warning[migration/legacy-ssl-port]: until all are upgraded
+#                       ^^^ warning[migration/legacy-ssl-port]: legacy_ssl_storage_port_enabled: true
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- foretell.yaml
+cassandra: "3.11"
+upgradeTo: "4.0"
+#- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+server_encryption_options:
+  internode_encryption: all
+#                       ^^^ warning[migration/legacy-ssl-port]: enable_legacy_ssl_storage_port: true
+`,
+  ],
   valid: `
 #- cluster: 1x3
 #- foretell.yaml
@@ -66,11 +85,13 @@ upgradeTo: "4.1"
     const [first] = affectedNodes
     if (!first) return
     const encryption = getInternodeEncryption(first)
+    const legacyPortKey = isBefore(target, '4.1') ? 'enable_legacy_ssl_storage_port' : 'legacy_ssl_storage_port_enabled'
     yield {
       span: (encryption.kind === 'known' && encryption.span) || first.span,
       message: joinSentences(
-        `Nodes that still run ${first.version.series} dial ssl_storage_port for TLS, where ${target} does not listen.`,
-        'Give each upgraded node `legacy_ssl_storage_port_enabled: true` until all are upgraded.',
+        `Nodes that still run Cassandra ${first.version.series} will not be able to connect to upgraded nodes.`,
+        `They use ssl_storage_port for TLS, and ${target} does not listen on that port by default.`,
+        `On each upgraded node, set \`${legacyPortKey}: true\` in server_encryption_options until all are upgraded.`,
       ),
       entities: [cluster],
       relatedEntities: affectedNodes.slice(0, 100).map(node => nodeSettingEntity(node, settingName)),

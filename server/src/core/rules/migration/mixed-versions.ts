@@ -14,10 +14,19 @@ export default defineRule({
   effects: ['informs', 'breaks-later'],
   certainty: 'advice',
   versions: 'all',
-  title: 'nodes of one cluster on different releases',
-  rationale:
-    'While releases are mixed, schema changes, repairs and new nodes wait: each may fail between nodes that speak different versions.',
-  remedy: 'Finish the upgrade. Until then leave 5.0 nodes in their compatibility mode.',
+  title: 'nodes of one cluster on different Cassandra versions',
+  description: joinSentences(
+    'Reports a cluster whose nodes are declared with different Cassandra versions. It is a warning if a node with 5.0',
+    'or later uses `storage_compatibility_mode: NONE` while other nodes run an older version than 5.0.',
+  ),
+  rationale: joinSentences(
+    'While versions are mixed, schema changes, repairs and adding nodes must wait, because each of them may fail',
+    'between nodes of different versions.',
+  ),
+  remedy: joinSentences(
+    'Finish the upgrade. Until then, keep 5.0 nodes in the compatibility mode `CASSANDRA_4`. Do not switch back a',
+    'node that has already run with `NONE`, because it would not start.',
+  ),
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: StorageCompatibilityMode'],
   invalid: `
 #- cluster: 1x3
@@ -67,12 +76,15 @@ storage_compatibility_mode: NONE
       message:
         incompatible && hasPre50Nodes
           ? joinSentences(
-              `${incompatible.name} runs ${incompatible.version.series} with storage_compatibility_mode NONE beside older nodes,`,
-              'which cannot read what it streams. Write CASSANDRA_4 until all nodes are upgraded.',
+              `Node ${incompatible.name} runs Cassandra ${incompatible.version.series} with`,
+              '`storage_compatibility_mode: NONE`, so older nodes cannot read the data that it streams.',
+              'If the node has not run with `NONE` yet, set `CASSANDRA_4` until all nodes are upgraded.',
+              'Otherwise, finish the upgrade, because the node will not start if you switch back.',
             )
           : joinSentences(
-              msg`${nodes} [runs|run] ${minority}, but ${otherNodes} ${sortedSeries.filter(series => series !== minority).join(', ')}.`,
-              'Finish the upgrade before you change the schema, repair or add nodes.',
+              msg`[Node|Nodes] ${nodes} [runs|run] Cassandra ${minority},`,
+              msg`but [node|nodes] ${otherNodes} [runs|run] ${sortedSeries.slice(0, -1).join(' or ')}.`,
+              'Finish the upgrade before you change the schema, run repair or add nodes.',
             ),
       entities: [cluster],
       relatedEntities: nodes.slice(0, 100),

@@ -10,10 +10,16 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'upgrade that skips a release which must lie between',
-  rationale:
-    'During an upgrade old and new nodes talk to each other. 5.0 and later speak only to 4.0 and later: the first upgraded node would find no cluster.',
-  remedy: 'Upgrade all nodes to the release between, then go on.',
+  title: 'upgrade that skips a required version',
+  description: joinSentences(
+    'Reports an upgradeTo in foretell.yaml that a rolling upgrade cannot reach directly. This is the case from 3.x to',
+    '5.0 or later, and from 3.0.12 or earlier to 4.x.',
+  ),
+  rationale: joinSentences(
+    'During a rolling upgrade, old and new nodes must communicate. Cassandra 5.0 and later can communicate only with',
+    '4.0 and later, so the first upgraded node would not find the cluster.',
+  ),
+  remedy: 'Upgrade all nodes to the intermediate version first, and then to the target version.',
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: MessagingService.accept_messaging'],
   invalid: `
 #- foretell.yaml
@@ -42,7 +48,7 @@ seed_provider:
       yield {
         span: node.span,
         message: joinSentences(
-          `Nodes of ${node.version.series} and ${target.series} do not talk to each other.`,
+          `Nodes with Cassandra ${node.version.series} and ${target.series} cannot communicate with each other.`,
           `Upgrade all nodes to ${findIntermediateSeries(node.version.series, target.series)} first.`,
         ),
         entities: [cluster],
@@ -58,7 +64,10 @@ seed_provider:
     if (outdated)
       yield {
         span: outdated.span,
-        message: `3.0.${outdated.version.patch} cannot be upgraded to ${target.series}: go to the newest 3.0 or 3.11 first.`,
+        message: joinSentences(
+          `Cassandra 3.0.${outdated.version.patch} cannot be upgraded directly to ${target.series}.`,
+          'Upgrade to the latest 3.0 or 3.11 first.',
+        ),
         entities: [cluster],
       }
   },

@@ -24,15 +24,27 @@ export default defineRule({
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'setting, table or Java option that the planned release refuses',
-  rationale:
-    'An upgraded node starts with the old files and the old schema. What the new release refuses keeps the first node of the upgrade down.',
-  remedy: 'Change it before the upgrade where both releases take the new way, else with it.',
+  title: 'setting, schema or JVM option that the planned version rejects',
+  description: joinSentences(
+    'Reports settings, CQL statements and JVM options that work now, but that the version in upgradeTo in',
+    'foretell.yaml rejects or ignores. It also reports settings that have a new name in that version.',
+  ),
+  rationale: joinSentences(
+    'An upgraded node starts with the old files and the old schema. If the new version rejects any of them, the first',
+    'node that you upgrade will not start.',
+  ),
+  remedy: 'Make the change before the upgrade if both versions accept it. Otherwise, make it as part of the upgrade.',
+  errorMessages: [
+    'Invalid yaml. Please remove properties […] from your cassandra.yaml',
+    "Unable to find compaction strategy class '…'",
+    'JavaScript user-defined functions were removed in CASSANDRA-18252.',
+    'Currently only Java UDFs are available in Cassandra.',
+  ],
   sources: [
     'Cassandra: SchemaKeyspace.createTableParamsFromRow, CompactionParams.classFromName',
     'Cassandra: UDFunction.assertUdfsEnabled',
     'Cassandra: Config of each release',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   invalid: `
 #- foretell.yaml
@@ -72,9 +84,9 @@ java: 8
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};
 CREATE TABLE shop.visits (page text PRIMARY KEY)
   WITH compaction = {'class': 'DateTieredCompactionStrategy'};
---                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[migration/refused-after-upgrade]: alter the table
+--                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[migration/refused-after-upgrade]: Alter the table
 CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANGUAGE javascript AS 'net * 1.2';
---              ^^^^^^^^^^ warning[migration/refused-after-upgrade]: in Java alone
+--              ^^^^^^^^^^ warning[migration/refused-after-upgrade]: only Java
 `,
   ],
   valid: '#- cluster: 1x1',
@@ -91,7 +103,8 @@ CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANG
         yield {
           span: error.span,
           message: joinSentences(
-            `Cassandra ${target} refuses \`${error.path}\`: ${loadErrorReasons[error.kind] ?? 'the value is not of its type'}.`,
+            `Cassandra ${target} will reject ${error.path}`,
+            `because ${loadErrorReasons[error.kind] ?? 'the value has the wrong type'}.`,
             error.kind === 'unknown-key' && describeRemovalTime(node, error.path),
           ),
           entities: [nodeSettingEntity(node, error.path)],
@@ -99,7 +112,7 @@ CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANG
       for (const error of upgraded.startupErrors.filter(isNew))
         yield {
           span: error.span,
-          message: `Cassandra ${target} refuses this: ${describeErrorReason(error)}`,
+          message: `Cassandra ${target} will not start with this setting. ${describeErrorReason(error)}`,
           entities: error.settings.map(name => nodeSettingEntity(node, name)),
         }
       yield* checkRenamedSettings(node, target)
@@ -118,20 +131,21 @@ function describeRemovalTime(node: Node, name: string): string {
   const value = knownValue(getSetting(node, getLatestSettingName(name)))
   const isDefault = value !== undefined && value === knownValue(getDefaultSetting(series, getLatestSettingName(name)))
   return isDefault
-    ? `Take the line out now: ${series} does the same without it.`
-    : 'Take the line out with the upgrade.'
+    ? `Remove the line now, because it only repeats the default of ${series}.`
+    : 'Remove the line as part of the upgrade.'
 }
 
 const loadErrorReasons: { readonly [K in LoadErrorKind]?: string } = {
-  'unknown-key': 'it has no such setting',
+  'unknown-key': 'that version has no such setting',
   'null-value': 'the value is missing',
-  'wrong-unit': 'the value wants a unit',
-  'old-and-new-name': 'old and new name stand together',
+  'wrong-unit': 'the value needs a valid unit',
+  'old-and-new-name': 'both its old and its new name are set',
 }
 
 function describeErrorReason(error: StartupError): string {
   if (error.kind === 'conflict') return describeStartupConflict(error)
-  return `\`${error.settings[0]}\` ${error.expected ? `must be ${describeExpectedSetting(error.expected)}` : 'is not taken'}.`
+  const problem = error.expected ? `must be ${describeExpectedSetting(error.expected)}` : 'is not accepted'
+  return `${error.settings[0]} ${problem}.`
 }
 
 /** Reports settings that have a new name in the target version. */
@@ -148,10 +162,15 @@ function* checkRenamedSettings(node: Node, target: VersionSeries): Iterable<Viol
     yield {
       span: entry.key.span,
       effect: 'tidies',
-      message: `In ${target} this is \`${property.name}\`. The old name still works there, with a warning at every start.`,
+      message: joinSentences(
+        `In Cassandra ${target}, this setting is called ${property.name}.`,
+        'The old name will still work, with a warning at every start.',
+      ),
       entities: [nodeSettingEntity(node, entry.key.text)],
       fixes: () =>
-        [{ title: `Write ${property.name}`, safe: false, edits: createEdits() }].filter(fix => fix.edits.length > 0),
+        [{ title: `Rename to ${property.name}`, safe: false, edits: createEdits() }].filter(
+          fix => fix.edits.length > 0,
+        ),
     }
   }
 }

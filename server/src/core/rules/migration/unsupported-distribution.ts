@@ -1,5 +1,6 @@
 /** Reports a configuration file of a product that shares Cassandra's file names but not its settings. */
 
+import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
@@ -11,10 +12,19 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'configuration of another product or of a release before 3.0',
-  rationale: 'Its settings are not those of Apache Cassandra 3.11 and later, so what would be refused cannot be said.',
-  remedy:
-    'Nothing: addresses, seeds, topology and tunnels are judged all the same. To see what Apache Cassandra would say, state a release.',
+  title: 'configuration of another product or of a version before 3.0',
+  description: joinSentences(
+    'Reports a cassandra.yaml that belongs to DataStax Enterprise, ScyllaDB, or Cassandra 2 or older, when no',
+    'Cassandra version is declared.',
+  ),
+  rationale: joinSentences(
+    'The settings differ from those of Apache Cassandra 3.11 and later, so Foretell cannot tell which of them would',
+    'be rejected.',
+  ),
+  remedy: joinSentences(
+    'No action is needed, because addresses, seeds, topology and tunnels are still checked. To check the file against',
+    'Apache Cassandra, set `cassandra` in foretell.yaml to a version.',
+  ),
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
     'DataStax Enterprise, ScyllaDB and Cassandra 2.2 documentation: their configuration files',
@@ -34,7 +44,10 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
     if (!product) return
     yield {
       span: product.span,
-      message: `This is a file of ${product.name}${product.keys.length > 0 ? ` (${formatList(product.keys)})` : ''}: its settings are not judged; seeds, topology and mesh are.`,
+      message: joinSentences(
+        `This file is for ${product.name}${product.keys.length > 0 ? ` (it sets ${formatList(product.keys)})` : ''},`,
+        'so its settings are not checked. Seeds, topology and the WireGuard mesh are still checked.',
+      ),
       entities: [fileEntity(node.yaml.file)],
       cause: product.name,
     }

@@ -11,10 +11,17 @@ export default defineRule({
   certainty: 'proven',
   versions: allVersionSeries.filter(series => endOfSupport[series] !== undefined),
   appliesTo: 'production',
-  title: 'release without support',
-  rationale:
-    'The project mends three release lines at a time. Mistakes and holes that are found later may stay in the older ones for ever.',
-  remedy: 'Plan the upgrade: with upgradeTo in foretell.yaml the files are judged for the new release, too.',
+  title: 'end-of-life Cassandra version',
+  description: joinSentences(
+    'Reports a cluster whose declared Cassandra version has reached its end of life, unless foretell.yaml already',
+    'plans an upgrade.',
+  ),
+  rationale: joinSentences(
+    'The Apache Cassandra project maintains three version series at a time. Bugs and vulnerabilities that are found',
+    'later may never be fixed in older versions.',
+  ),
+  remedy:
+    'Plan the upgrade. If you set upgradeTo in foretell.yaml, Foretell also checks the files against the new version.',
   sources: [
     'Foretell: catalog/end-of-support.ts, the dates',
     'Apache Cassandra: End-of-Life Announcement for 3.0.x and 3.11.x',
@@ -46,9 +53,10 @@ seed_provider:
     yield {
       span: node.span,
       message: joinSentences(
-        `The project ended its support of Cassandra ${versionName} when ${endOfLife.endedBy} came out, on ${endOfLife.date}.`,
-        'Count on no more fixes, not even for security.',
-        `To see what stands in the way of ${endOfLife.upgradeTarget}, write \`upgradeTo: "${endOfLife.upgradeTarget}"\` into foretell.yaml.`,
+        `Cassandra ${versionName} reached its end of life on ${endOfLife.date}`,
+        `with the release of ${endOfLife.endedBy}.`,
+        'Do not expect any more fixes, not even security fixes.',
+        `To see what blocks an upgrade, add \`upgradeTo: "${endOfLife.upgradeTarget}"\` to foretell.yaml.`,
       ),
       entities: [cluster],
     }

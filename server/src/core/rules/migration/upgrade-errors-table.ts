@@ -45,8 +45,11 @@ function* checkTablesForUpgrade(target: VersionSeries, keyspace: Keyspace): Iter
           message: joinSentences(
             describeTableError(error, `Cassandra ${target}`, statement, target),
             isCompactionClass
-              ? `A node with such a table does not start after the upgrade: alter the table while all nodes run ${current}.`
-              : 'Change the statement before it runs there; a table that exists is no obstacle.',
+              ? joinSentences(
+                  'A node with this table will not start after the upgrade.',
+                  `Alter the table while all nodes run ${current}.`,
+                )
+              : 'Change the statement before you run it on that version. An existing table does not block the upgrade.',
           ),
           entities: [tableEntity(keyspace, table)],
           relatedEntities: [keyspace],
@@ -61,8 +64,8 @@ function* checkFunctionLanguages(keyspace: Keyspace): Iterable<Violation> {
       yield {
         span,
         message: joinSentences(
-          `From 5.0 on functions are written in Java alone, and calls of this one in ${language} fail.`,
-          'Replace it before the upgrade.',
+          `Calls of this ${language} function will fail, because Cassandra 5.0 and later support only Java functions.`,
+          'Replace the function before the upgrade.',
         ),
         entities: [keyspace],
       }
@@ -87,9 +90,8 @@ export function* checkJavaOptionsForUpgrade(target: VersionSeries, node: Node): 
     yield {
       span: firstLine.span,
       message: joinSentences(
-        msg`Cassandra ${target} does not read ${name}:`,
-        'the node would start with the heap and the collector of its shipped files.',
-        'Move the lines to jvm-server.options with the upgrade.',
+        msg`Cassandra ${target} does not read ${name}, so the node will start with the default heap and GC options.`,
+        'Move these lines to jvm-server.options as part of the upgrade.',
       ),
       entities: [fileEntity(file.file)],
       relatedEntities: [node],
@@ -103,7 +105,7 @@ export function* checkJavaOptionsForUpgrade(target: VersionSeries, node: Node): 
       yield {
         span: flag.span,
         message: joinSentences(
-          `Cassandra ${target} needs ${findJavaSupport(target)?.description ?? java}, which does not start with this:`,
+          `Cassandra ${target} needs ${findJavaSupport(target)?.description ?? java}, which rejects this option.`,
           describeJavaOptionError(error, java),
         ),
         entities: [settingEntity(node, getJavaOptionName(flag.span))],

@@ -15,10 +15,16 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'steps of an upgrade that no file shows',
-  rationale:
-    'An upgrade is more than a new binary and a changed file: another Java, formats that are switched on in steps, and from 6.0 on a service for the metadata of the cluster that somebody starts.',
-  remedy: 'Put the steps into the plan of the upgrade, in this order.',
+  title: 'manual steps of a major upgrade',
+  description: joinSentences(
+    'Reports the steps that a planned upgrade to a new major version needs in addition to changes in the',
+    'configuration files.',
+  ),
+  rationale: joinSentences(
+    'An upgrade takes more than new binaries and edited files. It may need another Java version, and new storage',
+    'formats are enabled in stages. Since Cassandra 6.0, you must also initialize the Cluster Metadata Service (CMS).',
+  ),
+  remedy: 'Add the steps to your upgrade plan, in the order given.',
   sources: [
     'Cassandra: StorageCompatibilityMode (Use this during rolling upgrades to a new major Cassandra version)',
     'Cassandra: CMSAdmin (Upgrade from gossip and initialize CMS)',
@@ -46,11 +52,11 @@ cluster_name: prod
       describeJavaStep(first, target),
       describeCompatibilityStep(first, target),
       describeMetadataStep(cluster, first, target) ??
-        `Until all nodes run ${target}, change no schema, repair nothing and add no node.`,
+        `Until all nodes run Cassandra ${target}, do not change the schema, run repair or add nodes.`,
       isSince(target, '5.0') &&
         joinSentences(
-          'Last set `storage_compatibility_mode` to UPGRADING on all nodes, then to NONE:',
-          `from then on there is no way back to ${first.version.series}.`,
+          'Finally, set storage_compatibility_mode to `UPGRADING` on all nodes, and then to `NONE`.',
+          `Once you set \`UPGRADING\`, you cannot roll back to ${first.version.series}.`,
         ),
     )
     yield { span: first.span, message, entities: [cluster] }
@@ -68,7 +74,7 @@ function describeJavaStep({ version, config }: Node, target: VersionSeries): str
   const tooOld = currentJavas.find(java => support?.accepts(java) === false)
   return tooOld === undefined
     ? undefined
-    : `Java ${tooOld} is too old for ${target}, which needs ${support!.description}: change that first.`
+    : `Change the Java version first. Cassandra ${target} needs ${support!.description}, not Java ${tooOld}.`
 }
 
 /**
@@ -79,8 +85,8 @@ function describeCompatibilityStep(node: Node, target: VersionSeries): string | 
   if (!isSince(target, '6.0')) return undefined
   const mode = isBefore(node.version.series, '5.0') ? 'CASSANDRA_4' : 'CASSANDRA_5'
   return joinSentences(
-    `Give each node \`storage_compatibility_mode: ${mode}\` with the new release,`,
-    'or the old one cannot read its files.',
+    `Set \`storage_compatibility_mode: ${mode}\` on each node when you upgrade it,`,
+    'or the old version will not be able to read its files.',
   )
 }
 
@@ -91,9 +97,10 @@ function describeCompatibilityStep(node: Node, target: VersionSeries): string | 
 function describeMetadataStep({ datacenters }: Cluster, { version }: Node, target: VersionSeries): string | undefined {
   if (!isBefore(version.series, '6.0') || !isSince(target, '6.0')) return undefined
   const factors = datacenters.map(({ name, nodes }) => `${name}:${Math.min(3, nodes.length)}`)
+  const factorArguments = factors.length > 0 && factors.length < 6 ? ` ${factors.join(' ')}` : ''
   return joinSentences(
     `When all nodes run ${target}, run \`nodetool cms initialize\` on one of them`,
-    `and then \`nodetool cms reconfigure${factors.length > 0 && factors.length < 6 ? ` ${factors.join(' ')}` : ''}\`;`,
-    'until then change no schema, repair nothing and add no node.',
+    `and then \`nodetool cms reconfigure${factorArguments}\`.`,
+    'Until then, do not change the schema, run repair or add nodes.',
   )
 }

@@ -14,10 +14,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'keys of another release than the stated one',
-  rationale:
-    'Several keys are refused by the stated release and all taken by one other: the statement is wrong, or the file belongs to another node.',
-  remedy: 'State the release that runs, in foretell.yaml or with --cassandra.',
+  title: 'cassandra.yaml for a different version than the declared one',
+  description: joinSentences(
+    'Reports a cassandra.yaml with three or more keys that the declared Cassandra version rejects, when another',
+    'version accepts all keys of the file.',
+  ),
+  rationale: joinSentences(
+    'The declared version rejects several keys, but another version accepts all of them. Either the declared version',
+    'is wrong, or the file belongs to another node.',
+  ),
+  remedy: 'Declare the version that the node runs, in foretell.yaml or with `--cassandra`.',
+  errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],
   sources: ['Cassandra: Config of each release'],
   invalid: `
 #- cassandra: 3.11
@@ -29,11 +36,11 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period_in_ms: 10000
 read_request_timeout: 5s
-#^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: new in 4.1
+#^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: added in 4.1
 write_request_timeout: 2s
-#^^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: new in 4.1
+#^^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: added in 4.1
 range_request_timeout: 10s
-#^^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: new in 4.1
+#^^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: added in 4.1
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
@@ -55,8 +62,8 @@ seed_provider:
     yield {
       span: anchor.key.span,
       message: joinSentences(
-        msg`Cassandra ${version.series} refuses ${rejected.length} keys of this file (${rejected}),`,
-        `and ${matchingSeries.join(' or ')} takes them all. State the release that runs.`,
+        msg`The declared version, ${version.series}, rejects ${rejected.length} keys in this file (${rejected}),`,
+        `but Cassandra ${matchingSeries.join(' or ')} accepts all of them. Declare the version that the node runs.`,
       ),
       entities: [fileEntity(yaml.file)],
       relatedEntities: rejected.map(name => nodeSettingEntity(node, name)),

@@ -20,21 +20,19 @@ export default defineRule({
   versions: 'all',
   title: 'unencrypted client connections',
   description: joinSentences(
-'Reports nodes of a multi-datacenter cluster that accept unencrypted client connections on an address that other',
-'hosts can reach and that is not a WireGuard address.',
-),
-  rationale:
-    joinSentences(
-'Without TLS, anyone on the network path can read queries, data and passwords. A tunnel between the nodes',
-'protects clients only if they connect to an address inside that tunnel. With native_transport_port_ssl, the',
-'regular client port stays open and unencrypted.',
-),
-  remedy:
-    joinSentences(
-'Set `enabled: true` in client_encryption_options and remove native_transport_port_ssl, because one port can',
-'serve both encrypted and unencrypted clients. While you migrate clients, `optional: true` still allows',
-'unencrypted connections.',
-),
+    'Reports nodes of a multi-datacenter cluster that accept unencrypted client connections on an address that other',
+    'hosts can reach and that is not a WireGuard address.',
+  ),
+  rationale: joinSentences(
+    'Without TLS, anyone on the network path can read queries, data and passwords. A tunnel between the nodes',
+    'protects clients only if they connect to an address inside that tunnel. With native_transport_port_ssl, the',
+    'regular client port stays open and unencrypted.',
+  ),
+  remedy: joinSentences(
+    'Set `enabled: true` in client_encryption_options and remove native_transport_port_ssl, because one port can',
+    'serve both encrypted and unencrypted clients. While you migrate clients, `optional: true` still allows',
+    'unencrypted connections.',
+  ),
   sources: [
     'cassandra.yaml: client_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption, client to node',
@@ -97,12 +95,14 @@ client_encryption_options:
       span: first.span,
       effect: openNodes.length > 0 ? 'exposes' : 'informs',
       message: joinSentences(
-msg`[Node|Nodes] ${nodes} [accepts|accept] unencrypted client connections on`,
-address,
-`port ${port}${describeExposure(openNodes.length > 0, isOutsideMesh)}.`,
-describeRemedy(node!),
-),
-      related: rest.slice(0, 20).map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
+        msg`[Node|Nodes] ${nodes} [accepts|accept] unencrypted client connections on`,
+        address,
+        `port ${port}${describeExposure(openNodes.length > 0, isOutsideMesh)}.`,
+        describeRemedy(node!),
+      ),
+      related: rest
+        .slice(0, 20)
+        .map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
       entities: [cluster],
       relatedEntities: nodes
         .slice(0, 100)

@@ -16,20 +16,18 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard secret key in a configuration file',
   description: joinSentences(
-'Reports a WireGuard private key or preshared key that is written in a configuration file, including in a',
-'comment.',
-),
-  rationale:
-    joinSentences(
-'Anyone who ever gets a copy of the repository knows the private key. With it, they can impersonate this host in',
-'the mesh and read the traffic that is sent to it. The key stays in the repository history after you delete the',
-'line.',
-),
-  remedy:
-    joinSentences(
-'Generate a new key on the host and keep it there. Load it with `PostUp = wg set %i private-key FILE`. Load a',
-'preshared key with `PostUp = wg set %i peer KEY preshared-key FILE`.',
-),
+    'Reports a WireGuard private key or preshared key that is written in a configuration file, including in a',
+    'comment.',
+  ),
+  rationale: joinSentences(
+    'Anyone who ever gets a copy of the repository knows the private key. With it, they can impersonate this host in',
+    'the mesh and read the traffic that is sent to it. The key stays in the repository history after you delete the',
+    'line.',
+  ),
+  remedy: joinSentences(
+    'Generate a new key on the host and keep it there. Load it with `PostUp = wg set %i private-key FILE`. Load a',
+    'preshared key with `PostUp = wg set %i peer KEY preshared-key FILE`.',
+  ),
   sources: [
     'noseyparker: rules np.wireguard.1 and np.wireguard.2',
     'wireguard-tools: src/man/wg.8, private-key and preshared-key take files',
@@ -80,10 +78,10 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
       yield {
         span,
         message: joinSentences(
-'This private key is in the repository, so anyone with a copy of the repository knows it.',
-presharedSpans.length > 0 && msg`The file also contains ${presharedSpans.length} preshared [key|keys].`,
-'Generate a new key on the host, and load it from a file with a PostUp hook.',
-),
+          'This private key is in the repository, so anyone with a copy of the repository knows it.',
+          presharedSpans.length > 0 && msg`The file also contains ${presharedSpans.length} preshared [key|keys].`,
+          'Generate a new key on the host, and load it from a file with a PostUp hook.',
+        ),
         related: toRelatedLocations(presharedSpans),
         entities: [settingEntity(parsed, 'PrivateKey')],
         fixes: () => replaceKeysWithHooks(parsed),
@@ -92,10 +90,10 @@ presharedSpans.length > 0 && msg`The file also contains ${presharedSpans.length}
       yield {
         span: presharedSpans[0]!,
         message: joinSentences(
-msg`${presharedSpans.length} preshared [key is|keys are] in the repository,`,
-'where anyone with a copy of the repository can read the value.',
-'Generate new keys, and load them from files on the host with PostUp hooks.',
-),
+          msg`${presharedSpans.length} preshared [key is|keys are] in the repository,`,
+          'where anyone with a copy of the repository can read the value.',
+          'Generate new keys, and load them from files on the host with PostUp hooks.',
+        ),
         related: toRelatedLocations(presharedSpans.slice(1)),
         entities: [settingEntity(parsed, 'PresharedKey')],
         fixes: () => replaceKeysWithHooks(parsed),
@@ -105,11 +103,10 @@ msg`${presharedSpans.length} preshared [key is|keys are] in the repository,`,
     if (commented)
       yield {
         span: commented,
-        message:
-          joinSentences(
-'A comment in this file contains a secret key, so treat the key as compromised.',
-'Generate a new key and remove the line.',
-),
+        message: joinSentences(
+          'A comment in this file contains a secret key, so treat the key as compromised.',
+          'Generate a new key and remove the line.',
+        ),
         related: toRelatedLocations(otherCommented),
       }
   },

@@ -17,18 +17,20 @@ export default defineRule({
   versions: 'all',
   title: 'incompatible internode encryption settings',
   description: 'Reports a node that sends unencrypted traffic to a node that accepts only TLS.',
-  rationale:
-    joinSentences(
-'A node with `internode_encryption: all` accepts only TLS, unless optional is true. It rejects connections from a',
-'node that does not encrypt, and the two nodes mark each other as down.',
-),
-  remedy:
-    joinSentences(
-'Use the same internode_encryption on all nodes. On a running cluster with Cassandra 4.0 or later, change it in',
-'three steps. First give all nodes their keystores while the value is still `none`. Then set the new value',
-'together with `optional: true`. Finally, remove `optional: true`.',
-),
-  errorMessages: ['Failed to properly handshake with peer …. Closing the channel.', 'Rejected incoming TLS connection before negotiating from … to …. TLS is explicitly disabled by configuration.', 'peer … attempted to establish an unencrypted connection (broadcast address …)'],
+  rationale: joinSentences(
+    'A node with `internode_encryption: all` accepts only TLS, unless optional is true. It rejects connections from a',
+    'node that does not encrypt, and the two nodes mark each other as down.',
+  ),
+  remedy: joinSentences(
+    'Use the same internode_encryption on all nodes. On a running cluster with Cassandra 4.0 or later, change it in',
+    'three steps. First give all nodes their keystores while the value is still `none`. Then set the new value',
+    'together with `optional: true`. Finally, remove `optional: true`.',
+  ),
+  errorMessages: [
+    'Failed to properly handshake with peer …. Closing the channel.',
+    'Rejected incoming TLS connection before negotiating from … to …. TLS is explicitly disabled by configuration.',
+    'peer … attempted to establish an unencrypted connection (broadcast address …)',
+  ],
   sources: [
     'Cassandra: EncryptionOptions.ServerEncryptionOptions',
     'Cassandra: InboundConnectionInitiator',
@@ -68,10 +70,10 @@ server_encryption_options:
         yield {
           span: findFactSpan(getInternodeEncryption(node)) ?? node.span,
           message: joinSentences(
-msg`Node ${node} sends unencrypted traffic`,
-msg`to [node|nodes] ${withFirst(receiver, tlsOnlyNodes)}, which [accepts|accept] only TLS.`,
-effectAndRemedy,
-),
+            msg`Node ${node} sends unencrypted traffic`,
+            msg`to [node|nodes] ${withFirst(receiver, tlsOnlyNodes)}, which [accepts|accept] only TLS.`,
+            effectAndRemedy,
+          ),
           related: [
             {
               span: findFactSpan(getInternodeEncryption(receiver)) ?? receiver.span,
@@ -88,9 +90,9 @@ effectAndRemedy,
         yield {
           span: findFactSpan(getInternodeEncryption(node)) ?? node.span,
           message: joinSentences(
-msg`Node ${node} accepts only TLS, but [node|nodes] ${senders} [sends|send] unencrypted traffic to it.`,
-effectAndRemedy,
-),
+            msg`Node ${node} accepts only TLS, but [node|nodes] ${senders} [sends|send] unencrypted traffic to it.`,
+            effectAndRemedy,
+          ),
           related: first
             ? [
                 {

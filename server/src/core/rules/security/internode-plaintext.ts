@@ -23,20 +23,18 @@ export default defineRule({
   versions: 'all',
   title: 'unencrypted traffic between datacenters',
   description: joinSentences(
-'Reports nodes with `internode_encryption: none` whose traffic to another datacenter does not go through a',
-'WireGuard tunnel.',
-),
-  rationale:
-    joinSentences(
-'Traffic between datacenters crosses networks that you do not control. Without TLS or a tunnel, anyone on the',
-'network path can read it, and anyone who can reach the storage port can impersonate a node.',
-),
-  remedy:
-    joinSentences(
-'Set `internode_encryption: all`. On a running cluster with Cassandra 4.0 or later, this takes three rolling',
-'restarts. First add the keystores while the value is still `none`. Then set `all` together with `optional:',
-'true`. Finally, remove `optional: true`.',
-),
+    'Reports nodes with `internode_encryption: none` whose traffic to another datacenter does not go through a',
+    'WireGuard tunnel.',
+  ),
+  rationale: joinSentences(
+    'Traffic between datacenters crosses networks that you do not control. Without TLS or a tunnel, anyone on the',
+    'network path can read it, and anyone who can reach the storage port can impersonate a node.',
+  ),
+  remedy: joinSentences(
+    'Set `internode_encryption: all`. On a running cluster with Cassandra 4.0 or later, this takes three rolling',
+    'restarts. First add the keystores while the value is still `none`. Then set `all` together with `optional:',
+    'true`. Finally, remove `optional: true`.',
+  ),
   sources: [
     'cassandra.yaml: server_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption, internode',
@@ -90,11 +88,15 @@ server_encryption_options:
       span: first.span,
       effect: isOverlay ? 'informs' : 'exposes',
       message: joinSentences(
-msg`Cassandra does not encrypt the traffic between datacenters ${formatList([...plaintextDatacenters], 4)}`,
-msg`(for example, on [node|nodes] ${examples}).`,
-isOverlay ? 'The node addresses belong to an overlay network, so make sure that the overlay encrypts the traffic.' : 'Set `internode_encryption: all`, or route the traffic through a tunnel.',
-),
-      related: rest.slice(0, 20).map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
+        msg`Cassandra does not encrypt the traffic between datacenters ${formatList([...plaintextDatacenters], 4)}`,
+        msg`(for example, on [node|nodes] ${examples}).`,
+        isOverlay
+          ? 'The node addresses belong to an overlay network, so make sure that the overlay encrypts the traffic.'
+          : 'Set `internode_encryption: all`, or route the traffic through a tunnel.',
+      ),
+      related: rest
+        .slice(0, 20)
+        .map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
       entities: [cluster],
       relatedEntities: plaintextNodes
         .slice(0, 100)

@@ -16,16 +16,16 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'TLS without client certificates',
-  description: 'Reports `internode_encryption: all`, or mandatory TLS for clients, without `require_client_auth: true`.',
-  rationale:
-    joinSentences(
-'Without require_client_auth, only the side that accepts a connection presents a certificate. The side that',
-'connects needs no certificate, even if it connects as another node.',
-),
+  description:
+    'Reports `internode_encryption: all`, or mandatory TLS for clients, without `require_client_auth: true`.',
+  rationale: joinSentences(
+    'Without require_client_auth, only the side that accepts a connection presents a certificate. The side that',
+    'connects needs no certificate, even if it connects as another node.',
+  ),
   remedy: joinSentences(
-'Set `require_client_auth: true`. Give each side a certificate and a truststore that contains the certificate',
-'authority (CA).',
-),
+    'Set `require_client_auth: true`. Give each side a certificate and a truststore that contains the certificate',
+    'authority (CA).',
+  ),
   sources: ['Cassandra: EncryptionOptions.require_client_auth', 'Apache Cassandra documentation: TLS/SSL encryption'],
   invalid: `
 #- cluster: 1x1
@@ -58,9 +58,9 @@ server_encryption_options:
       yield {
         span: internode.span,
         message: joinSentences(
-`Any host that uses TLS can connect to ${describeNode(node)} as a cluster node, without a certificate.`,
-'Set `require_client_auth: true` in server_encryption_options.',
-),
+          `Any host that uses TLS can connect to ${describeNode(node)} as a cluster node, without a certificate.`,
+          'Set `require_client_auth: true` in server_encryption_options.',
+        ),
         entities: [nodeSettingEntity(node, 'server_encryption_options')],
         relatedEntities: [node],
       }
@@ -70,9 +70,9 @@ server_encryption_options:
       yield {
         span: clients.span,
         message: joinSentences(
-`Clients can connect to ${describeNode(node)} without a client certificate.`,
-'If every client has a certificate, set `require_client_auth: true` in client_encryption_options.',
-),
+          `Clients can connect to ${describeNode(node)} without a client certificate.`,
+          'If every client has a certificate, set `require_client_auth: true` in client_encryption_options.',
+        ),
         entities: [nodeSettingEntity(node, 'client_encryption_options')],
         relatedEntities: [node],
       }

@@ -23,14 +23,13 @@ export default defineRule({
   versions: 'all',
   title: 'remote JMX without authentication',
   description: joinSentences(
-'Reports a node that enables remote JMX and disables JMX authentication, in its JVM options or in',
-'jmx_server_options.',
-),
-  rationale:
-    joinSentences(
-'JMX can stop a node, delete its data and make it load code. With remote access and no authentication, anyone who',
-'can reach the JMX port can do all of this.',
-),
+    'Reports a node that enables remote JMX and disables JMX authentication, in its JVM options or in',
+    'jmx_server_options.',
+  ),
+  rationale: joinSentences(
+    'JMX can stop a node, delete its data and make it load code. With remote access and no authentication, anyone who',
+    'can reach the JMX port can do all of this.',
+  ),
   remedy: 'Keep `LOCAL_JMX=yes`, or keep `authenticate=true` with a password file and TLS.',
   sources: ['cassandra-env.sh: LOCAL_JMX', 'Apache Cassandra documentation: Security, JMX access', 'CVE-2015-0225'],
   invalid: `

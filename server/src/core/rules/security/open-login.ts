@@ -19,21 +19,19 @@ export default defineRule({
   versions: 'all',
   title: 'cluster without authentication',
   description: joinSentences(
-'Reports nodes that use AllowAllAuthenticator and accept clients from other hosts, in a cluster of two or more',
-'nodes.',
-),
-  rationale:
-    joinSentences(
-'With AllowAllAuthenticator, which is the default, anyone who can reach the client port can read, change and drop',
-'all data.',
-),
-  remedy:
-    joinSentences(
-'Follow this order, or clients will be locked out. First give all clients a username and a password. Replicate',
-'keyspace `system_auth` to every datacenter and repair it. Set `authenticator: PasswordAuthenticator`, one node',
-'at a time. Create the roles and their grants, and change the password of the `cassandra` role. Set `authorizer:',
-'CassandraAuthorizer` last.',
-),
+    'Reports nodes that use AllowAllAuthenticator and accept clients from other hosts, in a cluster of two or more',
+    'nodes.',
+  ),
+  rationale: joinSentences(
+    'With AllowAllAuthenticator, which is the default, anyone who can reach the client port can read, change and drop',
+    'all data.',
+  ),
+  remedy: joinSentences(
+    'Follow this order, or clients will be locked out. First give all clients a username and a password. Replicate',
+    'keyspace `system_auth` to every datacenter and repair it. Set `authenticator: PasswordAuthenticator`, one node',
+    'at a time. Create the roles and their grants, and change the password of the `cassandra` role. Set `authorizer:',
+    'CassandraAuthorizer` last.',
+  ),
   sources: ['cassandra.yaml: authenticator', 'Apache Cassandra documentation: Security, internal authentication'],
   supersededBy: [misspelledKeyRule],
   invalid: `
@@ -75,12 +73,15 @@ authorizer: CassandraAuthorizer
       span: first.span,
       effect: exposed.length > 0 ? 'exposes' : 'informs',
       message: joinSentences(
-msg`Authentication is disabled on [node|nodes] ${nodes}, so anyone who can reach`,
-knownValue(node!.addresses.rpc),
-`port ${port} can read and change all data.`,
-'First give clients their passwords, then set `authenticator: PasswordAuthenticator`.',
-),
-      related: rest.slice(0, 20).map(group => ({ span: group.span, message: msg`authentication is also disabled on [node|nodes] ${group.nodes}` })),
+        msg`Authentication is disabled on [node|nodes] ${nodes}, so anyone who can reach`,
+        knownValue(node!.addresses.rpc),
+        `port ${port} can read and change all data.`,
+        'First give clients their passwords, then set `authenticator: PasswordAuthenticator`.',
+      ),
+      related: rest.slice(0, 20).map(group => ({
+        span: group.span,
+        message: msg`authentication is also disabled on [node|nodes] ${group.nodes}`,
+      })),
       entities: [cluster],
       relatedEntities: nodes
         .slice(0, 100)

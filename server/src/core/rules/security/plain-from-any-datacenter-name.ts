@@ -20,12 +20,11 @@ export default defineRule({
   appliesTo: 'production',
   title: 'internode encryption that a spoofed address can bypass',
   description: 'Reports `internode_encryption: dc` and `internode_encryption: rack`.',
-  rationale:
-    joinSentences(
-'With internode_encryption set to `dc` or `rack`, a node accepts unencrypted connections from its own datacenter',
-'or rack. The node trusts the address that the connecting side states in the handshake. An attacker can state an',
-'address in the same datacenter or rack and connect without a certificate.',
-),
+  rationale: joinSentences(
+    'With internode_encryption set to `dc` or `rack`, a node accepts unencrypted connections from its own datacenter',
+    'or rack. The node trusts the address that the connecting side states in the handshake. An attacker can state an',
+    'address in the same datacenter or rack and connect without a certificate.',
+  ),
   remedy: 'Set `internode_encryption: all` on every node. Use `optional: true` while you roll out the change.',
   errorMessages: ["Setting require_client_auth is incompatible with 'rack' and 'dc' internode_encryption values."],
   sources: [
@@ -71,10 +70,10 @@ server_encryption_options:
       span: mode.span,
       effect: requiresCertificates ? 'exposes' : 'informs',
       message: joinSentences(
-msg`Any host that claims to be in the same ${scope} can connect to ${describeNode(node)} without TLS.`,
-requiresCertificates && 'Such a host needs no certificate, although require_client_auth is true.',
-'Set `internode_encryption: all`.',
-),
+        msg`Any host that claims to be in the same ${scope} can connect to ${describeNode(node)} without TLS.`,
+        requiresCertificates && 'Such a host needs no certificate, although require_client_auth is true.',
+        'Set `internode_encryption: all`.',
+      ),
       entities: [nodeSettingEntity(node, 'server_encryption_options')],
       relatedEntities: [node],
     }

@@ -13,19 +13,17 @@ export default defineRule({
   versions: 'all',
   title: 'password in plain text',
   description: joinSentences(
-'Reports a password that is written in a configuration file. The default password is reported only if encryption',
-'uses it.',
-),
-  rationale:
-    joinSentences(
-'Configuration files are copied, backed up and stored in repositories. Anyone who has both a keystore and its',
-'password can impersonate the node.',
-),
-  remedy:
-    joinSentences(
-'Insert the password at deployment time, from a vault or a variable. Since Cassandra 6.0, the `…_password_file`',
-'settings can name a file that contains it. Change any password that has been exposed.',
-),
+    'Reports a password that is written in a configuration file. The default password is reported only if encryption',
+    'uses it.',
+  ),
+  rationale: joinSentences(
+    'Configuration files are copied, backed up and stored in repositories. Anyone who has both a keystore and its',
+    'password can impersonate the node.',
+  ),
+  remedy: joinSentences(
+    'Insert the password at deployment time, from a vault or a variable. Since Cassandra 6.0, the `…_password_file`',
+    'settings can name a file that contains it. Change any password that has been exposed.',
+  ),
   sources: [
     'cassandra.yaml: server_encryption_options, client_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption',
@@ -56,14 +54,16 @@ server_encryption_options:
       span: first.span,
       message: passwords.every(({ isDefault }) => isDefault)
         ? joinSentences(
-msg`Encryption is enabled, but ${keys} still [has|have] the default password, which is publicly known.`,
-'Set your own password.',
-)
+            msg`Encryption is enabled, but ${keys} still [has|have] the default password, which is publicly known.`,
+            'Set your own password.',
+          )
         : joinSentences(
-msg`This file contains ${keys} in plain text.`,
-'Insert passwords at deployment time, and change any password that has been exposed.',
-),
-      related: rest.slice(0, 20).map(password => ({ span: password.span, message: `${password.key} is also in plain text` })),
+            msg`This file contains ${keys} in plain text.`,
+            'Insert passwords at deployment time, and change any password that has been exposed.',
+          ),
+      related: rest
+        .slice(0, 20)
+        .map(password => ({ span: password.span, message: `${password.key} is also in plain text` })),
       entities: keys.map(key => settingEntity(parsed, key)),
     }
   },

@@ -16,15 +16,14 @@ export default defineRule({
   versions: listSeriesBefore('5.0'),
   title: 'JavaScript user-defined functions that can escape the sandbox',
   description: 'Reports a node that enables user-defined functions (UDFs) and scripted UDFs, and disables UDF threads.',
-  rationale:
-    joinSentences(
-'With this combination of three settings, anyone who is allowed to create a function can escape the JavaScript',
-'sandbox and run commands on the host (CVE-2021-44521).',
-),
+  rationale: joinSentences(
+    'With this combination of three settings, anyone who is allowed to create a function can escape the JavaScript',
+    'sandbox and run commands on the host (CVE-2021-44521).',
+  ),
   remedy: joinSentences(
-'Remove `user_defined_functions_threads_enabled: false` (`enable_user_defined_functions_threads: false` before',
-'Cassandra 4.1), and disable JavaScript UDFs.',
-),
+    'Remove `user_defined_functions_threads_enabled: false` (`enable_user_defined_functions_threads: false` before',
+    'Cassandra 4.1), and disable JavaScript UDFs.',
+  ),
   sources: ['CVE-2021-44521', 'CASSANDRA-17352'],
   supersededBy: [{ rule: 'settings/startup-conflict', sharing: 'setting' }],
   invalid: `
@@ -53,12 +52,14 @@ scripted_user_defined_functions_enabled: true
     yield {
       span,
       message: joinSentences(
-`Anyone who can create a function on ${describeNode(node)} can run commands on its host (CVE-2021-44521).`,
-'Set this value to `true`, and disable JavaScript user-defined functions.',
-),
+        `Anyone who can create a function on ${describeNode(node)} can run commands on its host (CVE-2021-44521).`,
+        'Set this value to `true`, and disable JavaScript user-defined functions.',
+      ),
       entities: [nodeSettingEntity(node, 'user_defined_functions_threads_enabled')],
       relatedEntities: [node],
-      fixes: () => [{ title: 'Enable threads for user-defined functions', safe: false, edits: [{ span, newText: 'true' }] }],
+      fixes: () => [
+        { title: 'Enable threads for user-defined functions', safe: false, edits: [{ span, newText: 'true' }] },
+      ],
     }
   },
 })

@@ -20,17 +20,17 @@ export default defineRule({
   versions: 'all',
   title: 'node that joins without bootstrapping',
   description: joinSentences(
-'Reports `auto_bootstrap: false` on a node that is not a seed, unless foretell.yaml marks its datacenter as new',
-'or joining.',
-),
+    'Reports `auto_bootstrap: false` on a node that is not a seed, unless foretell.yaml marks its datacenter as new',
+    'or joining.',
+  ),
   rationale: joinSentences(
-'With `auto_bootstrap: false`, a new node takes over its token ranges without streaming their data, so it returns',
-'empty results for reads. Cassandra also does not allow such a node to replace a dead node.',
-),
+    'With `auto_bootstrap: false`, a new node takes over its token ranges without streaming their data, so it returns',
+    'empty results for reads. Cassandra also does not allow such a node to replace a dead node.',
+  ),
   remedy: joinSentences(
-'Remove the line. Keep it only while you build a new datacenter that `nodetool rebuild` will fill. In that case,',
-'set `state: joining` for the datacenter in foretell.yaml.',
-),
+    'Remove the line. Keep it only while you build a new datacenter that `nodetool rebuild` will fill. In that case,',
+    'set `state: joining` for the datacenter in foretell.yaml.',
+  ),
   errorMessages: ['Replacing a node without bootstrapping risks invalidating consistency guarantees'],
   sources: [
     'Cassandra: StorageService.shouldBootstrap',
@@ -52,11 +52,13 @@ auto_bootstrap: false
     yield {
       span: first.span,
       message: joinSentences(
-msg`auto_bootstrap is false on [node|nodes] ${nodes}.`,
-'A node that joins with this setting will not stream any data, so it will return empty results for reads.',
-'Remove the line.',
-),
-      related: rest.slice(0, 20).map(location => ({ span: location.span, message: msg`same setting on [node|nodes] ${location.nodes}` })),
+        msg`auto_bootstrap is false on [node|nodes] ${nodes}.`,
+        'A node that joins with this setting will not stream any data, so it will return empty results for reads.',
+        'Remove the line.',
+      ),
+      related: rest
+        .slice(0, 20)
+        .map(location => ({ span: location.span, message: msg`same setting on [node|nodes] ${location.nodes}` })),
       entities: [cluster],
       relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'auto_bootstrap')]),
       fixes: () => [

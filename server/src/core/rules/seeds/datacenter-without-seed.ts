@@ -23,14 +23,14 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter without a local seed',
   description: joinSentences(
-'Reports a datacenter whose nodes list only seeds in other datacenters. It skips datacenters that are marked as',
-'new or joining, and Cassandra 6.0 and later.',
-),
+    'Reports a datacenter whose nodes list only seeds in other datacenters. It skips datacenters that are marked as',
+    'new or joining, and Cassandra 6.0 and later.',
+  ),
   rationale: joinSentences(
-'While the other datacenters are unreachable, a new node in this datacenter cannot contact a seed, so it cannot',
-'join. Up to Cassandra 5.0, a restarted node also needs an answer from a seed or from a running node. If the',
-'whole datacenter restarts while it is cut off, for example after a power failure, none of its nodes will start.',
-),
+    'While the other datacenters are unreachable, a new node in this datacenter cannot contact a seed, so it cannot',
+    'join. Up to Cassandra 5.0, a restarted node also needs an answer from a seed or from a running node. If the',
+    'whole datacenter restarts while it is cut off, for example after a power failure, none of its nodes will start.',
+  ),
   remedy: 'Add two nodes of this datacenter, from different racks, to the seed list of every node.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
@@ -74,11 +74,11 @@ seed_provider:
     yield {
       span: findFactSpan(first.seeds) ?? first.span,
       message: joinSentences(
-msg`All seeds of datacenter ${name} are in [datacenter|datacenters] ${[...seedDatacenters]}.`,
-msg`While ${name} is cut off from its seeds, no new node can join it.`,
-isBefore(cluster.version.series, '6.0') && 'If all of its nodes restart during that time, they will not start.',
-msg`Add two nodes of ${name} to every seed list.`,
-),
+        msg`All seeds of datacenter ${name} are in [datacenter|datacenters] ${[...seedDatacenters]}.`,
+        msg`While ${name} is cut off from its seeds, no new node can join it.`,
+        isBefore(cluster.version.series, '6.0') && 'If all of its nodes restart during that time, they will not start.',
+        msg`Add two nodes of ${name} to every seed list.`,
+      ),
       related: nodes
         .slice(1, 20)
         .flatMap(node =>

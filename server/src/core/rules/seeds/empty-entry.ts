@@ -18,10 +18,10 @@ export default defineRule({
   title: 'empty entry in a seed list',
   description: 'Reports an empty entry, such as a trailing comma, in a seed list that also has other entries.',
   rationale: joinSentences(
-'Up to Cassandra 3.11, an empty entry is looked up as a host name and resolves to 127.0.0.1, so the node tries to',
-'use its own host as a seed. A node that broadcasts 127.0.0.1 then counts as a seed and may start a cluster of',
-'its own. Cassandra 4.0 and later skip the entry.',
-),
+    'Up to Cassandra 3.11, an empty entry is looked up as a host name and resolves to 127.0.0.1, so the node tries to',
+    'use its own host as a seed. A node that broadcasts 127.0.0.1 then counts as a seed and may start a cluster of',
+    'its own. Cassandra 4.0 and later skip the entry.',
+  ),
   remedy: 'Remove the empty entry and its comma.',
   sources: ['Cassandra: SimpleSeedProvider', 'Java: InetAddress.getByName("")'],
   supersededBy: [loopbackRule, { rule: 'seeds/wrong-separator', sharing: 'setting' }],
@@ -62,9 +62,9 @@ seed_provider:
       effect: isBefore40 ? 'breaks-later' : 'tidies',
       message: isBefore40
         ? joinSentences(
-'Cassandra 3.x resolves the empty entry in the seed list to 127.0.0.1,',
-msg`so ${describeNode(node)} will try to use its own host as a seed. Remove the entry.`,
-)
+            'Cassandra 3.x resolves the empty entry in the seed list to 127.0.0.1,',
+            msg`so ${describeNode(node)} will try to use its own host as a seed. Remove the entry.`,
+          )
         : 'The seed list has an empty entry, which Cassandra skips. Remove the entry.',
       entities: [nodeSettingEntity(node, 'seed_provider')],
       relatedEntities: [node],

@@ -19,15 +19,18 @@ export default defineRule({
   versions: 'all',
   title: 'cluster in which every node is a seed',
   description: joinSentences(
-'Reports a cluster of four or more nodes in which every seed list names every node, unless each datacenter has',
-'only one node.',
-),
+    'Reports a cluster of four or more nodes in which every seed list names every node, unless each datacenter has',
+    'only one node.',
+  ),
   rationale: joinSentences(
-'A node that finds its own address in its seed list does not bootstrap, so it joins without data. Cassandra also',
-'does not allow such a node to replace a dead node.',
-),
+    'A node that finds its own address in its seed list does not bootstrap, so it joins without data. Cassandra also',
+    'does not allow such a node to replace a dead node.',
+  ),
   remedy: 'Keep two seeds per datacenter, and use the same seed list on all nodes.',
-  errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node.', 'Replacing a node without bootstrapping risks invalidating consistency guarantees'],
+  errorMessages: [
+    'This node will not auto bootstrap because it is configured to be a seed node.',
+    'Replacing a node without bootstrapping risks invalidating consistency guarantees',
+  ],
   sources: [
     'Cassandra: StorageService.shouldBootstrap',
     'Cassandra: StorageService (Replacing a node without bootstrapping …)',

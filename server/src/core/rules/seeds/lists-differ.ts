@@ -19,14 +19,14 @@ export default defineRule({
   versions: 'all',
   title: 'nodes of one cluster with different seed lists',
   description: joinSentences(
-'Reports nodes whose seed list differs from the most common list in the cluster, and nodes that are a seed only',
-'in their own list.',
-),
+    'Reports nodes whose seed list differs from the most common list in the cluster, and nodes that are a seed only',
+    'in their own list.',
+  ),
   rationale: joinSentences(
-'A new node discovers the cluster through its seeds, and every node gossips with its seeds more often than with',
-'other nodes. With a single seed list, both work the same way on every node. Nodes that have already joined',
-'remember their peers. A node that is in its own seed list does not bootstrap, so it joins without data.',
-),
+    'A new node discovers the cluster through its seeds, and every node gossips with its seeds more often than with',
+    'other nodes. With a single seed list, both work the same way on every node. Nodes that have already joined',
+    'remember their peers. A node that is in its own seed list does not bootstrap, so it joins without data.',
+  ),
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter, in different racks.',
   errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node.'],
   sources: [
@@ -96,13 +96,14 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
     effect: 'breaks-later',
     certainty: 'proven',
     message: joinSentences(
-msg`[Node|Nodes] ${nodes} [lists itself|list themselves] as a seed, but no other node lists [it|them].`,
-'A seed joins without bootstrapping, so it will return empty results for reads until it is repaired.',
-'Use the same seed list on all nodes.',
-),
-    related: rest
-      .slice(0, 20)
-      .map(node => ({ span: findFactSpan(node.seeds) ?? node.span, message: msg`node ${node} also lists itself as a seed` })),
+      msg`[Node|Nodes] ${nodes} [lists itself|list themselves] as a seed, but no other node lists [it|them].`,
+      'A seed joins without bootstrapping, so it will return empty results for reads until it is repaired.',
+      'Use the same seed list on all nodes.',
+    ),
+    related: rest.slice(0, 20).map(node => ({
+      span: findFactSpan(node.seeds) ?? node.span,
+      message: msg`node ${node} also lists itself as a seed`,
+    })),
     entities: [cluster],
     relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'seed_provider')]),
     fixes: () => {
@@ -122,11 +123,11 @@ function reportDifferentList(cluster: Cluster, minority: ValueGroup<string>, maj
   return {
     span: outlier.span ?? outlier.node.span,
     message: joinSentences(
-msg`The seed list of [node|nodes] ${nodes} differs from the seed list of node ${reference.node}.`,
-missing.length > 0 && msg`[Seed|Seeds] ${missing} [is|are] missing.`,
-added.length > 0 && msg`[Seed|Seeds] ${added} [is|are] extra.`,
-'Use the same seed list on all nodes.',
-),
+      msg`The seed list of [node|nodes] ${nodes} differs from the seed list of node ${reference.node}.`,
+      missing.length > 0 && msg`[Seed|Seeds] ${missing} [is|are] missing.`,
+      added.length > 0 && msg`[Seed|Seeds] ${added} [is|are] extra.`,
+      'Use the same seed list on all nodes.',
+    ),
     related: reference.span ? [{ span: reference.span, message: msg`seed list of node ${reference.node}` }] : [],
     entities: [nodeSettingEntity(outlier.node, 'seed_provider')],
     relatedEntities: [cluster, ...nodes],
@@ -149,5 +150,11 @@ function buildAlignmentFix(cluster: Cluster, outliers: readonly Node[], referenc
   const newSeeds = isSound ? texts.filter(text => text !== '') : chooseCommonSeeds(cluster)
   const edits = newSeeds.length === 0 ? [] : rewriteSeedLists(isSound ? outliers : cluster.nodes, () => newSeeds)
   if (edits.length === 0) return []
-  return [{ title: isSound ? msg`Use the seed list of node ${reference}` : 'Use the same seed list on all nodes', safe: false, edits }]
+  return [
+    {
+      title: isSound ? msg`Use the seed list of node ${reference}` : 'Use the same seed list on all nodes',
+      safe: false,
+      edits,
+    },
+  ]
 }

@@ -22,14 +22,14 @@ export default defineRule({
   versions: 'all',
   title: 'seed entry with the wrong port',
   description: joinSentences(
-'Reports a seed entry whose port is not the storage_port of that seed. Before Cassandra 4.0, it reports every',
-'seed entry that has a port.',
-),
+    'Reports a seed entry whose port is not the storage_port of that seed. Before Cassandra 4.0, it reports every',
+    'seed entry that has a port.',
+  ),
   rationale: joinSentences(
-'A node cannot contact a seed on the wrong port. Since Cassandra 4.0, an entry without a port uses the',
-'storage_port of the node that reads the list. Before 4.0, an entry with a port is looked up as a host name, and',
-'is skipped when the lookup fails.',
-),
+    'A node cannot contact a seed on the wrong port. Since Cassandra 4.0, an entry without a port uses the',
+    'storage_port of the node that reads the list. Before 4.0, an entry with a port is looked up as a host name, and',
+    'is skipped when the lookup fails.',
+  ),
   remedy: 'Use the storage_port of the seed in the entry. Before Cassandra 4.0, remove the port.',
   errorMessages: ['Unable to gossip with any peers', "Seed provider couldn't lookup host …"],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: InetAddressAndPort.getByName'],
@@ -64,9 +64,9 @@ function checkUnsupportedPort(node: Node, { entry }: ResolvedSeed): Violation | 
   return {
     span: entry.span,
     message: joinSentences(
-msg`Cassandra 3.x will skip the seed ${code(text)}, because it looks up the whole entry as a host name.`,
-'Remove the port.',
-),
+      msg`Cassandra 3.x will skip the seed ${code(text)}, because it looks up the whole entry as a host name.`,
+      'Remove the port.',
+    ),
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node],
     fixes: () => [{ title: msg`Replace with ${host}`, safe: true, edits: [replaceSpan(entry.span, host)] }],
@@ -84,12 +84,14 @@ function checkPortMismatch(node: Node, { entry, target }: ResolvedSeed): Violati
   return {
     span: entry.span,
     message: joinSentences(
-msg`Node ${node} will contact seed ${text} on port ${String(entryPort)},`,
-msg`but node ${target} listens on port ${String(seedPort)}. Replace the seed with ${code(replacement)}.`,
-),
+      msg`Node ${node} will contact seed ${text} on port ${String(entryPort)},`,
+      msg`but node ${target} listens on port ${String(seedPort)}. Replace the seed with ${code(replacement)}.`,
+    ),
     related: portSpan ? [{ span: portSpan, message: msg`storage_port of node ${target}` }] : [],
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node, target],
-    fixes: () => [{ title: msg`Replace with ${replacement}`, safe: true, edits: [replaceSpan(entry.span, replacement)] }],
+    fixes: () => [
+      { title: msg`Replace with ${replacement}`, safe: true, edits: [replaceSpan(entry.span, replacement)] },
+    ],
   }
 }

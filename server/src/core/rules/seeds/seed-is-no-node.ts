@@ -20,18 +20,17 @@ export default defineRule({
   versions: 'all',
   title: 'seed address that belongs to no node',
   description: joinSentences(
-'Reports a seed address that matches no node of the cluster, in a seed list that also names known nodes. It',
-'applies only when the addresses of all nodes are known.',
-),
-  rationale:
-    joinSentences(
-'A new node contacts its seeds first, and gets no answer from a wrong address. While the other seeds are down,',
-'the node cannot find the cluster.',
-),
+    'Reports a seed address that matches no node of the cluster, in a seed list that also names known nodes. It',
+    'applies only when the addresses of all nodes are known.',
+  ),
+  rationale: joinSentences(
+    'A new node contacts its seeds first, and gets no answer from a wrong address. While the other seeds are down,',
+    'the node cannot find the cluster.',
+  ),
   remedy: joinSentences(
-'Replace the entry with the address of an existing node, or remove it. If the node is configured in another',
-'repository, declare it in foretell.yaml.',
-),
+    'Replace the entry with the address of an existing node, or remove it. If the node is configured in another',
+    'repository, declare it in foretell.yaml.',
+  ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.sendGossip'],
   // When two nodes share an address, the unknown seed is often the address that one of them should have.
@@ -57,10 +56,13 @@ seed_provider:
     yield {
       span: locations[0].span,
       message: joinSentences(
-msg`No node in these files has the seed [address|addresses] ${addresses}.`,
-'New nodes will get no answer there. Use the address of an existing node, or remove the entry from the seed lists.',
-),
-      related: locations.slice(1, 20).map(location => ({ span: location.span, message: 'another seed entry that matches no node' })),
+        msg`No node in these files has the seed [address|addresses] ${addresses}.`,
+        'New nodes will get no answer there.',
+        'Use the address of an existing node, or remove the entry from the seed lists.',
+      ),
+      related: locations
+        .slice(1, 20)
+        .map(location => ({ span: location.span, message: 'another seed entry that matches no node' })),
       entities: [cluster],
       relatedEntities: [...new Set(locations.map(location => location.node))],
       fixes: () => buildFixes(cluster, addresses, locations),
@@ -109,6 +111,10 @@ function buildFixes(
   const suggestion = addresses.length === 1 ? findClosestName(addresses[0]!, unlisted) : undefined
   if (suggestion === undefined) return []
   return [
-    { title: msg`Replace with ${suggestion}`, safe: false, edits: locations.map(({ span }) => replaceSpan(span, suggestion)) },
+    {
+      title: msg`Replace with ${suggestion}`,
+      safe: false,
+      edits: locations.map(({ span }) => replaceSpan(span, suggestion)),
+    },
   ]
 }

@@ -20,9 +20,9 @@ export default defineRule({
   title: 'datacenter with all its seeds in one rack',
   description: 'Reports a datacenter that has several racks and several seeds, with all of those seeds in one rack.',
   rationale: joinSentences(
-'If that rack fails, all seeds of the datacenter are down at the same time, and new nodes in the datacenter have',
-'no local seed.',
-),
+    'If that rack fails, all seeds of the datacenter are down at the same time, and new nodes in the datacenter have',
+    'no local seed.',
+  ),
   remedy: 'Replace one of the seeds with a node from another rack, in every seed list.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
@@ -63,9 +63,9 @@ rack=r1
     yield {
       span: first.seeds.kind === 'known' && first.seeds.span ? first.seeds.span : first.span,
       message: joinSentences(
-msg`All seeds of datacenter ${name} are in rack ${rack}, so a failure of that rack will take them all down.`,
-'Replace one seed with a node from another rack.',
-),
+        msg`All seeds of datacenter ${name} are in rack ${rack}, so a failure of that rack will take them all down.`,
+        'Replace one seed with a node from another rack.',
+      ),
       entities: [datacenter],
       relatedEntities: [first],
       fixes: () => {

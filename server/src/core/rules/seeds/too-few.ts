@@ -20,10 +20,10 @@ export default defineRule({
   title: 'datacenter with a single seed',
   description: 'Reports a cluster or a datacenter that has three or more nodes but only one seed.',
   rationale: joinSentences(
-'A new node, or a node that has lost its data, needs a live seed to join. While the only seed of the cluster is',
-'down, no node can join. While the only seed of a datacenter is down, its new nodes depend on the seeds in other',
-'datacenters.',
-),
+    'A new node, or a node that has lost its data, needs a live seed to join. While the only seed of the cluster is',
+    'down, no node can join. While the only seed of a datacenter is down, its new nodes depend on the seeds in other',
+    'datacenters.',
+  ),
   remedy: 'Add a second node of the datacenter, from another rack, to the seed list of every node.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
@@ -78,13 +78,13 @@ rack=r2
       effect: isOnlyClusterSeed ? 'breaks-later' : 'costs',
       message: isOnlyClusterSeed
         ? joinSentences(
-msg`Node ${seed} is the only seed. While it is down, no node can join the cluster.`,
-'Add a second seed to every seed list.',
-)
+            msg`Node ${seed} is the only seed. While it is down, no node can join the cluster.`,
+            'Add a second seed to every seed list.',
+          )
         : joinSentences(
-msg`Node ${seed} is the only seed of datacenter ${name}.`,
-'While it is down, new nodes in this datacenter will depend on seeds in other datacenters.',
-),
+            msg`Node ${seed} is the only seed of datacenter ${name}.`,
+            'While it is down, new nodes in this datacenter will depend on seeds in other datacenters.',
+          ),
       entities: [datacenter],
       relatedEntities: [first],
       fixes: () => {

@@ -22,7 +22,8 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seeds separated by spaces or semicolons',
-  description: 'Reports a seed list, or a template for one, that separates seeds with spaces or semicolons instead of commas.',
+  description:
+    'Reports a seed list, or a template for one, that separates seeds with spaces or semicolons instead of commas.',
   rationale: joinSentences(
     'Cassandra splits the seed list only at commas. It looks up the text between two commas as one host name and skips',
     'it if the lookup fails. If no seed is left, the node will not start. The official, Bitnami and Google sample',

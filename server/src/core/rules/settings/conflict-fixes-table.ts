@@ -90,7 +90,7 @@ function buildRemoveFix(node: Node, name: string): readonly Fix[] {
 function buildSetFix(node: Node, name: string, value: string): readonly Fix[] {
   const root = node.yaml?.root
   const entry = findEntryByPath(root, name)?.entry
-  const title = `Write ${name}: ${value}`
+  const title = `Set ${name} to ${value}`
   if (!entry) return root ? [{ title, safe: false, edits: [appendLines(root.span, `${name}: ${value}`)] }] : []
   return entry.value?.kind === 'scalar' ? [{ title, safe: false, edits: [replaceSpan(entry.value.span, value)] }] : []
 }

@@ -16,10 +16,13 @@ export default defineRule({
   effects: ['tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'setting that is marked for removal',
-  rationale:
-    'The release marks the setting as deprecated: it does nothing any more, or a later release will refuse it.',
-  remedy: 'Take the line out.',
+  title: 'deprecated setting',
+  description: 'Reports a setting in cassandra.yaml that is deprecated in the Cassandra version of the node.',
+  rationale: joinSentences(
+    'Cassandra marks the setting as deprecated. Either it no longer has any effect, or a later version will reject',
+    'it.',
+  ),
+  remedy: 'Remove the line.',
   sources: ['Cassandra: Config (@Deprecated)'],
   invalid: `
 #- cassandra: 5.0
@@ -30,7 +33,7 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period: 10s
 otc_coalescing_strategy: DISABLED
-#^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[settings/deprecated-key]: removal
+#^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[settings/deprecated-key]: deprecated
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
@@ -45,8 +48,8 @@ seed_provider:
       yield {
         span: entry.key.span,
         message: joinSentences(
-          `\`${entry.key.text}\` is marked for removal:`,
-          `Cassandra ${version.series} ignores it or a later release will refuse it.`,
+          `The setting ${entry.key.text} is deprecated.`,
+          `Either Cassandra ${version.series} ignores it, or a later version will reject it.`,
         ),
         entities: [nodeSettingEntity(node, entry.key.text)],
         fixes: () => [{ title: `Remove ${entry.key.text}`, safe: false, edits: [deleteYamlEntry(entry)] }],

@@ -25,13 +25,20 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'key of another release of Cassandra',
-  rationale:
-    'Cassandra does not start with a key that it does not know, also when an older release had it or a newer one will.',
-  remedy: "Take the line out, or use the release's own key for the same thing.",
+  title: 'setting from another Cassandra version',
+  description: joinSentences(
+    'Reports a key in cassandra.yaml that the Cassandra version of the node rejects, but that an earlier or later',
+    'version accepts.',
+  ),
+  rationale: joinSentences(
+    'Cassandra will not start if cassandra.yaml has a key that it does not know, even if an earlier or later version',
+    'has that setting.',
+  ),
+  remedy: 'Remove the line, or use the name that the setting has in this version.',
+  errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],
   sources: [
     'Cassandra: Config of each release, YamlConfigurationLoader',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   invalid: `
 #- cassandra: 4.1
@@ -44,7 +51,7 @@ commitlog_sync_period: 10s
 start_rpc: true
 #^^^^^^^^ 💡 error[settings/key-from-another-version]: removed in 4.0
 storage_compatibility_mode: NONE
-#^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[settings/key-from-another-version]: new in 5.0
+#^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[settings/key-from-another-version]: added in 5.0
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
@@ -60,8 +67,8 @@ seed_provider:
       yield {
         span: error.span,
         message: joinSentences(
-          `Cassandra ${series} refuses \`${error.path}\`: ${describeKeyHistory(acceptingSeries, series)}.`,
-          equivalent ? `Here it is \`${equivalent}\`.` : 'Remove the line.',
+          `Cassandra ${series} will not start because ${error.path} ${describeKeyHistory(acceptingSeries, series)}.`,
+          equivalent ? `In this version, the setting is called ${equivalent}.` : 'Remove the line.',
           error.suffix.trim(),
         ),
         entities: [nodeSettingEntity(node, error.path)],
@@ -85,7 +92,7 @@ function* checkLaterPatchKeys(node: Node): Iterable<Violation> {
     yield {
       span: entry.key.span,
       message: joinSentences(
-        `Cassandra ${series}.${patch} refuses \`${key}\`: it is new in ${series}.${firstPatch}.`,
+        `Cassandra ${series}.${patch} will not start because ${key} was added in ${series}.${firstPatch}.`,
         'Remove the line, or upgrade first.',
       ),
       entities: [nodeSettingEntity(node, key)],
@@ -110,17 +117,17 @@ function buildFixes(node: Node, error: LoadError, equivalent: string | undefined
   if (equivalent === undefined || match.siblings.includes(equivalent)) return [removal]
   const edits = buildRenameEdits(equivalent, match.entry)
   // Prefer renaming. Without the line, the default would apply or startup would fail for lack of the setting.
-  return edits ? [{ title: `Write ${equivalent}`, safe: false, edits }] : [removal]
+  return edits ? [{ title: `Rename to ${equivalent}`, safe: false, edits }] : [removal]
 }
 
-/** Says when a key was added or removed, such as `it is new in 5.0` or `it was removed in 4.0`. */
+/** Says when a key was added or removed, such as `was added in 5.0` or `was removed in 4.0`. */
 function describeKeyHistory(acceptingSeries: readonly VersionSeries[], series: VersionSeries): string {
   const addedIn = acceptingSeries[0]!
-  if (!isSince(series, addedIn)) return `it is new in ${addedIn}`
+  if (!isSince(series, addedIn)) return `was added in ${addedIn}`
   const removedIn = allVersionSeries.find(
     candidate => isSince(candidate, addedIn) && !acceptingSeries.includes(candidate),
   )
-  return `it was removed in ${removedIn ?? series}`
+  return `was removed in ${removedIn ?? series}`
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Reports a cassandra.yaml that lacks a setting required for startup. */
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { listSettingAliases } from '../../catalog/settings-catalog.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -24,8 +25,10 @@ function reportEmptyFile(file: SourceFile): Violation {
   const start = firstLine?.index ?? 0
   return {
     span: { file, start, end: start + (firstLine?.[0].trimEnd().length ?? 0) },
-    message:
-      'This file sets nothing: Cassandra does not start without `partitioner`, `commitlog_sync`, a snitch and seeds. Fill it, or take it away.',
+    message: joinSentences(
+      'Cassandra will not start because this file has no settings.',
+      'It needs at least partitioner, commitlog_sync, a snitch and seeds. Add these settings, or remove the file.',
+    ),
     entities: [fileEntity(file)],
   }
 }
@@ -36,13 +39,25 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'setting that every start needs and the file does not have',
-  rationale:
-    'These settings have no default: without a partitioner, a commit log mode, a snitch and a seed Cassandra does not start.',
-  remedy: 'Add the lines that the message names, as the other nodes of the cluster have them.',
+  title: 'missing required setting',
+  description: joinSentences(
+    'Reports a cassandra.yaml that is empty, that lacks a setting that Cassandra needs in order to start, or whose',
+    'seed list has no usable seed.',
+  ),
+  rationale: joinSentences(
+    'These settings have no default. Cassandra will not start without a partitioner, a commit log sync mode, a snitch',
+    'and at least one seed.',
+  ),
+  remedy: 'Add the settings that the message names, with the values that the other nodes of the cluster use.',
+  errorMessages: [
+    'Missing required directive CommitLogSync',
+    'Missing directive: partitioner',
+    'Missing endpoint_snitch directive',
+    'The seed provider lists no seeds.',
+  ],
   sources: [
     'Cassandra: DatabaseDescriptor, SimpleSeedProvider',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   supersededBy: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
   invalid: `
@@ -73,8 +88,8 @@ seed_provider:
       const name = error.settings[0]!
       const problem =
         error.check === 'no-seed'
-          ? `No seed of \`${error.actual}\` can be an address: Cassandra does not start without a seed.`
-          : `Cassandra does not start without \`${name}\`.`
+          ? `Cassandra will not start because the seed list \`${error.actual}\` has no valid address or host name.`
+          : `Cassandra will not start without the setting ${name}.`
       yield { span: error.span, message: `${problem}${error.suffix}`, entities: [nodeSettingEntity(node, name)] }
     }
   },
@@ -86,10 +101,10 @@ function reportMissingSettings(node: Node, missing: readonly WithVersionSuffix<S
   const { span, suffix } = missing[0]!
   return {
     span,
-    message: `Cassandra does not start without ${formatList(
-      names.map(name => `\`${name}\``),
-      5,
-    )}: add what is missing.${suffix}`,
+    message: joinSentences(
+      `Cassandra will not start without the ${names.length === 1 ? 'setting' : 'settings'} ${formatList(names, 5)}.`,
+      `Add ${names.length === 1 ? 'it' : 'them'}.${suffix}`,
+    ),
     entities: names.map(name => nodeSettingEntity(node, name)),
     fixes: context => [buildInsertFix(node, names, context)],
   }

@@ -17,13 +17,20 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'key without a value',
-  rationale:
-    'An empty value sets the setting to nothing. Where the release has a default, Cassandra takes that for a mistake and does not start.',
-  remedy: 'Take the line out, so that the default counts, or write a value.',
+  title: 'setting without a value',
+  description: joinSentences(
+    'Reports a key in cassandra.yaml that has an empty or null value, when the Cassandra version of the node rejects',
+    'that.',
+  ),
+  rationale: joinSentences(
+    'An empty value sets the setting to null. If the setting has a default, Cassandra treats null as a mistake and',
+    'will not start.',
+  ),
+  remedy: 'Remove the line to use the default, or set a value.',
+  errorMessages: ['Invalid yaml. Those properties […] are not valid'],
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   invalid: `
 #- cassandra: 4.1
@@ -51,13 +58,13 @@ seed_provider:
         : undefined
       const defaultNote =
         defaultValue?.kind === 'known' && typeof defaultValue.value !== 'object' && !Number.isNaN(defaultValue.value)
-          ? ` (its default is ${quoteSettingValue(error.path, String(defaultValue.value))})`
+          ? ` (the default is ${quoteSettingValue(error.path, String(defaultValue.value))})`
           : ''
       yield {
         span: error.keySpan,
         message: joinSentences(
-          `\`${error.path}:\` has no value; Cassandra refuses to start.`,
-          `Remove the line or write a value${defaultNote}.${error.suffix}`,
+          `Cassandra will not start because the setting ${error.path} has no value.`,
+          `Remove the line or set a value${defaultNote}.${error.suffix}`,
         ),
         entities: [nodeSettingEntity(node, error.path)],
         fixes: () => {

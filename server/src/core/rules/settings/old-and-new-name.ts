@@ -19,10 +19,14 @@ export default defineRule({
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
-  title: 'old and new name of one setting together',
-  rationale:
-    'From 4.1 on Cassandra does not start when one setting stands under both names. In 4.0 the later line counts.',
-  remedy: 'Keep the new name only.',
+  title: 'setting under both its old and its new name',
+  description: 'Reports a cassandra.yaml that has the same setting under both its old name and its new name.',
+  rationale: joinSentences(
+    'Cassandra 4.1 and later will not start if a setting appears under both names. In Cassandra 4.0, the later line',
+    'takes effect.',
+  ),
+  remedy: 'Keep only the new name.',
+  errorMessages: ['Config contains both old and new keys for the same configuration parameters, migrate old -> new: …'],
   sources: ['Cassandra: YamlConfigurationLoader.verifyReplacements'],
   invalid: `
 #- cassandra: 4.1
@@ -33,7 +37,7 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period: 10s
 read_request_timeout_in_ms: 5000
-#^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[settings/old-and-new-name]: one setting
+#^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[settings/old-and-new-name]: the same setting
 read_request_timeout: 5s
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
@@ -50,7 +54,7 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period_in_ms: 10000
 internode_send_buff_size_in_bytes: 65536
-#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[settings/old-and-new-name]: the later line counts
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[settings/old-and-new-name]: later line takes effect
 internode_socket_send_buffer_size_in_bytes: 65536
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
@@ -67,10 +71,10 @@ seed_provider:
         span: error.span,
         effect: 'refuses',
         message: joinSentences(
-          `\`${error.path}\` and \`${name}\` are one setting; Cassandra refuses to start with both.`,
-          `Keep \`${name}\`.${error.suffix}`,
+          `Cassandra will not start because ${error.path} and ${name} are two names for the same setting.`,
+          `Keep only ${name}.${error.suffix}`,
         ),
-        related: [{ span, message: `the new name: ${name}` }],
+        related: [{ span, message: `the new name ${name} is set here` }],
         entities: [nodeSettingEntity(node, error.path), nodeSettingEntity(node, name)],
         fixes: () => buildRemoveLegacyFix(node, error.path, name),
       }
@@ -86,10 +90,10 @@ seed_provider:
         span: entry.key.span,
         effect: 'breaks-later',
         message: joinSentences(
-          `\`${entry.key.text}\` and \`${resolved.name}\` are one setting: the later line counts,`,
-          'and Cassandra 4.1 refuses both together.',
+          `${entry.key.text} and ${resolved.name} are two names for the same setting.`,
+          'The later line takes effect, and Cassandra 4.1 will not start with both.',
         ),
-        related: [{ span: newEntry.key.span, message: `the new name: ${resolved.name}` }],
+        related: [{ span: newEntry.key.span, message: `the new name ${resolved.name} is set here` }],
         entities: [nodeSettingEntity(node, entry.key.text), nodeSettingEntity(node, resolved.name)],
         fixes: () => buildRemoveLegacyFix(node, entry.key.text, resolved.name),
       }
@@ -116,5 +120,5 @@ function buildRemoveLegacyFix({ yaml, version }: Node, legacyName: string, name:
     if (amount === undefined) return []
     edits.push(replaceSpan(value.span, amount))
   }
-  return [{ title: `Keep ${name}`, safe: false, edits }]
+  return [{ title: `Keep only ${name}`, safe: false, edits }]
 }

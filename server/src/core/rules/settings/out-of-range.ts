@@ -14,12 +14,19 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'number beyond the bounds of its setting',
-  rationale: 'Cassandra checks the bounds before it opens a port, and does not start with a value outside of them.',
-  remedy: 'Write a value inside of the bounds that the message names.',
+  title: 'setting value out of range',
+  description:
+    'Reports a number in cassandra.yaml that is outside the range that the Cassandra version of the node accepts.',
+  rationale: 'Cassandra checks these ranges before it opens any port, and will not start if a value is out of range.',
+  remedy: 'Set a value within the range that the message gives.',
+  errorMessages: [
+    'phi_convict_threshold must be between 5 and 16, but was …',
+    'concurrent_reads must be at least 2, but was …',
+    'concurrent_writes must be at least 2, but was …',
+  ],
   sources: [
     'Cassandra: DatabaseDescriptor.applySimpleConfig, GuardrailsOptions',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   invalid: `
 #- cassandra: 4.1
@@ -43,8 +50,8 @@ seed_provider:
       yield {
         span: error.span,
         message: joinSentences(
-          msg`\`${error.path}\` must be ${describeExpectedType(node.version.series, error.type)} within its bounds,`,
-          msg`found ${quoteSettingValue(error.path, error.text ?? '')}. Cassandra refuses to start.${error.suffix}`,
+          `Cassandra will not start because ${quoteSettingValue(error.path, error.text ?? '')} is out of range`,
+          `for ${error.path}. Expected ${describeExpectedType(node.version.series, error.type)}.${error.suffix}`,
         ),
         entities: [nodeSettingEntity(node, error.path)],
       }
@@ -52,18 +59,18 @@ seed_provider:
     for (const error of getNodeStartupErrors(node)) {
       if (error.kind !== 'out-of-range') continue
       const name = error.settings[0]!
-      const actualText = error.actual === undefined ? '' : `, found ${quoteSettingValue(name, error.actual)}`
+      const actualText = error.actual === undefined ? '' : `, but it is ${quoteSettingValue(name, error.actual)}`
       const { nearest } = error
       yield {
         span: error.span,
         message: joinSentences(
-          msg`\`${name}\` must be ${error.expected && describeExpectedSetting(error.expected)}${actualText}.`,
-          msg`Cassandra refuses to start.${error.suffix}`,
+          msg`Cassandra will not start because ${name} must be`,
+          msg`${error.expected && describeExpectedSetting(error.expected)}${actualText}.${error.suffix}`,
         ),
         entities: [nodeSettingEntity(node, name)],
         fixes: () =>
           nearest !== undefined && error.actual !== undefined
-            ? [{ title: `Write ${nearest}`, safe: false, edits: [replaceSpan(error.span, nearest)] }]
+            ? [{ title: `Replace with ${nearest}`, safe: false, edits: [replaceSpan(error.span, nearest)] }]
             : [],
       }
     }

@@ -2,6 +2,7 @@
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { validateNodeSettings } from '../../model/node/settings-validation.ts'
 import { defineRule } from '../rule.ts'
@@ -15,9 +16,16 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
   title: 'old name of a setting',
-  rationale:
-    'Cassandra 4.1 renamed most settings that had a unit in their name. The old names still work; each start warns about them, and old and new name together keep a node down.',
-  remedy: 'Write the new name, with the unit in the value.',
+  description: joinSentences(
+    'Reports an old setting name that the Cassandra version of the node still accepts but has replaced with a new',
+    'name.',
+  ),
+  rationale: joinSentences(
+    'Cassandra 4.1 renamed most settings that had a unit in their name. The old names still work, but Cassandra logs',
+    'a warning about them at every start. It will not start if both the old and the new name are set.',
+  ),
+  remedy: 'Use the new name, and put the unit in the value.',
+  errorMessages: ['… parameters have been deprecated. They have new names and/or value format'],
   sources: ['Cassandra: Replaces annotations of Config, CASSANDRA-15234', 'Apache Cassandra NEWS 4.1'],
   supersededBy: [{ rule: 'settings/old-and-new-name', sharing: 'setting' }],
   invalid: `
@@ -51,13 +59,16 @@ seed_provider:
         continue
       yield {
         span: entry.key.span,
-        message: `\`${legacyName}\` is the old name of \`${resolved.name}\`; Cassandra warns about it at every start.`,
+        message: joinSentences(
+          `The setting ${legacyName} was renamed to ${resolved.name}.`,
+          'Cassandra logs a warning about the old name at every start.',
+        ),
         entities: [nodeSettingEntity(node, legacyName), nodeSettingEntity(node, resolved.name)],
         fixes: () => {
           if (yaml.root?.entries.some(sibling => sibling.key.text === resolved.name)) return []
           const edits = buildLegacyRenameEdits(entry, resolved)
           const isSafe = !resolved.renamed?.converter?.includes('THRESHOLD_TO_GUARDRAIL')
-          return edits ? [{ title: `Write ${resolved.name}`, safe: isSafe, edits }] : []
+          return edits ? [{ title: `Rename to ${resolved.name}`, safe: isSafe, edits }] : []
         },
       }
     }

@@ -19,9 +19,10 @@ export default defineRule({
   effects: ['breaks-later', 'refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'key that is set twice in one block',
-  rationale: 'Cassandra takes the last value and says nothing. Who edits the first one changes nothing.',
-  remedy: 'Delete the line that does not count.',
+  title: 'duplicate key in cassandra.yaml',
+  description: 'Reports a key that appears more than once in the same mapping of cassandra.yaml.',
+  rationale: 'Cassandra silently uses the last value, so editing an earlier line has no effect.',
+  remedy: 'Remove the line that has no effect.',
   sources: [
     'SnakeYAML: SafeConstructor.processDuplicateKeys',
     'Cassandra: CassandraRelevantProperties (cassandra.allow_duplicate_config_keys)',
@@ -47,7 +48,7 @@ seed_provider:
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 concurrent_reads: 32
-#^^^^^^^^^^^^^^^ 💡 error[settings/repeated-key]: refuses to start
+#^^^^^^^^^^^^^^^ 💡 error[settings/repeated-key]: will not start
 concurrent_reads: 64
 #- dc1/db1/jvm-server.options
 -Dcassandra.allow_duplicate_config_keys=false
@@ -60,12 +61,17 @@ concurrent_reads: 64
     const isRejected = rejectsDuplicateKeys(node)
     const duplicates = findDuplicates(yaml.root)
     if (duplicates.length >= bulkDuplicateThreshold) {
-      const outcome = isRejected ? 'With these options Cassandra refuses to start.' : 'The last of each counts.'
+      const outcome = isRejected
+        ? 'Cassandra will not start because its JVM options do not allow duplicate keys.'
+        : 'Cassandra uses the last value of each key.'
       yield {
         span: duplicates[0]!.entry.key.span,
         effect: isRejected ? 'refuses' : 'breaks-later',
-        message: joinSentences(msg`${duplicates.length} keys are set twice, as if the file stood here twice.`, outcome),
-        related: [{ span: duplicates.at(-1)!.entry.key.span, message: 'up to here' }],
+        message: joinSentences(
+          msg`${duplicates.length} keys are set twice, as if the content of the file had been pasted twice.`,
+          outcome,
+        ),
+        related: [{ span: duplicates.at(-1)!.entry.key.span, message: 'last duplicate key' }],
         entities: [fileEntity(yaml.file)],
       }
       return
@@ -76,11 +82,17 @@ concurrent_reads: 64
         span: entry.key.span,
         effect: isRejected ? 'refuses' : 'breaks-later',
         message: isRejected
-          ? `\`${key}\` is set twice, and with -Dcassandra.allow_duplicate_config_keys=false Cassandra refuses to start.`
-          : `\`${key}\` is set twice; the last one${formatValueAside(effective)} counts. Delete this one.`,
-        related: [{ span: effective.key.span, message: 'this one counts' }],
+          ? joinSentences(
+              `Cassandra will not start because ${key} is set twice,`,
+              'which `-Dcassandra.allow_duplicate_config_keys=false` does not allow.',
+            )
+          : joinSentences(
+              `The key ${key} is set twice, and Cassandra uses the last value${formatValueAside(effective)}.`,
+              'Remove this line.',
+            ),
+        related: [{ span: effective.key.span, message: 'this value takes effect' }],
         entities: [nodeSettingEntity(node, key)],
-        fixes: () => [{ title: 'Delete the line that does not count', safe: false, edits: [deleteYamlEntry(entry)] }],
+        fixes: () => [{ title: 'Remove the overridden line', safe: false, edits: [deleteYamlEntry(entry)] }],
       }
     }
   },
@@ -114,5 +126,5 @@ function findDuplicates({ entries }: YamlMapping): readonly DuplicateEntry[] {
 }
 
 function formatValueAside({ key, value }: YamlEntry): string {
-  return value?.kind === 'scalar' && !value.placeholder ? `, ${quoteSettingValue(key.text, value.text)},` : ''
+  return value?.kind === 'scalar' && !value.placeholder ? `, ${quoteSettingValue(key.text, value.text)}` : ''
 }

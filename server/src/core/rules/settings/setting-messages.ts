@@ -27,7 +27,7 @@ const quantityExamples = {
   rate: { kind: 'a rate', number: 24 },
 } as const
 
-/** Describes the values that a type accepts, such as `a duration such as 10s, in ms, s, m, h or d`. */
+/** Describes the values that a type accepts, such as `a duration such as 10s (in ms, s, m, h or d)`. */
 export function describeExpectedType(
   series: VersionSeries,
   type: string | undefined,
@@ -39,7 +39,7 @@ export function describeExpectedType(
     const { kind, number } = quantityExamples[quantity.kind]
     const example = `${number}${units[Math.min(1, units.length - 1)]}`
     const leadingUnits = units.length > 1 ? `${units.slice(0, -1).join(', ')} or ` : ''
-    return `${kind} such as ${example}, in ${leadingUnits}${units.at(-1)}`
+    return `${kind} such as ${example} (in ${leadingUnits}${units.at(-1)})`
   }
   switch (type) {
     case 'boolean':
@@ -49,27 +49,29 @@ export function describeExpectedType(
     case 'Integer':
     case 'long':
     case 'Long':
-      return 'a whole number'
+      return 'an integer'
     case 'double':
     case 'Double':
     case 'float':
     case 'Float':
       return 'a number'
     case 'String':
-      return 'one text'
+      return 'a single string'
     case 'String[]':
     case 'List':
-    case 'Set':
-      return `a list${typeArguments?.[0] && findEnumConstants(series, typeArguments[0]) ? ` of ${findEnumConstants(series, typeArguments[0])!.join(', ')}` : ''}`
+    case 'Set': {
+      const items = typeArguments?.[0] && findEnumConstants(series, typeArguments[0])
+      return items ? `a list of ${items.join(', ')}` : 'a list'
+    }
     case 'Map':
     case 'LinkedHashMap':
     case 'ConcurrentMap':
-      return 'a block of `name: value` lines'
+      return 'a mapping of `name: value` lines'
     case 'ParameterizedClass':
-      return 'a class: a list of one block with `class_name` and, if need be, `parameters` as a list'
+      return 'a list with one mapping that has class_name and an optional list of parameters'
   }
   const constants = findEnumConstants(series, type ?? '')
-  return constants ? `one of ${constants.join(', ')}` : 'a block of options'
+  return constants ? `one of ${constants.join(', ')}` : 'a mapping of options'
 }
 
 /**

@@ -13,12 +13,24 @@ export default defineRule({
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'settings that cannot stand together',
-  rationale: 'Each value is accepted by itself. At the start Cassandra compares them, and does not start.',
-  remedy: 'Add what the message misses, or take one of the settings out.',
+  title: 'conflicting settings',
+  description: 'Reports a combination of settings in cassandra.yaml that Cassandra rejects at startup.',
+  rationale: 'Each value is valid on its own, but Cassandra checks the combination at startup and will not start.',
+  remedy: 'Add the setting that the message asks for, or change or remove one of the conflicting settings.',
+  errorMessages: [
+    'Batch sync specified, but commitlog_sync_period found.',
+    'Missing value for commitlog_sync_period.',
+    'Set listen_address OR listen_interface, not both',
+    'listen_address cannot be a wildcard address (…)!',
+    'If rpc_address is set to a wildcard address (…), then you must set broadcast_rpc_address to a value other than …',
+    'initial_token was set but num_tokens is not!',
+    'The number of initial tokens (by initial_token) specified (…) is different from num_tokens value (…)',
+    'commitlog_directory must not be the same as any data_file_directories',
+    "Selected sstable format '…' is not available when in storage compatibility mode '…'.",
+  ],
   sources: [
     'Cassandra: DatabaseDescriptor, AuthConfig, EncryptionOptions, GuardrailsOptions',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   // With a read-only mount, the container fails before Cassandra validates its settings.
   supersededBy: [{ rule: 'deploy/read-only-mount', sharing: 'node' }],
@@ -32,9 +44,9 @@ commitlog_sync: batch
 commitlog_sync_period: 10s
 #                      ^^^ 💡 error[settings/startup-conflict]: periodic mode
 listen_address: 0.0.0.0
-#               ^^^^^^^ error[settings/startup-conflict]: dial
+#               ^^^^^^^ error[settings/startup-conflict]: connect to
 authorizer: CassandraAuthorizer
-#           ^^^^^^^^^^^^^^^^^^^ 💡 error[settings/startup-conflict]: login
+#           ^^^^^^^^^^^^^^^^^^^ 💡 error[settings/startup-conflict]: requires authentication
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
@@ -47,21 +59,21 @@ seed_provider:
 #- dc1/db1/cassandra.yaml (patch)
 sstable:
   selected_format: bti
-#                  ^^^ 💡 error[settings/startup-conflict]: does not come up
+#                  ^^^ 💡 error[settings/startup-conflict]: fail during startup
 `,
   ],
   valid: '#- cluster: 1x1',
   *check(node) {
     for (const error of getNodeStartupErrors(node)) {
       if (error.kind !== 'conflict') continue
-      const outcome = error.isLateCheck ? 'The node does not come up.' : 'Cassandra refuses to start.'
+      const outcome = error.isLateCheck ? 'The node will fail during startup.' : 'Cassandra will not start.'
       yield {
         span: error.span,
         effect: error.isLateCheck ? 'never-works' : 'refuses',
-        message: joinSentences(describeStartupConflict(error), outcome + error.suffix),
+        message: joinSentences(outcome, describeStartupConflict(error) + error.suffix),
         related: (error.otherSettings ?? [])
           .filter(other => other.at.start !== error.span.start)
-          .map(other => ({ span: other.at, message: other.name })),
+          .map(other => ({ span: other.at, message: `${other.name} is set here` })),
         entities: error.settings.map(name => nodeSettingEntity(node, name)),
         relatedEntities: [node],
         fixes: context => buildConflictFixes(node, error, context),

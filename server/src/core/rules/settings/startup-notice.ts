@@ -1,6 +1,7 @@
 /** Reports settings that Cassandra adjusts, ignores or only warns about at startup. */
 
 import { isBetween, isCertainlySince, isSince } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findStartupConfig } from '../../model/node/settings-validation.ts'
@@ -24,10 +25,22 @@ export default defineRule({
   effects: ['informs', 'breaks-later', 'exposes'],
   certainty: 'proven',
   versions: 'all',
-  title: 'setting that Cassandra changes, ignores or warns about at its start',
-  rationale:
-    'The node starts, with a line in its log that nobody reads: a value was raised, an option has no effect, or a protection can be walked around.',
-  remedy: 'Write what will be used, or take the line out.',
+  title: 'setting that Cassandra adjusts, ignores or warns about at startup',
+  description: 'Reports a value that does not prevent startup, but that Cassandra adjusts, ignores or warns about.',
+  rationale: joinSentences(
+    'The node starts, and at most a log line that is easy to miss shows the problem. Cassandra may have raised the',
+    'value, the setting may have no effect, or it may allow a protection to be bypassed.',
+  ),
+  remedy: 'Set the value that Cassandra will actually use, or remove the line.',
+  errorMessages: [
+    'found …::… less than lowest acceptable value …, continuing with …',
+    'Setting server_encryption_options.enabled has no effect, use internode_encryption',
+    'Allowing java.lang.System.* access in UDFs is dangerous and not recommended.',
+    'JavaScript user-defined functions have been deprecated.',
+    'repair_session_max_tree_depth of … > 20 could lead to excessive memory usage',
+    'memtable_cleanup_threshold is set very low […], which may cause performance degradation',
+    'max_concurrent_automatic_sstable_upgrades (…) is larger than concurrent_compactors (…)',
+  ],
   sources: ['Cassandra: DatabaseDescriptor, EncryptionOptions'],
   supersededBy: [{ rule: 'migration/refused-after-upgrade', sharing: 'setting', minSeverity: 'warning' }],
   invalid: `
@@ -103,7 +116,7 @@ function* checkRaisedTimeouts(context: NoticeContext): Iterable<Violation> {
   for (const name of timeoutSettings) {
     const amount = knownValue(getConfigAmount(config, name))
     if (amount === undefined || amount >= 10 || !isSetInFile(config, name)) continue
-    const message = `\`${getConfigKeyName(config, name)}\` is raised to 10 ms, the least that Cassandra waits.`
+    const message = `Cassandra will raise ${getConfigKeyName(config, name)} to 10 ms, which is the minimum timeout.`
     yield createNotice(context, name, 'informs', message)
   }
 }
@@ -124,7 +137,10 @@ function* checkEncryption(context: NoticeContext): Iterable<Violation> {
       context,
       enabledKey,
       'breaks-later',
-      '`enabled` has no effect here: TLS between nodes is off until `internode_encryption` says all, dc or rack.',
+      joinSentences(
+        'Internode TLS stays disabled, because `enabled` has no effect in server_encryption_options.',
+        'To enable TLS, set internode_encryption to `all`, `dc` or `rack`.',
+      ),
     )
 }
 
@@ -135,7 +151,10 @@ function* checkUserFunctions(context: NoticeContext): Iterable<Violation> {
       context,
       'allow_extra_insecure_udfs',
       'exposes',
-      'Functions may call java.lang.System: whoever may create a function may stop or spy on the node.',
+      joinSentences(
+        'User-defined functions can call java.lang.System.',
+        'Anyone who can create a function can stop the node or spy on it.',
+      ),
     )
   const scriptedKey = 'scripted_user_defined_functions_enabled'
   if (isBetween(config.series, '4.0', '5.0') && knownValue(getConfigFlag(config, scriptedKey)) === true)
@@ -143,7 +162,7 @@ function* checkUserFunctions(context: NoticeContext): Iterable<Violation> {
       context,
       scriptedKey,
       'breaks-later',
-      'Functions in JavaScript are deprecated, and Cassandra 5.0 refuses to start with them.',
+      'JavaScript user-defined functions are deprecated, and Cassandra 5.0 will not start while they are enabled.',
     )
 }
 
@@ -155,7 +174,7 @@ function* checkCompaction(context: NoticeContext): Iterable<Violation> {
       context,
       'repair_session_max_tree_depth',
       'breaks-later',
-      `A Merkle tree ${depth} levels deep can take the heap of a node during repair; 20 is the most that is advised.`,
+      `A Merkle tree of depth ${depth} can exhaust the heap during repair. The recommended maximum is 20.`,
     )
   const cleanup = knownValue(getConfigAmount(config, 'memtable_cleanup_threshold'))
   if (cleanup !== undefined && cleanup >= 0.01 && cleanup < 0.1 && isSetInFile(config, 'memtable_cleanup_threshold'))
@@ -163,7 +182,10 @@ function* checkCompaction(context: NoticeContext): Iterable<Violation> {
       context,
       'memtable_cleanup_threshold',
       'breaks-later',
-      `At ${cleanup} memtables are flushed all the time in small pieces, which slows writes and compaction.`,
+      joinSentences(
+        `With a cleanup threshold of ${cleanup}, memtables will be flushed constantly into small SSTables.`,
+        'This slows down writes and compaction.',
+      ),
     )
   const upgrades = knownValue(getConfigAmount(config, 'max_concurrent_automatic_sstable_upgrades'))
   const compactors = knownValue(getConfigAmount(config, 'concurrent_compactors'))
@@ -172,7 +194,10 @@ function* checkCompaction(context: NoticeContext): Iterable<Violation> {
       context,
       'max_concurrent_automatic_sstable_upgrades',
       'breaks-later',
-      `More upgrades at once (${upgrades}) than compactors (${compactors}): compaction waits until they are done.`,
+      joinSentences(
+        `There can be more automatic SSTable upgrades at once (${upgrades}) than compactors (${compactors}).`,
+        'Regular compaction will wait until the upgrades finish.',
+      ),
     )
 }
 
@@ -184,17 +209,20 @@ function* checkRedundantSettings(context: NoticeContext): Iterable<Violation> {
       context,
       'native_transport_port_ssl',
       'informs',
-      'One port is enough: `native_transport_port` takes both, and 6.0 refuses this key.',
+      joinSentences(
+        'Cassandra 6.0 will reject native_transport_port_ssl.',
+        'One port is enough, because native_transport_port accepts both encrypted and unencrypted connections.',
+      ),
     )
   if (isSince(config.series, '5.0') && knownValue(getConfigText(config, 'endpoint_snitch')) === 'CloudstackSnitch')
     yield createNotice(
       context,
       'endpoint_snitch',
       'informs',
-      'CloudstackSnitch is deprecated; GossipingPropertyFileSnitch does the same with a file.',
+      'CloudstackSnitch is deprecated. GossipingPropertyFileSnitch does the same job with a properties file.',
     )
   if (getConfigText(config, 'initial_token').kind !== 'known') return
   for (const name of ['allocate_tokens_for_keyspace', 'allocate_tokens_for_local_replication_factor'])
     if (isSetInFile(config, name) && getConfigValue(config, name).kind === 'known')
-      yield createNotice(context, name, 'informs', `\`initial_token\` decides the tokens; \`${name}\` has no effect.`)
+      yield createNotice(context, name, 'informs', `${name} has no effect because initial_token sets the tokens.`)
 }

@@ -25,13 +25,18 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'key that no release of Cassandra knows',
+  title: 'unknown setting',
+  description: joinSentences(
+    'Reports a key in cassandra.yaml that no supported Cassandra version has, such as a typo or a setting of another',
+    'product.',
+  ),
   rationale:
-    'Cassandra does not start when cassandra.yaml has a key that it does not know. One misspelt letter keeps a node down.',
-  remedy: 'Write the key as the release has it, or take the line out.',
+    'Cassandra will not start if cassandra.yaml has a key that it does not know. A single typo keeps the node down.',
+  remedy: 'Correct the spelling of the key, or remove the line.',
+  errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   invalid: `
 #- cassandra: 4.1
@@ -68,7 +73,7 @@ server_encryption_options:
       yield {
         span: error.span,
         message: joinSentences(
-          `Cassandra refuses to start: there is no setting \`${error.path}\`.`,
+          `Cassandra will not start because there is no setting \`${error.path}\`.`,
           mistakenKey?.advice ?? formatAdvice(error, suggestions, series),
         ),
         entities: [nodeSettingEntity(node, error.path)],
@@ -84,7 +89,9 @@ function formatAdvice(error: LoadError, { names }: KeySuggestions, series: Versi
   const product = error.owner === rootConfigClass ? findProductByKey(error.path) : undefined
   if (product) return `It is a setting of ${product}. Remove it.`
   const isDotted = error.owner === rootConfigClass && error.path.includes('.') && !isSince(series, '4.1')
-  return isDotted ? 'Remove it, or write it as a block: dotted keys are read from 4.1 on.' : 'Remove it.'
+  return isDotted
+    ? 'Dotted keys require Cassandra 4.1 or later. Use nested keys, or remove the line.'
+    : 'Remove the line.'
 }
 
 function buildFixes(
@@ -101,7 +108,7 @@ function buildFixes(
   const fixes = unusedNames.flatMap((name): Fix[] => {
     const edits =
       error.owner === rootConfigClass ? buildRenameEdits(match.entry, name, series) : [replaceSpan(error.keySpan, name)]
-    return edits ? [{ title: `Write ${name}`, safe: suggestions.isCertain && edits.length === 1, edits }] : []
+    return edits ? [{ title: `Rename to ${name}`, safe: suggestions.isCertain && edits.length === 1, edits }] : []
   })
   const shouldKeep = unusedNames.length > 0 || (mistakenKey !== undefined && !mistakenKey.remove)
   if (!shouldKeep) fixes.push({ title: `Remove ${error.path}`, safe: false, edits: [deleteYamlEntry(match.entry)] })

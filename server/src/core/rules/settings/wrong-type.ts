@@ -20,13 +20,20 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'value that is not of the type of its setting',
-  rationale:
-    'Cassandra reads every value into a typed field: a word where a number must be, an unknown word of a fixed list or a class that it does not have keeps the node down.',
-  remedy: 'Write a value of the type that the message names.',
+  title: 'setting value of the wrong type',
+  description: joinSentences(
+    'Reports a value in cassandra.yaml that has the wrong type, is not one of the allowed values, or names a class',
+    'that Cassandra does not include.',
+  ),
+  rationale: joinSentences(
+    'Cassandra reads every value into a typed field. It will not start if it finds text where it expects a number, a',
+    'value that is not in a fixed list, or a class that it cannot load.',
+  ),
+  remedy: 'Set a value of the type that the message gives.',
+  errorMessages: ['Invalid yaml: …', "Unable to find … class '…'"],
   sources: [
     'Cassandra: Config, YamlConfigurationLoader, FBUtilities',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   supersededBy: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
   invalid: `
@@ -55,7 +62,7 @@ seed_provider:
 #- dc1/db1/cassandra.yaml (patch)
 sstable:
   selected_format: btree
-#                  ^^^^^ error[settings/wrong-type]: refuses to start
+#                  ^^^^^ error[settings/wrong-type]: will not start
 `,
   ],
   valid: '#- cluster: 1x1',
@@ -79,7 +86,7 @@ sstable:
         entities: [nodeSettingEntity(node, error.settings[0]!)],
         fixes: () =>
           suggestion && getSpanText(error.span) === error.actual
-            ? [{ title: `Write ${suggestion}`, safe: false, edits: [replaceSpan(error.span, suggestion)] }]
+            ? [{ title: `Replace with ${suggestion}`, safe: false, edits: [replaceSpan(error.span, suggestion)] }]
             : [],
       }
     }
@@ -90,25 +97,28 @@ function describeLoadError(error: LoadError, series: VersionSeries): string | un
   const { kind, path, type, typeArguments } = error
   if (kind === 'never-converted')
     return joinSentences(
-      `Cassandra ${series} fails on \`${path}\` whatever its value, since it cannot convert the old name.`,
-      'Use the new guardrail instead.',
+      `Cassandra ${series} will not start with ${path} set to any value, because it cannot convert this old setting.`,
+      'Use the guardrail that replaces it.',
     )
   if (kind !== 'wrong-type' && kind !== 'wrong-word') return undefined
-  return `\`${path}\` must be ${describeExpectedType(series, type, typeArguments)}, ${describeActualValue(error)}; Cassandra refuses to start.`
+  return joinSentences(
+    `Cassandra will not start because ${path} must be ${describeExpectedType(series, type, typeArguments)},`,
+    `but ${describeActualValue(error)}.`,
+  )
 }
 
 function describeActualValue({ path, text, node }: LoadError): string {
-  if (text !== undefined) return `found ${quoteSettingValue(path, text)}`
-  if (node?.kind === 'sequence') return 'found a list'
-  return node?.kind === 'mapping' ? 'found a block' : 'found nothing that it can read'
+  if (text !== undefined) return `it is ${quoteSettingValue(path, text)}`
+  if (node?.kind === 'sequence') return 'it is a list'
+  return node?.kind === 'mapping' ? 'it is a mapping' : 'its value cannot be read'
 }
 
 function describeStartupError({ kind, settings: [name = ''], actual, expected }: StartupError): string {
+  const problem = kind === 'unknown-class' ? 'names a class that this version does not have' : 'has an invalid value'
+  const actualText = actual === undefined ? '' : ` (${quoteSettingValue(name, actual)})`
   return joinSentences(
-    `\`${name}\` ${kind === 'unknown-class' ? 'must name a class that the release has' : 'cannot have this value'}` +
-      (expected === undefined ? '' : `: ${describeExpectedSetting(expected)}`) +
-      (actual === undefined ? '.' : `, found ${quoteSettingValue(name, actual)}.`),
-    'Cassandra refuses to start.',
+    `Cassandra will not start because ${name} ${problem}${actualText}.`,
+    expected && `Expected ${describeExpectedSetting(expected)}.`,
   )
 }
 
@@ -122,12 +132,14 @@ function buildFixes(error: LoadError, series: VersionSeries): readonly Fix[] {
   if (text === undefined || type === undefined)
     return type === 'String' && error.node?.kind === 'sequence' ? buildJoinFix(error) : []
   if (type === 'String[]' || type === 'List' || type === 'Set')
-    return [{ title: 'Write it as a list', safe: false, edits: [replaceSpan(span, `[${getSpanText(span)}]`)] }]
+    return [{ title: 'Convert to a list', safe: false, edits: [replaceSpan(span, `[${getSpanText(span)}]`)] }]
   const constants = findEnumConstants(series, type) ?? []
   const caseMatch = constants.find(constant => constant.toLowerCase() === text.toLowerCase())
-  if (caseMatch) return [{ title: `Write ${caseMatch}`, safe: true, edits: [replaceSpan(span, caseMatch)] }]
+  if (caseMatch) return [{ title: `Replace with ${caseMatch}`, safe: true, edits: [replaceSpan(span, caseMatch)] }]
   const suggestion = findSimilarValue(text, constants)
-  return suggestion ? [{ title: `Write ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }] : []
+  return suggestion
+    ? [{ title: `Replace with ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }]
+    : []
 }
 
 /** Builds a fix for a list where a string is expected. Joins the items with commas, as in a seed list. */
@@ -136,7 +148,11 @@ function buildJoinFix(error: LoadError): readonly Fix[] {
   const texts = error.node.items.flatMap(item => (item?.kind === 'scalar' && !item.placeholder ? [item.text] : []))
   if (texts.length !== error.node.items.length || texts.length === 0 || !error.node.flow) return []
   return [
-    { title: 'Write it as one text', safe: true, edits: [replaceSpan(error.span, JSON.stringify(texts.join(',')))] },
+    {
+      title: 'Convert to a comma-separated string',
+      safe: true,
+      edits: [replaceSpan(error.span, JSON.stringify(texts.join(',')))],
+    },
   ]
 }
 

@@ -2,7 +2,7 @@
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, type QuantityError } from '../../catalog/quantity.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeLoadErrors } from '../../model/node/settings-validation.ts'
 import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
@@ -17,13 +17,25 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: listSeriesSince('4.1'),
-  title: 'duration, size or rate in a unit that Cassandra does not read',
-  rationale:
-    'From 4.1 on durations, sizes and rates carry their unit. Cassandra does not start with a bare number, a blank before the unit, KB for KiB, megabits, or a unit below the least one.',
-  remedy: 'Write a whole number and one of the units, without a blank, in their exact case.',
+  title: 'duration, size or rate with a missing or invalid unit',
+  description: joinSentences(
+    'Reports a duration, size or rate in cassandra.yaml that Cassandra 4.1 and later cannot parse, usually because of',
+    'its unit.',
+  ),
+  rationale: joinSentences(
+    'Since Cassandra 4.1, durations, sizes and rates include their unit. Cassandra will not start if a value has no',
+    'unit, a space before the unit, KB instead of KiB, a rate in megabits, or a unit that is smaller than the setting',
+    'allows.',
+  ),
+  remedy: 'Use an integer followed by an accepted unit, without a space. Match the case of the unit exactly.',
+  errorMessages: [
+    'Invalid duration: … Accepted units:…',
+    'Invalid data storage: … Accepted units:…',
+    'Invalid data rate: … Accepted units: MiB/s, KiB/s, B/s',
+  ],
   sources: [
     'Cassandra: DurationSpec, DataStorageSpec, DataRateSpec',
-    'asked of the jars of 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   invalid: `
 #- cassandra: 4.1
@@ -54,24 +66,25 @@ seed_provider:
       yield {
         span,
         message: joinSentences(
-          `Cassandra refuses ${quoteSettingValue(path, text)} for \`${path}\`: ${quantityErrorMessages[problem]}.`,
-          `Write ${suggestion ?? describeExpectedType(node.version.series, error.type)}.${suffix}`,
+          `Cassandra will not start because the value ${quoteSettingValue(path, text)} of ${path}`,
+          `${quantityErrorMessages[problem]}.`,
+          `Use ${suggestion ? code(suggestion) : describeExpectedType(node.version.series, error.type)}.${suffix}`,
         ),
         entities: [nodeSettingEntity(node, path)],
         fixes: () =>
           suggestion === undefined
             ? []
-            : [{ title: `Write ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }],
+            : [{ title: `Replace with ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }],
       }
     }
   },
 })
 
 const quantityErrorMessages: { readonly [P in QuantityError]: string } = {
-  grammar: 'it is not a whole number with a unit that Cassandra reads',
-  'unit-too-small': 'its unit is too small',
-  'too-large': 'it is too large',
-  negative: 'it is negative',
+  grammar: 'is not an integer followed by an accepted unit',
+  'unit-too-small': 'has a unit that is too small',
+  'too-large': 'is too large',
+  negative: 'is negative',
 }
 
 function suggestValue({ text, type, path }: LoadError, problem: QuantityError): string | undefined {

@@ -15,9 +15,9 @@ export default defineRule({
   title: 'broadcast address that the snitch overrides',
   description: 'Reports Ec2MultiRegionSnitch on a node that sets broadcast_address or has a WireGuard interface.',
   rationale: joinSentences(
-'Ec2MultiRegionSnitch gets the public address of the node from EC2 and broadcasts it to all nodes. It overrides',
-'broadcast_address, so traffic to the node does not go through a WireGuard tunnel.',
-),
+    'Ec2MultiRegionSnitch gets the public address of the node from EC2 and broadcasts it to all nodes. It overrides',
+    'broadcast_address, so traffic to the node does not go through a WireGuard tunnel.',
+  ),
   remedy: 'In a WireGuard mesh, use GossipingPropertyFileSnitch and broadcast the mesh address of the node.',
   errorMessages: ['EC2Snitch using publicIP as identifier: …'],
   sources: ['Cassandra: Ec2MultiRegionSnitch'],
@@ -37,12 +37,14 @@ broadcast_address: 10.20.1.11
     yield {
       span: (broadcast.kind === 'known' && broadcast.span) || findFactSpan(node.snitch) || node.span,
       message: joinSentences(
-msg`Ec2MultiRegionSnitch will broadcast the public address of node ${node}`,
-broadcast.kind === 'known' ? msg`instead of ${broadcast.value}.` : 'instead of its mesh address.',
-tunnel && 'Traffic to the node will bypass its WireGuard tunnel.',
-'Use GossipingPropertyFileSnitch.',
-),
-      related: tunnel ? [{ span: { file: tunnel.file, start: 0, end: 0 }, message: 'WireGuard interface of the node' }] : [],
+        msg`Ec2MultiRegionSnitch will broadcast the public address of node ${node}`,
+        broadcast.kind === 'known' ? msg`instead of ${broadcast.value}.` : 'instead of its mesh address.',
+        tunnel && 'Traffic to the node will bypass its WireGuard tunnel.',
+        'Use GossipingPropertyFileSnitch.',
+      ),
+      related: tunnel
+        ? [{ span: { file: tunnel.file, start: 0, end: 0 }, message: 'WireGuard interface of the node' }]
+        : [],
       entities: [nodeSettingEntity(node, 'broadcast_address')],
       relatedEntities: [node],
     }

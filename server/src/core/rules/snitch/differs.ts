@@ -15,9 +15,9 @@ export default defineRule({
   title: 'nodes of one cluster with different snitches',
   description: 'Reports nodes whose snitch differs from the most common snitch in the cluster.',
   rationale: joinSentences(
-'The snitch tells a node the datacenter and rack of every other node. Nodes with different snitches may disagree',
-'about the location of a node, and then look for the same data on different replicas.',
-),
+    'The snitch tells a node the datacenter and rack of every other node. Nodes with different snitches may disagree',
+    'about the location of a node, and then look for the same data on different replicas.',
+  ),
   remedy: 'Use the same snitch on all nodes, usually GossipingPropertyFileSnitch.',
   sources: [
     'Cassandra: PropertyFileSnitch, GossipingPropertyFileSnitch',
@@ -40,12 +40,14 @@ endpoint_snitch: RackInferringSnitch
       yield {
         span: outlier!.span ?? outlier!.node.span,
         message: joinSentences(
-msg`[Node|Nodes] ${nodes} [uses|use] ${minority.value}, but the other nodes use ${majority!.value}.`,
-'The nodes may disagree about which replicas hold the data. Use the same snitch on all nodes.',
-),
+          msg`[Node|Nodes] ${nodes} [uses|use] ${minority.value}, but the other nodes use ${majority!.value}.`,
+          'The nodes may disagree about which replicas hold the data. Use the same snitch on all nodes.',
+        ),
         related: [
           ...(reference?.span ? [{ span: reference.span, message: msg`${majority!.value} is set here` }] : []),
-          ...rest.slice(0, 20).map(({ node, span }) => ({ span: span ?? node.span, message: msg`same snitch on node ${node}` })),
+          ...rest
+            .slice(0, 20)
+            .map(({ node, span }) => ({ span: span ?? node.span, message: msg`same snitch on node ${node}` })),
         ],
         entities: [nodeSettingEntity(outlier!.node, 'endpoint_snitch')],
         relatedEntities: [cluster, ...nodes],

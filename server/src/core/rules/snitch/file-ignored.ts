@@ -22,21 +22,24 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter and rack that the snitch ignores',
   description: joinSentences(
-'Reports a datacenter and rack in cassandra-rackdc.properties or in container variables that the snitch does not',
-'read. Before Cassandra 6.0, it also reports an entry of cassandra-topology.properties that contradicts the',
-'cassandra-rackdc.properties of a node.',
-),
+    'Reports a datacenter and rack in cassandra-rackdc.properties or in container variables that the snitch does not',
+    'read. Before Cassandra 6.0, it also reports an entry of cassandra-topology.properties that contradicts the',
+    'cassandra-rackdc.properties of a node.',
+  ),
   rationale: joinSentences(
-'Only GossipingPropertyFileSnitch reads dc and rack from cassandra-rackdc.properties. SimpleSnitch, which is also',
-'the default in container images, puts every node in datacenter1, rack1. Before Cassandra 6.0,',
-'GossipingPropertyFileSnitch falls back to cassandra-topology.properties for a node that has not gossiped yet.',
-'After a restart, a stale entry in that file puts the node in the wrong datacenter or rack.',
-),
+    'Only GossipingPropertyFileSnitch reads dc and rack from cassandra-rackdc.properties. SimpleSnitch, which is also',
+    'the default in container images, puts every node in datacenter1, rack1. Before Cassandra 6.0,',
+    'GossipingPropertyFileSnitch falls back to cassandra-topology.properties for a node that has not gossiped yet.',
+    'After a restart, a stale entry in that file puts the node in the wrong datacenter or rack.',
+  ),
   remedy: joinSentences(
-'On nodes without data, set endpoint_snitch to GossipingPropertyFileSnitch. A node with data will not start if',
-'its datacenter or rack changes, so first put its current datacenter and rack in cassandra-rackdc.properties.',
-),
-  errorMessages: ["Cannot start node if snitch's data center (…) differs from previous data center (…).", "Cannot start node if snitch's rack (…) differs from previous rack (…)."],
+    'On nodes without data, set endpoint_snitch to GossipingPropertyFileSnitch. A node with data will not start if',
+    'its datacenter or rack changes, so first put its current datacenter and rack in cassandra-rackdc.properties.',
+  ),
+  errorMessages: [
+    "Cannot start node if snitch's data center (…) differs from previous data center (…).",
+    "Cannot start node if snitch's rack (…) differs from previous rack (…).",
+  ],
   sources: [
     'Cassandra: GossipingPropertyFileSnitch',
     'Cassandra: SimpleSnitch',
@@ -86,14 +89,17 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
       message: isFromContainerVariable(first!.entry.valueSpan)
         ? describeIgnoredVariables(nodes, snitch)
         : joinSentences(
-msg`${snitch} does not read the cassandra-rackdc.properties of [node|nodes] ${nodes}.`,
-describeEffectiveLocation(nodes),
-'On new nodes, use GossipingPropertyFileSnitch.',
-'A node with data will not start in another datacenter or rack, so first put its current names in the file.',
-),
+            msg`${snitch} does not read the cassandra-rackdc.properties of [node|nodes] ${nodes}.`,
+            describeEffectiveLocation(nodes),
+            'On new nodes, use GossipingPropertyFileSnitch.',
+            'A node with data will not start in another datacenter or rack,',
+            'so first put its current names in the file.',
+          ),
       related: [
         ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),
-        ...rest.slice(0, 20).map(({ node, entry }) => ({ span: entry.valueSpan, message: msg`also ignored on node ${node}` })),
+        ...rest
+          .slice(0, 20)
+          .map(({ node, entry }) => ({ span: entry.valueSpan, message: msg`also ignored on node ${node}` })),
       ],
       entities: [cluster],
       relatedEntities: ignored.flatMap(({ node }) => [node, fileEntity(node.rackdc!.file)]),
@@ -106,11 +112,11 @@ describeEffectiveLocation(nodes),
  */
 function describeIgnoredVariables(nodes: readonly Node[], snitch: string): string {
   return joinSentences(
-msg`The datacenter and rack variables of [node|nodes] ${nodes} have no effect, because ${snitch} ignores them.`,
-describeEffectiveLocation(nodes),
-'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.',
-'A node that already has data will not start after this change.',
-)
+    msg`The datacenter and rack variables of [node|nodes] ${nodes} have no effect, because ${snitch} ignores them.`,
+    describeEffectiveLocation(nodes),
+    'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.',
+    'A node that already has data will not start after this change.',
+  )
 }
 
 /**
@@ -141,7 +147,9 @@ function describeLocation(datacenter: string, rack: string): string {
 }
 
 function formatLocation({ datacenter, rack }: Node['location']): string | undefined {
-  return datacenter.kind === 'known' && rack.kind === 'known' ? describeLocation(datacenter.value, rack.value) : undefined
+  return datacenter.kind === 'known' && rack.kind === 'known'
+    ? describeLocation(datacenter.value, rack.value)
+    : undefined
 }
 
 /**
@@ -177,9 +185,9 @@ function checkStaleEntry(reader: Node, node: Node, entry: PropertyEntry): Violat
   return {
     span: entry.valueSpan,
     message: joinSentences(
-msg`Node ${node} is in ${actual}, but ${baseName(file.path)} says ${listed.datacenter}, ${listed.rack}.`,
-msg`Node ${reader} will use the wrong location until ${node} gossips. Delete the file.`,
-),
+      msg`Node ${node} is in ${actual}, but ${baseName(file.path)} says ${listed.datacenter}, ${listed.rack}.`,
+      msg`Node ${reader} will use the wrong location until ${node} gossips. Delete the file.`,
+    ),
     related: datacenterSpan ? [{ span: datacenterSpan, message: msg`actual datacenter of node ${node}` }] : [],
     entities: [fileEntity(file)],
     relatedEntities: [reader, node],

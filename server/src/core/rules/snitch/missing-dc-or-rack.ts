@@ -20,13 +20,13 @@ export default defineRule({
   versions: 'all',
   title: 'cassandra-rackdc.properties without dc or rack',
   description: joinSentences(
-'Reports a cassandra-rackdc.properties that lacks the key dc or rack, or misspells it, when the snitch reads that',
-'file.',
-),
+    'Reports a cassandra-rackdc.properties that lacks the key dc or rack, or misspells it, when the snitch reads that',
+    'file.',
+  ),
   rationale: joinSentences(
-'GossipingPropertyFileSnitch (RackDCFileLocationProvider in Cassandra 6.0) needs both keys, in lowercase. The',
-'node will not start if one is missing.',
-),
+    'GossipingPropertyFileSnitch (RackDCFileLocationProvider in Cassandra 6.0) needs both keys, in lowercase. The',
+    'node will not start if one is missing.',
+  ),
   remedy: 'Set both `dc=…` and `rack=…`.',
   errorMessages: ['DC or rack not found in snitch properties, check your configuration in: …'],
   sources: [
@@ -79,10 +79,12 @@ function reportMisspelledKey(node: Node, { file }: ParsedProperties, { key, entr
   return {
     span: entry.keySpan,
     message: joinSentences(
-msg`Node ${node} will not start because ${baseName(file.path)} has no key ${code(key)}.`,
-entry.key.startsWith('ï»¿') ? 'The file begins with a byte order mark, which becomes part of the first key.' : msg`The key ${code(entry.key)} does not match it exactly.`,
-msg`Change the line to ${code(`${key}=…`)}.`,
-),
+      msg`Node ${node} will not start because ${baseName(file.path)} has no key ${code(key)}.`,
+      entry.key.startsWith('ï»¿')
+        ? 'The file begins with a byte order mark, which becomes part of the first key.'
+        : msg`The key ${code(entry.key)} does not match it exactly.`,
+      msg`Change the line to ${code(`${key}=…`)}.`,
+    ),
     entities: [fileEntity(file)],
     relatedEntities: [node, datacenterLocationEntity(node)],
     fixes: () => [{ title: msg`Rename the key to ${key}`, safe: true, edits: [replaceSpan(entry.keySpan, key)] }],
@@ -99,9 +101,9 @@ function reportMissingKeys(
   return {
     span: entries[0]?.span ?? { file, start: 0, end: 0 },
     message: joinSentences(
-msg`Node ${node} will not start because ${baseName(file.path)} lacks the [key|keys] ${missing.map(code)}.`,
-msg`Add ${missing.map(key => code(`${key}=…`))}.`,
-),
+      msg`Node ${node} will not start because ${baseName(file.path)} lacks the [key|keys] ${missing.map(code)}.`,
+      msg`Add ${missing.map(key => code(`${key}=…`))}.`,
+    ),
     entities: [fileEntity(file)],
     relatedEntities: [node, datacenterLocationEntity(node)],
     fixes: (): readonly Fix[] => {

@@ -17,14 +17,14 @@ export default defineRule({
   title: 'multi-datacenter cluster with a snitch that does not gossip',
   description: 'Reports PropertyFileSnitch or RackInferringSnitch in a cluster with several datacenters.',
   rationale: joinSentences(
-'With PropertyFileSnitch, every node needs a file with the datacenter and rack of all other nodes, so adding or',
-'moving a node means updating every node. With RackInferringSnitch, the IP addresses must encode the datacenter',
-'and rack.',
-),
+    'With PropertyFileSnitch, every node needs a file with the datacenter and rack of all other nodes, so adding or',
+    'moving a node means updating every node. With RackInferringSnitch, the IP addresses must encode the datacenter',
+    'and rack.',
+  ),
   remedy: joinSentences(
-'Use GossipingPropertyFileSnitch, with which each node gossips its own datacenter and rack. Keep the same',
-'datacenter and rack names when you switch.',
-),
+    'Use GossipingPropertyFileSnitch, with which each node gossips its own datacenter and rack. Keep the same',
+    'datacenter and rack names when you switch.',
+  ),
   sources: [
     'Cassandra: GossipingPropertyFileSnitch',
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
@@ -52,12 +52,13 @@ endpoint_snitch: PropertyFileSnitch
     if (!first) return
     yield {
       span: (first.snitch.kind === 'known' ? first.snitch.span : undefined) ?? first.span,
-      message:
-        joinSentences(
-knownValue(first.snitch) === 'PropertyFileSnitch' ? msg`With PropertyFileSnitch, every node needs a topology file that lists all ${cluster.nodes.length} nodes.` : 'RackInferringSnitch takes the datacenter and rack from the second and third octets of the IP address.',
-'With GossipingPropertyFileSnitch, each node configures only its own datacenter and rack.',
-'Keep the same datacenter and rack names when you switch.',
-),
+      message: joinSentences(
+        knownValue(first.snitch) === 'PropertyFileSnitch'
+          ? msg`With PropertyFileSnitch, every node needs a topology file that lists all ${cluster.nodes.length} nodes.`
+          : 'RackInferringSnitch takes the datacenter and rack from the second and third octets of the IP address.',
+        'With GossipingPropertyFileSnitch, each node configures only its own datacenter and rack.',
+        'Keep the same datacenter and rack names when you switch.',
+      ),
       entities: [cluster],
     }
   },

@@ -17,14 +17,14 @@ export default defineRule({
   versions: 'all',
   title: 'prefer_local that bypasses the WireGuard tunnel',
   description: joinSentences(
-'Reports `prefer_local=true` when another node in the datacenter broadcasts a WireGuard address but has a',
-'listen_address outside the tunnel.',
-),
+    'Reports `prefer_local=true` when another node in the datacenter broadcasts a WireGuard address but has a',
+    'listen_address outside the tunnel.',
+  ),
   rationale: joinSentences(
-'With `prefer_local=true`, a node reconnects to the other nodes of its datacenter at their listen_address instead',
-'of their broadcast_address. If only the broadcast address is in the WireGuard mesh, that traffic bypasses the',
-'tunnel. It is then unencrypted, or it fails if the local network does not connect the hosts.',
-),
+    'With `prefer_local=true`, a node reconnects to the other nodes of its datacenter at their listen_address instead',
+    'of their broadcast_address. If only the broadcast address is in the WireGuard mesh, that traffic bypasses the',
+    'tunnel. It is then unencrypted, or it fails if the local network does not connect the hosts.',
+  ),
   remedy: 'Set `prefer_local=false`. If the traffic is meant to bypass the tunnel, enable internode encryption.',
   sources: ['Cassandra: ReconnectableSnitchHelper.reconnect', 'Cassandra: GossipingPropertyFileSnitch'],
   invalid: `
@@ -71,15 +71,20 @@ prefer_local=false
     yield {
       span: first.span,
       message: joinSentences(
-msg`With prefer_local enabled, [node|nodes] ${locations.map(({ node }) => node)} will bypass the WireGuard tunnel`,
-msg`and connect to the other nodes of datacenter ${datacenter} at their listen_address.`,
-'Set `prefer_local=false`.',
-),
+        msg`With prefer_local enabled, [node|nodes] ${locations.map(({ node }) => node)}`,
+        'will bypass the WireGuard tunnel',
+        msg`and connect to the other nodes of datacenter ${datacenter} at their listen_address.`,
+        'Set `prefer_local=false`.',
+      ),
       related: rest.slice(0, 20).map(({ node, span }) => ({ span, message: msg`same setting on node ${node}` })),
       entities: [datacenter],
       relatedEntities: locations.map(({ node }) => node),
       fixes: () => [
-        { title: 'Set prefer_local to false', safe: false, edits: locations.map(({ span }) => replaceSpan(span, 'false')) },
+        {
+          title: 'Set prefer_local to false',
+          safe: false,
+          edits: locations.map(({ span }) => replaceSpan(span, 'false')),
+        },
       ],
     }
   },

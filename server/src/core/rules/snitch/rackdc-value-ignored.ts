@@ -14,17 +14,17 @@ export default defineRule({
   versions: 'all',
   title: 'line in cassandra-rackdc.properties that has no effect',
   description: joinSentences(
-'Reports a prefer_local value that is neither `true` nor `false`, and keys in cassandra-rackdc.properties that',
-'the snitch does not read.',
-),
+    'Reports a prefer_local value that is neither `true` nor `false`, and keys in cassandra-rackdc.properties that',
+    'the snitch does not read.',
+  ),
   rationale: joinSentences(
-'Only the value `true` enables prefer_local. Values such as `yes`, `1`, or `true` with a trailing space mean',
-'false. The snitch silently ignores keys that it does not know.',
-),
+    'Only the value `true` enables prefer_local. Values such as `yes`, `1`, or `true` with a trailing space mean',
+    'false. The snitch silently ignores keys that it does not know.',
+  ),
   remedy: joinSentences(
-'Set `prefer_local=true` or `prefer_local=false`, without trailing spaces. Remove keys that belong to other',
-'snitches.',
-),
+    'Set `prefer_local=true` or `prefer_local=false`, without trailing spaces. Remove keys that belong to other',
+    'snitches.',
+  ),
   sources: ['Cassandra: SnitchProperties', 'Java: Boolean.parseBoolean'],
   supersededBy: [{ rule: 'snitch/missing-dc-or-rack', sharing: 'file' }],
   invalid: `
@@ -73,13 +73,18 @@ prefer_local=true
           span: entry.valueSpan,
           effect: 'breaks-later',
           message: joinSentences(
-msg`Cassandra reads ${code(`prefer_local=${entry.value}`)} as false, because only \`true\` enables the setting.`,
-/\s$/.test(entry.value) && 'The value has trailing whitespace.',
-),
+            msg`Cassandra reads ${code(`prefer_local=${entry.value}`)} as false,`,
+            'because only `true` enables the setting.',
+            /\s$/.test(entry.value) && 'The value has trailing whitespace.',
+          ),
           entities: [settingEntity(rackdc, entry.key)],
           relatedEntities: [node, fileEntity(rackdc.file)],
           fixes: () => [
-            { title: `Set prefer_local to ${intended}`, safe: false, edits: [{ span: entry.valueSpan, newText: intended }] },
+            {
+              title: `Set prefer_local to ${intended}`,
+              safe: false,
+              edits: [{ span: entry.valueSpan, newText: intended }],
+            },
           ],
         }
       }

@@ -23,20 +23,24 @@ export default defineRule({
   versions: 'all',
   title: 'SimpleSnitch in a multi-datacenter cluster',
   description: joinSentences(
-'Reports SimpleSnitch when a keyspace replicates to a datacenter other than datacenter1, or when',
-'cassandra-rackdc.properties files and foretell.yaml name several datacenters.',
-),
+    'Reports SimpleSnitch when a keyspace replicates to a datacenter other than datacenter1, or when',
+    'cassandra-rackdc.properties files and foretell.yaml name several datacenters.',
+  ),
   rationale: joinSentences(
-'SimpleSnitch puts every node in datacenter1, rack1, regardless of other files. Any other datacenter that a',
-'keyspace names has no nodes. Cassandra 4.0 and later reject the keyspace statement, and LOCAL_QUORUM requests',
-'never succeed.',
-),
+    'SimpleSnitch puts every node in datacenter1, rack1, regardless of other files. Any other datacenter that a',
+    'keyspace names has no nodes. Cassandra 4.0 and later reject the keyspace statement, and LOCAL_QUORUM requests',
+    'never succeed.',
+  ),
   remedy: joinSentences(
-'On nodes without data, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties. A node',
-'with data will not start if its datacenter or rack changes. On such nodes, set `dc=datacenter1` and `rack=rack1`',
-'when you change the snitch, and build the other datacenters from new nodes.',
-),
-  errorMessages: ['Unrecognized strategy option {…} passed to NetworkTopologyStrategy for keyspace …', 'Cannot achieve consistency level LOCAL_QUORUM', 'UnavailableException'],
+    'On nodes without data, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties. A node',
+    'with data will not start if its datacenter or rack changes. On such nodes, set `dc=datacenter1` and `rack=rack1`',
+    'when you change the snitch, and build the other datacenters from new nodes.',
+  ),
+  errorMessages: [
+    'Unrecognized strategy option {…} passed to NetworkTopologyStrategy for keyspace …',
+    'Cannot achieve consistency level LOCAL_QUORUM',
+    'UnavailableException',
+  ],
   sources: [
     'Cassandra: SimpleSnitch',
     'Cassandra: StartupChecks.checkDatacenter',
@@ -61,18 +65,22 @@ endpoint_snitch: SimpleSnitch
     yield {
       span: isFromVariable ? dcSpan : (findFactSpan(first.snitch) ?? first.span),
       message: joinSentences(
-msg`[Datacenter|Datacenters] ${names} will have no nodes and no replicas,`,
-'because SimpleSnitch puts every node in datacenter1, rack1.',
-isFromVariable ? 'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.' : 'On new nodes, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties.',
-'Nodes that already have data must stay in datacenter1, rack1.',
-),
+        msg`[Datacenter|Datacenters] ${names} will have no nodes and no replicas,`,
+        'because SimpleSnitch puts every node in datacenter1, rack1.',
+        isFromVariable
+          ? 'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.'
+          : 'On new nodes, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties.',
+        'Nodes that already have data must stay in datacenter1, rack1.',
+      ),
       related: [
         ...[...datacenters.values()]
           .slice(0, 10)
           .map(({ span, value }) => ({ span, message: msg`datacenter ${value} is named here` })),
         ...nodes.slice(1, 11).flatMap(node => {
           const snitchSpan = findFactSpan(node.snitch)
-          return snitchSpan && node.yaml !== first.yaml ? [{ span: snitchSpan, message: msg`same snitch on node ${node}` }] : []
+          return snitchSpan && node.yaml !== first.yaml
+            ? [{ span: snitchSpan, message: msg`same snitch on node ${node}` }]
+            : []
         }),
       ],
       entities: [cluster],

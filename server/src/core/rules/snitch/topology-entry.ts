@@ -22,16 +22,19 @@ export default defineRule({
   versions: 'all',
   title: 'missing or invalid entry in cassandra-topology.properties',
   description: joinSentences(
-'Reports a cassandra-topology.properties that has neither an entry for the node nor a default, or that has an',
-'invalid host, location or escape sequence. It applies when the snitch reads that file.',
-),
+    'Reports a cassandra-topology.properties that has neither an entry for the node nor a default, or that has an',
+    'invalid host, location or escape sequence. It applies when the snitch reads that file.',
+  ),
   rationale: joinSentences(
-'With PropertyFileSnitch (TopologyFileLocationProvider in Cassandra 6.0), a node will not start if the file has',
-'neither an entry for its broadcast address nor a default. A value that is not in the form `DC:RACK` silently',
-'becomes `default:default`.',
-),
+    'With PropertyFileSnitch (TopologyFileLocationProvider in Cassandra 6.0), a node will not start if the file has',
+    'neither an entry for its broadcast address nor a default. A value that is not in the form `DC:RACK` silently',
+    'becomes `default:default`.',
+  ),
   remedy: 'Add one line per node in the form `ADDRESS=DC:RACK`, and use the same file on all nodes.',
-  errorMessages: ["Snitch definitions at … do not define a location for this node's broadcast address …", 'Unknown host …'],
+  errorMessages: [
+    "Snitch definitions at … do not define a location for this node's broadcast address …",
+    'Unknown host …',
+  ],
   sources: ['Cassandra: PropertyFileSnitch'],
   invalid: `
 #- cluster: 1x1
@@ -79,9 +82,9 @@ endpoint_snitch: PropertyFileSnitch
         span: topology.entries[0]?.span ?? { file, start: 0, end: 0 },
         effect: 'refuses',
         message: joinSentences(
-msg`Node ${node} will not start because this file has no entry for ${ownAddress} and no default.`,
-msg`Add ${code(`${ownAddress}=DC:RACK`)}.`,
-),
+          msg`Node ${node} will not start because this file has no entry for ${ownAddress} and no default.`,
+          msg`Add ${code(`${ownAddress}=DC:RACK`)}.`,
+        ),
         entities: [fileEntity(file)],
         relatedEntities: [node],
       }
@@ -91,9 +94,10 @@ msg`Add ${code(`${ownAddress}=DC:RACK`)}.`,
         span: entry.valueSpan,
         effect: 'breaks-later',
         message: joinSentences(
-msg`The value ${code(entry.value.trim())} is not in the form \`DC:RACK\`,`,
-msg`so Cassandra will use the location \`default:default\` for ${entry.key}. Set both the datacenter and the rack.`,
-),
+          msg`The value ${code(entry.value.trim())} is not in the form \`DC:RACK\`,`,
+          msg`so Cassandra will use the location \`default:default\` for ${entry.key}.`,
+          'Set both the datacenter and the rack.',
+        ),
         entities: [settingEntity(topology, entry.key)],
       }
     }
@@ -115,9 +119,9 @@ function* checkInvalidLines(node: Node, topology: ParsedProperties): Generator<V
         ...common,
         span: problem.span,
         message: joinSentences(
-msg`Node ${node} will not start because Java cannot read this file.`,
-'The escape `\\u` must be followed by four hexadecimal digits. For a literal backslash, use `\\\\u`.',
-),
+          msg`Node ${node} will not start because Java cannot read this file.`,
+          'The escape `\\u` must be followed by four hexadecimal digits. For a literal backslash, use `\\\\u`.',
+        ),
       }
   // Since 6.0, Cassandra stops reading at the node's own entry, wherever that comes in the iteration.
   if (!isCertainlyBefore(node.version, '6.0') && mayHaveOwnEntry(node, topology)) return
@@ -131,12 +135,14 @@ msg`Node ${node} will not start because Java cannot read this file.`,
       ...common,
       span: entry.keySpan,
       message: joinSentences(
-msg`Node ${node} will not start because Cassandra cannot resolve ${code(entry.key)} as a host.`,
-isDefault ? 'Change the key to lowercase `default`.' : 'Use only the address as the key, or remove the line.',
-),
+        msg`Node ${node} will not start because Cassandra cannot resolve ${code(entry.key)} as a host.`,
+        isDefault ? 'Change the key to lowercase `default`.' : 'Use only the address as the key, or remove the line.',
+      ),
       ...(isDefault
         ? {
-            fixes: () => [{ title: 'Rename the key to default', safe: true, edits: [{ span: entry.keySpan, newText: 'default' }] }],
+            fixes: () => [
+              { title: 'Rename the key to default', safe: true, edits: [{ span: entry.keySpan, newText: 'default' }] },
+            ],
           }
         : {}),
     }
