@@ -64,11 +64,13 @@ function parseBaseline(text: string): Result<readonly string[]> {
   try {
     json = JSON.parse(text)
   } catch {
-    return err('is no JSON')
+    return err('is not valid JSON')
   }
   const { version: stated, findings } = (json ?? {}) as { version?: unknown; findings?: unknown }
-  if (stated === 1) return err('is of an earlier version, which knew findings by their words: write it anew')
-  if (stated !== baselineVersion || !Array.isArray(findings)) return err(`is no baseline of version ${baselineVersion}`)
+  if (stated === 1)
+    return err('has an old format that identified findings by their messages. Create it again with --update-baseline')
+  if (stated !== baselineVersion || !Array.isArray(findings))
+    return err(`is not a baseline file (format version ${baselineVersion})`)
   return ok(findings.filter(id => typeof id === 'string'))
 }
 

@@ -111,7 +111,9 @@ function mergeFixes(occurrences: readonly Occurrence[]): readonly Fix[] {
       ),
     )
     const hasSameTitle = matching.every(({ title }) => title === fix.title)
-    const title = hasSameTitle ? fix.title : `${fix.title}, and likewise in ${pluralize(matching.length, 'more place')}`
+    const title = hasSameTitle
+      ? fix.title
+      : `${fix.title} (and ${pluralize(matching.length, 'similar fix', 'similar fixes')})`
     return { title, safe: fix.safe, edits: [...edits.values()] }
   })
 }

@@ -86,14 +86,16 @@ function describeSettingLocation(
 ): string {
   switch (home.kind) {
     case 'file':
-      return home.path === currentPath ? '' : msg`${named ?? 'It'} belongs in ${home.path}.`
+      return home.path === currentPath ? '' : msg`Configure ${named ?? 'this setting'} in ${home.path}.`
     case 'field':
-      return msg`${named ?? 'It'} belongs in ${home.name}.`
+      return msg`Configure ${named ?? 'this setting'} in ${home.name}.`
     case 'mount':
       if (home.variables.has(setting)) return ''
-      return msg`The image has no variable for ${named ?? 'it'}: mount a cassandra.yaml.`
+      return msg`The image has no environment variable for ${named ?? 'this setting'}, so mount a cassandra.yaml.`
     case 'variable':
-      return home.variables.has(setting) ? '' : msg`Its variable is ${home.prefix + setting.toUpperCase()}.`
+      return home.variables.has(setting)
+        ? ''
+        : msg`Use the environment variable ${home.prefix + setting.toUpperCase()}.`
   }
 }
 

@@ -139,7 +139,7 @@ export function sortBySupersession(rules: readonly AnyRule[]): readonly RuleTier
   const state = new Map<RuleTier, 'begun' | 'done'>()
   const visit = (tier: RuleTier): void => {
     if (state.get(tier) === 'done') return
-    if (state.get(tier) === 'begun') throw new Error(`${tier.rule.id} yields to itself by way of other rules`)
+    if (state.get(tier) === 'begun') throw new Error(`${tier.rule.id} supersedes itself through other rules`)
     state.set(tier, 'begun')
     for (const supersession of tier.supersededBy) {
       const minWeight = getWeight(supersession.minSeverity ?? 'hint')

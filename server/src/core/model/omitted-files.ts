@@ -73,7 +73,7 @@ export function listOmittedFiles(
       ? {
           name: baseName(file.file.path).split(/\.conf/i, 1)[0]!,
           file: file.file.path,
-          why: 'has no [Interface]: a part of another host’s file',
+          why: 'has no [Interface] section, so it is treated as part of another host’s file',
         }
       : [],
   )
@@ -101,20 +101,20 @@ function listHelpers({ nonNodes }: Deployment): readonly OmittedNode[] {
 function describeProvisioned({ role, yaml }: Node): readonly OmittedFile[] {
   if (role !== 'template' || !yaml?.provisioning || yaml.template) return []
   const { script, action } = yaml.provisioning
-  const effect = action === 'fills' ? 'fills it in for each node' : 'gives it to several nodes'
+  const effect = action === 'fills' ? 'fills it in for each node' : 'copies it to several nodes'
   return [{ file: yaml.file.path, why: `the script ${baseName(script)} ${effect}` }]
 }
 
 function explainTemplate(path: string): string {
   return hasTemplateSuffix(path)
     ? `its name ends in ${path.slice(stripTemplateSuffix(path).length)}`
-    : 'placeholders stand where a node would say who it is'
+    : 'the settings that identify a node are placeholders'
 }
 
 const lookalikeReasons = {
-  ansible: 'variables of Ansible, which no node reads directly',
-  'jmx-exporter': 'configuration of the Prometheus JMX exporter',
-  unknown: 'named like a cassandra.yaml, but holds none of its settings',
+  ansible: 'contains Ansible variables, which no node reads directly',
+  'jmx-exporter': 'configures the Prometheus JMX exporter',
+  unknown: 'is named like a cassandra.yaml, but contains no Cassandra settings',
 }
 
 /**
@@ -127,9 +127,9 @@ function explainUnrecognized(path: string, text: string): string | undefined {
     case 'cassandra-yaml':
       return lookalikeReasons[findOwnerOfLookalike({ path, text }) ?? 'unknown']
     case 'jvm-options':
-      return 'options of another program'
+      return 'contains the JVM options of another program'
     case 'cql':
-      return 'holds no CQL of Cassandra'
+      return 'contains no Cassandra CQL'
     default:
       return undefined
   }

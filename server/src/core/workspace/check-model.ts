@@ -53,8 +53,8 @@ export function* checkModel(
   const allFiles = model.renderedFiles.length === 0 ? files : [...files, ...model.renderedFiles]
   add([...listParserErrorFindings(files), ...listDeploymentErrorFindings(model.deployments)])
   const subjects = createFileSubjects(model, allFiles, isolated, subjectCache)
-  for (const subject of subjects.values()) if (add(checkFile(subject))) yield 'judging files'
-  for (const node of model.nodes) if (add(checkNode(node))) yield 'judging nodes'
+  for (const subject of subjects.values()) if (add(checkFile(subject))) yield 'checking files'
+  for (const node of model.nodes) if (add(checkNode(node))) yield 'checking nodes'
   for (const node of model.templates) add([...checkNode(node), ...checkTemplate(node)])
   const localCount = rawFindings.length
   const findingsByCluster: [Cluster, readonly RawFinding[]][] = []

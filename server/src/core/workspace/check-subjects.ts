@@ -106,15 +106,15 @@ export const checkCluster = memoizeGenerator(function* (cluster: Cluster): Task<
   }
   for (const ruleCheck of getChecks('cluster')) {
     findings.push(...runCheck(ruleCheck, context))
-    yield `asking ${ruleCheck.rule.id} of ${cluster.name}`
+    yield `running ${ruleCheck.rule.id} on ${cluster.name}`
   }
   for (const datacenter of cluster.datacenters) {
     findings.push(...checkDatacenter(datacenter))
-    yield `judging datacenter ${datacenter.name}`
+    yield `checking datacenter ${datacenter.name}`
   }
   for (const keyspace of cluster.keyspaces) {
     findings.push(...checkKeyspace(keyspace))
-    yield `judging keyspace ${keyspace.name}`
+    yield `checking keyspace ${keyspace.name}`
   }
   return cluster.nodes.every(isOtherProduct) ? dropSettingsFindings(findings) : findings
 })

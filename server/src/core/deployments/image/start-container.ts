@@ -54,7 +54,7 @@ export function simulateContainerStart(container: Container): ContainerStartResu
   if (image.entryPoint === 'other' && command.kind !== 'bypassed' && runsApplication(container))
     return { kind: 'no-node', reason: 'runs an application, although its image has "cassandra" in its name' }
   if (command.kind === 'unknown' && !looksLikeServer(container))
-    return { kind: 'no-node', reason: 'starts a program that is not here' }
+    return { kind: 'no-node', reason: 'starts a program that is not in the workspace' }
   const folders = listConfigFolders(container, isBitnami)
   const findFile = (name: string) => findContainerFile(container, folders, name)
   return renderNodeFiles(

@@ -94,7 +94,7 @@ function startPods(
     const started = simulateContainerStart(createContainer(pod, { container, configMaps }, { image, uniqueName }))
     if (!started) return empty
     if (started.kind === 'no-node' || isJob(object)) {
-      const reason = started.kind === 'no-node' ? started.reason : 'runs once'
+      const reason = started.kind === 'no-node' ? started.reason : 'is a job, not a long-running node'
       return { ...empty, nonNodes: [{ name: object.name.value, span: object.name.span, reason }] }
     }
     const { kind: _, usedPaths: files, ...rest } = started

@@ -242,7 +242,7 @@ function readDurableWrites({ text, placeholder, span }: CqlConstant): Fact<boole
   if (placeholder) return unknown('durable_writes is filled in by a template', span)
   const word = text.toLowerCase()
   if (cqlTrueValues.has(word)) return known(true, span)
-  return cqlFalseValues.has(word) ? known(false, span) : unknown(`"${text}" is no boolean`, span)
+  return cqlFalseValues.has(word) ? known(false, span) : unknown(`"${text}" is not a boolean`, span)
 }
 
 function dropKeyspace(
@@ -296,7 +296,7 @@ function buildTable({ name, statements, options }: TableDraft): Table {
 
 function parseGcGrace(option: Located<string> | undefined): Fact<number> {
   if (!option) return known(defaultGcGraceSeconds)
-  if (!/^\d+$/.test(option.value)) return unknown('gc_grace_seconds is no number', option.span)
+  if (!/^\d+$/.test(option.value)) return unknown('gc_grace_seconds is not a number', option.span)
   return known(Number(option.value), option.span)
 }
 

@@ -28,7 +28,7 @@ function mergeFacts<T>(name: string, facts: readonly Fact<T>[]): Fact<T> {
     if (agreed && knownValue(agreed) !== knownValue(fact)) return unknown(`${name} differs between nodes`)
     agreed ??= fact
   }
-  return agreed ?? unknown('no node is known')
+  return agreed ?? unknown('no nodes were found')
 }
 
 export const getNodeKeyspaceSettings: (node: Node) => KeyspaceSettings = memoize(node => ({
@@ -41,7 +41,7 @@ export const getNodeKeyspaceSettings: (node: Node) => KeyspaceSettings = memoize
 }))
 
 /** Without a cluster, `default_keyspace_rf` is assumed to have its default value of 1. */
-const standaloneSettings: KeyspaceSettings = { ...createUnknownSettings('no cluster is known'), defaultRf: known(1) }
+const standaloneSettings: KeyspaceSettings = { ...createUnknownSettings('no cluster was found'), defaultRf: known(1) }
 
 /** Memoized by cluster, because every keyspace needs these settings. */
 const getClusterSettings = memoize((cluster: Cluster) => readSettings(cluster))
@@ -52,7 +52,7 @@ export function getKeyspaceSettings(cluster: Cluster | undefined): KeyspaceSetti
 
 function readSettings(cluster: Cluster): KeyspaceSettings {
   const nodeWithoutYaml = cluster.nodes.find(node => !node.yaml?.root)
-  if (nodeWithoutYaml) return createUnknownSettings(`no cassandra.yaml of ${nodeWithoutYaml.name} is here`)
+  if (nodeWithoutYaml) return createUnknownSettings(`no cassandra.yaml was found for node ${nodeWithoutYaml.name}`)
   const perNode = cluster.nodes.map(getNodeKeyspaceSettings)
   return {
     defaultRf: mergeFacts(

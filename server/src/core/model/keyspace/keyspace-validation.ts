@@ -29,10 +29,10 @@ const computeNodeCounts = memoize((cluster: Cluster): ReadonlyMap<string, number
 })
 
 const getMinTokenCount = memoize((cluster: Cluster): Fact<number> => {
-  if (cluster.nodes.length === 0) return unknown('no nodes are known')
+  if (cluster.nodes.length === 0) return unknown('no nodes were found')
   let min = Number.POSITIVE_INFINITY
   for (const { tokenCount } of cluster.nodes) {
-    if (tokenCount.kind !== 'known') return unknown('the number of tokens is not known everywhere')
+    if (tokenCount.kind !== 'known') return unknown('the number of tokens is unknown for some nodes')
     min = Math.min(min, tokenCount.value)
   }
   return known(min)

@@ -36,12 +36,12 @@ export function resolveInterfaceAddress(
 ): Fact<string> {
   const file = files.find(({ file: { path }, template }) => !template && getInterfaceName(path) === name)
   if (!file || file.interface.addressesUnknown || file.linesMayBeElsewhere)
-    return unknown(`no file here tells the address of ${name}`)
+    return unknown(`no file in the workspace gives the address of interface ${name}`)
   const addresses = getInterfaceAddresses(file).map(({ address }) => address)
   const preferred = addresses.filter(({ family }) => family === (prefersIpv6 ? 6 : 4))
   const [first, second] = preferred.length > 0 ? preferred : addresses
-  if (!first) return unknown(`${name} has no address in its file`)
-  return second ? unknown(`${name} has several addresses`) : known(formatIpAddress(first))
+  if (!first) return unknown(`interface ${name} has no address in its configuration file`)
+  return second ? unknown(`interface ${name} has several addresses`) : known(formatIpAddress(first))
 }
 
 /** Lists the normalized listen, broadcast and RPC addresses that a cassandra.yaml sets. */

@@ -39,7 +39,8 @@ const getComparableValue = memoizeByKey((node: Node, name: string): Fact<string>
   if (fact.kind === 'unknown') return fact
   // Defaults cannot be assumed for a file with a line that Cassandra rejects: that line may be a misspelling of this
   // very setting.
-  if (!fact.span && hasLoadErrors(node)) return unknown(`a line of ${node.name} is refused`)
+  if (!fact.span && hasLoadErrors(node))
+    return unknown(`Cassandra rejects a line in the cassandra.yaml of node ${node.name}`)
   return known(JSON.stringify(fact.value), fact.span)
 })
 

@@ -111,7 +111,7 @@ function readTokenCount(settings: NodeSettings, tokens: Fact<readonly bigint[]>)
 /** Reads a numeric setting. An empty file is about to be written, so not even the defaults are assumed for it. */
 function readNumber(settings: NodeSettings, name: string): Fact<number> {
   return settings.yaml && !settings.yaml.root
-    ? unknown('cassandra.yaml sets nothing')
+    ? unknown('cassandra.yaml has no settings')
     : getNumberSetting(settings, name)
 }
 

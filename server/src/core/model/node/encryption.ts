@@ -20,7 +20,7 @@ export const getInternodeEncryption: (node: Node) => Fact<InternodeEncryption> =
   if (fact.kind !== 'known') return fact
   const mode = fact.value.toLowerCase()
   if (mode === 'none' || mode === 'dc' || mode === 'rack' || mode === 'all') return known(mode, fact.span)
-  return { kind: 'unknown', reason: 'internode_encryption is none of none, dc, rack, all' }
+  return { kind: 'unknown', reason: 'internode_encryption is not `none`, `dc`, `rack` or `all`' }
 })
 
 export type ClientEncryption = 'off' | 'optional' | 'on'

@@ -39,10 +39,10 @@ const listBasedProviders: ReadonlySet<string> = new Set(['SimpleSeedProvider', '
  */
 export function readSeeds(settings: NodeSettings): Fact<readonly Located<SeedEntry>[]> {
   const { yaml } = settings
-  if (!yaml) return unknown('no cassandra.yaml')
+  if (!yaml) return unknown('no cassandra.yaml was found')
   const provider = getRawClassSetting(settings, 'seed_provider')
   if (provider.kind === 'known' && !listBasedProviders.has(provider.value))
-    return unknown(`seeds come from ${provider.value}`, provider.span)
+    return unknown(`the seeds come from the seed provider ${provider.value}`, provider.span)
   const scalar = findSeedsScalar(yaml)
   if (!scalar && provider.kind === 'unknown') return unknown('the seed list cannot be read')
   if (!scalar)
@@ -105,14 +105,14 @@ export function readNodeAddresses(settings: NodeSettings, wireguard: readonly Pa
     const name = getRawNodeSetting(settings, key)
     if (fact.kind !== 'absent' || name.kind === 'absent') return fact
     const prefersIpv6 = getRawNodeSetting(settings, `${key}_prefer_ipv6`)
-    if (name.kind === 'unknown' || prefersIpv6.kind === 'unknown') return unknown(`taken from ${key}`)
+    if (name.kind === 'unknown' || prefersIpv6.kind === 'unknown') return unknown(`the address is taken from ${key}`)
     const resolved = resolveInterfaceAddress(wireguard, name.value.trim(), knownValue(prefersIpv6) === 'true')
     return resolved.kind === 'known' ? known(resolved.value, name.span) : resolved
   }
   const listen = orInterfaceAddress('listen_interface', readAddressSetting('listen_address'))
   const broadcast = readAddressSetting('broadcast_address')
   const absentToUnknown = (fact: Fact<string>): Fact<string> =>
-    fact.kind === 'absent' ? unknown('no listen_address: the host name decides') : fact
+    fact.kind === 'absent' ? unknown('listen_address is not set, so the address depends on the host name') : fact
   return {
     listen,
     broadcast,

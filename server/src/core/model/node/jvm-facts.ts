@@ -156,17 +156,17 @@ function readMaxHeap(node: Node, flags: readonly JvmFlag[]): Fact<number> {
     const size = parseJvmSize(last.text.replace(/^-Xmx|^-XX:MaxHeapSize=/, ''))
     const isJavaSpecific = heapFlags.some(flag => flag.java !== undefined)
     if (size === undefined || !last.unconditional || last.placeholder || (isJavaSpecific && sizes.size > 1))
-      return unknown('the heap cannot be read', last.span)
+      return unknown('the heap size cannot be read', last.span)
     return known(size, last.span)
   }
   const assignment = node.environmentScript?.assignments.findLast(
     candidate => candidate.name === 'MAX_HEAP_SIZE' && (candidate.unconditional || !candidate.placeholder),
   )
   if (!assignment)
-    return node.jvmOptions.length === 0 && !node.environmentScript ? unknown('no JVM options are here') : absent
+    return node.jvmOptions.length === 0 && !node.environmentScript ? unknown('no JVM options were found') : absent
   const size = assignment.unconditional && !assignment.placeholder ? parseJvmSize(assignment.value) : undefined
   return size === undefined
-    ? unknown('the heap cannot be read', assignment.valueSpan)
+    ? unknown('the heap size cannot be read', assignment.valueSpan)
     : known(size, assignment.valueSpan)
 }
 
@@ -181,7 +181,7 @@ function readGarbageCollector(flags: readonly JvmFlag[]): Fact<GarbageCollector>
   const last = enabled.at(-1)!
   return distinct.size === 1 && enabled.every(entry => entry.flag.unconditional)
     ? known(last.gc, last.flag.span)
-    : unknown('several collectors are named')
+    : unknown('several garbage collectors are enabled')
 }
 
 /** Redacts the values of passwords, keys and secrets in a flag, so that messages can show it. */

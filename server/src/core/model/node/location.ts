@@ -95,15 +95,15 @@ function locateBySnitch(inputs: LocationInputs): NodeLocation {
         case 'rack-inferring':
           return locateByOctets(inputs.broadcast, provider.span)
         case 'cloud':
-          return createUnknownLocation(`${provider.value} asks the cloud's metadata service`)
+          return createUnknownLocation(`${provider.value} gets the location from the cloud provider's metadata service`)
         default:
-          return createUnknownLocation(`${provider.value} is not one of Cassandra's own`)
+          return createUnknownLocation(`${provider.value} is not a class that Cassandra includes`)
       }
   }
 }
 
 function locateByRackdc({ rackdc }: LocationInputs): NodeLocation {
-  if (!rackdc) return createUnknownLocation('its cassandra-rackdc.properties is not here')
+  if (!rackdc) return createUnknownLocation('its cassandra-rackdc.properties was not found')
   return {
     datacenter: readRackdcName(rackdc, 'dc', toDatacenterName),
     rack: readRackdcName(rackdc, 'rack', toRackName),
@@ -113,18 +113,18 @@ function locateByRackdc({ rackdc }: LocationInputs): NodeLocation {
 
 function readRackdcName<T>(rackdc: ParsedProperties, key: 'dc' | 'rack', toName: (text: string) => T): Fact<T> {
   const entry = findPropertyEntry(rackdc, key)
-  if (!entry) return unknown(`${rackdc.file.path} has no \`${key}\``)
+  if (!entry) return unknown(`${rackdc.file.path} has no key \`${key}\``)
   return entry.placeholder
     ? unknown(`\`${key}\` is a placeholder in ${rackdc.file.path}`, entry.valueSpan)
     : known(toName(trimLikeJava(entry.value)), entry.valueSpan)
 }
 
 function locateByTopology({ topology, broadcast }: LocationInputs): NodeLocation {
-  if (!topology) return createUnknownLocation('its cassandra-topology.properties is not here')
-  if (broadcast.kind !== 'known') return createUnknownLocation('its broadcast address is not known')
+  if (!topology) return createUnknownLocation('its cassandra-topology.properties was not found')
+  if (broadcast.kind !== 'known') return createUnknownLocation('its broadcast address is unknown')
   const entry = findTopologyEntry(topology, broadcast.value)
   if (entry === 'unknown')
-    return createUnknownLocation(`${topology.file.path} names hosts that only a name service knows`)
+    return createUnknownLocation(`${topology.file.path} uses host names, which only DNS can resolve`)
   if (!entry) return createUnknownLocation(`${topology.file.path} has no entry for ${broadcast.value} and no default`)
   if (entry.placeholder) return createUnknownLocation(`the entry for ${broadcast.value} is a placeholder`)
   const location = parseTopologyLocation(entry)
@@ -187,11 +187,11 @@ export function parseTopologyLocation(entry: PropertyEntry): {
 }
 
 function locateByOctets(broadcast: Fact<string>, span: Span | undefined): NodeLocation {
-  if (broadcast.kind !== 'known') return createUnknownLocation('its broadcast address is not known')
+  if (broadcast.kind !== 'known') return createUnknownLocation('its broadcast address is unknown')
   if (isLoopback(broadcast.value))
-    return createUnknownLocation('RackInferringSnitch infers nothing from a loopback address')
+    return createUnknownLocation('RackInferringSnitch cannot infer a location from a loopback address')
   const octets = broadcast.value.split('.')
-  if (octets.length !== 4) return createUnknownLocation('RackInferringSnitch reads IPv4 addresses only')
+  if (octets.length !== 4) return createUnknownLocation('RackInferringSnitch supports only IPv4 addresses')
   const sourceSpan = broadcast.span ?? span
   return {
     datacenter: known(toDatacenterName(octets[1]!), sourceSpan),

@@ -31,14 +31,14 @@ function isTestFolder(name: string, child = ''): boolean {
 export function describeNonNodeRole(role: Exclude<NodeRole, 'node' | 'template'>): string {
   switch (role) {
     case 'alternative':
-      return 'an alternative to the cassandra.yaml beside it'
+      return 'is an alternative to the cassandra.yaml in the same folder'
     case 'fragment':
-      return 'sets too little for a node: a part of another file'
+      return 'has too few settings for a node, so it is treated as part of another file'
     case 'base':
-      return 'the files of the nodes below it were made from it'
+      return 'is the base for the node files in its subfolders'
     case 'shipped':
-      return 'one of several files as releases ship them'
+      return 'is one of several default files from Cassandra distributions'
     case 'test':
-      return 'lies among test resources'
+      return 'is a test resource'
   }
 }

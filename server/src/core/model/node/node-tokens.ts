@@ -46,7 +46,7 @@ function readTokensFromFile(file: SourceFile, names: ReadonlySet<string>): Fact<
       const nodeRows = parsed.rows.filter(({ address }) => listRowNames(address).some(name => names.has(name)))
       return nodeRows.length > 0
         ? toTokensFact(nodeRows.map(row => row.token))
-        : unknown(`${file.path} has no row of this node's address`)
+        : unknown(`${file.path} has no row for this node's address`)
     }
   }
 }

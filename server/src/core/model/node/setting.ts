@@ -49,7 +49,7 @@ function resolveAcrossVersions<T extends SettingValue>(
     if (fact.kind === 'unknown') return fact
     if (!agreed) agreed = fact
     else if (agreed.kind !== fact.kind || !isSameValue(knownValue(agreed), knownValue(fact)))
-      return unknown(`${name} depends on the release`)
+      return unknown(`${name} depends on the Cassandra version`)
   }
   return agreed ?? absent
 }
@@ -67,7 +67,7 @@ function isSameValue(a: SettingValue | undefined, b: SettingValue | undefined): 
 export function getNumberSetting(node: NodeSettings, name: string, whenAbsent?: number): Fact<number> {
   const fact = getSetting(node, name, whenAbsent)
   if (fact.kind !== 'known') return fact
-  return typeof fact.value === 'number' ? (fact as Fact<number>) : unknown(`${name} is no number`, fact.span)
+  return typeof fact.value === 'number' ? (fact as Fact<number>) : unknown(`${name} is not a number`, fact.span)
 }
 
 export function getBooleanSetting(node: NodeSettings, name: string, whenAbsent?: boolean): Fact<boolean> {
@@ -80,7 +80,7 @@ export function getBooleanSetting(node: NodeSettings, name: string, whenAbsent?:
 export function getStringSetting(node: NodeSettings, name: string, whenAbsent?: string): Fact<string> {
   const fact = getSetting(node, name, whenAbsent)
   if (fact.kind !== 'known') return fact
-  return typeof fact.value === 'string' ? (fact as Fact<string>) : unknown(`${name} is no text`, fact.span)
+  return typeof fact.value === 'string' ? (fact as Fact<string>) : unknown(`${name} is not a string`, fact.span)
 }
 
 /**
@@ -98,7 +98,7 @@ function extractClassName(fact: Fact<SettingValue>, name: string): Fact<string> 
   const className = typeof value === 'object' && 'class_name' in value ? value.class_name : value
   return typeof className === 'string'
     ? known(toSimpleClassName(className), span)
-    : unknown(`${name} names no class`, span)
+    : unknown(`${name} does not name a class`, span)
 }
 
 /**

@@ -15,10 +15,11 @@ export const groupByTopologyFile: (nodes: readonly Node[]) => readonly ValueGrou
 
 /** Returns the locations that PropertyFileSnitch assigns, as text in a canonical order. */
 function normalizeTopologyFile(node: Node): Fact<string> {
-  if (!node.topology || knownValue(node.snitch) !== 'PropertyFileSnitch') return unknown('no topology file decides')
+  if (!node.topology || knownValue(node.snitch) !== 'PropertyFileSnitch')
+    return unknown('the node does not get its location from a topology file')
   const { byAddress, fallback, isComplete } = getTopologyTable(node.topology)
   if (!isComplete || [...byAddress.values()].some(({ placeholder }) => placeholder))
-    return unknown('the topology file names hosts or placeholders')
+    return unknown('the topology file contains host names or placeholders')
   const lines = [...byAddress].map(([address, { value }]) => `${address}=${value.trim()}`).sort()
   return known(`${lines.join('\n')}\n${fallback?.value ?? ''}`)
 }

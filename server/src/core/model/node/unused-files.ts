@@ -85,7 +85,7 @@ function detectUnmountedCopies(nodes: readonly Node[]): Detector {
     if (!isCopy && !isDefault && !isIncomplete) return undefined
     const container = namesake ?? containers[0]!
     const unit = container.deployment?.kind === 'compose' ? 'service' : 'pod'
-    return { name: baseName(path), why: `is in no ${unit} of ${baseName(getDeclaringPath(container))}` }
+    return { name: baseName(path), why: `is not used by any ${unit} in ${baseName(getDeclaringPath(container))}` }
   }
 }
 

@@ -73,14 +73,14 @@ const addEveryOther = (draft: AssertionDraft) => {
 }
 const withoutKeywords = ['without', 'despite', 'after']
 
-const expectedCount = 'a number and node, rack, datacenter, tunnel or gateway, as in "any 1 rack"'
-const expectedFailure = '"any 1" and node, rack, datacenter, tunnel or gateway, or one of them with its name'
-const expectedRequest = 'a consistency level, an operation, "from" and a datacenter, or "survives"'
+const expectedCount = 'a number followed by node, rack, datacenter, tunnel or gateway, as in "any 1 rack"'
+const expectedFailure = 'a failure such as "any 1 rack" or "node db1", of a node, rack, datacenter, tunnel or gateway'
+const expectedRequest = 'a consistency level, an operation, "from" followed by a datacenter, or "survives"'
 const expectedDuration = 'a duration such as 6h or 7d'
 
 export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition } = {
   promise: {
-    expected: 'a keyspace and "survives", or "every datacenter reaches every other"',
+    expected: 'a keyspace followed by "survives", or "every datacenter reaches every other"',
     transitions: [
       acceptKeyword(['every', 'each'], 'keyspace'),
       acceptKeyword(['keyspace'], 'name of a keyspace'),
@@ -94,7 +94,7 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
     transitions: [acceptKeyword(['keyspace', 'keyspaces'], 'use')],
   },
   'name of a keyspace': {
-    expected: 'the name of a keyspace',
+    expected: 'a keyspace name',
     transitions: [
       acceptName('keyspace', 'use', (draft, name) => {
         draft.keyspace = name
@@ -103,7 +103,7 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
   },
   use: { expected: expectedRequest, transitions: requestTransitions },
   clients: {
-    expected: 'the name of a datacenter',
+    expected: 'a datacenter name',
     transitions: [
       { ...acceptKeyword(['datacenter', 'dc'], 'clients'), completions: [] },
       acceptName('datacenter', 'after clients', (draft, name) => draft.clientDatacenters.push(name)),
@@ -117,11 +117,11 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
   number: { expected: expectedCount, transitions: [acceptCount, acceptUnit('after a loss', addCountedFailure)] },
   unit: { expected: expectedCount, transitions: [acceptUnit('after a loss', addCountedFailure)] },
   'name of a thing': {
-    expected: 'its name',
+    expected: 'a name',
     transitions: [acceptName('thing of the unit', 'after a thing', addNamedFailure)],
   },
   'after a thing': {
-    expected: '"and", "for" and a duration, or nothing more',
+    expected: '"and", "for" followed by a duration, or the end of the assertion',
     transitions: [acceptKeyword(['and', ','], 'further thing'), acceptKeyword(['for'], 'duration')],
     isFinal: true,
   },
@@ -130,20 +130,20 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
     transitions: [...failureTransitions, acceptName('thing of the unit', 'after a thing', addNamedFailure)],
   },
   'after a loss': {
-    expected: '"and", "for" and a duration, or nothing more',
+    expected: '"and", "for" followed by a duration, or the end of the assertion',
     transitions: [acceptKeyword(['and', ','], 'loss'), acceptKeyword(['for'], 'duration')],
     isFinal: true,
   },
   duration: { expected: expectedDuration, transitions: [acceptOutageDuration('end')] },
   'first end': {
-    expected: '"every datacenter", "every node", or the name of one',
+    expected: '"every datacenter", "every node", or the name of a datacenter or node',
     transitions: createEndpointTransitions('every end', 'name of an end', 'reaches'),
   },
   'every end': {
     expected: '"every datacenter" or "every node"',
     transitions: [everyDatacenter('reaches'), everyNode('reaches')],
   },
-  'name of an end': { expected: 'its name', transitions: [namedEndpoint('reaches')] },
+  'name of an end': { expected: 'a name', transitions: [namedEndpoint('reaches')] },
   reaches: { expected: '"reaches"', transitions: [acceptKeyword(['reaches', 'reach'], 'second end')] },
   'second end': {
     expected: '"every other", or the name of a datacenter or node',
@@ -154,7 +154,7 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
     transitions: [acceptKeyword(['other'], 'every other'), everyDatacenter('without'), everyNode('without')],
   },
   'every other': {
-    expected: '"without" and what is lost, or nothing more',
+    expected: '"without" followed by a failure, or the end of the assertion',
     transitions: [
       everyDatacenter('without'),
       everyNode('without'),
@@ -162,9 +162,9 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
     ],
     isFinal: true,
   },
-  'name of the second end': { expected: 'its name', transitions: [namedEndpoint('without')] },
+  'name of the second end': { expected: 'a name', transitions: [namedEndpoint('without')] },
   without: {
-    expected: '"without" and what is lost, or nothing more',
+    expected: '"without" followed by a failure, or the end of the assertion',
     transitions: [acceptKeyword(withoutKeywords, 'loss')],
     isFinal: true,
   },
@@ -183,7 +183,7 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
   },
   'a loss': { expected: '"loss of"', transitions: [acceptKeyword(['loss', 'outage'], 'what is lost')] },
   'what is lost': {
-    expected: '"of" and the name of a datacenter, or a node or rack with its name',
+    expected: '"of" followed by a datacenter name, or by "node" or "rack" and a name',
     transitions: [
       acceptKeyword(['of'], 'what is lost'),
       acceptUnit('name of what is lost'),
@@ -191,7 +191,7 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
     ],
   },
   'name of what is lost': {
-    expected: 'its name',
+    expected: 'a name',
     transitions: [acceptName('thing of the unit', 'delivered', addNamedFailure)],
   },
   delivered: {
@@ -202,7 +202,7 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
     ],
   },
   rebuilt: {
-    expected: 'the name of a datacenter',
+    expected: 'a datacenter name',
     transitions: [
       { ...acceptKeyword(['datacenter', 'dc'], 'rebuilt'), completions: [] },
       acceptName('datacenter', 'rebuilds', (draft, name) => draft.named.push({ unit: 'datacenter', name })),
@@ -218,7 +218,7 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
       }),
     ],
   },
-  end: { expected: 'nothing more', transitions: [], isFinal: true },
+  end: { expected: 'the end of the assertion', transitions: [], isFinal: true },
 }
 
 /** Finds the transition that accepts a token in a state, and records the token in the draft. */

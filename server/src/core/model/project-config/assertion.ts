@@ -189,7 +189,7 @@ function buildSurvivalAssertion(draft: AssertionDraft): SurvivalAssertion | Inva
   if (operation && level && !allowed.includes(level.value))
     return {
       kind: 'unreadable',
-      expected: `a level that ${operation.value} takes: ${allowed.join(', ')}`,
+      expected: `a consistency level that is valid for ${operation.value} (${allowed.join(', ')})`,
       span: level.span,
       replacement: serialCounterparts[level.value],
     }

@@ -7,33 +7,34 @@ import * as z from 'zod/mini'
 import { consistencyLevels } from '../../analysis/requests/consistency-level.ts'
 import { parseVersion } from '../../catalog/cassandra-version.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { datePattern, durationPattern, ratePattern, sizePattern } from './foretell-yaml-values.ts'
 import { validatePathPattern } from './path-pattern.ts'
 
 const describe = (text: string) => z.describe(text)
 
-const cassandraVersion = z.union([z.string(), z.number()], 'a release such as "4.1" or "5.0.3"').check(
+const cassandraVersion = z.union([z.string(), z.number()], 'a Cassandra version such as "4.1" or "5.0.3"').check(
   z.refine(
     value => /^v?\d+\.\d+(?:\.\d+)?(?:-\w+)?$/.test(String(value)) && parseVersion(String(value)) !== undefined,
-    `a release: ${allVersionSeries.slice(0, -1).join(', ')} or ${allVersionSeries.at(-1)}, with a patch level or without`,
+    `version ${allVersionSeries.slice(0, -1).join(', ')} or ${allVersionSeries.at(-1)} (the patch is optional)`,
   ),
-  describe('Release of Cassandra: a line such as "5.0", or a patch level such as "4.1.10".'),
+  describe('The Cassandra version, such as "5.0" or "4.1.10".'),
 )
 const toolsVersion = z
   .union([z.string(), z.number()], 'a version such as "1.0.20210914"')
-  .check(describe('Version of wireguard-tools.'))
+  .check(describe('The version of wireguard-tools.'))
 const duration = z
   .string('a duration such as 80ms, 6h or 7d')
   .check(z.regex(durationPattern, 'a duration such as 80ms, 6h or 7d'))
 const size = z.string('a size such as 64GiB').check(z.regex(sizePattern, 'a size such as 64GiB'))
 const rate = z.string('a rate such as 1Gbit/s').check(z.regex(ratePattern, 'a rate such as 1Gbit/s'))
-const stringList = z.array(z.string('a word'), 'a list')
-const text = z.string('text')
+const stringList = z.array(z.string('a string'), 'a list')
+const text = z.string('a string')
 /** A relative path inside the project. Checking an untrusted repository must not read files outside it. */
 const projectPath = text.check(
   z.regex(
     /^(?![/\\]|[A-Za-z]:)(?!(?:.*[/\\])?\.\.(?:[/\\]|$)).+$/,
-    'a path below the folder of this file, without ".."',
+    'a relative path inside the folder of this file, without ".."',
   ),
 )
 /** A list of path patterns that may use the given names in braces. */
@@ -46,49 +47,57 @@ const patterns = (...names: string[]) =>
     'a list of patterns',
   )
 const booleanValue = z.boolean('true or false')
-const positiveInteger = z.number('a whole number').check(z.int('a whole number'), z.positive('a number above 0'))
-const perSecond = z.number('a number a second').check(z.positive('a number above 0'))
+const positiveInteger = z.number('an integer').check(z.int('an integer'), z.positive('a number greater than 0'))
+const perSecond = z.number('a number of requests per second').check(z.positive('a number greater than 0'))
 const mtu = z
   .number('an MTU in bytes')
   .check(
-    z.int('a whole number of bytes'),
-    z.minimum(576, 'an MTU from 576 bytes'),
-    z.maximum(65535, 'an MTU up to 65535 bytes'),
+    z.int('an integer number of bytes'),
+    z.minimum(576, 'an MTU of at least 576 bytes'),
+    z.maximum(65535, 'an MTU of at most 65535 bytes'),
   )
-const state = z.enum(['new', 'joining'], 'new or joining').check(describe('Not yet, or only just, part of the ring.'))
+const state = z
+  .enum(['new', 'joining'], 'new or joining')
+  .check(describe('Marks a node or datacenter that is not yet, or only just, part of the ring.'))
 const levels = [...consistencyLevels, 'NODE_LOCAL'] as const
 const levelEnum = (allowed: readonly string[]) =>
-  z.enum(allowed as [string, ...string[]], `a consistency level: ${allowed.join(', ')}`)
-const recordByName = <T extends z.ZodMiniType>(value: T) => z.record(z.string(), value, 'names, each with its settings')
+  z.enum(allowed as [string, ...string[]], `a consistency level (${allowed.join(', ')})`)
+const recordByName = <T extends z.ZodMiniType>(value: T) =>
+  z.record(z.string(), value, 'a mapping from names to their settings')
 
 const node = z.strictObject(
   {
     files: z.optional(
-      patterns().check(describe('Globs of the files that belong to this node, relative to this file.')),
+      patterns().check(describe('Glob patterns for the files that belong to this node, relative to this file.')),
     ),
-    address: z.optional(text.check(describe('The address that other nodes dial.'))),
-    datacenter: z.optional(text.check(describe('Its datacenter, where no file says it.'))),
-    rack: z.optional(text.check(describe('Its rack, where no file says it.'))),
-    cluster: z.optional(text.check(describe('The cluster that it belongs to.'))),
-    memory: z.optional(size.check(describe('Memory of the machine.'))),
-    cores: z.optional(positiveInteger.check(describe('Processor cores of the machine.'))),
-    java: z.optional(positiveInteger.check(describe('Major version of Java.'))),
+    address: z.optional(text.check(describe('The address that other nodes use to connect to this node.'))),
+    datacenter: z.optional(text.check(describe('The datacenter of this node, if no configuration file sets it.'))),
+    rack: z.optional(text.check(describe('The rack of this node, if no configuration file sets it.'))),
+    cluster: z.optional(text.check(describe('The name of the cluster that this node belongs to.'))),
+    memory: z.optional(size.check(describe('The memory (RAM) of the machine.'))),
+    cores: z.optional(positiveInteger.check(describe('The number of CPU cores of the machine.'))),
+    java: z.optional(positiveInteger.check(describe('The major version of Java, such as 11.'))),
     volumes: z.optional(
       z
-        .record(z.string(), z.string('a volume'), 'folders, each with its volume')
-        .check(describe('Folder → volume it lies on.')),
+        .record(z.string(), z.string('a volume name'), 'a mapping from directories to volumes')
+        .check(describe('Maps each directory to the disk volume that it is on.')),
     ),
     tokens: z.optional(
       projectPath.check(
-        describe('File with its tokens, or the output of nodetool ring or nodetool info -T; relative to this file.'),
+        describe(
+          joinSentences(
+            'A file with the tokens of this node, or with the output of `nodetool ring` or `nodetool info -T`.',
+            'The path is relative to this file.',
+          ),
+        ),
       ),
     ),
-    gateway: z.optional(booleanValue.check(describe('It forwards for other nodes.'))),
+    gateway: z.optional(booleanValue.check(describe('Whether this host forwards traffic for other nodes.'))),
     state: z.optional(state),
     cassandra: z.optional(cassandraVersion),
     wireguardTools: z.optional(toolsVersion),
   },
-  'the settings of a node',
+  'a mapping of node settings',
 )
 
 const datacenter = z.strictObject(
@@ -96,14 +105,17 @@ const datacenter = z.strictObject(
     role: z.optional(
       z
         .enum(['operational', 'analytics', 'search'], 'operational, analytics or search')
-        .check(describe('What its nodes are for.')),
+        .check(describe('The kind of workload that this datacenter serves.')),
     ),
     state: z.optional(state),
     cassandra: z.optional(cassandraVersion),
     load: z.optional(
       size.check(
         describe(
-          'Data on the disks of one node, compressed: the column Load of nodetool status. How long streams take.',
+          joinSentences(
+            'The compressed size of the data on one node, as in the Load column of `nodetool status`.',
+            'It is used to estimate streaming times.',
+          ),
         ),
       ),
     ),
@@ -111,14 +123,17 @@ const datacenter = z.strictObject(
       z
         .strictObject(
           {
-            readsPerSecond: z.optional(perSecond.check(describe('Reads a second that one node serves well.'))),
-            writesPerSecond: z.optional(perSecond.check(describe('Writes a second that one node takes well.'))),
+            readsPerSecond: z.optional(perSecond.check(describe('The reads per second that one node can sustain.'))),
+            writesPerSecond: z.optional(perSecond.check(describe('The writes per second that one node can sustain.'))),
           },
-          'the capacity of a node',
+          'a mapping with readsPerSecond or writesPerSecond',
         )
         .check(
           describe(
-            'What one node serves within your latency goal, from a load test (cassandra-easy-stress): no file and no metric knows it.',
+            joinSentences(
+              'The request rate that one node can serve within your latency goal. No file or metric shows it,',
+              'so measure it with a load test, such as cassandra-easy-stress.',
+            ),
           ),
         ),
     ),
@@ -127,147 +142,206 @@ const datacenter = z.strictObject(
         .strictObject(
           {
             rebuild: z.optional(
-              duration.check(describe('The longest that nodetool rebuild of all its nodes may take.')),
+              duration.check(describe('The time limit for `nodetool rebuild` of all nodes in this datacenter.')),
             ),
-            replace: z.optional(duration.check(describe('The longest that the replacement of a lost node may take.'))),
+            replace: z.optional(duration.check(describe('The time limit for replacing a dead node.'))),
           },
-          'the windows of a datacenter',
+          'a mapping with rebuild or replace',
         )
-        .check(describe('Times that work on the datacenter has to fit into.')),
+        .check(describe('Time limits for maintenance in this datacenter.')),
     ),
   },
-  'the settings of a datacenter',
+  'a mapping of datacenter settings',
 )
 
 const link = z.strictObject(
   {
-    between: z.tuple([text, text], 'two datacenters: [dc1, dc2]').check(describe('The two datacenters that it joins.')),
-    roundTrip: z.optional(duration.check(describe('Time of a packet there and back: ping from node to node.'))),
-    rate: z.optional(rate.check(describe('What it carries in one direction: iperf3 beside the tunnel.'))),
-    mtu: z.optional(mtu.check(describe('Bytes of the largest packet that it carries.'))),
+    between: z
+      .tuple([text, text], 'two datacenters, such as [dc1, dc2]')
+      .check(describe('The two datacenters that this link connects.')),
+    roundTrip: z.optional(
+      duration.check(describe('The round-trip time of this link. Measure it with `ping` between nodes.')),
+    ),
+    rate: z.optional(
+      rate.check(describe('The bandwidth in one direction. Measure it with `iperf3` outside the tunnel.')),
+    ),
+    mtu: z.optional(mtu.check(describe('The MTU of this link, in bytes.'))),
   },
-  'the settings of a link',
+  'a mapping of link settings',
 )
 
 const workload = z.strictObject(
   {
-    keyspace: text.check(describe('The keyspace that is read and written.')),
+    keyspace: text.check(describe('The keyspace that this workload reads and writes.')),
     // Levels that the server rejects for reads or writes are accepted here, and reported by rules.
-    read: z.optional(levelEnum(levels).check(describe('Consistency level of reads.'))),
-    write: z.optional(levelEnum(levels).check(describe('Consistency level of writes.'))),
+    read: z.optional(levelEnum(levels).check(describe('The consistency level of reads.'))),
+    write: z.optional(levelEnum(levels).check(describe('The consistency level of writes.'))),
     serial: z.optional(
-      levelEnum(['SERIAL', 'LOCAL_SERIAL']).check(describe('Serial level of conditional updates (IF …).')),
+      levelEnum(['SERIAL', 'LOCAL_SERIAL']).check(
+        describe('The serial consistency level of lightweight transactions (`IF …`).'),
+      ),
     ),
-    strong: z.optional(booleanValue.check(describe('Reads must see the latest write.'))),
-    clients: z.optional(stringList.check(describe('Datacenters that clients are in.'))),
-    failover: z.optional(stringList.check(describe('Datacenters that clients turn to when theirs is lost.'))),
+    strong: z.optional(booleanValue.check(describe('Whether reads must see the latest write.'))),
+    clients: z.optional(stringList.check(describe('The datacenters that the clients are in.'))),
+    failover: z.optional(
+      stringList.check(describe('The datacenters that clients fail over to when their local datacenter is down.')),
+    ),
     writesPerSecond: z.optional(
       perSecond.check(
         describe(
-          'Writes a second of all its clients together: the sum over the nodes of the metric ClientRequest, scope Write, Latency (OneMinuteRate).',
+          joinSentences(
+            'The total writes per second of all clients of this workload.',
+            'Sum OneMinuteRate of the ClientRequest metric Latency, scope Write, over all nodes.',
+          ),
         ),
       ),
     ),
     readsPerSecond: z.optional(
       perSecond.check(
         describe(
-          'Reads a second of all its clients together: the sum over the nodes of the metric ClientRequest, scope Read, Latency (OneMinuteRate).',
+          joinSentences(
+            'The total reads per second of all clients of this workload.',
+            'Sum OneMinuteRate of the ClientRequest metric Latency, scope Read, over all nodes.',
+          ),
         ),
       ),
     ),
     meanWriteSize: z.optional(
       size.check(
         describe(
-          'Mean size of one write as Cassandra serializes it, such as 400B: from 4.0 on the mean of the metric ClientRequest, scope Write, MutationSizeHistogram.',
+          joinSentences(
+            'The mean serialized size of one write, such as 400B.',
+            'Since Cassandra 4.0, use the mean of the ClientRequest metric MutationSizeHistogram, scope Write.',
+          ),
         ),
       ),
     ),
   },
-  'the settings of a workload',
+  'a mapping of workload settings',
 )
 
 const suppression = z.strictObject(
   {
-    rule: text.check(describe('Id of the rule, or a group with a star: `seeds/*`.')),
+    rule: text.check(describe('A rule id, or a group of rules such as `seeds/*`.')),
     entity: z.optional(
-      text.check(describe('Name of the node, datacenter, keyspace, setting … that it is limited to.')),
+      text.check(
+        describe('Limits the suppression to one node, datacenter, keyspace, setting or other entity, by name.'),
+      ),
     ),
     until: z.optional(
       z
         .string('a date such as 2027-01-31')
-        .check(z.regex(datePattern, 'a date such as 2027-01-31'), describe('The last day that it counts.')),
+        .check(
+          z.regex(datePattern, 'a date such as 2027-01-31'),
+          describe('The last day on which the suppression applies.'),
+        ),
     ),
-    reason: z.optional(text.check(describe('Why the finding may stay.'))),
+    reason: z.optional(text.check(describe('Why the finding is acceptable.'))),
   },
-  'the settings of a suppression',
+  'a mapping of suppression settings',
 )
 
 export const foretellYamlSchema = z.strictObject(
   {
     cassandra: z.optional(cassandraVersion),
-    upgradeTo: z.optional(cassandraVersion.check(describe('The release that an upgrade is planned to.'))),
-    java: z.optional(positiveInteger.check(describe('Major version of Java.'))),
+    upgradeTo: z.optional(cassandraVersion.check(describe('The Cassandra version that you plan to upgrade to.'))),
+    java: z.optional(positiveInteger.check(describe('The major version of Java, such as 11.'))),
     wireguardTools: z.optional(toolsVersion),
     clusters: z.optional(
-      recordByName(z.strictObject({ cassandra: z.optional(cassandraVersion) }, 'the settings of a cluster')).check(
-        describe('What no file says of a cluster, by its cluster_name.'),
+      recordByName(z.strictObject({ cassandra: z.optional(cassandraVersion) }, 'a mapping of cluster settings')).check(
+        describe('Facts about each cluster that its configuration files do not contain, by cluster_name.'),
       ),
     ),
     datacenters: z.optional(
-      recordByName(datacenter).check(describe('What no file says of a datacenter, by its name.')),
+      recordByName(datacenter).check(
+        describe('Facts about each datacenter that the configuration files do not contain, by name.'),
+      ),
     ),
-    nodes: z.optional(recordByName(node).check(describe('What no file says of a node, by its name.'))),
+    nodes: z.optional(
+      recordByName(node).check(describe('Facts about each node that its configuration files do not contain, by name.')),
+    ),
     layout: z.optional(
-      patterns('datacenter', 'node').check(describe('Paths that carry meaning: {datacenter}/{node}/**')),
+      patterns('datacenter', 'node').check(
+        describe('Path patterns that give the datacenter and node of a file, such as `{datacenter}/{node}/**`.'),
+      ),
     ),
-    exclude: z.optional(patterns().check(describe('Globs of files that are not read, relative to this file.'))),
+    exclude: z.optional(patterns().check(describe('Glob patterns for files to ignore, relative to this file.'))),
     network: z.optional(
       z
         .strictObject(
           {
-            underlayMtu: z.optional(mtu.check(describe('Bytes of the largest packet outside of the tunnels.'))),
-            links: z.optional(z.array(link, 'a list of links').check(describe('Ways between datacenters.'))),
+            underlayMtu: z.optional(mtu.check(describe('The MTU of the network that carries the tunnels, in bytes.'))),
+            links: z.optional(
+              z.array(link, 'a list of links').check(describe('The network links between datacenters.')),
+            ),
             localRoundTrip: z.optional(
-              duration.check(describe('Time of a packet there and back inside a datacenter: ping from node to node.')),
+              duration.check(
+                describe('The round-trip time within a datacenter. Measure it with `ping` between nodes.'),
+              ),
             ),
           },
-          'the settings of the network',
+          'a mapping of network settings',
         )
-        .check(describe('The network that the tunnels run over.')),
+        .check(describe('The underlying network that connects the nodes and carries any tunnels.')),
     ),
-    workloads: z.optional(z.array(workload, 'a list of workloads').check(describe('Who reads what, how, from where.'))),
-    longestOutage: z.optional(duration.check(describe('The longest outage to be survived without a repair.'))),
+    workloads: z.optional(
+      z
+        .array(workload, 'a list of workloads')
+        .check(describe('How clients use each keyspace: their datacenters, consistency levels and request rates.')),
+    ),
+    longestOutage: z.optional(
+      duration.check(describe('The longest outage that the cluster must survive without needing a repair.')),
+    ),
     repair: z.optional(
       z
         .strictObject(
           {
-            interval: z.optional(duration.check(describe('Time in which every table is repaired once.'))),
+            interval: z.optional(duration.check(describe('The interval in which every table is repaired once.'))),
             windows: z.optional(
               z
-                .record(z.string(), z.string('a window such as Sat 02:00-06:00'), 'datacenters, each with its window')
-                .check(describe('When each datacenter is repaired: Sat 02:00-06:00.')),
+                .record(
+                  z.string(),
+                  z.string('a window such as Sat 02:00-06:00'),
+                  'a mapping from datacenters to windows',
+                )
+                .check(describe('The repair window of each datacenter, such as `Sat 02:00-06:00`.')),
             ),
             throughput: z.optional(
               rate.check(
                 describe(
-                  'Data that one node validates in a second: its load, divided by the time that a full repair of it spends in validation (nodetool compactionstats, Validation).',
+                  joinSentences(
+                    'The rate at which one node validates data. Divide its load by the time that a full repair',
+                    'spends in validation (see Validation in `nodetool compactionstats`).',
+                  ),
                 ),
               ),
             ),
           },
-          'the settings of repair',
+          'a mapping of repair settings',
         )
-        .check(describe('When repairs run.')),
+        .check(describe('The repair schedule.')),
     ),
     clockSkew: z.optional(
       duration.check(
-        describe('The most that the clocks of two clients differ: chronyc tracking, System time, of the worst two.'),
+        describe(
+          joinSentences(
+            'The maximum difference between the clocks of two clients.',
+            'Compare System time in `chronyc tracking` on the two clients that differ most.',
+          ),
+        ),
       ),
     ),
     assertions: z.optional(
       stringList.check(
         describe(
-          'Promises that are checked in the editor and in CI: "shop LOCAL_QUORUM from dc1 survives any 1 rack", "shop survives any 1 datacenter for 6h", "every keyspace survives any 1 rack and any 1 gateway", "every datacenter reaches every other without any 1 gateway", "shop LOCAL_QUORUM from dc1 stays local", "hints of a 2h loss of dc2 are delivered within 6h", "dc3 rebuilds within 1d". The last two can be refuted by what is declared, never proven.',
+          joinSentences(
+            'Assertions that are checked in the editor and in CI. Examples:',
+            '`shop LOCAL_QUORUM from dc1 survives any 1 rack`, `shop survives any 1 datacenter for 6h`,',
+            '`every keyspace survives any 1 rack and any 1 gateway`,',
+            '`every datacenter reaches every other without any 1 gateway`, `shop LOCAL_QUORUM from dc1 stays local`,',
+            '`hints of a 2h loss of dc2 are delivered within 6h`, `dc3 rebuilds within 1d`.',
+            'The declared values can show that the last two fail, but never prove that they pass.',
+          ),
         ),
       ),
     ),
@@ -276,14 +350,14 @@ export const foretellYamlSchema = z.strictObject(
         .record(
           z.string(),
           z.enum(['off', 'error', 'warning', 'info', 'hint'], '"off", error, warning, info or hint'),
-          'rules, each with a severity',
+          'a mapping from rule ids to severities',
         )
-        .check(describe('Rule → "off" or a severity.')),
+        .check(describe('Sets the severity of a rule, or disables the rule with "off".')),
     ),
     suppress: z.optional(
-      z.array(suppression, 'a list of suppressions').check(describe('Findings that are known and may stay.')),
+      z.array(suppression, 'a list of suppressions').check(describe('Known findings to hide, by rule and entity.')),
     ),
-    baseline: z.optional(projectPath.check(describe('File of the findings that are known and not shown.'))),
+    baseline: z.optional(projectPath.check(describe('The baseline file, which lists known findings to hide.'))),
   },
   'a mapping',
 )

@@ -68,10 +68,10 @@ export function readForetellYaml(parsed: ParsedForetellYaml): ProjectConfig {
 }
 
 function describeInvalidAssertion({ span, expected, replacement }: InvalidAssertion): string {
-  const prefix = 'This promise cannot be read and is not checked'
+  const prefix = 'This assertion cannot be parsed, so it is not checked.'
   // A replacement of several words is an addition to the text, not a correction of it.
-  if (replacement === undefined || replacement.includes(' ')) return `${prefix}: expected ${expected}`
-  return `${prefix}: "${getSpanText(span)}" is meant to be ${replacement}, it seems`
+  if (replacement === undefined || replacement.includes(' ')) return `${prefix} Expected ${expected}`
+  return `${prefix} "${getSpanText(span)}" should probably be "${replacement}"`
 }
 
 /** Formats a path without list indexes, because list entries can move. */
@@ -97,7 +97,7 @@ function toPlainValue(
       if (Object.hasOwn(result, key))
         problems.push({
           kind: 'foretell',
-          detail: `${key} stands here twice`,
+          detail: `Duplicate key \`${key}\``,
           span: entry.key.span,
           setting: toDottedKey(keyPath),
         })
@@ -154,9 +154,10 @@ interface SchemaIssue {
 function createUnknownKeyProblem(path: YamlPath, key: string, spans: SpanIndex, fileSpan: Span): ProjectConfigProblem {
   const keyPath = [...path, key]
   const suggestion = findClosestName(key, listAllowedKeys(path))
+  const hint = suggestion ? `. It should probably be \`${suggestion}\`` : ''
   return {
     kind: suggestion ? `unknown-key:${suggestion}` : 'unknown-key',
-    detail: `${key} is no key of ${formatPath(path)}${suggestion ? `; ${suggestion} is meant, it seems` : ''}`,
+    detail: `Unknown key \`${key}\` in ${formatPath(path)}${hint}`,
     span: spans.keys.get(toPathKey(keyPath)) ?? fileSpan,
     setting: toDottedKey(keyPath),
   }
@@ -172,8 +173,8 @@ function createInvalidValueProblem(
   return {
     kind: 'value',
     detail: valueSpan
-      ? `${formatPath(path)} takes ${issue.message}${describeActualValue(valueSpan)}`
-      : `${formatPath(path)} is missing`,
+      ? `Invalid value${describeActualValue(valueSpan)} for ${formatPath(path)}. Expected ${issue.message}`
+      : `The required key ${formatPath(path)} is missing`,
     span: valueSpan ?? spans.keys.get(toPathKey(path)) ?? findAncestorSpan(path, spans) ?? fileSpan,
     ...suggestValue(valueSpan, issue),
     setting: toDottedKey(path),
@@ -198,7 +199,7 @@ function suggestValue(valueSpan: Span | undefined, issue: SchemaIssue) {
 
 function describeActualValue(span: Span): string {
   const text = getSpanText(span)
-  return text.length <= 40 && !text.includes('\n') ? `, not ${text}` : ''
+  return text !== '' && text.length <= 40 && !text.includes('\n') ? ` \`${text}\`` : ''
 }
 
 function findAncestorSpan(path: YamlPath, spans: SpanIndex): Span | undefined {

@@ -39,13 +39,16 @@ function parseSegment(text: string): Segment {
 export function validatePathPattern(pattern: string, names: readonly string[]): string | undefined {
   const bracesMessage =
     names.length === 0
-      ? 'one pattern for each, without braces'
-      : `{${names.join('} and {')} in braces, * for any other name`
+      ? 'a pattern without braces. List each alternative as a separate pattern'
+      : `only {${names.join('} and {')}} in braces. Use * for any other name`
   const checks: readonly (readonly [boolean, string])[] = [
     [pattern.length > 1000, 'a pattern of at most 1000 characters'],
     [pattern.includes('\\'), 'a pattern with / between folders'],
-    [/^(?:\/|[A-Za-z]:)/.test(pattern) || pattern.split('/').includes('..'), 'a pattern below the folder of this file'],
-    [pattern.startsWith('!'), 'a pattern of what is meant: nothing is taken out by !'],
+    [
+      /^(?:\/|[A-Za-z]:)/.test(pattern) || pattern.split('/').includes('..'),
+      'a relative pattern inside the folder of this file',
+    ],
+    [pattern.startsWith('!'), 'a pattern without a leading !, because negation is not supported'],
     [
       pattern.replace(/\{(\w+)\}/g, (match, name) => (names.includes(name) ? '' : match)).search(/[{}]/) >= 0,
       bracesMessage,

@@ -4,6 +4,6 @@ import { type CassandraVersion, isVersionSeries } from '../../catalog/cassandra-
 /** Returns the note to append to a message if the version was inferred, or an empty string if it was stated. */
 export function formatInferredVersionNote(version: CassandraVersion): string {
   if (version.stated || !isVersionSeries(version.series)) return ''
-  const evidence = version.pathHint === undefined ? 'the keys present' : `the name ${version.pathHint}`
-  return ` (taken for ${version.series} from ${evidence}; say so in foretell.yaml)`
+  const evidence = version.pathHint === undefined ? 'the keys in the file' : `the name ${version.pathHint}`
+  return ` (Version ${version.series} was inferred from ${evidence}. Set the version in foretell.yaml.)`
 }

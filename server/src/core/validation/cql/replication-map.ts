@@ -49,10 +49,12 @@ export function parseReplicationFactor(
 }
 
 function readFactorFact(value: CqlConstant | undefined, series: VersionSeries): Fact<ReplicationFactor> {
-  if (!value) return unknown('no factor is written')
-  if (value.placeholder) return unknown('the factor is filled in by a template', value.span)
+  if (!value) return unknown('no replication factor is set')
+  if (value.placeholder) return unknown('the replication factor is filled in by a template', value.span)
   const factor = parseReplicationFactor(value.text, series)
-  return factor.ok ? known(factor.value, value.span) : unknown(`"${value.text}" is no replication factor`, value.span)
+  return factor.ok
+    ? known(factor.value, value.span)
+    : unknown(`"${value.text}" is not a valid replication factor`, value.span)
 }
 
 /** Finds the last value for a key of a map. Keys must match exactly. */

@@ -22,7 +22,7 @@ export interface ServerState {
 
 /** Creates a state in which only the version is known. */
 export function createUnknownServerState(series: VersionSeries): ServerState {
-  const unknownFact = unknown('judged by the statement alone')
+  const unknownFact = unknown('the statement is checked without a cluster')
   return {
     series,
     datacenters: undefined,

@@ -9,20 +9,22 @@ import type { ExpectedMapValue } from './validate-table-maps.ts'
 export function describeExpectedOption(expected: ExpectedOptionValue): string {
   switch (expected.kind) {
     case 'map':
-      return 'a map, {…}'
+      return 'a map such as `{…}`'
     case 'single-value':
       return 'a single value'
     case 'boolean':
       return 'true or false'
     case 'integer':
-      return `a whole number from ${expected.min} to ${expected.max}`
+      return `an integer from ${expected.min} to ${expected.max}`
     case 'number':
-      return `a number ${expected.above ? 'above' : 'from'} ${expected.min} to ${expected.max}`
+      return expected.above
+        ? `a number above ${expected.min} and at most ${expected.max}`
+        : `a number from ${expected.min} to ${expected.max}`
     case 'words':
       return formatAlternatives(expected.words.map(keyword => `'${keyword.toUpperCase()}'`))
     case 'speculation':
       return isSince(expected.series, '4.0')
-        ? "'99p', '50ms', 'ALWAYS', 'NEVER' or MIN(…) and MAX(…) of two kinds"
+        ? "'99p', '50ms', 'ALWAYS', 'NEVER', or MIN(…) or MAX(…) of a percentile and a fixed time"
         : "'99PERCENTILE', '50ms', 'ALWAYS' or 'NONE'"
     default:
       return describeExpectedMapValue(expected)
@@ -35,9 +37,9 @@ const formatAlternatives = (values: readonly string[]): string =>
 const relationPhrases = {
   from: 'at least',
   to: 'at most',
-  above: 'more than',
+  above: 'greater than',
   below: 'less than',
-  'below-70-percent-of': 'less than 70 % of',
+  'below-70-percent-of': 'less than 70% of',
 } as const
 
 function describeExpectedMapValue(expected: ExpectedMapValue): string {
@@ -50,9 +52,9 @@ function describeExpectedMapValue(expected: ExpectedMapValue): string {
     case 'compared':
       return `${relationPhrases[expected.relation]} ${expected.option} (${expected.value})`
     case 'renamed':
-      return `'${expected.to}' in its place`
+      return `'${expected.to}' instead`
     case 'not-beside':
-      return `it not beside ${expected.other}`
+      return `either this option or ${expected.other}, but not both`
     case 'map-option':
       return describeMapOption(expected.spec)
   }
@@ -61,11 +63,12 @@ function describeExpectedMapValue(expected: ExpectedMapValue): string {
 function describeMapOption(spec: MapOptionType): string {
   switch (spec.kind) {
     case 'integer': {
-      const range = `a whole number from ${spec.min}${spec.max === undefined ? '' : ` to ${spec.max}`}`
+      const range =
+        spec.max === undefined ? `an integer of at least ${spec.min}` : `an integer from ${spec.min} to ${spec.max}`
       return formatAlternatives([...(spec.words ?? []).map(keyword => `'${keyword}'`), range])
     }
     case 'power-of-two':
-      return 'a power of two: 4, 16, 64'
+      return 'a power of two, such as 4, 16 or 64'
     case 'number':
       return describeNumberRange(spec.min, spec.max)
     case 'boolean':
@@ -73,17 +76,17 @@ function describeMapOption(spec: MapOptionType): string {
     case 'words':
       return formatAlternatives(spec.words.map(keyword => `'${keyword}'`))
     case 'size':
-      return spec.min > 0 ? "a size with its unit, '1MiB' or more" : "a size with its unit, as '100MiB'"
+      return spec.min > 0 ? "a size with a unit, at least '1MiB'" : "a size with a unit, such as '100MiB'"
     case 'share':
-      return "a number from 0 to 1, or per cent, as '33%'"
+      return "a number from 0 to 1, or a percentage such as '33%'"
     case 'scaling':
-      return "'T4', 'L10', 'N' or several with commas; 2 is the least after T and L"
+      return "a value such as 'T4', 'L10' or 'N', or a comma-separated list. The number after T or L must be at least 2"
     case 'quantity':
-      return `a whole number with its unit (${listAcceptedUnits(findQuantityType(spec.type)!).join(', ')})`
+      return `an integer with a unit (${listAcceptedUnits(findQuantityType(spec.type)!).join(', ')})`
     case 'compress-ratio':
-      return '0, or a number from 1'
+      return '0, or a number of at least 1'
     case 'datacenters':
-      return "datacenters with commas, all with a weight or none: 'dc1,dc2'"
+      return "comma-separated datacenters such as 'dc1,dc2', either all with a weight or all without"
     case 'any':
       return 'any value'
   }
@@ -91,5 +94,5 @@ function describeMapOption(spec: MapOptionType): string {
 
 function describeNumberRange(min: number | undefined, max: number | undefined): string {
   if (min === undefined) return 'a number'
-  return max === undefined ? `a number from ${min}` : `a number from ${min} to ${max}`
+  return max === undefined ? `a number of at least ${min}` : `a number from ${min} to ${max}`
 }

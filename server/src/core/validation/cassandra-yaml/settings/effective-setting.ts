@@ -38,7 +38,7 @@ export function getEffectiveSetting(
   series: VersionSeries,
   name: string,
 ): Fact<SettingValue> {
-  return yaml ? toEffectiveValue(resolveSetting(yaml, series, name), series) : unknown('no cassandra.yaml')
+  return yaml ? toEffectiveValue(resolveSetting(yaml, series, name), series) : unknown('no cassandra.yaml was found')
 }
 
 /** Returns the effective default of a setting in a version series. */

@@ -71,19 +71,19 @@ function readRawText(
   name: string,
   selectScalar: (value: YamlNode | undefined) => YamlNode | undefined = value => value,
 ): Fact<string> {
-  if (!yaml) return unknown('no cassandra.yaml')
+  if (!yaml) return unknown('no cassandra.yaml was found')
   const { entry, misnamed, isAmbiguous } = findSettingEntries(
     getSettingLookup(yaml, series),
     resolveUnsetSetting(series, name).settingName,
   )
   const lastEntry = entry ?? misnamed
   if (!lastEntry && yaml.keysSetByImage?.has(getLatestSettingName(name)))
-    return unknown(`${name} is set by a script of the image`)
+    return unknown(`${name} is set by a script in the container image`)
   if (!lastEntry) return yaml.keysMayBeElsewhere || !yaml.root ? unknown(`${name} may be set by the template`) : absent
   if (isAmbiguous) return unknown(`${name} is set in several branches of the template`, lastEntry.key.span)
   const value = selectScalar(lastEntry.value)
   if (!value) return absent
-  if (value.kind !== 'scalar') return unknown(`${name} is no plain value`, value.span)
+  if (value.kind !== 'scalar') return unknown(`${name} is not a single value`, value.span)
   if (value.placeholder || containsPlaceholder(value.text)) return unknown(`${name} is a placeholder`, value.span)
   const isNull = value.style === 'plain' && /^(?:~|null|Null|NULL|)$/.test(value.text)
   return isNull ? absent : known(value.text, value.span)

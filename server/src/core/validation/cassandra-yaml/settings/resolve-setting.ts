@@ -165,7 +165,7 @@ function createResolvedSetting(
   return { settingName, source, loaded: field, value: fact, amount: toAmount(settingName, fact, type) }
 }
 
-const getNotNumberReason = memoize(({ name }: SettingName) => unknown(`${name} is no number`).reason)
+const getNotNumberReason = memoize(({ name }: SettingName) => unknown(`${name} is not a number`).reason)
 
 function toAmount(settingName: SettingName, fact: Fact<LoadedValue>, type: string): Fact<number> {
   const { nameInSeries, nested } = settingName
@@ -250,15 +250,18 @@ function findUnknownReason(
   if (leafField)
     return leafField.value === unknownValue ? unknown(`${name} is a placeholder`, leafField.span) : undefined
   const lastEntry = entries.at(-1)
-  if (!lastEntry && misnamed) return unknown(`${misnamed.key.text} is no setting of ${index.series}`, misnamed.key.span)
+  if (!lastEntry && misnamed)
+    return unknown(`${misnamed.key.text} is not a setting in Cassandra ${index.series}`, misnamed.key.span)
   if (field === undefined || !lastEntry) return undefined
   if (!topField)
-    return unknown(`${name} has a value that Cassandra refuses`, lastEntry.value?.span ?? lastEntry.key.span)
+    return unknown(`${name} has a value that Cassandra rejects`, lastEntry.value?.span ?? lastEntry.key.span)
   if (index.yaml.keysMayBeElsewhere) return unknown(`${name} may be set by the template`)
   const isBlockRejected = findLoadErrors(index.yaml, index.series).some(({ path }) =>
     entries.some(({ key }) => path.startsWith(`${key.text}.`)),
   )
-  return isBlockRejected ? unknown(`Cassandra refuses a line beside ${name}`, lastEntry.key.span) : undefined
+  return isBlockRejected
+    ? unknown(`Cassandra rejects another line in the section that contains ${name}`, lastEntry.key.span)
+    : undefined
 }
 
 function isObject(value: CatalogValue | undefined): value is { readonly [key: string]: CatalogValue } {

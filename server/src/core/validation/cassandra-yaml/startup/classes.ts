@@ -50,7 +50,7 @@ export function getSettingClassName(config: StartupConfig, setting: string): Fac
   if (fact.kind !== 'known' || typeof fact.value === 'string') return fact as Fact<string>
   const name = isLoadedBean(fact.value) ? fact.value.fields.get('class_name')?.value : unknownValue
   if (name === undefined || name === null) return absent
-  return typeof name === 'string' ? known(name, fact.span) : unknown(`${setting} names no class`, fact.span)
+  return typeof name === 'string' ? known(name, fact.span) : unknown(`${setting} does not name a class`, fact.span)
 }
 
 export function* validateClasses(config: StartupConfig): Iterable<StartupError> {

@@ -64,8 +64,8 @@ export function getTopLevelKey(path: string): string {
   return path.split('.')[0]!
 }
 
-const noSuchSetting = unknown('the release has no such setting')
-const rejectedByLoader = unknown('Cassandra refuses something of it while loading')
+const noSuchSetting = unknown('this Cassandra version has no such setting')
+const rejectedByLoader = unknown('Cassandra rejects part of this setting when it loads the file')
 
 /**
  * Returns a setting by its newest name, with dots for nested settings. The fact is absent if the setting is unset and
@@ -100,7 +100,7 @@ export function getConfigAmount(config: StartupConfig, name: string): Fact<numbe
 export function getConfigText(config: StartupConfig, name: string): Fact<string> {
   const fact = getConfigValue(config, name)
   if (fact.kind !== 'known' || typeof fact.value === 'string') return fact as Fact<string>
-  return unknown(`${name} is no text`, fact.span)
+  return unknown(`${name} is not a string`, fact.span)
 }
 
 export function getConfigFlag(config: StartupConfig, name: string): Fact<boolean> {

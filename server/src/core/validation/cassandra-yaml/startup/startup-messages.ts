@@ -6,14 +6,14 @@ import { type RangeUnit, rangeUnitSizes, type SettingRange } from './setting-ran
 import type { ExpectedSettingValue, SettingFormat } from './startup-error.ts'
 
 /**
- * Describes the expected value, for use after `must be` or a colon: `between 5 and 16`, `at least 2`, `auto or direct`.
+ * Describes the expected value, for use after `must be` or `Expected`: `at least 2`, `auto or direct`.
  */
 export function describeExpectedSetting(expected: ExpectedSettingValue): string {
   switch (expected.kind) {
     case 'range':
       return describeSettingRange(expected.range)
     case 'names':
-      return expected.names.join(', ')
+      return `${expected.names.length > 1 ? 'one of ' : ''}${expected.names.join(', ')}`
     case 'words':
       return formatAlternatives(expected.words)
     case 'token-of':
@@ -24,16 +24,16 @@ export function describeExpectedSetting(expected: ExpectedSettingValue): string 
 }
 
 const formatDescriptions: { readonly [F in SettingFormat]: string } = {
-  'seed-list': 'one text, its addresses separated by commas',
-  seed: 'host or host:port with a port up to 65535',
-  'name-with-package': 'the full name',
-  'back-pressure': 'high_ratio above 0 up to 1, factor from 1, flow FAST or SLOW',
-  'count-guardrail': 'more than 0, or -1 to switch it off',
-  'percentage-guardrail': 'between 1 and 100, or -1 to switch it off',
-  'size-guardrail': 'more than 0 (leave it empty to switch it off)',
-  'flush-writers': 'at most 99 while memtable_cleanup_threshold is not set',
+  'seed-list': 'a single string of comma-separated addresses',
+  seed: '`host` or `host:port`, with a port up to 65535',
+  'name-with-package': 'the fully qualified class name',
+  'back-pressure': 'a high_ratio above 0 and at most 1, a factor of at least 1, and a flow of FAST or SLOW',
+  'count-guardrail': 'greater than 0, or -1 to disable the guardrail',
+  'percentage-guardrail': 'between 1 and 100, or -1 to disable the guardrail',
+  'size-guardrail': 'greater than 0, or empty to disable the guardrail',
+  'flush-writers': 'at most 99 when memtable_cleanup_threshold is not set',
   version: 'a version such as 4.17.0',
-  'duration-from-seconds': 'a duration such as 30d, not below seconds',
+  'duration-from-seconds': 'a duration such as 30d, in seconds or a larger unit',
 }
 
 function formatAlternatives(values: readonly string[]): string {
@@ -55,7 +55,7 @@ export function describeSettingRange({ setting, min, max, above, below, alsoVali
   if (above !== undefined && below !== undefined)
     return `between ${above + 1} and ${formatInUnit(below - getUnitSize(unit), unit)}`
   if (min !== undefined) return min > 0 ? `at least ${formatInUnit(min, unit)}` : `${min} or more`
-  if (above !== undefined) return `more than ${above}`
+  if (above !== undefined) return `greater than ${above}`
   if (below !== undefined) return `less than ${formatInUnit(below, unit)}`
   return `${max! % getUnitSize(unit) === 0 ? 'at most' : 'less than'} ${formatInUnit(max!, unit)}`
 }

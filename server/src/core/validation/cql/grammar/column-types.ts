@@ -26,7 +26,7 @@ export function parseNativeType(cursor: GrammarCursor): boolean {
   const token = peek(cursor)
   if (token?.kind === 'word' && classifyCqlWord(token.text, cursor.series) === 'native-type')
     return consumeToken(cursor)
-  return failSyntax(cursor, 'a type of CQL')
+  return failSyntax(cursor, 'a CQL type')
 }
 
 function parseType(cursor: GrammarCursor): TypeCategory | undefined {
@@ -37,7 +37,7 @@ function parseTypeBody(cursor: GrammarCursor): TypeCategory | undefined {
   const token = peek(cursor)
   if (token?.kind === 'string') {
     if (!isMarshalType(token.text))
-      return failWithoutResult(cursor, 'a type of CQL; a type in quotes is the name of a Java class')
+      return failWithoutResult(cursor, 'a CQL type. A type in quotes must be the name of a Java class')
     cursor.index++
     return 'plain'
   }
@@ -74,7 +74,7 @@ function parseFrozen(cursor: GrammarCursor): TypeCategory | undefined {
   if (category === undefined || !expectSymbol(cursor, '>')) return undefined
   return category === 'freezable'
     ? category
-    : failWithoutResult(cursor, 'a collection, a tuple or a user type in `frozen<>`', innerToken)
+    : failWithoutResult(cursor, 'a collection, a tuple or a user-defined type inside `frozen<>`', innerToken)
 }
 
 function parseVector(cursor: GrammarCursor): TypeCategory | undefined {
@@ -105,7 +105,7 @@ function parseUserType(cursor: GrammarCursor): TypeCategory | undefined {
   const wordClass = classifyCqlWord(token.text, cursor.series)
   if (wordClass !== 'identifier' && wordClass !== 'unreserved') return failWithoutResult(cursor, 'a type')
   if (wordClass === 'identifier' && reservedTypeNames.has(cursor.text.slice(token.start, token.end)))
-    return failWithoutResult(cursor, 'another type; this name is reserved')
+    return failWithoutResult(cursor, 'another type, because this name is reserved')
   cursor.index++
   return 'freezable'
 }

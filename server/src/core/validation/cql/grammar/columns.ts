@@ -45,11 +45,11 @@ export function parseColumnDefinitions(cursor: GrammarCursor, declarations: Tabl
 function explainUnexpectedToken(cursor: GrammarCursor): string {
   const next = peek(cursor)
   const previous = cursor.tokens[cursor.index - 1]
-  if (isWord(next, 'default')) return '; CQL has no default values'
-  if (isWord(next, 'masked')) return '; masked columns came with Cassandra 5.0'
+  if (isWord(next, 'default')) return '. CQL has no default values for columns'
+  if (isWord(next, 'masked')) return '. Masked columns were added in Cassandra 5.0'
   if (isWord(next, 'check') || (isWord(next, 'not') && isWord(peek(cursor, 1), 'null')))
-    return hasCqlConstruct('check-constraint', cursor.series) ? '' : '; constraints came with Cassandra 6.0'
-  return isSymbol(next, '<') && isWord(previous, 'vector') ? '; vectors came with Cassandra 5.0' : ''
+    return hasCqlConstruct('check-constraint', cursor.series) ? '' : '. Constraints were added in Cassandra 6.0'
+  return isSymbol(next, '<') && isWord(previous, 'vector') ? '. Vectors were added in Cassandra 5.0' : ''
 }
 
 function parseColumnDefinition(cursor: GrammarCursor, declarations: TableDeclarations): boolean {
@@ -62,7 +62,8 @@ function parseColumnDefinition(cursor: GrammarCursor, declarations: TableDeclara
     if (!expectWord(cursor, 'key') || !declarePrimaryKey(cursor, declarations, keyToken)) return false
   }
   if (hasCqlConstruct('refuses-repeated-columns', cursor.series)) {
-    if (declarations.columns.has(first!.text)) return failSyntax(cursor, `column \`${first!.text}\` once`, first)
+    if (declarations.columns.has(first!.text))
+      return failSyntax(cursor, `only one column named \`${first!.text}\``, first)
     declarations.columns.add(first!.text)
   }
   return true
@@ -86,7 +87,7 @@ function declarePrimaryKey(
   token: CqlToken | undefined,
 ): boolean {
   if (declarations.hasPrimaryKey && hasCqlConstruct('refuses-repeated-columns', cursor.series))
-    return failSyntax(cursor, 'one PRIMARY KEY', token)
+    return failSyntax(cursor, 'only one PRIMARY KEY', token)
   declarations.hasPrimaryKey = true
   return true
 }
@@ -127,10 +128,10 @@ function parseColumnConstraint(cursor: GrammarCursor, column: string): boolean {
   const isComparison = operator?.kind === 'symbol' && comparisonOperators.has(operator.text)
   if (!isComparison)
     return (
-      unaryConstraints.has(name) || failSyntax(cursor, 'a constraint that can stand alone: NOT NULL or JSON', subject)
+      unaryConstraints.has(name) || failSyntax(cursor, 'a constraint without arguments (NOT NULL or JSON)', subject)
     )
   if (isCall ? !comparisonConstraints.has(name) : subject!.text !== column)
-    return failSyntax(cursor, isCall ? 'LENGTH, OCTET_LENGTH or REGEXP' : `the column itself, \`${column}\``, subject)
+    return failSyntax(cursor, isCall ? 'LENGTH, OCTET_LENGTH or REGEXP' : `the column name \`${column}\``, subject)
   cursor.index++
   return parseTermValue(cursor)
 }

@@ -32,7 +32,7 @@ const maxNestingDepth = 400
 /** Runs `parse` one nesting level deeper. If the nesting is too deep, records an error and returns `failureResult`. */
 export function parseNested<T>(cursor: GrammarCursor, parse: () => T, failureResult: T): T {
   if (cursor.depth >= maxNestingDepth) {
-    failSyntax(cursor, 'less nesting')
+    failSyntax(cursor, 'fewer levels of nesting')
     return failureResult
   }
   cursor.depth++
@@ -84,10 +84,10 @@ export function isCqlName(cursor: GrammarCursor, token: CqlToken | undefined): b
 export function expectName(cursor: GrammarCursor, expected: string): boolean {
   const token = peek(cursor)
   if (isCqlName(cursor, token)) return consumeToken(cursor)
-  if (isSymbol(token, '?')) return failSyntax(cursor, `${expected}; a bind variable cannot stand for one`)
+  if (isSymbol(token, '?')) return failSyntax(cursor, `${expected}, not a bind variable`)
   if (token?.kind === 'string') return failSyntax(cursor, `${expected} without quotes, or in double quotes`)
   if (token?.kind === 'word')
-    return failSyntax(cursor, `${expected}; \`${token.text}\` is a reserved word and needs double quotes`)
+    return failSyntax(cursor, `${expected}. \`${token.text}\` is a reserved word and needs double quotes`)
   return failSyntax(cursor, expected)
 }
 
@@ -97,7 +97,7 @@ export function expectColumn(cursor: GrammarCursor): boolean {
 
 /** Consumes `table` or `keyspace.table`. */
 export function expectTable(cursor: GrammarCursor): boolean {
-  const expected = 'the name of a table'
+  const expected = 'a table name'
   if (!expectName(cursor, expected)) return false
   return !consumeSymbol(cursor, '.') || expectName(cursor, expected)
 }

@@ -21,10 +21,7 @@ export function parseProperties(cursor: GrammarCursor): boolean {
 export function parseProperty(cursor: GrammarCursor, seen: Set<string>): boolean {
   const name = peek(cursor)
   if (!name || !isCqlName(cursor, name))
-    return failSyntax(
-      cursor,
-      name?.kind === 'string' ? 'the name of a property, without quotes' : 'the name of a property',
-    )
+    return failSyntax(cursor, name?.kind === 'string' ? 'a property name without quotes' : 'a property name')
   cursor.index++
   if (!expectSymbol(cursor, '=') || !parsePropertyValue(cursor)) return false
   if (seen.has(name.text)) return failSyntax(cursor, `\`${name.text}\` once`, name, 'duplicate-property')
@@ -37,7 +34,7 @@ function parsePropertyValue(cursor: GrammarCursor): boolean {
   if (isSymbol(token, '{')) return parsePropertyMap(cursor)
   if (isConstantToken(token) || (token?.kind === 'word' && isUnreservedKeyword(cursor, token.text)))
     return consumeToken(cursor)
-  return failSyntax(cursor, 'a quoted text, a number, a boolean or a map')
+  return failSyntax(cursor, 'a quoted string, a number, a boolean or a map')
 }
 
 /** The state of a property map that is being parsed. */
@@ -77,8 +74,9 @@ function parsePropertyMapEntry(cursor: GrammarCursor, map: PropertyMapState): bo
   const valueIndex = cursor.index
   if (!parseTerm(cursor) || !value) return rejectValue(cursor, valueIndex, value)
   const isConstantValue = isConstantToken(value) && cursor.index === valueIndex + 1
-  if (!isConstantKey) map.deferredError ??= { expected: 'a constant as key', token: key, reason: 'grammar' }
-  else if (!isConstantValue) map.deferredError ??= { expected: 'a constant as value', token: value, reason: 'grammar' }
+  if (!isConstantKey) map.deferredError ??= { expected: 'a constant as the key', token: key, reason: 'grammar' }
+  else if (!isConstantValue)
+    map.deferredError ??= { expected: 'a constant as the value', token: value, reason: 'grammar' }
   else {
     const text = getKeyText(cursor, key)
     if (map.keys.has(text)) map.deferredError ??= { expected: `\`${text}\` once`, token: key, reason: 'duplicate-key' }
@@ -118,5 +116,5 @@ function rejectValue(cursor: GrammarCursor, index: number, value: CqlToken | und
   if (value?.kind === 'quoted-name' || value?.kind === 'word')
     return failSyntax(cursor, `the value in single quotes, '${getUnquotedText(cursor, value)}'`, value)
   cursor.index = index
-  return failSyntax(cursor, 'a value: a text in single quotes or a number')
+  return failSyntax(cursor, 'a string in single quotes or a number')
 }

@@ -113,7 +113,7 @@ function validateTokens(text: string, { tokens, end }: CqlTokenTree, series: Ver
   if (isValid === undefined) return notValidated
   if (isValid && !cursor.error) {
     while (consumeSymbol(cursor, ';'));
-    if (peek(cursor)) failSyntax(cursor, 'the end of the statement; a `;` is missing')
+    if (peek(cursor)) failSyntax(cursor, 'the end of the statement. A `;` is missing')
   }
   const error = cursor.error
   if (invalidToken && (!error || invalidToken.start <= error.start))
@@ -131,9 +131,9 @@ function describeExpectedToken(token: CqlToken): string {
   if (token.text === "'" || token.text === '"' || token.text === '$$') return `a closing \`${token.text}\``
   if (token.text === '--' || token.text === '//') return 'a line break after the comment'
   if (token.text === '/*') return 'a closing `*/`'
-  if (token.text === '*/') return 'no comment inside of a comment'
+  if (token.text === '*/') return 'no nested comment'
   if (token.text === '#') return 'a comment that begins with `--`, `//` or `/*`'
-  return 'no such character outside quotes'
+  return 'this character only inside quotes'
 }
 
 /**
@@ -179,7 +179,7 @@ function parseTableStatement(cursor: GrammarCursor, verb: string): boolean {
 }
 
 function expectKeyspace(cursor: GrammarCursor): boolean {
-  return expectName(cursor, 'the name of a keyspace')
+  return expectName(cursor, 'a keyspace name')
 }
 
 function parseIfNotExists(cursor: GrammarCursor): boolean {
@@ -188,7 +188,7 @@ function parseIfNotExists(cursor: GrammarCursor): boolean {
 
 function parseIfExists(cursor: GrammarCursor, isSupported: boolean): boolean {
   if (!isWord(peek(cursor), 'if')) return true
-  if (!isSupported) return failSyntax(cursor, 'a name; `IF EXISTS` came with Cassandra 4.1')
+  if (!isSupported) return failSyntax(cursor, 'a name. `IF EXISTS` was added in Cassandra 4.1')
   cursor.index++
   return expectWord(cursor, 'exists')
 }
@@ -287,9 +287,9 @@ function parseDropColumns(cursor: GrammarCursor): boolean {
   if (!consumeWord(cursor, 'using')) return true
   if (!expectWord(cursor, 'timestamp')) return false
   const timestamp = peek(cursor)
-  if (timestamp?.kind !== 'integer') return failSyntax(cursor, 'a whole number')
+  if (timestamp?.kind !== 'integer') return failSyntax(cursor, 'an integer')
   const value = BigInt(timestamp.text)
-  if (value > 9223372036854775807n || value < -9223372036854775808n) return failSyntax(cursor, 'a number of 64 bits')
+  if (value > 9223372036854775807n || value < -9223372036854775808n) return failSyntax(cursor, 'a 64-bit integer')
   return consumeToken(cursor)
 }
 
