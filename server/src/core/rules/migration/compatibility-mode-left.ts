@@ -25,7 +25,7 @@ export default defineRule({
     'Reports a cluster in which all nodes run Cassandra 5.0 and storage_compatibility_mode is still `CASSANDRA_4`.',
   rationale: joinSentences(
     'With `CASSANDRA_4`, which is the default, Cassandra 5.0 disables the features that 4.x could not read. TTLs',
-    'cannot expire after 2038, and the BTI SSTable format is not allowed.',
+    'cannot extend past 2038, and the BTI SSTable format is not allowed.',
   ),
   remedy: joinSentences(
     'When you no longer need to roll back to 4.x, set storage_compatibility_mode to `UPGRADING` on all nodes. After',
@@ -65,7 +65,7 @@ storage_compatibility_mode: NONE
       span: spans[0] ?? nodes[0]!.span,
       message: joinSentences(
         msg`All ${nodes.length} nodes run Cassandra 5.0, but storage_compatibility_mode is still \`CASSANDRA_4\`.`,
-        'TTLs cannot expire after 2038, and the BTI SSTable format is not allowed.',
+        'TTLs cannot extend past 2038, and the BTI SSTable format is not allowed.',
         'When you no longer need to roll back to 4.x, set `UPGRADING` on all nodes.',
         'After all nodes run with that value, set `NONE`.',
       ),

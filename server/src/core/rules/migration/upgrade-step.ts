@@ -74,7 +74,7 @@ function describeJavaStep({ version, config }: Node, target: VersionSeries): str
   const tooOld = currentJavas.find(java => support?.accepts(java) === false)
   return tooOld === undefined
     ? undefined
-    : `Change the Java version first. Cassandra ${target} needs ${support!.description}, not Java ${tooOld}.`
+    : `Java ${tooOld} is too old for Cassandra ${target}, which needs ${support!.description}. Change Java first.`
 }
 
 /**

@@ -91,7 +91,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
         span: presharedSpans[0]!,
         message: joinSentences(
           msg`${presharedSpans.length} preshared [key is|keys are] in the repository,`,
-          'where anyone with a copy of the repository can read the value.',
+          'where anyone with a copy has access.',
           'Generate new keys, and load them from files on the host with PostUp hooks.',
         ),
         related: toRelatedLocations(presharedSpans.slice(1)),
