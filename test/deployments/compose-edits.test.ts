@@ -99,6 +99,6 @@ ${marker}    image: cassandra:4.1
       CASSANDRA_DC: ${name === 'db1' ? 'east' : 'west'}
 `
   const marker =
-    '# ^^^ warning[security/internode-plaintext]: no variable for server_encryption_options: mount a cass\n'
+    '# ^^^ warning[security/internode-plaintext]: no environment variable for server_encryption_options, so mount\n'
   checkOnly('security/internode-plaintext', `#- compose.yaml\nservices:\n${service('db1', marker)}${service('db2')}`)
 })

@@ -29,8 +29,8 @@ test('reports an unused entry at its line', () => {
 })
 
 test('rejects an invalid baseline or another format version, and hides nothing', () => {
-  expect(validateBaseline('{"version":1,"findings":[]}')).toContain('earlier version')
-  expect(validateBaseline('{"version":3,"findings":[]}')).toBe('is no baseline of version 2')
-  expect(validateBaseline('{')).toBe('is no JSON')
+  expect(validateBaseline('{"version":1,"findings":[]}')).toContain('old format')
+  expect(validateBaseline('{"version":3,"findings":[]}')).toBe('is not a baseline file (format version 2)')
+  expect(validateBaseline('{')).toBe('is not valid JSON')
   expect(applyBaseline(twoFindings, baselineFile('{}')).shown).toEqual(twoFindings)
 })

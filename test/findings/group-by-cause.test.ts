@@ -47,8 +47,8 @@ describe('grouping by cause', () => {
       edits.map(({ span }) => span.file.path),
     ])
     expect(quickFixes.slice(0, 2)).toEqual([
-      ['Write concurrent_reads', ['dc1/db2/cassandra.yaml']],
-      ['Everywhere (2 places): Write concurrent_reads', ['dc1/db1/cassandra.yaml', 'dc1/db2/cassandra.yaml']],
+      ['Rename to concurrent_reads', ['dc1/db2/cassandra.yaml']],
+      ['Everywhere (2 places): Rename to concurrent_reads', ['dc1/db1/cassandra.yaml', 'dc1/db2/cassandra.yaml']],
     ])
   })
 

@@ -20,7 +20,7 @@ test('reports mistakes before and in the first keywords of a statement', () => {
     `#- isolated
 #- schema.cql
 ${createKeyspace}/* was: /* DROP */ */ USE shop;
---                 ^^ error[syntax/cql-unreadable]: no comment inside of a comment
+--                 ^^ error[syntax/cql-unreadable]: no nested comment
 CREATE TABLE shop.carts; (id int PRIMARY KEY);
 --                     ^ error[syntax/cql-unreadable]: \`(\`
 DROP TABLE shop; carts;

@@ -80,17 +80,17 @@ describe('a file that no node reads', () => {
     [
       'conf/cassandra.yaml',
       'num_tokens: 16\nauthenticator: PasswordAuthenticator\n',
-      'is in no service of compose.yaml',
+      'is not used by any service in compose.yaml',
     ],
     [
       'jmx/cassandra.yml',
       'lowercaseOutputName: true\nrules:\n  - pattern: ".*"\nlisten_address: db1\nrpc_address: 0.0.0.0\n',
-      'configuration of the Prometheus JMX exporter',
+      'configures the Prometheus JMX exporter',
     ],
     [
       'group_vars/cassandra.yml',
       'cluster_name: shop\nnum_tokens: 16\nheap: 8G\n',
-      'variables of Ansible, which no node reads directly',
+      'contains Ansible variables, which no node reads directly',
     ],
   ])('%s is listed and causes no error', (path, text, reason) => {
     expect(analyzeGrouping(twoServices, `#- ${path}\n${text}`)).toMatchObject({
@@ -137,7 +137,7 @@ describe('a file that no node reads', () => {
     const files = [createNodeFixture('cassandra.yaml', '10.0.0.1', '10.0.0.1'), '#- jvm.options\n-Xms1g\n-Xmx1g\n']
     expect(analyzeGrouping(...files).reasons).toEqual({})
     expect(analyzeGrouping(...files, '#- elasticsearch.yml\nnode.name: es1\n').reasons).toEqual({
-      'jvm.options': 'options of another program',
+      'jvm.options': 'contains the JVM options of another program',
     })
   })
 })
@@ -228,7 +228,7 @@ describe('a file that a script turns into several nodes', () => {
   ])('is a template if the script distributes it: %s', command => {
     expect(analyzeGrouping(createNodeFixture('conf/cassandra.yaml', '', '10.0.0.1'), script(command))).toMatchObject({
       sizes: [],
-      reasons: { 'conf/cassandra.yaml': 'the script setup.sh gives it to several nodes' },
+      reasons: { 'conf/cassandra.yaml': 'the script setup.sh copies it to several nodes' },
     })
   })
 

@@ -60,7 +60,7 @@ describe('test resource files', () => {
     )
     expect(clusters.map(({ nodes }) => nodes.map(({ name }) => name))).toEqual([['db1']])
     expect(findings.filter(({ span }) => span.file.path.includes('src/test'))).toEqual([])
-    expect(omitted.notNodes.map(({ why }) => why)).toEqual(['lies among test resources', 'lies among test resources'])
+    expect(omitted.notNodes.map(({ why }) => why)).toEqual(['is a test resource', 'is a test resource'])
   })
 
   test('are still checked for settings that Cassandra rejects', () => {
@@ -167,7 +167,7 @@ ${createYaml('10.0.0.1')}#- playbooks/cassandra.yml
 ${createYaml('{{ address }}')}`)
   expect(omitted.skipped).toEqual([
     { file: 'attic/cassandra.yaml', why: 'foretell.yaml excludes it' },
-    { file: 'playbooks/cassandra.yml', why: 'named like a cassandra.yaml, but holds none of its settings' },
+    { file: 'playbooks/cassandra.yml', why: 'is named like a cassandra.yaml, but contains no Cassandra settings' },
   ])
   expect(omitted.templates).toEqual([{ file: 'templates/cassandra.yaml.j2', why: 'its name ends in .j2' }])
 })

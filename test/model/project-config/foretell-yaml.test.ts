@@ -107,13 +107,17 @@ test('reads a version as text, so that 5.0 does not become 5', () => {
 })
 
 test('reports an invalid value at its span and keeps the rest', () => {
-  expect(listProblems('cassandra: "2.1"\njava: 17')).toEqual([['"2.1"', expect.stringContaining('a release')]])
+  expect(listProblems('cassandra: "2.1"\njava: 17')).toEqual([
+    ['"2.1"', expect.stringContaining('Expected version 3.11')],
+  ])
   expect(parseConfig('cassandra: "2.1"\njava: 17').java).toBe(17)
   expect(listProblems('nodes: { db1: { memori: 3GiB, cores: many } }')).toEqual([
     ['memori', expect.stringContaining('memory')],
     ['many', expect.stringContaining('nodes.db1.cores')],
   ])
-  expect(listProblems('workloads: [{ read: ONE }]')).toEqual([['{ read: ONE }', 'workloads[0].keyspace is missing']])
+  expect(listProblems('workloads: [{ read: ONE }]')).toEqual([
+    ['{ read: ONE }', 'The required key workloads[0].keyspace is missing'],
+  ])
   expect(listProblems('workloads: [{ keyspace: a, write: QORUM }, { keyspace: b }]')).toHaveLength(1)
   expect(parseConfig('workloads: [{ keyspace: a, write: QORUM }, { keyspace: b }]').workloads).toHaveLength(2)
   expect(listProblems('- a\n- b')).toHaveLength(1)

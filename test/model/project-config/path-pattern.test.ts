@@ -45,19 +45,19 @@ test('matches patterns with many wildcards against a very long path without hang
 })
 
 test.each([
-  ['{1}/x', 'one pattern for each, without braces'],
-  ['{db1,db2}/**', 'one pattern for each, without braces'],
+  ['{1}/x', 'a pattern without braces'],
+  ['{db1,db2}/**', 'a pattern without braces'],
   [String.raw`hosts\db1`, 'a pattern with / between folders'],
-  ['../other/**', 'a pattern below the folder of this file'],
-  ['C:/conf/**', 'a pattern below the folder of this file'],
-  ['!db1', 'a pattern of what is meant'],
+  ['../other/**', 'a relative pattern inside the folder of this file'],
+  ['C:/conf/**', 'a relative pattern inside the folder of this file'],
+  ['!db1', 'a pattern without a leading !'],
 ])('reports the invalid pattern %s at its span', (pattern, expectedForm) => {
   const text = `exclude: ['${pattern}', 'attic/**']\n`
   const { exclude, problems } = getProjectConfig(parseForetellYaml({ path: 'foretell.yaml', text }))
   expect(exclude).toEqual(['attic/**'])
   expect(problems).toEqual([
     expect.objectContaining({
-      detail: expect.stringContaining(`exclude[0] takes ${expectedForm}`),
+      detail: expect.stringContaining(`exclude[0]. Expected ${expectedForm}`),
       span: expect.objectContaining({ start: 10, end: 12 + pattern.length }),
     }),
   ])

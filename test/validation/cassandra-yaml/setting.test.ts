@@ -105,14 +105,19 @@ describe('defaults, which have no span', () => {
 
 describe('unknown values', () => {
   test.each<[string, VersionSeries, string, string]>([
-    ['num_tokens: many', '4.1', 'num_tokens', 'num_tokens has a value that Cassandra refuses'],
-    ['read_request_timeout: 7s', '4.0', 'read_request_timeout', 'read_request_timeout is no setting of 4.0'],
-    ['default_keyspace_rf: 3', '3.11', 'default_keyspace_rf', 'default_keyspace_rf is no setting of 3.11'],
+    ['num_tokens: many', '4.1', 'num_tokens', 'num_tokens has a value that Cassandra rejects'],
+    [
+      'read_request_timeout: 7s',
+      '4.0',
+      'read_request_timeout',
+      'read_request_timeout is not a setting in Cassandra 4.0',
+    ],
+    ['default_keyspace_rf: 3', '3.11', 'default_keyspace_rf', 'default_keyspace_rf is not a setting in Cassandra 3.11'],
     [
       'server_encryption_options: {internode_encryption: everywhere}',
       '4.1',
       'server_encryption_options.internode_encryption',
-      'Cassandra refuses a line beside server_encryption_options.internode_encryption',
+      'Cassandra rejects another line in the section that contains server_encryption_options.internode_encryption',
     ],
   ])('is unknown if the version rejects it: %s, %s', (text, series, name, reason) => {
     expect(getReason(readEffective(`${text}\n`, series, name))).toBe(reason)
@@ -123,7 +128,7 @@ describe('unknown values', () => {
     expect(readEffective(text, '4.1', 'server_encryption_options.keystore').kind).toBe('unknown')
   })
   test('is unknown without a file', () =>
-    expect(getReason(getEffectiveSetting(undefined, '4.1', 'num_tokens'))).toBe('no cassandra.yaml'))
+    expect(getReason(getEffectiveSetting(undefined, '4.1', 'num_tokens'))).toBe('no cassandra.yaml was found'))
   test('is unknown if it is a placeholder', () => {
     const yaml = parseAsTemplate('cluster_name: {{ name }}\ndata_file_directories: ["{{ a }}", /b]\n')
     expect(getReason(getEffectiveSetting(yaml, '4.1', 'cluster_name'))).toBe('cluster_name is a placeholder')
@@ -195,7 +200,7 @@ describe('raw value', () => {
   })
   test('a block has no raw text, and a block without class_name has no class', () => {
     const yaml = parse('authenticator: {parameters: {a: b}}\n')
-    expect(getReason(getRawSetting(yaml, '5.0', 'authenticator'))).toBe('authenticator is no plain value')
+    expect(getReason(getRawSetting(yaml, '5.0', 'authenticator'))).toBe('authenticator is not a single value')
     expect(getRawClassName(yaml, '5.0', 'authenticator')).toEqual({ kind: 'absent' })
   })
 })

@@ -11,7 +11,7 @@ test.each<[string, string, string]>([
   ['concurrent_reads', '5.0', 'at least 2'],
   ['memtable_flush_writers', '5.0', 'at least 1'],
   ['memtable_cleanup_threshold', '5.0', 'between 0.01 and 0.99'],
-  ['memtable_heap_space', '5.0', 'more than 0'],
+  ['memtable_heap_space', '5.0', 'greater than 0'],
   ['num_tokens', '5.0', 'at most 1536'],
   ['commitlog_segment_size', '5.0', 'between 1 and 2047 MiB'],
   ['native_transport_max_frame_size', '3.11', 'between 1 and 2047 MiB'],
@@ -38,5 +38,5 @@ test('formats lists of allowed keywords and names', () => {
   expect(describeExpectedSetting({ kind: 'words', words: ['true', 'false', 'optional'] })).toBe(
     'true, false or optional',
   )
-  expect(describeExpectedSetting({ kind: 'names', names: ['ALL', 'ONE'] })).toBe('ALL, ONE')
+  expect(describeExpectedSetting({ kind: 'names', names: ['ALL', 'ONE'] })).toBe('one of ALL, ONE')
 })

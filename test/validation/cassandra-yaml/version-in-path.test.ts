@@ -69,10 +69,10 @@ describe('inference', () => {
   })
   test('the message names the evidence', () => {
     const fromPath = infer('cassandra-4.0/cassandra.yaml', commonSettings)
-    expect(formatInferredVersionNote(fromPath)).toContain('taken for 4.0 from the name cassandra-4.0;')
+    expect(formatInferredVersionNote(fromPath)).toContain('Version 4.0 was inferred from the name cassandra-4.0.')
     expect(formatInferredVersionNote(narrowVersions([fromPath, infer('x/cassandra.yaml', commonSettings)])!)).toContain(
-      'from the name cassandra-4.0;',
+      'from the name cassandra-4.0.',
     )
-    expect(formatInferredVersionNote(infer('x/cassandra.yaml', commonSettings))).toContain('from the keys present;')
+    expect(formatInferredVersionNote(infer('x/cassandra.yaml', commonSettings))).toContain('from the keys in the file.')
   })
 })
