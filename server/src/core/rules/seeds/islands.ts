@@ -19,14 +19,19 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'seed lists that split a cluster in two',
-  rationale: joinSentences(
-    'A node that starts for the first time finds the cluster through its seeds only.',
-    'Where no list of one group names a node of the other, the two groups become two clusters with one name.',
-    'Nodes that have joined remember each other; the next new node does not.',
-    'A node that listens on a network address but keeps the default seed 127.0.0.1 reaches no seed and does not start.',
+  title: 'seed lists that split a cluster',
+  description: joinSentences(
+    'Reports groups of nodes that no seed list connects, and templates that make each node its own only seed. It also',
+    'reports nodes that listen on the network but have only loopback seeds.',
   ),
-  remedy: 'Put one common list on all nodes, with two nodes of each datacenter.',
+  rationale: joinSentences(
+    'On its first start, a node finds the cluster only through its seeds. If no seed list in one group of nodes names',
+    'a node of the other group, the groups form two clusters with the same name. Nodes that have already joined',
+    'remember each other, but a new node depends on its seed list. A node that listens on a network address but keeps',
+    'the default seed 127.0.0.1 reaches no seed and will not start.',
+  ),
+  remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.doShadowRound'],
   supersededBy: [loopbackRule],
   invalid: `
@@ -90,11 +95,13 @@ seed_provider:
       yield {
         span: findFactSpan(group[0]!.seeds) ?? group[0]!.span,
         message: joinSentences(
-          msg`${group} [has|have] no seed in common with the other nodes.`,
-          'At a first start that makes a second cluster with the same name.',
-          'Use one seed list on all nodes.',
+          msg`[Node|Nodes] ${group} [has|have] no seed in common with the other nodes.`,
+          'On first start, this will create a second cluster with the same name.',
+          'Use the same seed list on all nodes.',
         ),
-        related: [{ span: findFactSpan(reference.seeds) ?? reference.span, message: msg`the seeds of ${reference}` }],
+        related: [
+          { span: findFactSpan(reference.seeds) ?? reference.span, message: msg`seed list of node ${reference}` },
+        ],
         effect: 'never-works',
         entities: [cluster],
         relatedEntities: group,
@@ -119,11 +126,11 @@ seed_provider:
       span: seeds.span,
       effect: 'breaks-later',
       message: joinSentences(
-        msg`Every node made from this template has its own address as its only seed.`,
-        'At their first start each makes a cluster of its own with the same name.',
-        'Fill in the same list of two nodes of each datacenter everywhere.',
+        'Every node rendered from this template has its own address as its only seed.',
+        'On first start, each node will form a separate cluster with the same name.',
+        'Use the same seed list on all nodes, with two nodes from each datacenter.',
       ),
-      related: [{ span: ownAddress.span, message: 'the same placeholder is the address' }],
+      related: [{ span: ownAddress.span, message: 'the address of the node uses the same placeholder' }],
       entities: [template],
     }
   },
