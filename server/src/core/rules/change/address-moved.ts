@@ -14,10 +14,15 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'old address of a node that others still name',
+  title: 'reference to the old address of a node',
+  description:
+    'Reports a node whose address changes while a seed list, cassandra-topology.properties or a WireGuard ' +
+    'AllowedIPs entry still has the old address.',
   rationale:
-    'A node keeps its data under a new address, and its neighbours learn it by gossip. Files do not: a seed list, a route or an entry of a topology with the old address leads nowhere.',
-  remedy: 'Write the new address wherever the old one stands, in the same change.',
+    'A node keeps its data when its address changes, and the other nodes learn the new address through gossip. ' +
+    'Files are not updated that way. A seed, route or topology entry with the old address no longer leads to the ' +
+    'node.',
+  remedy: 'Replace the old address with the new one everywhere, in the same edit.',
   sources: [
     'Cassandra: SimpleSeedProvider, PropertyFileSnitch',
     'Measured: restarts of nodes, 4.0.19, 4.1.10 and 5.0.9',
@@ -57,14 +62,18 @@ rpc_address: 10.20.1.31
       yield {
         span: first,
         message: joinSentences(
-          msg`${after} has moved to ${newAddress}, and its old address ${oldAddress} still stands in ${spans.length} [place|places].`,
-          'Write the new one there.',
+          msg`Node ${after} moves to ${newAddress}, but its old address ${oldAddress}`,
+          msg`is still used in ${spans.length} [location|locations]. Replace the old address with the new one.`,
         ),
-        related: rest.slice(0, 20).map(span => ({ span, message: 'and here' })),
+        related: rest.slice(0, 20).map(span => ({ span, message: 'The old address is also used here' })),
         entities: [addressEntity(change.after, oldAddress)],
         relatedEntities: [after],
         fixes: () => [
-          { title: `Write ${newAddress}`, safe: false, edits: spans.map(span => ({ span, newText: newAddress })) },
+          {
+            title: `Replace with ${newAddress}`,
+            safe: false,
+            edits: spans.map(span => ({ span, newText: newAddress })),
+          },
         ],
       }
     }

@@ -15,11 +15,14 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'new datacenter whose nodes bootstrap',
+  title: 'unnecessary bootstrap in a new datacenter',
+  description: 'Reports nodes that will bootstrap in a new datacenter in which no keyspace has replicas yet.',
   rationale:
-    'A node that bootstraps copies what keyspaces keep in its datacenter, and none keeps anything there yet. The nodes wait for each other and copy nothing.',
+    'A bootstrapping node streams the data that keyspaces replicate to its datacenter. A new datacenter has no ' +
+    'replicas yet, so its nodes wait for each other and stream nothing.',
   remedy:
-    'Write `auto_bootstrap: false` for them, add the datacenter to the keyspaces once they have joined, and run `nodetool rebuild -- OLD` on each. Then take the line out.',
+    'Set `auto_bootstrap: false` on the new nodes. After they have joined, add the datacenter to the replication of ' +
+    'each keyspace and run `nodetool rebuild -- SOURCE_DC` on each new node. Then remove the setting.',
   sources: ['Cassandra: StorageService.shouldBootstrap', 'cassandra.yaml: auto_bootstrap'],
   invalid: `
 #- cluster: 2x3
@@ -28,7 +31,7 @@ export default defineRule({
 #- cluster: 2x3
 #- dc2/*/cassandra.yaml (patch)
 cluster_name: prod
-#^^^^^^^^^^^^^^^^^ 💡 info[change/bootstraps-in-new-datacenter]: nothing to copy
+#^^^^^^^^^^^^^^^^^ 💡 info[change/bootstraps-in-new-datacenter]: nothing to stream
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
@@ -55,15 +58,15 @@ seed_provider:
       yield {
         span: bootstrapping[0]!.span,
         message: joinSentences(
-          msg`${bootstrapping} [is|are] to bootstrap in ${datacenter}, where no keyspace has copies yet:`,
-          'there is nothing to copy.',
-          'Write auto_bootstrap: false, and run `nodetool rebuild` once keyspaces name the datacenter.',
+          msg`[Node|Nodes] ${bootstrapping} will bootstrap in datacenter ${datacenter} with nothing to stream,`,
+          'because no keyspace has replicas there yet.',
+          'Set `auto_bootstrap: false`, and run `nodetool rebuild` after you add the datacenter to the keyspaces.',
         ),
         entities: [datacenter],
         relatedEntities: bootstrapping,
         fixes: () => [
           {
-            title: 'Write auto_bootstrap: false',
+            title: 'Set auto_bootstrap to false',
             safe: false,
             edits: [...new Map(bootstrapping.map(node => [node.yaml, node])).values()].flatMap(disableAutoBootstrap),
           },

@@ -31,5 +31,5 @@ export function createSettingRevertFixes(before: Node, after: Node, name: string
 
 /** Names a node at the start of a sentence. If several nodes share its file, returns a phrase that fits all of them. */
 export function describeNodeCapitalized({ name, yamlIsShared, role }: Node): string {
-  return yamlIsShared || role === 'template' ? 'Any node with this file' : name
+  return yamlIsShared || role === 'template' ? 'Any node with this file' : `Node ${name}`
 }

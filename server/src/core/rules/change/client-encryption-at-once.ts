@@ -15,10 +15,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'TLS for clients that is switched in one step',
+  title: 'client encryption switched in one step',
+  description:
+    'Reports a node that goes from no client TLS to required client TLS, or the reverse, without a step in which ' +
+    'TLS is optional.',
   rationale:
-    'From its restart on a node takes clients with TLS only, or without TLS only: the others lose their connections, node after node.',
-  remedy: 'Write `optional: true` first, which takes both; change the clients; then write `optional: false`.',
+    'After its restart, a node accepts only clients with TLS, or only clients without TLS. The other clients lose ' +
+    'their connections, one node after another.',
+  remedy:
+    'First set `enabled: true` and `optional: true` in client_encryption_options, so that nodes accept both kinds ' +
+    'of client. Then switch the clients, and finally set `optional: false`. To turn TLS off, also set `enabled: ' +
+    'false` in that last step.',
   sources: [
     'cassandra.yaml: client_encryption_options',
     'Measured: plain clients after a restart, 3.11.19, 4.1.10 and 5.0.9',
@@ -53,8 +60,9 @@ client_encryption_options:
       yield {
         span: getSettingSpan(after, settingName),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} cuts off clients ${newMode === 'on' ? 'without' : 'with'} TLS from its restart on.`,
-          'Write enabled: true and optional: true first, change the clients, then take the last step.',
+          `${describeNodeCapitalized(after)} will reject clients ${newMode === 'on' ? 'without' : 'with'} TLS`,
+          'after its restart. First set `enabled: true` and `optional: true`, then switch the clients,',
+          'and only then make this edit.',
         ),
         entities: [nodeSettingEntity(after, 'client_encryption_options')],
         relatedEntities: [after],

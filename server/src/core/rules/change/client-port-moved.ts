@@ -4,9 +4,8 @@ import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { createSettingRevertFixes, getSettingSpan } from './change-messages.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
 const settingName = 'native_transport_port'
 
@@ -16,10 +15,13 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'another port for clients',
+  title: 'changed client port',
+  description: 'Reports a node whose native_transport_port changes.',
   rationale:
-    'Contact points of clients, firewalls and load balancers have the old port. Drivers that learned the ports of nodes lose each one as it restarts.',
-  remedy: 'Open the new port everywhere and tell the clients both, then restart one node after another.',
+    'Clients, firewalls and load balancers still use the old port. A driver that has learned the old port loses ' +
+    'each node as it restarts.',
+  remedy:
+    'Open the new port everywhere and configure the clients for both ports. Then restart the nodes one at a time.',
   sources: ['cassandra.yaml: native_transport_port', 'Measured: restarts of nodes, 3.11.19, 4.1.10 and 5.0.9'],
   invalid: `
 #- cluster: 1x3
@@ -42,8 +44,8 @@ native_transport_port: 9042
       yield {
         span: getSettingSpan(after, settingName),
         message: joinSentences(
-          `Clients find ${describeNode(after)} at port ${newPort} instead of ${oldPort} from its restart on.`,
-          'Change their contact points, firewalls and load balancers first.',
+          `${describeNodeCapitalized(after)} will accept clients on port ${newPort} instead of ${oldPort}`,
+          'after its restart. Update contact points, firewalls and load balancers first.',
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],

@@ -18,10 +18,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'compatibility with the old release that ends in one step',
+  title: 'storage compatibility mode that skips UPGRADING',
+  description:
+    'Reports a node in a multi-node cluster whose storage_compatibility_mode goes directly from a mode such as ' +
+    'CASSANDRA_4 to NONE.',
   rationale:
-    'With NONE a node uses what nodes in the old mode do not understand yet. UPGRADING lies between: new formats on disk, old ones between nodes. From the first new table on there is no way back to 4.x.',
-  remedy: 'Write UPGRADING on every node and restart them one after another, then NONE in the same way.',
+    'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step in ' +
+    'between, in which a node writes the new formats to disk but stays compatible with the other nodes. Once a node ' +
+    'has written an SSTable in the new format, you cannot roll back to 4.x.',
+  remedy:
+    'Set storage_compatibility_mode to `UPGRADING` on every node and do a rolling restart. Then set it to `NONE` ' +
+    'and do another rolling restart.',
   sources: ['Cassandra: StorageCompatibilityMode', 'cassandra.yaml: storage_compatibility_mode'],
   invalid: `
 #- cluster: 1x2
@@ -53,13 +60,18 @@ storage_compatibility_mode: UPGRADING
       yield {
         span: newMode.span,
         message: joinSentences(
-          `${describeNodeCapitalized(after)} uses what nodes in mode ${oldMode} do not understand, from its restart on.`,
-          'Write UPGRADING on every node first; after that there is no way back to the old release.',
+          `${describeNodeCapitalized(after)} will restart in mode NONE`,
+          `and use features that nodes in mode ${oldMode} do not support.`,
+          'Set `UPGRADING` on every node first. After that, you cannot roll back to the previous version.',
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],
         fixes: () => [
-          { title: 'Write UPGRADING', safe: false, edits: [{ span: newMode.span!, newText: 'UPGRADING' }] },
+          {
+            title: `Set ${settingName} to UPGRADING`,
+            safe: false,
+            edits: [{ span: newMode.span!, newText: 'UPGRADING' }],
+          },
           ...createSettingRevertFixes(before, after, settingName),
         ],
       }

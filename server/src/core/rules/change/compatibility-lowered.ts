@@ -2,7 +2,7 @@
  * Reports a change to a `storage_compatibility_mode` that cannot read the SSTables that the node has already written.
  */
 import { getSstableFormatGeneration } from '../../catalog/sstable-format.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -18,10 +18,16 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'way back to a mode that cannot read the data',
+  title: 'storage compatibility mode that cannot read existing SSTables',
+  description:
+    'Reports a change of storage_compatibility_mode to a mode with an older SSTable format than the node has been ' +
+    'writing.',
   rationale:
-    'In mode NONE or UPGRADING 5.0 writes tables that mode CASSANDRA_4 refuses to read. Without a line the mode is CASSANDRA_4: to delete the line is to go back.',
-  remedy: 'Keep the line as it was.',
+    'In mode NONE or UPGRADING, Cassandra 5.0 writes SSTables that it cannot read in mode CASSANDRA_4, so the node ' +
+    'will not start in that mode. CASSANDRA_4 is the default in 5.0, so deleting the setting has the same effect in ' +
+    'that version.',
+  remedy: 'Restore the previous value of storage_compatibility_mode.',
+  errorMessages: ['Detected unreadable sstables …'],
   sources: [
     'Cassandra: StorageCompatibilityMode, BigFormat',
     'Measured: a restart of 5.0.9 in mode CASSANDRA_4 on data of mode NONE',
@@ -57,9 +63,10 @@ storage_compatibility_mode: NONE
       yield {
         span: newMode.span ?? after.span,
         message: joinSentences(
-          `${describeNodeCapitalized(after)} refuses to start: in mode ${knownValue(oldMode)} it has written tables`,
-          `that ${isUnset ? `${newMode.value}, the mode without a line,` : `mode ${newMode.value}`} does not read.`,
-          `Write ${settingName}: ${oldMode.value} again.`,
+          `${describeNodeCapitalized(after)} will not start.`,
+          `It has written SSTables in mode ${knownValue(oldMode)}`,
+          `that it cannot read in ${isUnset ? 'the default mode' : 'mode'} ${newMode.value}.`,
+          `Restore ${code(`${settingName}: ${oldMode.value}`)}.`,
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],
@@ -67,7 +74,7 @@ storage_compatibility_mode: NONE
           isUnset && after.yaml?.root
             ? [
                 {
-                  title: `Write ${settingName}: ${oldMode.value}`,
+                  title: `Set ${settingName} to ${oldMode.value}`,
                   safe: false,
                   edits: [appendLines(after.yaml.root.span, `${settingName}: ${oldMode.value}`)],
                 },

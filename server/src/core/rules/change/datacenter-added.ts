@@ -3,7 +3,7 @@
  */
 import { computeBlockFor, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { type ChangedFactor, listChangedFactors } from '../../changes/changed-factors.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
@@ -15,11 +15,18 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'new datacenter in a keyspace before it holds data',
+  title: 'empty replicas in a datacenter added to a keyspace',
+  description:
+    'Reports a datacenter that is added to the replication of an existing keyspace. The finding is a warning if the ' +
+    'new replicas alone can answer reads from clients in other datacenters.',
   rationale:
-    'From the statement on, the nodes of the new datacenter are replicas, and they are empty. A level that they can meet by themselves finds nothing there; LOCAL_QUORUM elsewhere never asks them.',
+    'As soon as the replication changes, the nodes of the new datacenter are replicas, but they have no data yet. A ' +
+    'read that only these replicas answer misses all existing rows. LOCAL_QUORUM reads in other datacenters never ' +
+    'use them.',
   remedy:
-    'In this order: the nodes with `auto_bootstrap: false`, this statement, `nodetool rebuild -- OLD` on each new node, then clients there. Until then clients ask at LOCAL_QUORUM.',
+    'Start the new nodes with `auto_bootstrap: false`, alter the keyspace, and run `nodetool rebuild -- SOURCE_DC` ' +
+    'on each new node. Only then send clients to the new datacenter. Until the rebuild is done, use LOCAL_QUORUM in ' +
+    'the other datacenters.',
   sources: [
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: adding a datacenter (nodetool rebuild)',
@@ -69,16 +76,23 @@ CREATE KEYSPACE shop WITH replication =
         const { datacenter, before: oldRf, after: newRf } = rfChange
         if (oldRf > 0 || !cluster.datacenters.some(({ name }) => name === datacenter)) continue
         const level = findLevelMetByNewReplicas(pair.after, rfChange)
-        const untilRebuilt = `until \`nodetool rebuild -- ${source}\` has run on each node there`
+        const keyspace = code(pair.after)
+        const rebuild = code(`nodetool rebuild -- ${source}`)
         yield {
           span: pair.after.replication.span,
           effect: level === undefined ? 'informs' : 'breaks-later',
-          message: joinSentences(
+          message:
             level === undefined
-              ? msg`${pair.after} gets ${newRf} [copy|copies] in ${datacenter}, which [is|are] empty ${untilRebuilt}.`
-              : `${level} of ${pair.after.name} may be answered by ${datacenter} alone, which is empty ${untilRebuilt}.`,
-            level === undefined ? 'Let clients ask there only then.' : 'Until then let clients ask at LOCAL_QUORUM.',
-          ),
+              ? joinSentences(
+                  msg`Keyspace ${keyspace} gets ${newRf} [replica|replicas] in datacenter ${datacenter},`,
+                  `which will have no data until you run ${rebuild} on each node there.`,
+                  `Do not send clients to ${datacenter} before that.`,
+                )
+              : joinSentences(
+                  `Reads of keyspace ${keyspace} at ${level} may miss existing data,`,
+                  `because the empty replicas in datacenter ${datacenter} can answer them alone.`,
+                  `Use LOCAL_QUORUM until you have run ${rebuild} on each node there.`,
+                ),
           entities: [pair.after, datacenterEntity(cluster, datacenter)],
         }
       }

@@ -3,7 +3,7 @@
  */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { listChangedFactors } from '../../changes/changed-factors.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
@@ -16,11 +16,17 @@ export default defineRule({
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'datacenter without copies while its nodes remain',
+  title: 'datacenter removed from a keyspace while its nodes remain',
+  description:
+    'Reports a keyspace that loses all its replicas in a datacenter that still has nodes. The finding is an error ' +
+    'if foretell.yaml declares clients there that use a local consistency level.',
   rationale:
-    'From the statement on no node there is a replica: LOCAL_ONE and LOCAL_QUORUM of its clients fail at once, and the other levels go over the links between datacenters.',
+    'As soon as the replication changes, no node in that datacenter is a replica. LOCAL_ONE and LOCAL_QUORUM ' +
+    'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',
   remedy:
-    'In this order: clients away, `nodetool repair --full` for what they wrote last, this statement, `nodetool decommission` on each node.',
+    'First move the clients to another datacenter, and run `nodetool repair --full` so that their last writes reach ' +
+    'it. Then alter the keyspace, and run `nodetool decommission` on each node.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
   invalid: `
 #- cluster: 2x3
@@ -73,12 +79,13 @@ CREATE KEYSPACE shop WITH replication =
           message:
             level === undefined
               ? joinSentences(
-                  msg`${pair.after} has no copy in ${datacenter} any more, and its nodes run on.`,
-                  'Move clients away before, and decommission the nodes after it, one by one.',
+                  `Keyspace ${code(pair.after)} will have no replicas in datacenter ${datacenter},`,
+                  'but that datacenter still has nodes. Move its clients away before this change,',
+                  'and decommission its nodes one at a time afterward.',
                 )
               : joinSentences(
-                  `Clients of ${pair.after.name} in ${datacenter} ask at ${level}, and no copy is left there:`,
-                  'each of their requests fails. Move them to another datacenter first.',
+                  `All ${level} requests to keyspace ${code(pair.after)} from datacenter ${datacenter} will fail,`,
+                  'because no replica is left there. Move the clients to another datacenter first.',
                 ),
           entities: [pair.after, datacenterEntity(cluster, datacenter)],
           fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),

@@ -16,10 +16,12 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'nodes that are held for dead sooner',
+  title: 'lowered failure detection threshold',
+  description: 'Reports a node in a multi-node cluster whose phi_convict_threshold is lowered.',
   rationale:
-    'A lower phi_convict_threshold shortens the silence after which others mark a node down. Short losses of a link then take a whole datacenter down and up again.',
-  remedy: 'Keep 12 where datacenters are far apart.',
+    'With a lower phi_convict_threshold, a node marks an unresponsive node down sooner. A short interruption of a ' +
+    'link can then cause a whole datacenter to be marked down and up again.',
+  remedy: 'Keep phi_convict_threshold at 12 if the datacenters are far apart.',
   sources: ['Cassandra: FailureDetector', 'cassandra.yaml: phi_convict_threshold'],
   invalid: `
 #- cluster: 1x3
@@ -44,8 +46,9 @@ phi_convict_threshold: 8
       yield {
         span: getSettingSpan(after, settingName),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} marks others down after ${formatDelay(newPhi)} of silence instead of ${formatDelay(oldPhi)}.`,
-          'A short loss of a link between datacenters may be enough.',
+          `${describeNodeCapitalized(after)} will mark other nodes down`,
+          `after ${formatDelay(newPhi)} without a heartbeat, instead of ${formatDelay(oldPhi)}.`,
+          'A short interruption of a link between datacenters may be enough to cause this.',
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],

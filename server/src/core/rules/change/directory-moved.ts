@@ -14,11 +14,18 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'directory of data, commit log or hints that is another one',
+  title: 'changed data, commit log or hints directory',
+  description:
+    'Reports a node that stops using a directory that was in its data_file_directories, commitlog_directory or ' +
+    'hints_directory.',
   rationale:
-    'Without its data directory a node starts as a new, empty one. Rows that only the old commit log holds are lost after anything but a clean stop, and hints in the old directory are never sent.',
+    'Without its data, a node counts as a new node. It will not start while a peer that knows its address is up, ' +
+    'and otherwise it can start empty. Writes that are only in the old commit log are lost unless the node was shut ' +
+    'down cleanly. Hints in the old directory are never delivered.',
   remedy:
-    'Run `nodetool drain`, stop the node, move the files to the new directory, then start it; one node at a time.',
+    'On one node at a time, run `nodetool drain`, stop the node, move the files to the new directory, and start the ' +
+    'node.',
+  errorMessages: ['A node with address … already exists, cancelling join'],
   sources: [
     'cassandra.yaml: data_file_directories, commitlog_directory, hints_directory',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10 and 5.0.9',
@@ -48,8 +55,9 @@ data_file_directories: [/srv/a, /srv/b]
         yield {
           span: getSettingSpan(pair.after, name),
           message: joinSentences(
-            msg`${describeNodeCapitalized(pair.after)} no longer looks into ${abandoned} (${name}): ${consequences[name]!}.`,
-            'Run `nodetool drain`, stop it, move the files, then start it.',
+            msg`${describeNodeCapitalized(pair.after)} will no longer use ${abandoned} (${name}).`,
+            consequences[name],
+            'Run `nodetool drain`, stop the node, move the files, and then start the node.',
           ),
           entities: [nodeSettingEntity(pair.after, name)],
           relatedEntities: [pair.after],
@@ -60,9 +68,12 @@ data_file_directories: [/srv/a, /srv/b]
 })
 
 const consequences: Readonly<Record<string, string>> = {
-  data_file_directories: 'unless its data are moved it starts empty, as a new node',
-  commitlog_directory: 'after anything but a clean stop, what only the old commit log holds is lost',
-  hints_directory: 'hints that it keeps for others there are never sent',
+  data_file_directories: joinSentences(
+    'The data there will be missing. A node with no data at all counts as a new node,',
+    'and will not start while a peer that knows its address is up.',
+  ),
+  commitlog_directory: 'Writes that are only in the old commit log will be lost unless the shutdown is clean.',
+  hints_directory: 'The hints stored there will never be delivered.',
 }
 
 /**

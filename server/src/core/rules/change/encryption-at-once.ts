@@ -20,11 +20,20 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'encryption between nodes that is switched in one step',
+  title: 'internode encryption switched in one step',
+  description:
+    'Reports a change of internode encryption after which restarted nodes and nodes that still run with the old ' +
+    'settings cannot connect to each other.',
   rationale:
-    'A node that was restarted with encryption dials its peers by TLS, and those that were not restarted yet do not take it: it finds no peer and refuses to start. Before 5.0 `optional: true` helps only the side that accepts a connection; from 5.0 on a node that has it dials again without TLS.',
+    'A node that restarts with encryption connects to its peers with TLS, and peers that still run with the old ' +
+    'settings reject the connection. The node finds no peer and will not start. Before 5.0, `optional: true` ' +
+    'affects only incoming connections. In 5.0 and later, a node with that setting also retries outgoing ' +
+    'connections without TLS.',
   remedy:
-    'From 4.0 on three rolling restarts: keystores with `internode_encryption: none`; then `all` with `optional: true`; then `optional: false`. Back in the reverse order. 3.11 needs a planned stop of all nodes, or a new datacenter.',
+    'In 4.0 and later, use three rolling restarts. First add the keystores with `internode_encryption: none`, then ' +
+    'set `internode_encryption: all` with `optional: true`, and finally set `optional: false`. Reverse the order to ' +
+    'turn encryption off. In 3.11, plan a shutdown of the whole cluster.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: OutboundConnectionSettings',
     'cassandra.yaml: server_encryption_options',
@@ -77,14 +86,12 @@ server_encryption_options:
       yield {
         span: getSettingSpan(after, settingName),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} ${newTls.initiatesTls ? 'dials its peers by TLS' : 'dials its peers without TLS'} after its restart,`,
-          'and those that were not restarted yet refuse that: it finds no peer and does not start.',
+          `${describeNodeCapitalized(after)} will not start during a rolling restart.`,
+          `It will connect ${newTls.initiatesTls ? 'with' : 'without'} TLS,`,
+          'and nodes that still run with the old settings will reject the connection.',
           isBeforeVersion4
-            ? 'This release has no way between: stop all nodes for it, or move to a new datacenter.'
-            : joinSentences(
-                'Take three rolling restarts: keystores with internode_encryption: none, then all with optional: true,',
-                `then optional: false${newTls.initiatesTls ? '' : '; here in the reverse order'}.`,
-              ),
+            ? 'Before 4.0 there is no rolling procedure, so stop all nodes for this change.'
+            : describeRollout(newTls),
         ),
         entities: [nodeSettingEntity(after, 'server_encryption_options')],
         relatedEntities: [after],
@@ -92,6 +99,18 @@ server_encryption_options:
     }
   },
 })
+
+function describeRollout({ initiatesTls }: TlsSupport): string {
+  return initiatesTls
+    ? joinSentences(
+        'Use three rolling restarts. First add the keystores with `internode_encryption: none`,',
+        'then set `all` with `optional: true`, and finally set `optional: false`.',
+      )
+    : joinSentences(
+        'Use three rolling restarts. First set `optional: true`, then `internode_encryption: none`,',
+        'and finally `optional: false`.',
+      )
+}
 
 /** The kinds of internode connection that a node initiates and accepts. */
 interface TlsSupport {

@@ -17,10 +17,14 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'hints that are kept for a shorter time',
-  rationale: 'A node that is down for longer than max_hint_window misses writes until it is repaired.',
+  title: 'shortened hint window',
+  description: 'Reports a node whose max_hint_window is lowered.',
+  rationale:
+    'A node that is down for longer than max_hint_window misses writes until it is repaired. With a shorter window, ' +
+    'shorter outages need a repair.',
   remedy:
-    'Repair nodes after shorter outages than before, or keep the longer window. `nodetool setmaxhintwindow` changes it without a restart.',
+    'Repair nodes after any outage that is longer than the new window, or keep the longer window. `nodetool ' +
+    'setmaxhintwindow` changes the window without a restart.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hint_window'],
   supersededBy: [{ rule: 'hints/outlived-by-outage', sharing: 'setting' }],
   invalid: `
@@ -44,8 +48,9 @@ max_hint_window: 180m
       yield {
         span: getSettingSpan(after, settingName),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} keeps hints for ${formatDuration(newWindow)} instead of ${formatDuration(oldWindow)}:`,
-          'nodes that were down for longer have to be repaired.',
+          `${describeNodeCapitalized(after)} will store hints for ${formatDuration(newWindow)}`,
+          `instead of ${formatDuration(oldWindow)}.`,
+          'A node that is down for longer than the new window will need a repair.',
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],

@@ -3,7 +3,7 @@ import { getSettingActivation } from '../../catalog/setting-activation.ts'
 import type { Pair } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { datacenterLocationEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { defineRule } from '../rule.ts'
@@ -18,10 +18,16 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'edit that a node which has joined never takes up',
+  title: 'edit with no effect on an existing node',
+  description:
+    'Reports an edit of a value that a node uses only when it first joins the cluster, such as initial_token.',
   rationale:
-    'Tokens are taken when a node joins, and saved. initial_token and allocate_tokens_for_… say something to new nodes only; 6.0 keeps the registered datacenter, rack and number of tokens, too.',
-  remedy: 'Leave the line for nodes that join later, or take it back. To change a node, let it leave and join anew.',
+    'A node chooses its tokens when it joins, and saves them. initial_token and the allocate_tokens_for_… settings ' +
+    'affect only new nodes. Cassandra 6.0 also keeps the datacenter, rack and number of tokens that the node ' +
+    'registered with.',
+  remedy:
+    'Keep the edit if it is meant for nodes that join later, or revert it. To change an existing node, decommission ' +
+    'it and add it again as a new node.',
   sources: [
     'Cassandra: StorageService (Using saved tokens)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10, 5.0.9 and 6.0-alpha2',
@@ -31,7 +37,7 @@ export default defineRule({
 #- edit
 #- dc1/db3/cassandra.yaml (patch)
 allocate_tokens_for_local_replication_factor: 3
-#                                             ^ info[change/ignored-edit]: keeps its tokens
+#                                             ^ info[change/ignored-edit]: will keep its tokens
 `,
   valid: `
 #- cluster: 1x3
@@ -47,7 +53,10 @@ auto_bootstrap: true
         if (getSettingActivation(pair.after.version.series, name).when !== 'ignored') continue
         yield {
           span: getSettingSpan(pair.after, name),
-          message: `${describeNodeCapitalized(pair.after)} keeps its tokens: ${name} is for nodes that have yet to join.`,
+          message: joinSentences(
+            `${describeNodeCapitalized(pair.after)} will keep its tokens.`,
+            `${name} affects only nodes that have not joined the cluster yet.`,
+          ),
           entities: [nodeSettingEntity(pair.after, name)],
           relatedEntities: [pair.after, datacenterLocationEntity(pair.after)],
         }
@@ -63,8 +72,9 @@ function* checkRegisteredState(pair: Pair<Node>) {
     yield {
       span: span ?? pair.after.span,
       message: joinSentences(
-        `${describeNodeCapitalized(pair.after)} keeps ${savedText}: what it registered when it joined counts, not ${configured}.`,
-        'To change it, let it leave and join anew.',
+        `${describeNodeCapitalized(pair.after)} will keep the ${savedText} that it registered when it joined,`,
+        `and will ignore the new value ${code(configured)}.`,
+        'To apply the change, decommission the node and add it again as a new node.',
       ),
       entities: [nodeSettingEntity(pair.after, fact)],
       relatedEntities: [pair.after, datacenterLocationEntity(pair.after)],

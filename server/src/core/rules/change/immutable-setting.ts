@@ -1,7 +1,7 @@
 /** Reports an edit of a value that a node saved when it joined the cluster and checks at every start. */
 import type { Pair } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from '../../changes/saved-state.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { datacenterLocationEntity, type Entity, nodeSettingEntity, rackLocationEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { appendLines } from '../line-edits.ts'
@@ -14,16 +14,25 @@ export default defineRule({
   effects: ['refuses', 'loses-data'],
   certainty: 'proven',
   versions: 'all',
-  title: 'edit of what a node has saved for good',
-  rationale: joinSentences(
-    'A node saves the name of its cluster, its partitioner, the number of its tokens, its datacenter and its rack when',
-    'it joins, and compares them at each start. It refuses to start when the files say something else; 5.0 with another',
-    'partitioner skips all of its tables and joins as an empty node.',
-  ),
-  remedy: joinSentences(
-    'Write the old value again. To change it for real, take the nodes out one by one and let them join anew, or add a',
-    'new datacenter that has the new value.',
-  ),
+  title: 'changed setting that is fixed once a node has joined',
+  description:
+    'Reports a change of the cluster name, partitioner, number of tokens, datacenter or rack of an existing node ' +
+    'that makes the node fail to start, or start without its data.',
+  rationale:
+    'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins, and checks ' +
+    'them at every start. It will not start if the configuration differs. With a different partitioner, Cassandra ' +
+    '5.0 instead skips all its SSTables and acts as a new, empty node.',
+  remedy:
+    'Restore the old value. To change the number of tokens, datacenter or rack, decommission the nodes one at a ' +
+    'time and add them again as new nodes, or add a new datacenter with the new value. This does not work for ' +
+    'cluster_name or partitioner, because nodes with different values do not gossip with each other.',
+  errorMessages: [
+    'Saved cluster name … != configured name …',
+    'Cannot change the number of tokens from … to …',
+    "Cannot start node if snitch's data center (…) differs from previous data center (…)",
+    "Cannot start node if snitch's rack (…) differs from previous rack (…)",
+    'Cannot open …; partitioner … does not match system partitioner …',
+  ],
   sources: [
     'Cassandra: SystemKeyspace.checkHealth (Saved cluster name)',
     'Cassandra: StorageService (Cannot change the number of tokens)',
@@ -44,7 +53,7 @@ rack=row7
 #- edit
 #- dc1/db1/cassandra.yaml (patch)
 partitioner: RandomPartitioner
-#            ^^^^^^^^^^^^^^^^^ 💡 error[change/immutable-setting]: starts empty
+#            ^^^^^^^^^^^^^^^^^ 💡 error[change/immutable-setting]: without its data
 `,
   ],
   valid: `
@@ -88,32 +97,33 @@ function getConflictEntity(node: Node, { fact }: SavedStateConflict): Entity {
 }
 
 function describeConflict(node: Node, { fact, saved, configured, span, reaction }: SavedStateConflict): string {
-  const willNotStart = `${describeNodeCapitalized(node)} refuses to start`
+  const subject = describeNodeCapitalized(node)
+  const restore = `Restore ${code(saved)}.`
+  const describeStartupFailure = (property: string) =>
+    `${subject} will not start because its ${property} changed from ${code(saved)} to ${code(configured)}.`
   switch (fact) {
     case 'cluster_name':
-      return joinSentences(
-        `${willNotStart}: its data are of cluster "${saved}", not "${configured}".`,
-        `A cluster keeps its name: write ${saved} again.`,
-      )
+      return joinSentences(describeStartupFailure('cluster name'), restore)
     case 'partitioner':
       return reaction === 'refuses'
-        ? `${willNotStart}: its data are placed by ${saved}, not ${configured}. Write ${saved} again.`
+        ? joinSentences(describeStartupFailure(fact), restore)
         : joinSentences(
-            `${describeNodeCapitalized(node)} starts empty: it skips every table that ${saved} has placed, and joins as a new node.`,
-            `Write ${saved} again.`,
+            `${subject} will start without its data, as a new node, because its partitioner changed.`,
+            `It will skip every SSTable that was written with ${saved}.`,
+            restore,
           )
     case 'num_tokens':
       return joinSentences(
-        span
-          ? `${willNotStart}: it has ${saved} tokens, and num_tokens says ${configured}.`
-          : `${willNotStart}: it has ${saved} tokens, and without num_tokens it is to have ${configured}.`,
-        `Write num_tokens: ${saved}; another number is for nodes that join anew.`,
+        `${subject} will not start because it has ${saved} ${saved === '1' ? 'token' : 'tokens'},`,
+        span ? `but num_tokens is ${configured}.` : `but num_tokens is not set and defaults to ${configured}.`,
+        `Set ${code(`num_tokens: ${saved}`)}. Only new nodes can use a different number.`,
       )
     case 'datacenter':
     case 'rack':
       return joinSentences(
-        `${willNotStart}: its data say ${fact} ${saved}, its files ${configured}.`,
-        `Write ${saved} again; to move it, decommission it and let it join anew.`,
+        describeStartupFailure(fact),
+        restore,
+        'To move the node, decommission it and add it again as a new node.',
       )
   }
 }
@@ -122,5 +132,5 @@ function createFixes(node: Node, { fact, saved, span, previousSpan }: SavedState
   if (span) return createRevertFixes(span, previousSpan)
   if (fact !== 'num_tokens' || !node.yaml?.root) return []
   const line = `num_tokens: ${saved}`
-  return [{ title: `Write ${line}`, safe: false, edits: [appendLines(node.yaml.root.span, line)] }]
+  return [{ title: `Set num_tokens to ${saved}`, safe: false, edits: [appendLines(node.yaml.root.span, line)] }]
 }

@@ -13,10 +13,13 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'new node that is a seed of its own',
+  title: 'new node in its own seed list',
+  description: 'Reports a node that is added to an existing datacenter and lists itself as a seed.',
   rationale:
-    'A node in its own seed list takes itself for one of the first: it joins without a bootstrap, owns its ranges at once and answers reads of them with nothing.',
-  remedy: 'Leave it out of its own list until it has joined; then every node may name it.',
+    'A node in its own seed list does not bootstrap. It owns its token ranges immediately, and answers reads for ' +
+    'them without having the data.',
+  remedy: 'Remove the node from its own seed list until it has joined. After that, any node can list it as a seed.',
+  errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node'],
   sources: ['Cassandra: StorageService.shouldBootstrap', 'Cassandra: DatabaseDescriptor.getSeeds'],
   invalid: `
 #- cluster: 1x4
@@ -63,8 +66,8 @@ rack=r1
       yield {
         span: node.seeds.span ?? node.span,
         message: joinSentences(
-          `${node.name} is in its own seed list: it joins without copying its data, and answers reads with nothing.`,
-          'Take it out of its list until it has joined.',
+          `Node ${node.name} is in its own seed list, so it will join without bootstrapping.`,
+          'It will answer reads without having the data. Remove it from its seed list until it has joined.',
         ),
         entities: [nodeSettingEntity(node, 'seed_provider')],
         relatedEntities: [node],
@@ -73,7 +76,7 @@ rack=r1
           const edits = node.yamlIsShared
             ? []
             : rewriteSeedLists([node], addresses => addresses.filter(address => address !== ownAddress))
-          return edits.length > 0 ? [{ title: `Take ${ownAddress} out`, safe: false, edits }] : []
+          return edits.length > 0 ? [{ title: `Remove ${ownAddress} from the seed list`, safe: false, edits }] : []
         },
       }
     }

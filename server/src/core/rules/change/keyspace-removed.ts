@@ -1,5 +1,5 @@
 /** Reports a keyspace that is removed from the files, which does not drop it from the cluster. */
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -8,10 +8,14 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'keyspace that no file makes any more',
+  title: 'keyspace removed from the files',
+  description: 'Reports a keyspace that the files defined before the edit and no longer define.',
   rationale:
-    'Nothing happens in the cluster: the keyspace and its data stay, and nobody who reads the files knows of them.',
-  remedy: 'Run `DROP KEYSPACE` where it is to go, or leave the statement where it is.',
+    'Deleting a CREATE KEYSPACE statement from the files changes nothing in the cluster. The keyspace and its data ' +
+    'remain, but readers of the files no longer know about them.',
+  remedy:
+    'Run `DROP KEYSPACE` if you want to delete the keyspace and its data. Otherwise, keep its definition in the ' +
+    'files.',
   sources: ['Cassandra: DropKeyspaceStatement'],
   invalid: `
 #- cluster: 1x3
@@ -38,8 +42,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       yield {
         span: keyspace.nameSpan,
         message: joinSentences(
-          `${keyspace.name} is gone from the files, and stays in the cluster with its data.`,
-          'DROP KEYSPACE removes it, if that is meant.',
+          `Keyspace ${code(keyspace)} is no longer defined in the files.`,
+          'It stays in the cluster until `DROP KEYSPACE` is run, which deletes it with all its data.',
         ),
         entities: [after],
         relatedEntities: [keyspace],

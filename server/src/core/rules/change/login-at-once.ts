@@ -17,11 +17,15 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'login that clients have to know from one restart to the next',
+  title: 'authentication enabled in one step',
+  description: 'Reports a node whose authenticator changes from AllowAllAuthenticator to another class.',
   rationale:
-    'Each node asks for a login from its restart on, and refuses clients that send none. A login is read from system_auth: while its replicas are down, nobody gets in.',
+    'After its restart, each node rejects clients that send no credentials. Logins are checked against keyspace ' +
+    '`system_auth`, so they fail while its replicas are down.',
   remedy:
-    'In this order: system_auth replicated in every datacenter and repaired; clients that send a login, which AllowAllAuthenticator ignores; then the authenticator, node after node; the authorizer last.',
+    'First replicate `system_auth` to every datacenter and repair it. Then configure all clients with credentials, ' +
+    'which AllowAllAuthenticator ignores. Then enable the authenticator on one node at a time, and enable the ' +
+    'authorizer last.',
   sources: [
     'Cassandra: PasswordAuthenticator',
     'Measured: clients without a password after a restart, 3.11.19, 4.1.10 and 5.0.9',
@@ -47,8 +51,9 @@ authenticator: AllowAllAuthenticator
       yield {
         span: getSettingSpan(after, 'authenticator'),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} refuses clients without a login from its restart on.`,
-          'Replicate system_auth to every datacenter and repair it, and let all clients send a login first.',
+          `${describeNodeCapitalized(after)} will reject clients without credentials after its restart.`,
+          'First replicate keyspace `system_auth` to every datacenter, repair it,',
+          'and configure all clients with credentials.',
         ),
         entities: [nodeSettingEntity(after, 'authenticator')],
         relatedEntities: [after],

@@ -3,10 +3,13 @@
  * a time.
  */
 
+import type { ChangedCluster } from '../../changes/comparison.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
+import { describeRackRejection, isOperatorManaged } from './operator-scaling.ts'
 
 export default defineRule({
   id: 'change/node-joining',
@@ -14,11 +17,15 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'node that has yet to join',
+  title: 'new node in an existing datacenter',
+  description: 'Reports nodes that are added to an existing datacenter and do not set `auto_bootstrap: false`.',
   rationale:
-    'A new node copies its part of the data while it joins, and 3.11 to 5.0 refuse a second one meanwhile. The others keep what they no longer own until a cleanup.',
+    'A new node streams its share of the data while it bootstraps. In 3.11 to 5.0, a second node will not start ' +
+    'during that time. The existing nodes keep the data that they no longer own until a cleanup.',
   remedy:
-    'Start new nodes one after another. When all have joined, run `nodetool cleanup` on the others of the datacenter.',
+    'Start the new nodes one at a time. After all of them have joined, run `nodetool cleanup` on the other nodes of ' +
+    'the datacenter. K8ssandra and cass-operator start the nodes themselves, and by default also run the cleanup.',
+  errorMessages: ['Other bootstrapping/leaving/moving nodes detected'],
   sources: [
     'Cassandra: StorageService (Other bootstrapping/leaving/moving nodes detected)',
     'Apache Cassandra documentation: adding nodes (nodetool cleanup)',
@@ -37,7 +44,8 @@ cluster_name: prod
 #- edit
 #- cluster: 1x4
 `,
-  *check({ before, after, added }) {
+  *check(change) {
+    const { before, after, added } = change
     for (const datacenter of after.datacenters) {
       if (!before.datacenters.some(({ name }) => name === datacenter.name)) continue
       const joining = datacenter.nodes.filter(
@@ -46,14 +54,23 @@ cluster_name: prod
       if (joining.length === 0) continue
       yield {
         span: joining[0]!.span,
-        message: joinSentences(
-          msg`${joining} [takes|take] over a part of the data of ${datacenter} while [it joins|they join].`,
-          joining.length > 1 && 'Start them one after another.',
-          msg`Then run \`nodetool cleanup\` on the others there.`,
-        ),
+        message: describeJoin(change, datacenter.name, joining),
         entities: [datacenter],
         relatedEntities: joining,
       }
     }
   },
 })
+
+function describeJoin(change: ChangedCluster, datacenter: string, joining: readonly Node[]): string {
+  const rejection = describeRackRejection(change, datacenter)
+  if (rejection !== undefined) return joinSentences(msg`[Node|Nodes] ${joining} will not be added.`, rejection)
+  const takeover = msg`[Node|Nodes] ${joining} will join datacenter ${datacenter} and take over part of its data.`
+  if (joining.every(isOperatorManaged))
+    return joinSentences(takeover, 'The operator starts new nodes itself, and by default runs a cleanup afterward.')
+  return joinSentences(
+    takeover,
+    joining.length > 1 && 'Start them one at a time.',
+    'Afterward, run `nodetool cleanup` on the other nodes of the datacenter.',
+  )
+}

@@ -1,11 +1,12 @@
 /** Reports nodes whose files are deleted. A node stays in the ring until it is decommissioned. */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
+import { describeRackRejection, isOperatorManaged } from './operator-scaling.ts'
 
 export default defineRule({
   id: 'change/nodes-removed',
@@ -13,11 +14,15 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'node whose files are gone',
+  title: 'node removed from the files',
+  description: 'Reports nodes that the files described before the edit and no longer describe.',
   rationale:
-    'The ring keeps a node until it is decommissioned: the others go on counting its copies, and hold it for down once it is switched off. Several at once take more copies away than a quorum can miss.',
+    'A node stays in the ring until it is decommissioned. If it is only shut down, the other nodes mark it down and ' +
+    'still count it as a replica. Shutting down several nodes at once can leave too few replicas for a quorum.',
   remedy:
-    'Run `nodetool decommission` on the node, wait for its end, then remove its files; one node at a time. A dead node is taken out with `nodetool removenode`.',
+    'On one node at a time, run `nodetool decommission`, wait until it finishes, and then remove the files of the ' +
+    'node. For a dead node, use `nodetool removenode`. K8ssandra and cass-operator decommission nodes themselves ' +
+    'when you lower the size of a datacenter, and they reject an edit that renames or removes a rack.',
   sources: ['Cassandra: StorageService.decommission', 'Cassandra: NodeTool'],
   invalid: `
 #- cluster: 1x4
@@ -33,28 +38,51 @@ cluster_name: prod
 #- cluster: 1x4
 `,
   *check(change) {
-    const { removed, before, after } = change
+    const { removed, after } = change
     const [first] = removed
     if (!first) return
-    const removedDatacenters = before.datacenters.filter(({ nodes }) => nodes.every(node => removed.includes(node)))
-    const affectedKeyspace = findKeyspaceWithoutQuorum(change)
-    const seeds = collectSeedNodes(before, before.nodes)
-    const removesAllSeeds = seeds !== undefined && seeds.size > 0 && [...seeds].every(seed => removed.includes(seed))
     yield {
       span: first.span,
-      message: joinSentences(
-        msg`The files of ${removed} are gone, and the ring keeps [it|them] until \`nodetool decommission\` has ended there.`,
-        removed.length > 1 && 'Let them leave one after another.',
-        affectedKeyspace !== undefined &&
-          msg`Switched off, ${removed.length > 1 ? 'they take' : 'it takes'} more copies of ${affectedKeyspace} than a quorum can miss.`,
-        removedDatacenters.length > 0 && msg`Take ${removedDatacenters} out of every keyspace first.`,
-        removesAllSeeds && msg`No seed is left: name others in all lists before.`,
-      ),
+      message: describeOperatorRemoval(change) ?? describeManualRemoval(change),
       entities: [after],
       relatedEntities: removed,
     }
   },
 })
+
+/** Describes what the operator does with nodes that are removed from datacenters that remain. */
+function describeOperatorRemoval(change: ChangedCluster): string | undefined {
+  const { before, after, removed } = change
+  const shrunk = before.datacenters.filter(({ nodes }) => nodes.some(node => removed.includes(node)))
+  const allRemain = shrunk.every(datacenter => after.datacenters.some(({ name }) => name === datacenter.name))
+  if (!removed.every(isOperatorManaged) || !allRemain) return undefined
+  const [rejection] = shrunk.flatMap(({ name }) => describeRackRejection(change, name) ?? [])
+  return (
+    rejection ??
+    joinSentences(
+      msg`The operator will decommission [node|nodes] ${removed}.`,
+      'Do not run `nodetool decommission` yourself.',
+    )
+  )
+}
+
+function describeManualRemoval(change: ChangedCluster): string {
+  const { before, removed } = change
+  const removedDatacenters = before.datacenters.filter(({ nodes }) => nodes.every(node => removed.includes(node)))
+  const affectedKeyspace = findKeyspaceWithoutQuorum(change)
+  const seeds = collectSeedNodes(before, before.nodes)
+  const removesAllSeeds = seeds !== undefined && seeds.size > 0 && [...seeds].every(seed => removed.includes(seed))
+  return joinSentences(
+    msg`[Node|Nodes] ${removed} [is|are] no longer in the files, but will stay in the ring until decommissioned.`,
+    affectedKeyspace !== undefined &&
+      `If you only shut ${removed.length > 1 ? 'them' : 'it'} down, ` +
+        `keyspace ${code(affectedKeyspace)} may lose quorum.`,
+    removed.length > 1 ? 'Run `nodetool decommission` on one node at a time.' : 'Run `nodetool decommission` on it.',
+    removedDatacenters.length > 0 &&
+      msg`Before that, remove [datacenter|datacenters] ${removedDatacenters} from the replication of every keyspace.`,
+    removesAllSeeds && 'No seed will be left, so add other nodes to every seed list first.',
+  )
+}
 
 function findKeyspaceWithoutQuorum({ before, removed }: ChangedCluster): string | undefined {
   const removedCounts = new Map<string, number>()

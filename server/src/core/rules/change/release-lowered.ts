@@ -13,10 +13,16 @@ export default defineRule({
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'way back to an older release',
+  title: 'downgrade to an older Cassandra version',
+  description:
+    'Reports nodes whose Cassandra version is lowered. The finding is an error if the older version cannot read the ' +
+    'SSTables that the nodes have written.',
   rationale:
-    'A node refuses to start when its data were written in a newer format: 4.x writes what 3.11 cannot read, and so does 5.0, unless storage_compatibility_mode is CASSANDRA_4.',
-  remedy: 'Stay on the newer release, or restore a backup that was made before the upgrade.',
+    'A node will not start if its SSTables have a newer format than it can read. Cassandra 3.11 cannot read the ' +
+    'SSTables of any later version. Cassandra 4.x can read the SSTables of 5.0 only if they were written with ' +
+    '`storage_compatibility_mode: CASSANDRA_4`.',
+  remedy: 'Stay on the newer version, or restore a backup from before the upgrade.',
+  errorMessages: ['Detected unreadable sstables …'],
   sources: [
     'Cassandra: BigFormat, StorageCompatibilityMode',
     'Measured: 3.11.19 on data of 4.1.10, and 4.1.10 on data of 5.0.9 in both modes',
@@ -41,7 +47,7 @@ cassandra: "5.0"
 #- edit
 #- foretell.yaml
 cassandra: "4.1"
-#^^^^^^^^^^^^^^^ warning[change/release-lowered]: 4.1 read
+#^^^^^^^^^^^^^^^ warning[change/release-lowered]: 4.1 can read
 `,
   ],
   valid: `
@@ -61,12 +67,13 @@ cassandra: "5.0"
         effect: isUnreadable ? 'refuses' : 'breaks-later',
         message: isUnreadable
           ? joinSentences(
-              `Nodes refuse to start: ${before} has written data in a newer format than ${after} reads.`,
-              'Stay on it, or restore a backup from before the upgrade.',
+              `Nodes will not start on Cassandra ${after}, because ${before} has written SSTables in a newer format.`,
+              `Stay on ${before}, or restore a backup from before the upgrade.`,
             )
           : joinSentences(
-              `Nodes of ${after} read what ${before} has written so far.`,
-              'Go back one node after another, and change no schema until all are back.',
+              `This edit downgrades Cassandra from ${before} to ${after}.`,
+              `Version ${after} can read the SSTables written so far.`,
+              'Downgrade one node at a time, and do not change the schema until all nodes are done.',
             ),
         entities: [change.after],
         relatedEntities: nodes.map(pair => pair.after),

@@ -10,10 +10,12 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'upgrade that skips a release which must lie between',
+  title: 'upgrade that skips a required version',
+  description: 'Reports a multi-node cluster that is upgraded from Cassandra 3.x directly to 5.0 or later.',
   rationale:
-    'While nodes are upgraded one after another, old and new ones have to talk to each other. 5.0 speaks only to 4.0 and later: the first upgraded node would find no cluster.',
-  remedy: 'Upgrade all nodes to the release between, then go on.',
+    'During a rolling upgrade, old and new nodes must communicate with each other. Cassandra 5.0 communicates only ' +
+    'with 4.0 and later, so the first upgraded node would not find the cluster.',
+  remedy: 'Upgrade all nodes to the intermediate version first, and then to the target version.',
   sources: ['Cassandra: MessagingService.accept_messaging', 'Apache Cassandra NEWS: upgrading'],
   invalid: `
 #- cluster: 1x2
@@ -40,7 +42,7 @@ cassandra: "5.0"
       yield {
         span,
         message: joinSentences(
-          `Nodes of ${before} and ${after} do not talk to each other: the first upgraded one finds no cluster.`,
+          `Cassandra ${before} and ${after} cannot communicate, so the first upgraded node will not find the cluster.`,
           `Upgrade all nodes to ${intermediate} first.`,
         ),
         entities: [change.after],

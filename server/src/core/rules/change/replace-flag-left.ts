@@ -2,7 +2,7 @@
  * Reports `cassandra.replace_address` on a node that has already joined the cluster and cannot replace another node.
  */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { deleteLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
@@ -16,9 +16,17 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'replace_address on a node that has joined',
-  rationale: 'The property is for the first start of an empty node. One that has data refuses to start with it.',
-  remedy: 'Remove the line, or write replace_address_first_boot, which later starts ignore.',
+  title: 'replace_address on an existing node',
+  description:
+    'Reports an edited node that has already joined the cluster and has `-Dcassandra.replace_address` in its JVM ' +
+    'options.',
+  rationale:
+    'This property is only for the first start of an empty replacement node. A node that has already joined the ' +
+    'cluster will not start with it.',
+  remedy:
+    'Remove the option, or use `-Dcassandra.replace_address_first_boot`, which is ignored after the node has ' +
+    'joined.',
+  errorMessages: ['Cannot replace address with a node that is already bootstrapped'],
   sources: [
     'Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10 and 5.0.9',
@@ -43,8 +51,9 @@ export default defineRule({
       yield {
         span: property.span,
         message: joinSentences(
-          `${describeNodeCapitalized(after)} refuses to start: it has joined already, and cannot replace ${property.value}.`,
-          'Remove the line.',
+          `${describeNodeCapitalized(after)} will not start,`,
+          `because it has already joined the cluster and cannot replace ${property.value}.`,
+          `Remove ${code(`-D${propertyName}`)}.`,
         ),
         entities: [after],
         fixes: () => [{ title: 'Remove the line', safe: false, edits: [deleteLines(property.span)] }],

@@ -3,7 +3,7 @@
  */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { listChangedFactors } from '../../changes/changed-factors.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { defineRule } from '../rule.ts'
 import { createRevertFixes } from './change-messages.ts'
@@ -14,11 +14,14 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'fewer copies of a keyspace',
+  title: 'lowered replication factor',
+  description: 'Reports a keyspace whose replication factor in a datacenter is lowered but stays above zero.',
   rationale:
-    'With a lower factor fewer lost nodes are survived from that moment on. The nodes that are no replicas any more keep the data until a cleanup.',
+    'With a lower replication factor, the keyspace immediately tolerates fewer node failures. Nodes that are no ' +
+    'longer replicas keep the data on disk until a cleanup.',
   remedy:
-    'Lower it only where the fewer copies are enough, then run `nodetool cleanup` for the keyspace on each node of the datacenter.',
+    'Lower the replication factor only if the remaining replicas are enough. Then run `nodetool cleanup` for the ' +
+    'keyspace on each node of the datacenter.',
   sources: ['Cassandra: AlterKeyspaceStatement', 'Cassandra: NetworkTopologyStrategy'],
   invalid: `
 #- cluster: 1x5
@@ -50,10 +53,11 @@ CREATE KEYSPACE shop WITH replication =
         yield {
           span: pair.after.replication.span,
           message: joinSentences(
-            `${pair.after.name} keeps ${pluralize(newRf, 'copy', 'copies')} in ${datacenter}, not ${oldRf}.`,
+            `Keyspace ${code(pair.after)} goes from RF ${oldRf} to RF ${newRf} in datacenter ${datacenter}.`,
             getTolerance(newRf) < getTolerance(oldRf) &&
-              `A quorum there survives ${pluralize(getTolerance(newRf), 'lost copy', 'lost copies')} instead of ${getTolerance(oldRf)}.`,
-            `Run \`nodetool cleanup ${pair.after.name}\` on each node there to free the disks.`,
+              `A quorum there will tolerate ${pluralize(getTolerance(newRf), 'replica')} down ` +
+                `instead of ${getTolerance(oldRf)}.`,
+            `Run ${code(`nodetool cleanup ${pair.after.name}`)} on each node there to free disk space.`,
           ),
           entities: [pair.after],
           cause: `${pair.after.name} ${oldRf} ${newRf}`,

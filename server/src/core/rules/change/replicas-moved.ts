@@ -8,7 +8,7 @@ import type { ChangedCluster } from '../../changes/comparison.ts'
 import type { Pair } from '../../changes/match-by-keys.ts'
 import { computeMovedData } from '../../changes/moved-data.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
@@ -21,11 +21,18 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'copies that hold nothing until a repair',
+  title: 'new replicas that are empty until a repair',
+  description:
+    'Reports a raised replication factor, a changed replication strategy, or a rack change with the startup check ' +
+    'disabled, that assigns token ranges to nodes that do not have their data.',
   rationale:
-    'Another factor, strategy or rack changes at once which nodes are asked, and copies no data. Until a full repair the new replicas answer as if rows had never been written; where they are as many as a quorum, even a quorum finds nothing.',
+    'Such a change immediately affects which nodes are replicas, but it streams no data. Until a full repair, the ' +
+    'new replicas answer as if the existing rows had never been written. If there are enough new replicas to form a ' +
+    'quorum, even quorum reads can miss data.',
   remedy:
-    'Raise a factor by one, run `nodetool repair --full` for the keyspace on every node of the datacenter, then raise it again.',
+    'Raise the replication factor by 1, run `nodetool repair --full` for the keyspace on every node of the ' +
+    'datacenter, and only then raise it again.',
+  errorMessages: ['When increasing replication factor you need to run a full (-full) repair to distribute the data'],
   sources: [
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: altering a keyspace (run a full repair after increasing the replication factor)',
@@ -74,8 +81,9 @@ function describeReplicationChange(pair: Pair<Keyspace>, change: ChangedCluster)
   const repairCommand = `\`nodetool repair --full ${name}\``
   if (kinds[0] !== kinds[1])
     return joinSentences(
-      `${name} is placed by another strategy, so that ranges belong to nodes which hold nothing of them.`,
-      `Reads may miss data until ${repairCommand} has run on every node.`,
+      `Keyspace ${code(name)} changes its replication strategy,`,
+      'so token ranges will move to nodes that do not have their data.',
+      `Reads may miss data until you have run ${repairCommand} on every node.`,
     )
   const raised = listChangedFactors(pair)?.filter(({ before: oldRf, after: newRf }) => oldRf > 0 && newRf > oldRf) ?? []
   if (raised.length === 0) return undefined
@@ -84,11 +92,12 @@ function describeReplicationChange(pair: Pair<Keyspace>, change: ChangedCluster)
   )
   const canQuorumBeEmpty = raised.some(({ before: oldRf, after: newRf }) => newRf - oldRf >= computeQuorum(newRf))
   return joinSentences(
-    msg`${name} counts on more copies (${rfChanges}), and the new ones are empty`,
-    msg`until ${repairCommand} has run on each node of ${raised.map(({ datacenter }) => datacenter)}.`,
+    `Keyspace ${code(name)} gets a higher replication factor (${rfChanges}).`,
+    `The new replicas will be empty until you have run ${repairCommand}`,
+    msg`on each node of [datacenter|datacenters] ${raised.map(({ datacenter }) => datacenter)}.`,
     canQuorumBeEmpty
-      ? 'Until then even a quorum may find nothing: raise the factor by one at a time.'
-      : 'Until then reads at ONE may miss data.',
+      ? 'Until then, even quorum reads may miss data, so raise the replication factor by 1 at a time.'
+      : 'Until then, reads at ONE may miss data.',
   )
 }
 
@@ -103,9 +112,10 @@ function* checkRackChanges(change: ChangedCluster): Iterable<Violation> {
       yield {
         span: span ?? pair.after.span,
         message: joinSentences(
-          msg`${pair.after} starts in rack ${configured}, and ranges of ${movedKeyspaces} belong to other nodes from then on.`,
-          'Nothing streams: reads may miss data until `nodetool repair --full` has run on each node of the datacenter;',
-          'then run `nodetool cleanup`.',
+          msg`Node ${pair.after} will start in rack ${configured},`,
+          msg`so token ranges of [keyspace|keyspaces] ${movedKeyspaces.map(code)} will move without their data.`,
+          'Reads may miss data until you have run `nodetool repair --full` on each node of the datacenter.',
+          'Afterward, run `nodetool cleanup`.',
         ),
         entities: [pair.after],
         relatedEntities: datacenter.kind === 'known' ? [datacenterEntity(change.after, datacenter.value)] : [],

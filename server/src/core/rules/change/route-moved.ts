@@ -19,11 +19,15 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'network that is reached through another peer',
+  title: 'AllowedIPs prefix moved to another peer',
+  description: 'Reports an AllowedIPs prefix that moves from one existing peer of a WireGuard interface to another.',
   rationale:
-    'wg gives a prefix to the peer that is set last and takes it from the other in the same moment. Packets go the new way before the host there routes them on, and answers may still come the old way, where they are dropped.',
+    'WireGuard assigns a prefix to the peer that is configured last, and removes it from the other peer at the same ' +
+    'moment. Packets can take the new route before the host there forwards them. Replies can still arrive by the ' +
+    'old route, and are then dropped.',
   remedy:
-    'First let the new peer route the network and allow the addresses of this host, then move the prefix here, then take it out at the old one.',
+    "First configure the new peer to forward traffic to the network and to allow this host's addresses. Then move " +
+    'the prefix on this host, and finally remove the route on the old peer.',
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],
   supersededBy: [
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },
@@ -103,8 +107,8 @@ PersistentKeepalive = 25
         yield {
           span,
           message: joinSentences(
-            `${formatInterfaceName(pair.after)} reaches ${text} through ${newName} instead of ${oldName} as soon as it takes this file.`,
-            `Let ${newName} route it on and allow the answers first.`,
+            `Host ${formatInterfaceName(pair.after)} will route ${text} through ${newName} instead of ${oldName}`,
+            `as soon as it loads this file. First configure ${newName} to forward that traffic and allow the replies.`,
           ),
           entities: [prefixEntity(pair.after.file, text)],
           relatedEntities: [

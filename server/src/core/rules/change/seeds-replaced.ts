@@ -10,7 +10,6 @@ import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
 import { createRevertFixes, describeNodeCapitalized } from './change-messages.ts'
 
@@ -20,11 +19,17 @@ export default defineRule({
   effects: ['breaks-later', 'refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'seed list of which nothing is left',
+  title: 'seed list with every seed replaced',
+  description:
+    'Reports a node whose new seed list has no node in common with the old one. Before 6.0, the finding is an error ' +
+    'if the list contains neither the node itself nor any other known node.',
   rationale:
-    'A node that is not on its own list asks its seeds before it joins the ring again, also with data. When none of them answers it refuses to start: `Unable to gossip with any peers`. From 4.0 on it tries the peers that it has saved, too.',
+    'A node that is not in its own seed list contacts its seeds at every start, even if it already has data. If no ' +
+    'seed responds, the node will not start. In 4.0 and later, it also tries the peers that it has saved.',
   remedy:
-    'Add the new seeds to every list first, restart the nodes or run `nodetool reloadseeds` (4.0 and later), then take the old ones out.',
+    'First add the new seeds to every seed list, and restart the nodes or run `nodetool reloadseeds` (4.0 and ' +
+    'later). Then remove the old seeds.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',
     'Measured: restarts of nodes with data, 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
@@ -38,7 +43,7 @@ seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: "10.20.1.13"
-#              ^^^^^^^^^^^^ 💡 warning[change/seeds-replaced]: one after another
+#              ^^^^^^^^^^^^ 💡 warning[change/seeds-replaced]: one at a time
 `,
   moreInvalid: [
     `
@@ -49,7 +54,7 @@ seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: "10.20.1.77"
-#              ^^^^^^^^^^^^ 💡 error[change/seeds-replaced]: refuses to start
+#              ^^^^^^^^^^^^ 💡 error[change/seeds-replaced]: will not start
 `,
   ],
   valid: `
@@ -73,12 +78,14 @@ seed_provider:
         message:
           effect === 'refuses'
             ? joinSentences(
-                `${describeNodeCapitalized(pair.after)} refuses to start: its seeds are neither itself nor another known node,`,
-                'and without an answer from one it does not join the ring again. Name a node that runs.',
+                `${describeNodeCapitalized(pair.after)} will not start,`,
+                'because its seed list contains neither itself nor any other known node.',
+                'Add a running node to the seed list.',
               )
             : joinSentences(
-                `Every seed of ${describeNode(pair.after)} is another one. A node that restarts while the new ones are down`,
-                'may find nobody. Replace seeds one after another.',
+                `${describeNodeCapitalized(pair.after)} keeps none of its old seeds.`,
+                'If it restarts while the new seeds are down, it may not find the cluster.',
+                'Replace the seeds one at a time.',
               ),
         entities: [nodeSettingEntity(pair.after, 'seed_provider')],
         relatedEntities: [pair.after],

@@ -15,11 +15,15 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'another port between nodes',
+  title: 'changed internode port',
+  description: 'Reports a node in a multi-node cluster whose storage_port changes.',
   rationale:
-    'During a rolling restart old nodes dial the old port and new ones listen on the new one. 3.x dials its own number at every peer; from 4.0 on the port of a peer travels by gossip, which has to reach it first.',
+    'During a rolling restart, restarted nodes listen on the new port while the others still connect to the old ' +
+    'one. In 3.x, a node connects to every peer on its own storage_port. In 4.0 and later, a node learns each ' +
+    "peer's port through gossip, but that gossip has to reach it first.",
   remedy:
-    'Stop all nodes for it, or move to a new datacenter. From 4.0 on the seed lists need the port, too: `address:port`.',
+    'Stop all nodes for this change. In 4.0 and later, you can instead move to a new datacenter that uses the new ' +
+    'port. In those versions, also add the port to the seed lists, as `address:port`.',
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
   invalid: `
@@ -46,11 +50,14 @@ storage_port: 7000
       yield {
         span: getSettingSpan(after, 'storage_port'),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} listens on ${newPort} from its restart on,`,
-          `and the nodes that were not restarted yet dial ${oldPort}:`,
+          `${describeNodeCapitalized(after)} will listen on port ${newPort} after its restart,`,
+          `but nodes that have not restarted yet will still connect to port ${oldPort}.`,
           isCertainlyBefore(after.version, '4.0')
-            ? 'the cluster is in two parts until the last restart. Stop all nodes for it.'
-            : 'they lose it until they are restarted, too. Stop all nodes for it, and name the port in the seed lists.',
+            ? 'The cluster will be split in two until the last node restarts. Stop all nodes for this change.'
+            : joinSentences(
+                'They will not reach the node until they restart too.',
+                'Stop all nodes for this change, and add the port to the seed lists.',
+              ),
         ),
         entities: [nodeSettingEntity(after, 'storage_port')],
         relatedEntities: [after],

@@ -4,7 +4,7 @@
  */
 import { formatKeyspaceReplication } from '../../changes/list-changes.ts'
 import { listResilienceChanges, type ResilienceChange } from '../../changes/resilience-changes.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { listKeyspaceRequests } from '../../simulation/workload-requests.ts'
 import { defineRule } from '../rule.ts'
@@ -17,12 +17,18 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'loss that is survived no more',
+  title: 'failure that is no longer tolerated',
+  description:
+    'Reports a replication change after which client requests no longer tolerate the failure of one node, rack, ' +
+    'datacenter, tunnel or gateway.',
   rationale:
-    'What clients asked went on while one node, rack or datacenter was down. After the edit it fails for a part of the data.',
+    'Before the edit, these requests succeeded while any one node, rack or datacenter was down. After the edit, ' +
+    'they fail for part of the data during such an outage.',
   remedy:
-    'Take the edit back, or make sure that nobody counts on it: `foretell resilience` shows what each keyspace survives.',
-  sources: ['Foretell: simulation of every loss before and after the edit', 'Cassandra: ConsistencyLevel'],
+    'Revert the edit, or confirm that no client depends on tolerating this failure. `foretell resilience` shows the ' +
+    'failures that each keyspace tolerates.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
+  sources: ['Foretell: simulation of every failure before and after the edit', 'Cassandra: ConsistencyLevel'],
   // Another new finding about the keyspace names the cause.
   supersededBy: [
     { rule: 'failure/*', sharing: 'keyspace' },
@@ -66,12 +72,12 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       )
       if (affected.length === 0) continue
       const levels = [...new Set(affected.map(({ level }) => level))]
-      const units = [...new Set(affected.map(({ unit }) => `any one ${unitNames[unit]}`))]
+      const units = [...new Set(affected.map(({ unit }) => `one ${unitNames[unit]}`))]
       yield {
         span: keyspace.statement,
         message: joinSentences(
-          `Clients of ${keyspace.name} at ${formatList(levels)} notice the loss of ${formatList(units)} from now on:`,
-          'before this edit it was survived.',
+          `Requests to keyspace ${code(keyspace)} at ${formatList(levels)}`,
+          `will no longer tolerate the failure of ${units.join(' or ')}. They did before this edit.`,
         ),
         entities: [keyspace],
       }

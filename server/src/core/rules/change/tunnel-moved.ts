@@ -17,10 +17,12 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'new port of a WireGuard interface',
+  title: 'changed WireGuard listen port',
+  description: "Reports a WireGuard interface whose ListenPort changes, when a peer's Endpoint has the new port.",
   rationale:
-    'Until both ends have the new files, the others dial a port where nobody listens. Where the moved end sends by itself (PersistentKeepalive), they learn its port within that time.',
-  remedy: 'Open the new port in the firewall, then apply the files on the moved host first.',
+    'Until both ends have loaded the new files, peers send to a port on which nothing listens. If the changed host ' +
+    'sends keepalives (PersistentKeepalive), its peers learn the new port within that interval.',
+  remedy: 'Open the new port in the firewall. Then apply the new files, starting with the host whose port changes.',
   sources: ['wireguard-tools: wg syncconf', 'WireGuard: roaming (the endpoint is that of the last packet)'],
   supersededBy: [{ rule: 'mesh/wrong-endpoint-port', sharing: 'tunnel' }],
   invalid: `
@@ -68,10 +70,12 @@ PersistentKeepalive = 25
       yield {
         span: port.span ?? after.span,
         message: joinSentences(
-          `${formatInterfaceName(after)} listens on ${newPort} instead of ${oldPort}:`,
-          'its tunnels are down until both ends have the new files',
-          keepalive > 0 ? `or it sends by itself, which takes up to ${keepalive} s.` : 'or it sends something.',
-          'Open the port in the firewall first.',
+          `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
+          'Its tunnels will be down until both ends have loaded the new files,',
+          keepalive > 0
+            ? `or until it sends a keepalive, which takes up to ${keepalive} s.`
+            : 'or until it sends a packet.',
+          'Open the new port in the firewall first.',
         ),
         entities: [hostEntity(after)],
       }

@@ -14,11 +14,15 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'new key of a WireGuard interface',
+  title: 'changed WireGuard key',
+  description: 'Reports a WireGuard interface whose key changes.',
   rationale:
-    'A host has one private key, and a peer is its public key. From the first host that takes the new files to the last, handshakes between them fail; a session that stands lives for up to three minutes.',
+    'An interface has one private key, and its peers identify it by the matching public key. Handshakes between two ' +
+    'hosts fail while only one of them has loaded the new files. An established session lasts for up to three more ' +
+    'minutes.',
   remedy:
-    'Apply the files everywhere within the hint window, at a time when the loss of that host is survived. Without a gap: a second interface with the new key, then the routes move there.',
+    'Apply the new files on all hosts within the hint window, at a time when the cluster can tolerate this host ' +
+    'being down. To avoid any interruption, add a second interface with the new key and then move the routes to it.',
   sources: ['WireGuard protocol: REJECT_AFTER_TIME (180 s)', 'wireguard-tools: wg syncconf'],
   supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
   invalid: `
@@ -64,8 +68,9 @@ PersistentKeepalive = 25
       yield {
         span: privateKey.kind === 'known' ? privateKey.value.span : after.span,
         message: joinSentences(
-          `${name} has a new key: its tunnels are down from the first host that takes the new files to the last.`,
-          `Apply them within the hint window, while the loss of ${name} is survived.`,
+          `Host ${name} gets a new WireGuard key.`,
+          'Each of its tunnels will be down while only one end has loaded the new files.',
+          `Apply the files within the hint window, at a time when the cluster can tolerate ${name} being down.`,
         ),
         entities: [hostEntity(after)],
       }
