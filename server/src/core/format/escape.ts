@@ -92,6 +92,15 @@ export function formatCodeSpan(text: string): string {
   return `${fence}${padding}${escapeControlCharacters(text).replaceAll('|', '\\|')}${padding}${fence}`
 }
 
+/** Renders a message as inline Markdown. Text in backticks becomes a code span, and the rest is escaped. */
+export function renderMarkdownText(text: string): string {
+  const parts = text.split('`')
+  if (parts.length % 2 === 0) return escapeMarkdownText(text)
+  return parts
+    .map((part, index) => (index % 2 === 0 || part === '' ? escapeMarkdownText(part) : formatCodeSpan(part)))
+    .join('')
+}
+
 /** Encodes a path as a relative URI, in which `#` and `?` are part of the path. */
 export function encodePathAsUri(path: string): string {
   return path

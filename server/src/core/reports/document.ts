@@ -3,7 +3,7 @@
  * command or a setting; everything else is plain text that may come from the user's files.
  */
 
-import { escapeMarkdownText, formatCodeSpan } from '../format/escape.ts'
+import { renderMarkdownText } from '../format/escape.ts'
 import { type Status, statuses } from '../simulation/summary-lines.ts'
 
 export type { Status }
@@ -59,37 +59,31 @@ export function renderMarkdown(blocks: readonly Block[]): string {
 }
 
 function renderBlock(block: Block): string {
-  const renderBullets = (items: readonly string[]) => items.map(item => `- ${renderText(item)}`).join('\n')
+  const renderBullets = (items: readonly string[]) => items.map(item => `- ${renderMarkdownText(item)}`).join('\n')
   switch (block.kind) {
     case 'title':
-      return `## ${renderText(block.text)}`
+      return `## ${renderMarkdownText(block.text)}`
     case 'statuses':
-      return block.lines.map(({ status, text }) => `- **${status}** ${renderText(text)}`).join('\n')
+      return block.lines.map(({ status, text }) => `- **${status}** ${renderMarkdownText(text)}`).join('\n')
     case 'list':
-      return `### ${renderText(block.heading)}\n\n${renderBullets(block.items)}`
+      return `### ${renderMarkdownText(block.heading)}\n\n${renderBullets(block.items)}`
     case 'footnote':
-      return renderText(block.text)
+      return renderMarkdownText(block.text)
     case 'table': {
       const table = renderMarkdownTable(
-        block.columns.map(renderText),
+        block.columns.map(renderMarkdownText),
         block.rows.map(row => row.map(renderCell)),
       )
-      return [`### ${renderText(block.heading)}`, table, renderBullets(block.notes ?? [])].filter(Boolean).join('\n\n')
+      return [`### ${renderMarkdownText(block.heading)}`, table, renderBullets(block.notes ?? [])]
+        .filter(Boolean)
+        .join('\n\n')
     }
   }
 }
 
 function renderCell(cell: Cell): string {
-  const text = renderText(getCellText(cell))
+  const text = renderMarkdownText(getCellText(cell))
   return typeof cell !== 'string' && cell.status === 'FAIL' ? `**${text}**` : text
-}
-
-function renderText(text: string): string {
-  const parts = text.split('`')
-  if (parts.length % 2 === 0) return escapeMarkdownText(text)
-  return parts
-    .map((part, index) => (index % 2 === 0 || part === '' ? escapeMarkdownText(part) : formatCodeSpan(part)))
-    .join('')
 }
 
 /** Renders a Markdown table. The cells must already be escaped. */
