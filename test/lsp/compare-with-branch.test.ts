@@ -32,8 +32,8 @@ test('compares unsaved edits', async () => {
   lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt } })
   const unchanged = await lsp.request<CompareResponse>(compareRequest, { base: 'main' })
   expect(unchanged).toEqual({
-    markdown: '### Foretell: No cluster notices this edit.\n',
-    verdict: 'No cluster notices this edit.',
+    markdown: '### Foretell: No changes to the configuration that Foretell reads.\n',
+    verdict: 'No changes to the configuration that Foretell reads.',
     files: [],
     groups: [],
     lenses: [],
@@ -41,7 +41,7 @@ test('compares unsaved edits', async () => {
   await lsp.open(rackdcPath)
   await lsp.edit(rackdcPath, 'dc=dc1\nrack=r9\n')
   const { markdown, files } = await lsp.request<CompareResponse>(compareRequest, { base: 'main' })
-  expect(markdown).toContain('db13 refuses to start with this edit.')
+  expect(markdown).toContain('Node db13 will not start after this edit.')
   expect(files.map(({ uri }) => uri)).toEqual([lsp.uri(rackdcPath)])
   expect(files[0]!.diagnostics).toMatchObject([
     {
@@ -76,7 +76,7 @@ test('lists a rejected change in the tree and offers a code lens that reverts it
     {
       uri,
       range,
-      title: 'Refused at the next start of db13',
+      title: 'Node db13 will not start',
       fixes: [{ title: `Restore ${newText}`, edit: { changes: { [uri]: [{ range, newText }] } } }],
     },
   ])

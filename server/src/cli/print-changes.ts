@@ -8,6 +8,7 @@ import {
   summarizeChangeReport,
 } from '../core/change-review/change-groups.ts'
 import type { ChangeReport } from '../core/change-review/change-report.ts'
+import { code } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
@@ -45,7 +46,7 @@ function printRow(
   if (!finding) return [`  ${paint.faint(formatLocation(span))}`, ...textLines]
   const { severity, rule, occurrences } = finding
   const color = { error: paint.red, warning: paint.yellow, info: paint.blue, hint: paint.cyan }[severity]
-  const moreLocations = occurrences.length > 1 ? ` and ${pluralize(occurrences.length - 1, 'more place')}` : ''
+  const moreLocations = occurrences.length > 1 ? ` and ${pluralize(occurrences.length - 1, 'more location')}` : ''
   return [`  ${color(severity)} ${rule}  ${paint.faint(formatLocation(span) + moreLocations)}`, ...textLines]
 }
 
@@ -53,25 +54,27 @@ function printFooter(
   { fixed, moved, resilience, procedures }: ChangeReport,
   { paint, width }: TerminalLayout,
 ): string[] {
-  const column = { width, labelWidth: 9, paint: paint.faint }
+  const column = { width, labelWidth: 11, paint: paint.faint }
   const toleranceChanges = summarizeToleranceChanges(resilience)
   const lines = [
     ...procedures.flatMap(({ title, explanation }) =>
-      formatLabeled('step', sanitize(`${title}. ${explanation}`), column),
+      formatLabeled('Procedure', sanitize(`${title}. ${explanation}`), column),
     ),
     ...toleranceChanges
       .slice(0, maxToleranceLines)
       .flatMap(line =>
-        formatLabeled(line.isRegression ? 'loses' : 'gains', sanitize(describeToleranceChange(line)), column),
+        formatLabeled(line.isRegression ? 'Worse' : 'Better', sanitize(describeToleranceChange(line)), column),
       ),
     ...(toleranceChanges.length > maxToleranceLines
       ? formatLabeled('', `… and ${toleranceChanges.length - maxToleranceLines} more`, column)
       : []),
     ...moved.flatMap(movement => {
       const amount = describeStreamedAmount(movement)
-      return amount === undefined ? [] : formatLabeled('streams', sanitize(`${movement.keyspace}: ${amount}`), column)
+      if (amount === undefined) return []
+      const text = `Keyspace ${code(movement.keyspace)} has to stream ${amount}.`
+      return formatLabeled('Streaming', sanitize(text), column)
     }),
-    ...(fixed.length > 0 ? formatLabeled('mends', pluralize(fixed.length, 'finding'), column) : []),
+    ...(fixed.length > 0 ? formatLabeled('Fixed', pluralize(fixed.length, 'finding'), column) : []),
   ]
   return lines.length === 0 ? [] : ['', ...lines]
 }

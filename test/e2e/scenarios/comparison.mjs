@@ -33,9 +33,9 @@ export async function comparison({ editor, step, picture, whatIf, status }) {
     await typeInPalette('main')
     await page.keyboard.press('Enter')
     await page.locator('.tab.active', { hasText: 'Change against main' }).waitFor()
-    await rowOf(page, 'db3 refuses to start').waitFor()
+    await rowOf(page, 'db3 will not start').waitFor()
     await openFile(rackdc)
-    await lens('Refused at the next start of db3').waitFor()
+    await lens('Node db3 will not start').waitFor()
     const { width, height } = page.viewportSize()
     await page.setViewportSize({ width: 1200, height: 540 })
     await page.waitForFunction(() => document.querySelector('.statusbar').getBoundingClientRect().bottom <= innerHeight)
@@ -45,7 +45,7 @@ export async function comparison({ editor, step, picture, whatIf, status }) {
   await step('Restore writes the old value, and the tree follows before the file is saved', async () => {
     await lens('Restore r3').click()
     await word('row7').waitFor({ state: 'detached' })
-    await rowOf(page, 'Refused at the next start').waitFor({ state: 'detached' })
+    await rowOf(page, 'Rejected at the next start').waitFor({ state: 'detached' })
     await runCommand('File: Save All Files')
     await runCommand('View: Close All Editors')
   })
@@ -68,6 +68,6 @@ export async function comparisonWithFolder({ editor, folder, step, status }) {
     await runCommand('Foretell: Compare with Branch…')
     await quickInput.locator('.monaco-list-row', { hasText: 'Another copy' }).click()
     await pickFolder(`${folder}-before`, 'attic', 'Compare')
-    await rowOf(page, 'db3 refuses to start').waitFor()
+    await rowOf(page, 'db3 will not start').waitFor()
   })
 }

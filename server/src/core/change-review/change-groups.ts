@@ -8,7 +8,7 @@ import { type Change, type ChangeEffect, changeEffects } from '../changes/change
 import type { MovedData } from '../changes/moved-data.ts'
 import { groupBy } from '../collections/group-by.ts'
 import type { Finding, Occurrence } from '../findings/finding.ts'
-import { joinSentences, msg } from '../format/message-template.ts'
+import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatDecimal } from '../format/text-format.ts'
 import type { Node } from '../model/node/node.ts'
 import { summarizeToleranceChanges } from '../reports/tolerance-changes.ts'
@@ -33,13 +33,13 @@ export interface ChangeGroup {
 }
 
 const groupTitles: { readonly [T in ChangeEffect]: string } = {
-  refused: 'Refused at the next start',
+  refused: 'Rejected at the next start',
   'loses-data': 'May lose data',
-  ordered: 'Must go in an order',
+  ordered: 'Needs a specific rollout order',
   'moves-data': 'Moves data',
-  restart: 'Takes effect at the next start',
-  live: 'Takes effect at once, or by a command',
-  ignored: 'Has no effect on nodes that have joined',
+  restart: 'Takes effect at the next restart',
+  live: 'Can be applied without a restart',
+  ignored: 'Has no effect on existing nodes',
 }
 
 /**
@@ -63,7 +63,7 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
     for (const change of related) reported.add(change)
     const group = chooseGroup(finding, related[0])
     const command = group === 'live' ? related[0]?.command : undefined
-    const text = joinSentences(finding.message, command !== undefined && `At once with ${command}.`)
+    const text = joinSentences(finding.message, command !== undefined && describeLiveCommand(command))
     groups.get(group)!.push({ finding, text, span: finding.span })
   }
   const unreported = groupBy(
@@ -78,8 +78,8 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
 }
 
 const sectionNames: { readonly [K in Change['kind']]?: string } = {
-  wireguard: 'WireGuard',
-  'java-option': 'The start of Java',
+  wireguard: 'WireGuard settings',
+  'java-option': 'JVM options',
 }
 
 /**
@@ -125,30 +125,58 @@ function describeChanges(changes: readonly Change[]): string {
   const [first] = changes as readonly [Change]
   if (changes.length === 1) return describeChange(first)
   const names = changes.map(({ kind, key }) => (kind === 'setting' ? key.slice(key.indexOf('.') + 1) : key))
-  return msg`${getSection(first)} changes${first.nodes.length > 0 ? msg` on ${first.nodes}` : ''}: ${names}.`
+  return msg`Changes to ${getSection(first)}${formatOnNodes(first)}: ${names}.`
 }
+
+const formatOnNodes = ({ nodes }: Change): string => (nodes.length > 0 ? msg` on [node|nodes] ${nodes}` : '')
 
 /**
  * Describes one change, such as `max_hint_window: 3h → 30m on db1 and 5 more`, with the command that applies it sooner.
  */
-function describeChange({ kind, nodes, key, before, after, command }: Change): string {
-  const onNodes = nodes.length > 0 ? msg` on ${nodes}` : ''
+function describeChange(change: Change): string {
+  const { kind, key, before, after, command } = change
   switch (kind) {
     case 'node-added':
-      return msg`${key} joins the cluster.`
+      return `Node ${key} will join the cluster.`
     case 'node-removed':
+      return `Node ${key} is no longer in the files.`
     case 'keyspace-removed':
-      return msg`${key} is no longer in the files.`
+      return `Keyspace ${code(key)} is no longer defined in the files.`
     case 'keyspace-added':
-      return `Keyspace ${key} is new${after === undefined ? '' : ` (${after})`}.`
+      return `Keyspace ${code(key)} is new${after === undefined ? '' : `, with RF ${after}`}.`
+    case 'replication':
+      return `Keyspace ${code(key)} goes from RF ${before} to RF ${after}.`
     default:
-      return joinSentences(
-        before === after
-          ? `${key} is another one${onNodes}.`
-          : `${key}: ${before ?? 'not set'} → ${after ?? 'not set'}${onNodes}.`,
-        command !== undefined && `At once with ${command}.`,
-      )
+      return joinSentences(describeValueChange(change), command !== undefined && describeLiveCommand(command))
   }
+}
+
+function describeValueChange(change: Change): string {
+  const { kind, before, after } = change
+  const [subject, onNodes] = [formatChangeKey(change), formatOnNodes(change)]
+  if (before === after) return `${subject} changes${onNodes}. The values are not shown.`
+  // A peer, or a JVM flag without a value, is either present or absent.
+  const isPresenceOnly =
+    (kind === 'wireguard' || kind === 'java-option') && [before, after].every(value => (value ?? 'set') === 'set')
+  if (isPresenceOnly) return `${subject} is ${after === undefined ? 'removed' : 'added'}${onNodes}.`
+  return `${subject}: ${before ?? 'not set'} → ${after ?? 'not set'}${onNodes}.`
+}
+
+function formatChangeKey({ kind, key }: Change): string {
+  if (kind === 'release') return 'Cassandra version'
+  if (kind !== 'table-option') return key
+  const separator = key.lastIndexOf(' ')
+  return `${key.slice(separator + 1)} of table ${code(key.slice(0, separator))}`
+}
+
+/** Describes how to use a `Change.command`, which is a nodetool command, a JMX operation or a CQL statement. */
+function describeLiveCommand(command: string): string {
+  const jmxPrefix = 'JMX: '
+  if (command.startsWith(jmxPrefix))
+    return `To apply the change without a restart, call ${code(command.slice(jmxPrefix.length))} over JMX on each node.`
+  return command.startsWith('nodetool')
+    ? `To apply the change without a restart, use ${code(command)} on each node.`
+    : `Apply the change with ${code(command)}.`
 }
 
 /** Returns true if the report has nothing to show. */
@@ -156,7 +184,10 @@ export function isEmptyChangeReport({ added, fixed, changes, resilience }: Chang
   return [added, fixed, changes, resilience].every(list => list.length === 0)
 }
 
-/** Summarizes the effect of the edit in one sentence. */
+/**
+ * Summarizes the effect of the edit in one sentence. An all-clear claims only what was compared, because an edit can do
+ * harm in ways that Foretell does not model.
+ */
 export function summarizeChangeReport(report: ChangeReport): string {
   const { added, resilience, procedures } = report
   const rejected = added.filter(({ effect }) => effect === 'refuses')
@@ -166,16 +197,19 @@ export function summarizeChangeReport(report: ChangeReport): string {
   const [errors, warnings] = (['error', 'warning'] as const).map(
     severity => added.filter(finding => finding.severity === severity).length,
   ) as [number, number]
-  if (nodes.length > 0) return msg`${nodes} [refuses|refuse] to start with this edit.`
-  if (rejected.length > 0) return msg`${rejected.length} [part|parts] of this edit [is|are] refused.`
-  if (errors > 0) return msg`This edit does harm: ${errors} new [error|errors].`
-  if (procedures.some(({ isOutOfOrder }) => isOutOfOrder)) return 'This edit takes steps out of order.'
-  if (warnings > 0) return msg`This edit needs care: ${warnings} new [warning|warnings].`
-  if (isEmptyChangeReport(report)) return 'No cluster notices this edit.'
+  if (nodes.length > 0) return msg`[Node|Nodes] ${nodes} will not start after this edit.`
+  if (rejected.length > 0) return msg`${rejected.length} [part|parts] of this edit will be rejected.`
+  if (errors > 0) return msg`This edit causes ${errors} new [error|errors].`
+  if (procedures.some(({ isOutOfOrder }) => isOutOfOrder))
+    return 'This edit skips or combines steps that must be done in order.'
+  if (warnings > 0) return msg`This edit causes ${warnings} new [warning|warnings].`
+  if (isEmptyChangeReport(report)) return 'No changes to the configuration that Foretell reads.'
   const regressions = summarizeToleranceChanges(resilience).filter(({ isRegression }) => isRegression)
   if (regressions.some(({ changesAvailability }) => changesAvailability))
-    return 'This edit needs care: some reads fail with nothing lost.'
-  return regressions.length > 0 ? 'After this edit the cluster survives less.' : 'Nothing speaks against this edit.'
+    return 'After this edit, some reads will fail even with all nodes up.'
+  return regressions.length > 0
+    ? 'After this edit, the cluster will tolerate fewer failures.'
+    : 'No new errors or warnings in the configuration that Foretell reads.'
 }
 
 /** Lists the names of the nodes that the given occurrences of findings refer to. */

@@ -10,7 +10,7 @@ import { type ChangeGroup, listAffectedNodes } from './change-groups.ts'
 
 export interface ChangeLens {
   readonly span: Span
-  /** For example, `Refused at the next start of db1`. */
+  /** For example, `Node db1 will not start`. */
   readonly title: string
   readonly rule: string
   readonly fixes: readonly Fix[]
@@ -28,7 +28,7 @@ export function buildChangeLenses(groups: readonly ChangeGroup[]): readonly Chan
         const nodes = kind === 'refused' ? listAffectedNodes([occurrence]) : []
         return {
           span: occurrence.span,
-          title: nodes.length > 0 ? msg`${title} of ${nodes}` : title,
+          title: nodes.length > 0 ? msg`[Node|Nodes] ${nodes} will not start` : title,
           rule: occurrence.rule,
           fixes: occurrence.fixes(),
         }

@@ -4,7 +4,7 @@
  * never exceeds the size limit of a comment.
  */
 
-import { escapeMarkdownText, formatCodeSpan } from '../format/escape.ts'
+import { escapeMarkdownText, formatCodeSpan, renderMarkdownText } from '../format/escape.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { getRuleDocsUrl } from '../help/documentation-url.ts'
 import { summarizeToleranceChanges } from '../reports/tolerance-changes.ts'
@@ -14,6 +14,8 @@ import type { ChangeReport } from './change-report.ts'
 
 /** GitHub rejects comments of more than 65,536 characters. */
 const maxCommentLength = 60_000
+
+const findingTableHeader = '| Severity | Location | Description |\n|---|---|---|'
 
 export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: string) => string): string {
   const heading = `### Foretell: ${escapeCell(summarizeChangeReport(report))}\n`
@@ -39,10 +41,10 @@ export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: st
         remaining -= row.length + 1
       }
     }
-    if (shown.length > 0) parts.push(`**${title}**\n\n| | where | what |\n|---|---|---|\n${shown.join('\n')}\n`)
-    remaining -= title.length + 60
+    if (shown.length > 0) parts.push(`**${title}**\n\n${findingTableHeader}\n${shown.join('\n')}\n`)
+    remaining -= title.length + findingTableHeader.length + 30
   }
-  if (omitted > 0) parts.push(`… and ${pluralize(omitted, 'more row')}: \`foretell diff\` shows all.\n`)
+  if (omitted > 0) parts.push(`… and ${pluralize(omitted, 'more row')}. Run \`foretell diff\` to see all rows.\n`)
   for (const text of sections) {
     if (text.length > remaining) continue
     parts.push(text)
@@ -51,7 +53,7 @@ export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: st
   return [heading, ...parts].join('\n')
 }
 
-const escapeCell = (text: string) => escapeMarkdownText(text)
+const escapeCell = (text: string) => renderMarkdownText(text)
 
 function renderRow({ finding, text, span }: ChangeRow, formatPath: (path: string) => string): string {
   const occurrenceCount = finding ? finding.occurrences.length : 1
@@ -69,27 +71,28 @@ const checkboxMarks = { before: 'x', done: 'x', missing: ' ', later: ' ' } as co
 function renderProcedure({ title, explanation, steps }: ChangeReport['procedures'][number]): string {
   const rows = steps.map(
     step =>
-      `- [${checkboxMarks[step.state]}] ${escapeCell(step.title)}${step.state === 'missing' ? ' **(missing)**' : ''}`,
+      `- [${checkboxMarks[step.state]}] ${escapeCell(step.title)}${step.state === 'missing' ? ' **(skipped)**' : ''}`,
   )
-  return renderDetails(`${escapeCell(title)}: ${escapeCell(explanation)}`, `${rows.join('\n')}\n`)
+  // A <summary> is raw HTML, in which backticks do not form a code span.
+  const summary = escapeMarkdownText(`${title}. ${explanation}`.replaceAll('`', ''))
+  return renderDetails(summary, `${rows.join('\n')}\n`)
 }
 
 function renderToleranceChanges({ resilience }: ChangeReport): string {
   const lines = summarizeToleranceChanges(resilience)
   if (lines.length === 0) return ''
   const regressionCount = lines.filter(({ isRegression }) => isRegression).length
-  const formatAvailability = (isAvailable: boolean) => (isAvailable ? 'served' : 'not served')
+  const formatAvailability = (isAvailable: boolean) => (isAvailable ? 'reads succeed' : 'reads fail')
   const rows = lines.map(({ keyspaces, levels, clients, isRegression, changesAvailability, unit, before, after }) => {
     const change = changesAvailability
-      ? ['nothing', formatAvailability(isRegression), formatAvailability(!isRegression)]
+      ? ['none (all nodes up)', formatAvailability(isRegression), formatAvailability(!isRegression)]
       : [unit, before, after]
-    return `| ${[escapeCell(formatList(keyspaces)), levels.join(' '), escapeCell(formatList(clients)), ...change].join(' | ')} |`
+    const cells = [escapeCell(formatList(keyspaces)), levels.join(', '), escapeCell(formatList(clients)), ...change]
+    return `| ${cells.join(' | ')} |`
   })
-  const summary = `What may be lost: less in ${regressionCount} of ${pluralize(lines.length, 'row')}`
-  return renderDetails(
-    summary,
-    `| keyspace | level | clients in | lost | before | after |\n|---|---|---|---|---|---|\n${rows.join('\n')}\n`,
-  )
+  const header = '| Keyspace | Consistency level | Clients in | Failures | Before | After |\n|---|---|---|---|---|---|'
+  const summary = `Failures tolerated: ${regressionCount} worse, ${lines.length - regressionCount} better`
+  return renderDetails(summary, `${header}\n${rows.join('\n')}\n`)
 }
 
 function renderMovedData({ moved }: ChangeReport): string {
@@ -101,8 +104,8 @@ function renderMovedData({ moved }: ChangeReport): string {
   })
   if (rows.length === 0) return ''
   return renderDetails(
-    `Data that has to stream: ${pluralize(rows.length, 'keyspace')}`,
-    `| keyspace | to stream | of the ring |\n|---|---|---|\n${rows.join('\n')}\n`,
+    `Data to stream: ${pluralize(rows.length, 'keyspace')}`,
+    `| Keyspace | Data to stream | Share of the ring with new replicas |\n|---|---|---|\n${rows.join('\n')}\n`,
   )
 }
 
@@ -113,8 +116,5 @@ function renderFixedFindings({ fixed }: ChangeReport, formatPath: (path: string)
   const rows = fixed
     .slice(0, 50)
     .map(finding => renderRow({ finding, text: finding.message, span: finding.span }, formatPath))
-  return renderDetails(
-    `Mended: ${pluralize(fixed.length, 'finding')}`,
-    `| | where | what |\n|---|---|---|\n${rows.join('\n')}\n`,
-  )
+  return renderDetails(`Fixed: ${pluralize(fixed.length, 'finding')}`, `${findingTableHeader}\n${rows.join('\n')}\n`)
 }

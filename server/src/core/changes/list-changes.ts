@@ -165,14 +165,14 @@ function diffReplication({ before, after }: Pair<Keyspace>): readonly Change[] {
   ]
 }
 
-/** Formats the replication of a keyspace as `ams: 3, fra: 3` or `3 anywhere`. Returns undefined if it is unknown. */
+/** Formats the replication as `ams: 3, fra: 3` or `3 (SimpleStrategy)`. Returns undefined if it is unknown. */
 export function formatKeyspaceReplication(keyspace: Keyspace): string | undefined {
   const { replication } = keyspace
   const formatRf = ({ total, transient }: { readonly total: number; readonly transient: number }) =>
     transient === 0 ? String(total) : `${total}/${transient}`
   switch (replication.kind) {
     case 'simple':
-      return replication.rf.kind === 'known' ? `${formatRf(replication.rf.value)} anywhere` : undefined
+      return replication.rf.kind === 'known' ? `${formatRf(replication.rf.value)} (SimpleStrategy)` : undefined
     case 'network-topology': {
       const factors = getReplicationFactors(keyspace)
       return (

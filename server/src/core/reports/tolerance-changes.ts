@@ -3,7 +3,7 @@
  * differences. Consistency levels and clients with the same result share a line.
  */
 import type { ResilienceChange } from '../changes/resilience-changes.ts'
-import { formatList } from '../format/text-format.ts'
+import { code, msg } from '../format/message-template.ts'
 
 export interface ToleranceChange {
   readonly keyspaces: readonly string[]
@@ -64,7 +64,7 @@ function mergeByField(
   return [...groups.values()]
 }
 
-/** Describes a change, such as `shop at QUORUM from east: nodes that may be lost 2 → 1`. */
+/** Describes a change, such as "Keyspace `shop` at QUORUM, clients in east: tolerated node failures 2 → 1." */
 export function describeToleranceChange({
   keyspaces,
   levels,
@@ -75,10 +75,11 @@ export function describeToleranceChange({
   before,
   after,
 }: ToleranceChange): string {
-  const requests = `${formatList(keyspaces)} at ${formatList(levels)} from ${formatList(clients)}`
-  if (changesAvailability)
-    return `reads of ${requests} ${isRegression ? 'fail with nothing lost' : 'are served from now on'}`
-  return `${requests}: ${unit} that may be lost ${before} → ${after}`
+  const requests = msg`[Keyspace|Keyspaces] ${keyspaces.map(code)} at ${levels}, clients in ${clients}`
+  if (!changesAvailability) return `${requests}: tolerated ${unit.slice(0, -1)} failures ${before} → ${after}.`
+  return isRegression
+    ? `${requests}: reads will fail even with all nodes up.`
+    : `${requests}: reads will now succeed with all nodes up.`
 }
 
 /**
