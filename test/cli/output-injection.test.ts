@@ -82,6 +82,21 @@ test('github prints only the workflow commands for findings', async () => {
   expect(output).not.toMatch(/##\[|[\u0000-\u0009\u000b-\u001f]/)
 })
 
+const revisions = new Map([
+  ['old/db1/cassandra.yaml', yaml],
+  ...[...files].map(([path, text]) => [`new/${path}`, text] as const),
+])
+const diff = (format: string, columns = 80) =>
+  runCommand(['diff', '--base', 'old', '--format', format, 'new'], revisions, { columns })
+
+test.each(['pretty', 'json', 'markdown', 'sarif'])('diff prints no workflow command in the %s format', async format => {
+  for (const columns of [40, 57, 80]) {
+    const { output } = await diff(format, columns)
+    expect(output).toContain('pwned')
+    expect(listWorkflowCommands(output)).toEqual([])
+  }
+})
+
 test.each(['pretty', 'concise', 'markdown', 'github'])('%s escapes control characters in paths', async format => {
   const { output } = await check(format)
   expect(output).toMatch(/x(?:\\n|\\\\n)/)

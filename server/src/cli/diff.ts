@@ -26,7 +26,9 @@ export async function runDiffCommand(argv: readonly string[], host: Host): Promi
   const isSilent = isEmptyChangeReport(report) && (format === 'pretty' || format === 'markdown')
   if (isSilent) host.writeStderr(`${summarizeChangeReport(report)}\n`)
   const text = isSilent ? '' : printInFormat({ report, base, missing, format }, formatPath, host)
-  const writeFailed = writeReport(text, values['output-file'], host)
+  // The github format consists of workflow commands, and escapes the text inside them.
+  const safeText = format === 'github' ? text : escapeCiCommands(text)
+  const writeFailed = writeReport(safeText, values['output-file'], host)
   if (incomplete || writeFailed) return 2
   return report.added.some(({ severity }) => meetsThreshold(severity, failOn)) ? 1 : 0
 }
@@ -68,7 +70,7 @@ function printInFormat(
     case 'json':
       return `${stringifyCiSafeJson(changeReportToJson(report, { base, missing, formatPath }))}\n`
     case 'markdown':
-      return escapeCiCommands(sanitize(renderChangeMarkdown(report, formatPath)))
+      return sanitize(renderChangeMarkdown(report, formatPath))
     case 'sarif':
       return printSarif({
         findings,
