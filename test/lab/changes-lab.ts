@@ -24,5 +24,5 @@ for (const version of versions) {
   if (!args.includes('--restarts') && (!isSmall || version === versions[0]))
     await withNodes(() => runPlanLab(version, observe))
 }
-console.log(`${observed - mismatches} of ${observed} restarts and steps went as foretold`)
+console.log(`${observed - mismatches} of ${observed} restarts and steps went as predicted`)
 process.exit(mismatches === 0 && observed > 0 ? 0 : 1)

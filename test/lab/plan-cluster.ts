@@ -102,7 +102,7 @@ export async function tryRestartNode(
 
 export async function restartNode(cluster: PlanCluster, name: string): Promise<void> {
   if (!(await tryRestartNode(cluster, name, cluster.files)))
-    throw new Error(`${name} refuses to start: see ${cluster.home}`)
+    throw new Error(`${name} failed to start: see ${cluster.home}`)
 }
 
 export async function withClientConnection<T>(
@@ -164,8 +164,8 @@ export async function executeAction(
 }
 
 /**
- * Resolves a target such as `each node of dc2` to the nodes of that datacenter, or to all nodes if it names no
- * datacenter.
+ * Resolves a target such as `each node of datacenter dc2` to the nodes of that datacenter, or to all nodes if it names
+ * no datacenter.
  */
 function resolveTargetNodes({ files: { cluster } }: PlanCluster, target: string): readonly string[] {
   const named = cluster.nodes.filter(({ location }) => target.includes(knownValue(location.datacenter)!))

@@ -45,7 +45,7 @@ async function executePlan(
       stepHooks,
     ]),
   )
-  if (hooksByStep.has(undefined)) throw new Error(`${plan.name} has other steps than the lab knows`)
+  if (hooksByStep.has(undefined)) throw new Error(`${plan.name} has no step for one of the lab's hooks`)
   for (const step of plan.steps) {
     const { without: excludedNode, before, after } = hooksByStep.get(step) ?? {}
     const checkClients = () =>
@@ -70,7 +70,7 @@ async function checkRejected(messagePattern: RegExp, cql: string, login?: Login)
   const reply = await waitUntil('db1 answers', () =>
     withClientConnection('db1', login, connection => connection.query(cql, 'ONE')),
   )
-  if (reply.kind === 'ok') return 'it is accepted'
+  if (reply.kind === 'ok') return 'the statement was accepted'
   return messagePattern.test(reply.message) ? undefined : reply.message
 }
 
@@ -85,8 +85,8 @@ async function enableEncryption(cluster: PlanCluster, observe: ExperimentReporte
   if (hasStarted) await assertNodesServe(cluster)
   const isCutOff = readNodeOutput(join(cluster.home, 'db2')).includes('Unable to gossip with any peers')
   observe(
-    `TLS with optional: true before others have keystores: the node ${hasStarted ? 'serves' : 'does not start'}`,
-    (hasWarning ? isCutOff && !hasStarted : hasStarted) ? undefined : '`foretell diff` says otherwise',
+    `TLS with optional: true before peers have keystores: the node ${hasStarted ? 'starts' : 'does not start'}`,
+    (hasWarning ? isCutOff && !hasStarted : hasStarted) ? undefined : '`foretell diff` predicted the opposite',
   )
   await restartNode(cluster, 'db2')
   await executePlan(cluster, plan, observe, {})
@@ -94,8 +94,8 @@ async function enableEncryption(cluster: PlanCluster, observe: ExperimentReporte
     name => !readNodeOutput(join(cluster.home, name)).includes('encryption: encrypted'),
   )
   observe(
-    'in the end every node listens for TLS alone',
-    unencryptedNodes.length === 0 ? undefined : `not ${unencryptedNodes}`,
+    'every node accepts only TLS after the last step',
+    unencryptedNodes.length === 0 ? undefined : `still unencrypted: ${unencryptedNodes}`,
   )
 }
 
@@ -103,7 +103,7 @@ async function addDatacenter(cluster: PlanCluster, observe: ExperimentReporter):
   const request: PlanRequest = { datacenter: 'dc2', hosts: [{ name: 'db3', address: getWorkspaceAddress('db3') }] }
   await executePlan(cluster, requirePlan('add-datacenter', request, cluster.files), observe, {
     'Start the nodes': { after: () => restartNode(cluster, 'db3') },
-    'Keep copies': {
+    'Replicate the keyspaces': {
       without: 'db3',
       async after() {
         const rowCount = await waitUntil('dc2 answers', () =>
@@ -112,8 +112,8 @@ async function addDatacenter(cluster: PlanCluster, observe: ExperimentReporter):
           ),
         )
         observe(
-          'out of order: before the rebuild dc2 answers without an old row',
-          rowCount === 0 ? undefined : 'it has it',
+          'out of order: reads in dc2 miss an existing row before the rebuild',
+          rowCount === 0 ? undefined : 'the row was returned',
         )
       },
     },
@@ -131,16 +131,16 @@ async function enableAuthentication(cluster: PlanCluster, observe: ExperimentRep
     `CREATE ROLE IF NOT EXISTS ${name} WITH PASSWORD = '${password}' AND LOGIN = true`
   const [read, grant] = [`SELECT id FROM ${allRows}`, `GRANT ALL ON KEYSPACE shop TO ${client.name}`]
   await executePlan(cluster, requirePlan('login', {}, cluster.files), observe, {
-    'Ask for logins on one node': {
+    'Enable authentication on one node': {
       without: 'db1',
       before: async () =>
         observe(
-          'out of order: no role is made where no login is asked for',
+          'out of order: CREATE ROLE is rejected without authentication',
           await checkRejected(/anonymous|doesn't support PASSWORD/, formatCreateRole(client)),
         ),
       async after() {
         observe(
-          'out of order: a client without a login is refused',
+          'out of order: a client without credentials is rejected',
           await checkRejected(/Unexpected message QUERY/, read),
         )
         await run(defaultSuperuser, `${formatCreateRole(operator)} AND SUPERUSER = true`)
@@ -148,21 +148,21 @@ async function enableAuthentication(cluster: PlanCluster, observe: ExperimentRep
         await run(operator, 'ALTER ROLE cassandra WITH LOGIN = false AND SUPERUSER = false')
       },
     },
-    'Give every client': {
+    'Configure every client': {
       async before() {
         cluster.login = client
       },
     },
-    'Ask for permissions on one node': {
+    'Enable authorization on one node': {
       without: 'db1',
       before: async () =>
         observe(
-          'out of order: nothing is granted where no permission is asked for',
+          'out of order: GRANT is rejected without authorization',
           await checkRejected(/not supported by AllowAllAuthorizer/, grant, operator),
         ),
       async after() {
         observe(
-          'out of order: a role without permissions is refused',
+          'out of order: a role without permissions is rejected',
           await checkRejected(/no SELECT permission/, read, client),
         )
         await run(operator, grant)

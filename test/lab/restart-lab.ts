@@ -43,7 +43,7 @@ export const readNodeOutput = (folder: string) => readFileSync(join(folder, 'out
 /** Waits until a node either serves clients (true) or exits (false). */
 export async function waitForStartup(child: ChildProcess, folder: string): Promise<boolean> {
   await waitUntil(
-    `the node in ${folder} starts or ends`,
+    `the node in ${folder} starts or exits`,
     () => hasExited(child) || readNodeOutput(folder).includes('Startup complete'),
   )
   return !hasExited(child)
@@ -89,11 +89,13 @@ const isUnclean = (name: string) => name.includes('unclean stop')
 
 function describeMismatch(edit: RecordedRestart, hasStarted: boolean, output: string): string | undefined {
   const [predictedError] = predictStartupErrors(edit)
-  if (hasStarted) return predictedError && `it starts, and foretold was: ${predictedError}`
-  if (!predictedError) return `it refuses, and that was not foretold: ${output.slice(-600)}`
+  if (hasStarted) return predictedError && `the node started, but the prediction was: ${predictedError}`
+  if (!predictedError) return `the node unexpectedly failed to start: ${output.slice(-600)}`
   // SSTable paths differ from run to run.
   const expectedText = edit.message?.split(/[/…]/)[0] ?? ''
-  return output.includes(expectedText) ? undefined : `it refuses, but not with "${expectedText}": ${output.slice(-600)}`
+  return output.includes(expectedText)
+    ? undefined
+    : `the node failed to start, but not with "${expectedText}": ${output.slice(-600)}`
 }
 
 /** Replays the recorded edits of a version. `stride` is 1 for all edits, or 8 for every eighth. */
@@ -112,7 +114,7 @@ export async function runRestartLab(version: string, stride: number, observe: Ex
     const hasStarted = await waitForStartup(child, folder)
     await killNode(child)
     observe(
-      `${edit.name}: ${hasStarted ? 'starts' : 'refuses'}`,
+      `${edit.name}: ${hasStarted ? 'starts' : 'does not start'}`,
       describeMismatch(edit, hasStarted, readNodeOutput(folder)),
     )
   }

@@ -31,6 +31,6 @@ test('writes a replication factor to the command that holds the schema and to th
 test('rejects a plan that would edit a file that exists only in the image', () => {
   expect(requestPlan('internode-encryption', { to: 'all' }, compose)).toEqual({
     ok: false,
-    error: expect.stringContaining('cassandra.yaml is made from compose.yaml'),
+    error: expect.stringContaining('cassandra.yaml is generated from compose.yaml'),
   })
 })

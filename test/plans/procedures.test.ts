@@ -26,7 +26,7 @@ describe.each(procedureCases)(
     test('the simulator confirms the guarantee of each step', () => {
       for (const step of plan.steps) {
         expect({ step: step.title, ...step.result.guarantee }).toEqual({ step: step.title, isMet: true, reasons: [] })
-        expect(step.result.rows.length, 'requests that are judged').toBeGreaterThan(0)
+        expect(step.result.rows.length, 'simulated requests').toBeGreaterThan(0)
       }
     })
 

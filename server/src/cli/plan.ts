@@ -25,11 +25,11 @@ export async function runPlanCommand(argv: readonly string[], host: Host): Promi
     host,
   )
   const [cluster, ...otherClusters] = selectClusters(snapshot, values.cluster)
-  if (!cluster) throw new UsageError('no cluster is described here')
-  if (otherClusters.length > 0)
-    throw new UsageError(
-      `there are several clusters: --cluster ${[cluster, ...otherClusters].map(match => match.name).join(' or ')}`,
-    )
+  if (!cluster) throw new UsageError('No cluster was found in these files.')
+  if (otherClusters.length > 0) {
+    const clusterNames = [cluster, ...otherClusters].map(match => match.name).join(', ')
+    throw new UsageError(`The files describe several clusters. Choose one with --cluster: ${clusterNames}`)
+  }
   const request = requireOk(toPlanRequest(values))
   const plan = requireOk(generatePlan(procedure, request, { snapshot, cluster }))
   if (format === 'json') host.write(`${printReportJson(buildPlanReport(plan), path => host.formatPath(root, path))}\n`)

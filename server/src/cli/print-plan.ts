@@ -27,7 +27,7 @@ export function printPlan({ title, rationale, summary, steps }: PlanPage, layout
 function printPlanLine({ kind, text }: PlanLine, label: string, { paint, width }: TerminalLayout): string[] {
   const column = { width, labelWidth, paint: paint.faint }
   if (kind === 'command') return [`  ${paint.faint(label.padEnd(labelWidth))}${sanitize(text)}`]
-  const symbols = { words: '', 'to check': '☐ ', holds: '✓ ', fails: '✗ ' }
+  const symbols = { text: '', 'to check': '☐ ', holds: '✓ ', fails: '✗ ' }
   const [first = '', ...rest] = formatLabeled(label, `${symbols[kind]}${sanitize(text)}`, column)
   const hangingIndent = symbols[kind] === '' ? '' : '  '
   return [first, ...rest.map(line => `${hangingIndent}${line}`)]

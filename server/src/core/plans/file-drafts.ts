@@ -3,7 +3,7 @@
  * Each edit sees the result of the edits before it.
  */
 
-import { formatList } from '../format/text-format.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import type { Node } from '../model/node/node.ts'
 import { getNodeSettingName } from '../model/node/setting.ts'
 import type { ClusterState, FileContents } from './procedure.ts'
@@ -84,6 +84,9 @@ export function validateNodesEditable({ snapshot }: ClusterState, nodes: readonl
   const names = uneditable.map(({ name }) => name as string)
   const [deploymentPath] = uneditable.flatMap(({ deployed, files }) => (deployed ? (files[0]?.path ?? []) : []))
   return deploymentPath === undefined
-    ? `there is no cassandra.yaml of ${formatList(names)}`
-    : `${deploymentPath} declares ${formatList(names)}: this plan is written for nodes with a cassandra.yaml of their own`
+    ? msg`No cassandra.yaml was found for [node|nodes] ${names}.`
+    : joinSentences(
+        'This plan supports only nodes that have their own cassandra.yaml.',
+        msg`[Node|Nodes] ${names} [is|are] declared in ${deploymentPath}.`,
+      )
 }

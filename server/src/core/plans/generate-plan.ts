@@ -91,7 +91,7 @@ export function generatePlan(procedure: Procedure, request: PlanRequest, start: 
 
 function applyStep(step: Step, before: ClusterState, start: ClusterState): Result<PlannedStep> {
   const written = mapContentsToSources(before.snapshot, step.edit?.(before) ?? new Map())
-  if (!written.ok) return err(`the step "${step.title}" cannot be written: ${written.error}`)
+  if (!written.ok) return err(`Cannot generate the edits for step "${step.title}". ${written.error}`)
   const contents = written.value
   const files = [...contents].flatMap(([path, text]): readonly PlannedFile[] => {
     const file = before.snapshot.parsed.get(path)?.file
@@ -100,7 +100,8 @@ function applyStep(step: Step, before: ClusterState, start: ClusterState): Resul
   })
   const snapshot = files.length === 0 ? before.snapshot : before.snapshot.withTexts(contents)
   const cluster = findSameCluster(before, snapshot)
-  if (!cluster) return err(`the files of the step "${step.title}" would describe no cluster ${before.cluster.name}`)
+  if (!cluster)
+    return err(`After step "${step.title}", the files would no longer describe cluster ${before.cluster.name}.`)
   const after = { snapshot, cluster }
   const [oldRows, newRows] = [getClientResilienceRows(before.cluster), getClientResilienceRows(cluster)]
   const tolerance = describeClientTolerance(newRows)

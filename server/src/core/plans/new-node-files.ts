@@ -2,6 +2,8 @@
  * Generates the files of a new node by copying those of an existing reference node and changing the paths, addresses
  * and rack. Tokens and secrets are specific to each node, so they are omitted or become placeholders to fill in.
  */
+
+import { joinSentences } from '../format/message-template.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import { baseName, dirName } from '../source/source-file.ts'
@@ -23,13 +25,17 @@ export function validateReferenceNode(state: ClusterState, reference: Node): str
   const problem = validateNodesEditable(state, [reference])
   if (problem !== undefined) return problem
   const { listen, effectiveBroadcast } = reference.addresses
-  const advice = 'write the files of the new nodes yourself, as its own are, and plan again'
+  const advice = 'Write the files of the new nodes yourself, and then run the plan again.'
   if (knownValue(listen) !== knownValue(effectiveBroadcast) || knownValue(listen) === undefined)
-    return `${reference.name} announces another address than it listens on, or one that no file tells: ${advice}`
+    return joinSentences(
+      `Cannot copy the files of node ${reference.name} for the new nodes,`,
+      'because its listen address is unknown or differs from its broadcast address.',
+      advice,
+    )
   const { path } = reference.yaml!.file
   const sampleNode = { name: 'another node', address: '', datacenter: 'another one', rack: '', bootstraps: true }
   if (reference.yamlIsShared || getNewNodePath(path, reference, sampleNode) === path)
-    return `${path} is not of ${reference.name} alone: ${advice}`
+    return `Cannot copy ${path} for the new nodes, because it is not specific to node ${reference.name}. ${advice}`
   return undefined
 }
 

@@ -125,7 +125,7 @@ export function buildTunnelCommands(
   if (!iface) return []
   const newNames = new Set(hosts.map(host => host.name))
   const name = quoteShellWord(iface.interfaceName)
-  const [newHostsLabel, existingHostsLabel] = [msg`${hosts}`, 'each host that was there']
+  const [newHostsLabel, existingHostsLabel] = [msg`[host|hosts] ${hosts}`, 'each existing host']
   // Reloading the configuration without restarting the interface does not add routes.
   const unrouted = hosts.filter(({ address }) => {
     const parsed = parseIpAddress(address)
@@ -144,6 +144,6 @@ export function buildTunnelCommands(
       command: `ip route add ${address} dev ${name}`,
     })),
     { kind: 'run', on: newHostsLabel, command: `wg-quick up ${name}` },
-    { kind: 'run', on: 'each host, until every peer has one', command: `wg show ${name} latest-handshakes` },
+    { kind: 'run', on: 'each host, until every peer shows a handshake', command: `wg show ${name} latest-handshakes` },
   ]
 }

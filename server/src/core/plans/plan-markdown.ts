@@ -1,15 +1,15 @@
 /** Renders a plan as a Markdown checklist, for an issue, a pull request or a runbook. */
-import { escapeMarkdownText, formatCodeSpan } from '../format/escape.ts'
+import { formatCodeSpan, renderMarkdownText } from '../format/escape.ts'
 import type { PlanLine, PlanPage } from './plan-page.ts'
 
 const summarySymbols = { good: '✓', bad: '✗', unknown: '?', 'to do': '→' } as const
 
 export function renderPlanMarkdown({ title, rationale, summary, steps }: PlanPage): string {
-  const lines = [`# ${escapeMarkdownText(title)}`, '']
-  for (const { kind, text } of summary) lines.push(`- ${summarySymbols[kind]} ${escapeMarkdownText(text)}`)
-  lines.push('', escapeMarkdownText(rationale), '')
+  const lines = [`# ${renderMarkdownText(title)}`, '']
+  for (const { kind, text } of summary) lines.push(`- ${summarySymbols[kind]} ${renderMarkdownText(text)}`)
+  lines.push('', renderMarkdownText(rationale), '')
   for (const [index, step] of steps.entries()) {
-    lines.push(`## ${index + 1}. ${escapeMarkdownText(step.title)}`, '')
+    lines.push(`## ${index + 1}. ${renderMarkdownText(step.title)}`, '')
     for (const line of step.lines) lines.push(renderLine(line))
     lines.push('')
   }
@@ -17,18 +17,18 @@ export function renderPlanMarkdown({ title, rationale, summary, steps }: PlanPag
 }
 
 function renderLine({ label, kind, text }: PlanLine): string {
-  const escaped = escapeMarkdownText(text)
+  const escaped = renderMarkdownText(text)
   switch (label) {
-    case 'before':
-      return `- [${kind === 'holds' ? 'x' : ' '}] before: ${kind === 'fails' ? `**not so yet**: ${escaped}` : escaped}`
-    case 'files':
+    case 'Before':
+      return `- [${kind === 'holds' ? 'x' : ' '}] **Before:** ${kind === 'fails' ? '✗ ' : ''}${escaped}`
+    case 'Files':
       return `- [ ] ${formatCodeSpan(text)}`
-    case 'after':
-      return `- after: ${kind === 'fails' ? '✗ ' : ''}${escaped}`
-    case 'else':
-      return `- out of order: ${escaped}`
+    case 'After':
+      return `- **After:** ${kind === 'fails' ? '✗ ' : ''}${escaped}`
+    case 'Risk':
+      return `- **Risk:** ${escaped}`
     default:
-      if (kind === 'command') return label === 'run' ? `  ${formatCodeSpan(text)}` : `- [ ] ${formatCodeSpan(text)}`
-      return `- [ ] ${label === 'restart' ? 'restart ' : ''}${escaped}`
+      if (kind === 'command') return label === 'Run' ? `  ${formatCodeSpan(text)}` : `- [ ] ${formatCodeSpan(text)}`
+      return `- [ ] ${label === 'Restart' ? 'Restart ' : ''}${escaped}`
   }
 }

@@ -4,6 +4,7 @@
  * afterwards. A page is plain data, which the front ends only lay out.
  */
 
+import { code, joinSentences } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { containsSecret } from '../source/redact-secrets.ts'
 import { getFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './generate-plan.ts'
@@ -11,10 +12,9 @@ import { type PlanSummaryLine, summarizePlan } from './plan-summary.ts'
 import type { StepAction } from './procedure.ts'
 
 export interface PlanLine {
-  /** For example `before`, `files`, `run`, `after` or `else`. */
-  readonly label: string
-  /** `words` is prose, and a `command` is meant to be copied verbatim. The other kinds give the status of a check. */
-  readonly kind: 'words' | 'command' | 'to check' | 'holds' | 'fails'
+  readonly label: 'Before' | 'Files' | 'Do' | 'CQL' | 'Run' | 'Restart' | 'After' | 'Risk'
+  /** `text` is prose, and a `command` is meant to be copied verbatim. The other kinds give the status of a check. */
+  readonly kind: 'text' | 'command' | 'to check' | 'holds' | 'fails'
   readonly text: string
 }
 
@@ -35,7 +35,7 @@ const changeSymbols = { new: '+', edited: '~', removed: '-' } as const
 
 export function buildPlanPage(plan: Plan): PlanPage {
   return {
-    title: `${plan.cluster}: ${plan.title.charAt(0).toLowerCase()}${plan.title.slice(1)}`,
+    title: `Cluster ${plan.cluster}: ${plan.title.charAt(0).toLowerCase()}${plan.title.slice(1)}`,
     rationale: plan.rationale,
     summary: summarizePlan(plan),
     steps: plan.steps.map((_, index) => buildStepPage(plan.steps, index)),
@@ -51,16 +51,20 @@ function buildStepPage(steps: readonly PlannedStep[], index: number): StepPage {
       ...preconditions.map(({ description, isMet, verifyWith }): PlanLine => {
         const kind = isMet ? 'holds' : 'fails'
         return {
-          label: 'before',
+          label: 'Before',
           kind: isMet === undefined ? 'to check' : kind,
-          text: verifyWith === undefined ? description : `${description} (${verifyWith})`,
+          text: joinSentences(
+            isMet === false && 'Not met:',
+            description,
+            verifyWith !== undefined && `Check with ${code(verifyWith)}.`,
+          ),
         }
       }),
       ...buildFileLines(files),
       ...actions.flatMap(buildActionLines),
       ...buildResultLines(result, index === 0),
       ...buildFindingLines(steps, index),
-      { label: 'else', kind: 'words', text: outOfOrder },
+      { label: 'Risk', kind: 'text', text: outOfOrder },
     ],
   }
 }
@@ -70,7 +74,7 @@ function buildFileLines(files: readonly PlannedFile[]): readonly PlanLine[] {
   const entries = shown.map(file => `${changeSymbols[getFileChangeKind(file)]} ${file.path}`)
   const omitted = files.length - shown.length
   return [...entries, ...(omitted > 0 ? [`and ${pluralize(omitted, 'more file')}`] : [])].map(text => ({
-    label: 'files',
+    label: 'Files',
     kind: 'command',
     text,
   }))
@@ -79,13 +83,13 @@ function buildFileLines(files: readonly PlannedFile[]): readonly PlanLine[] {
 function buildActionLines(action: StepAction): readonly PlanLine[] {
   switch (action.kind) {
     case 'do':
-      return [{ label: 'do', kind: 'words', text: action.instruction }]
+      return [{ label: 'Do', kind: 'text', text: action.instruction }]
     case 'cql':
-      return [{ label: 'cql', kind: 'command', text: action.statement }]
+      return [{ label: 'CQL', kind: 'command', text: action.statement }]
     case 'run':
       return [
-        { label: 'run', kind: 'words', text: `on ${action.on}:` },
-        { label: 'run', kind: 'command', text: action.command },
+        { label: 'Run', kind: 'text', text: `On ${action.on}:` },
+        { label: 'Run', kind: 'command', text: action.command },
       ]
     case 'restart': {
       const batches = action.batches.map(batch => formatList(batch, 8))
@@ -93,14 +97,12 @@ function buildActionLines(action: StepAction): readonly PlanLine[] {
         batches.length > 12
           ? [...batches.slice(0, 11), `and ${pluralize(batches.length - 11, 'more batch', 'more batches')}`]
           : batches
-      const note = action.instruction === undefined ? '' : `; ${action.instruction}`
-      return [
-        {
-          label: 'restart',
-          kind: 'words',
-          text: `${shown.join(', then ')}: nodetool drain, stop, start, and wait for UN${note}`,
-        },
-      ]
+      const text = joinSentences(
+        `${shown.join(', then ')}.`,
+        action.instruction,
+        'On each node, run `nodetool drain`, stop Cassandra, start it again, and wait until the node is up (UN).',
+      )
+      return [{ label: 'Restart', kind: 'text', text }]
     }
   }
 }
@@ -109,11 +111,11 @@ function buildResultLines(
   { tolerance, isUnchanged, guarantee }: PlannedStep['result'],
   isFirst: boolean,
 ): readonly PlanLine[] {
-  const texts = isUnchanged && !isFirst && tolerance.length > 0 ? ['clients are served as before'] : tolerance
+  const texts = isUnchanged && !isFirst && tolerance.length > 0 ? ['Failure tolerance is unchanged.'] : tolerance
   const kind = guarantee.isMet === false ? 'fails' : 'to check'
   return [
-    ...texts.map((text): PlanLine => ({ label: 'after', kind: 'words', text })),
-    ...guarantee.reasons.map((text): PlanLine => ({ label: 'after', kind, text })),
+    ...texts.map((text): PlanLine => ({ label: 'After', kind: 'text', text })),
+    ...guarantee.reasons.map((text): PlanLine => ({ label: 'After', kind, text })),
   ]
 }
 
@@ -137,13 +139,13 @@ function buildFindingLines(steps: readonly PlannedStep[], index: number): readon
     if (resolvingStep !== undefined)
       rulesByResolvingStep.set(resolvingStep, (rulesByResolvingStep.get(resolvingStep) ?? new Set()).add(rule))
     else if (lines.length < maxListedFindings)
-      lines.push({ label: 'after', kind: severity === 'error' ? 'fails' : 'to check', text: `${rule}: ${message}` })
+      lines.push({ label: 'After', kind: severity === 'error' ? 'fails' : 'to check', text: `${message} (${rule})` })
   }
   for (const [resolvingStep, rules] of rulesByResolvingStep)
     lines.push({
-      label: 'after',
-      kind: 'words',
-      text: `until step ${resolvingStep} foretell check warns of ${formatList([...rules], 4)}`,
+      label: 'After',
+      kind: 'text',
+      text: `Until step ${resolvingStep}, ${code('foretell check')} will report ${formatList([...rules], 4)}.`,
     })
   return lines
 }

@@ -1,5 +1,6 @@
 /** Parses the options that describe a planned change. The command line and the editor use the same options. */
 import { err, ok, type Result } from '../control-flow/result.ts'
+import { code } from '../format/message-template.ts'
 import { parseIpAddress } from '../ip/ip-network.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
 
@@ -17,7 +18,9 @@ export function toPlanRequest({ to, dc, node, keyspace, new: newHosts = [] }: Pl
   for (const text of newHosts) {
     const host = parseNewHost(text)
     if (!host)
-      return err(`--new takes NAME=ADDRESS,RACK,ENDPOINT such as db7=10.20.3.11,r1,198.51.100.71, not "${text}"`)
+      return err(
+        `Invalid --new "${text}". Expected NAME=ADDRESS,RACK,ENDPOINT, such as db7=10.20.3.11,r1,198.51.100.71.`,
+      )
     hosts.push(host)
   }
   return ok({
@@ -39,17 +42,19 @@ function parseNewHost(text: string): NewHost | undefined {
   if (!isValid || !parseIpAddress(address)) return undefined
   return { name, address, ...(rack === '' ? {} : { rack }), ...(endpoint === '' ? {} : { endpoint }) }
 }
-/** `--dc madrid --new db7=10.20.3.11` as typed into an input box. */
+
+/** Parses options as typed into an input box, such as `--dc madrid --new db7=10.20.3.11`. */
 export function parsePlanRequest(input: string): Result<PlanRequest> {
   const tokens = input.trim().split(/\s+/).filter(Boolean)
   const options: { to?: string; dc?: string; node?: string; keyspace?: string; new: string[] } = { new: [] }
   for (let index = 0; index < tokens.length; index += 2) {
     const [option = '', value] = tokens.slice(index, index + 2)
     const key = option.replace(/^--/, '')
-    if (value === undefined || !option.startsWith('--')) return err(`${option} needs a value: --to all`)
+    if (value === undefined || !option.startsWith('--'))
+      return err(`Expected an option and its value, such as ${code('--to all')}, but found "${option}".`)
     if (key === 'new') options.new.push(value)
     else if (key === 'to' || key === 'dc' || key === 'node' || key === 'keyspace') options[key] = value
-    else return err(`there is no option ${option}: --to, --dc, --node, --keyspace, --new`)
+    else return err(`Unknown option "${option}". Choose from: --to, --dc, --node, --keyspace, --new`)
   }
   return toPlanRequest(options)
 }

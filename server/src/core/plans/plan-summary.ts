@@ -2,7 +2,7 @@
  * The summary at the top of a plan: whether clients are affected, which steps reduce failure tolerance, and what the
  * operator still has to provide.
  */
-import { msg } from '../format/message-template.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Plan, PlannedFile, PlannedStep } from './generate-plan.ts'
 
@@ -17,18 +17,21 @@ export function summarizePlan({ steps }: Plan): readonly PlanSummaryLine[] {
     const error = result.findings.find(({ severity }) => severity === 'error')
     return [
       ...(result.guarantee.isMet === false
-        ? [{ kind: 'bad' as const, text: `Step ${number} costs: ${formatList(result.guarantee.reasons, 3)}.` }]
+        ? [
+            {
+              kind: 'bad' as const,
+              text: `Step ${number} reduces availability. ${joinResults(result.guarantee.reasons)}`,
+            },
+          ]
         : []),
-      ...(error
-        ? [{ kind: 'bad' as const, text: `After step ${number} the files have a fault: ${error.message}` }]
-        : []),
+      ...(error ? [{ kind: 'bad' as const, text: `Step ${number} causes an error. ${error.message}` }] : []),
     ]
   })
   const undecided = numbered
     .filter(({ result }) => result.guarantee.isMet === undefined)
     .map(({ number, result }) => ({
       kind: 'unknown' as const,
-      text: `After step ${number} it cannot be told ${formatList(result.guarantee.reasons, 3)}.`,
+      text: `Step ${number} may reduce availability. ${joinResults(result.guarantee.reasons)}`,
     }))
   return [
     ...problems,
@@ -38,14 +41,28 @@ export function summarizePlan({ steps }: Plan): readonly PlanSummaryLine[] {
   ]
 }
 
+const maxSummaryResults = 2
+
+/** Joins the first sentences of a step's results, and counts the rest. */
+function joinResults(sentences: readonly string[]): string {
+  const omitted = sentences.length - maxSummaryResults
+  return joinSentences(
+    ...sentences.slice(0, maxSummaryResults),
+    omitted > 0 && msg`${omitted} more [result is|results are] listed below.`,
+  )
+}
+
 function buildSuccessLine(steps: readonly PlannedStep[]): PlanSummaryLine {
   const [first] = steps
   if (!first || steps.every(({ result }) => result.rows.length === 0))
-    return { kind: 'unknown', text: 'No keyspace is described here: what clients notice cannot be told.' }
-  const prefix = steps.length === 1 ? 'After the step' : `After each of the ${steps.length} steps`
+    return { kind: 'unknown', text: 'The effect on clients is unknown, because the files define no keyspace.' }
+  const prefix = steps.length === 1 ? 'After this step' : `After each of the ${steps.length} steps`
   const text = steps.every(({ result }) => result.isUnchanged)
-    ? `${prefix} clients are served as now: ${formatList(first.result.tolerance, 2)}.`
-    : `${prefix} clients are served, and what survives the loss of any one node now still does.`
+    ? `${prefix}, failure tolerance is the same as now. ${joinResults(first.result.tolerance)}`
+    : joinSentences(
+        `${prefix}, requests that succeed now will still succeed.`,
+        'Requests that tolerate the failure of any one node will still tolerate it.',
+      )
   return { kind: 'good', text }
 }
 
@@ -58,11 +75,12 @@ function buildToDoLines(steps: readonly PlannedStep[]): readonly PlanSummaryLine
   const lastApplied =
     steps.slice(0, nextIndex < 0 ? undefined : nextIndex).findLastIndex(({ isApplied }) => isApplied) + 1
   const texts = [
-    lastApplied > 0 && nextIndex > 0 && `The files are as after step ${lastApplied}: go on with step ${nextIndex + 1}.`,
-    lastApplied > 0 && nextIndex < 0 && 'The files are as after the last step: only what is run may be left.',
-    blockedSteps.length > 0 &&
-      msg`[Step|Steps] ${blockedSteps} [needs|need] something before [it|them] that is not so yet.`,
-    placeholders.length > 0 && `Fill in: ${formatList(placeholders, 12)}.`,
+    lastApplied > 0 &&
+      nextIndex > 0 &&
+      `The next file edit is in step ${nextIndex + 1}. You may still have to carry out the earlier steps.`,
+    lastApplied > 0 && nextIndex < 0 && 'The files need no edits. You may still have to carry out the steps.',
+    blockedSteps.length > 0 && msg`A precondition is not met in [step|steps] ${blockedSteps}.`,
+    placeholders.length > 0 && `Fill in these placeholders in the files: ${formatList(placeholders, 12)}.`,
   ]
   return texts.filter(text => text !== false).map(text => ({ kind: 'to do', text }))
 }

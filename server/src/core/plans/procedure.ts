@@ -25,6 +25,7 @@ export type FileContents = ReadonlyMap<string, string | undefined>
 export type StepGuarantee = 'as before' | 'any one node'
 
 export interface Precondition {
+  /** A sentence that states what must be true, followed by any details. */
   readonly description: string
   /** Undefined if the files cannot decide it, so that it must be checked on the running cluster. */
   readonly isMet?: boolean
@@ -33,7 +34,7 @@ export interface Precondition {
 }
 
 export type StepAction =
-  /** A command line. `on` describes where to run it, such as `each of db7 and db8`. */
+  /** A command line. `on` describes where to run it, such as `each node of datacenter madrid`. */
   | { readonly kind: 'run'; readonly on: string; readonly command: string }
   | { readonly kind: 'cql'; readonly statement: string }
   | { readonly kind: 'do'; readonly instruction: string }
@@ -65,7 +66,7 @@ export interface Step {
 /** The steps that a procedure defines for one cluster, before they are applied and simulated. */
 export interface PlanOutline {
   readonly title: string
-  /** The purpose of the plan and the reasoning behind it, in one sentence. */
+  /** The purpose of the plan and the reasoning behind it. */
   readonly rationale: string
   readonly steps: readonly Step[]
 }

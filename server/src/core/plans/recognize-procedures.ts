@@ -127,17 +127,18 @@ function explainMatch(steps: readonly RecognizedStep[], definitions: readonly St
   const total = String(steps.length)
   if (missing.length > 0)
     return joinSentences(
-      `This edit does ${doneSteps} of ${total} without ${formatStepNumbers(missing)}:`,
-      `${missing[0]!.step.title}. ${missing[0]!.step.outOfOrder}`,
+      `This edit performs ${doneSteps} of ${total} but skips ${formatStepNumbers(missing)}.`,
+      `Step ${missing[0]!.number} is "${missing[0]!.step.title}".`,
+      missing[0]!.step.outOfOrder,
     )
   if (isOutOfOrder)
     return joinSentences(
-      `This edit does ${doneSteps} of ${total} at once, and each needs the one before it.`,
+      `This edit combines ${doneSteps} of ${total}, but each step must be finished before the next begins.`,
       done[0]!.step.outOfOrder,
     )
-  const nextHint = next && `Next: ${next.step.title}.`
-  if (steps.length === 1) return 'This edit is its only step.'
-  return joinSentences(`This edit is ${doneSteps} of ${total}: ${done[0]!.step.title}.`, nextHint)
+  const nextHint = next && `The next step is "${next.step.title}".`
+  if (steps.length === 1) return 'This edit is the only step of the procedure.'
+  return joinSentences(`This edit performs ${doneSteps} of ${total} ("${done[0]!.step.title}").`, nextHint)
 }
 
 /** Formats step numbers: `step 2`, `steps 2 and 3`, `steps 2 to 7`. */

@@ -1,5 +1,6 @@
 /** Rolling restarts in plans. Nodes restart in batches that can be down together without affecting clients. */
 
+import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRestartPlan } from '../reports/restart-plan.ts'
@@ -31,16 +32,27 @@ export function listRestartPreconditions({ cluster }: ClusterState): readonly Pr
   const { interruptedWorkloads } = getRestartPlan(cluster)
   const stated = interruptedWorkloads.filter(({ login }) => login !== 'assumed')
   const affected = [
-    ...new Set(stated.map(({ keyspace, level, login }) => (login ? 'logins' : `${keyspace} at ${level}`))),
+    ...new Set(
+      stated.map(({ keyspace, level, login }) => (login ? 'logins' : `keyspace ${code(keyspace)} at ${level}`)),
+    ),
   ]
   const loginCheck = {
-    description: 'system_auth has enough replicas for logins while a node is down; no file states them',
+    description: joinSentences(
+      'Keyspace `system_auth` has enough replicas for logins while a node is down.',
+      'The files do not state its replication.',
+    ),
   }
   return [
-    { description: 'every node is up: UN in the first column', verifyWith: nodetool.status },
+    { description: 'Every node is up (UN).', verifyWith: nodetool.status },
     affected.length === 0
-      ? { description: 'clients go on while any one batch is down', isMet: true }
-      : { description: `clients go on while a node is down, but for ${formatList(affected, 4)}`, isMet: false },
+      ? { description: 'Client requests succeed while any one restart batch is down.', isMet: true }
+      : {
+          description: joinSentences(
+            'Client requests succeed while any one node is down.',
+            `A restart will interrupt ${formatList(affected, 4)}.`,
+          ),
+          isMet: false,
+        },
     ...(stated.length < interruptedWorkloads.length ? [loginCheck] : []),
   ]
 }

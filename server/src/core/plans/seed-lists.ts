@@ -35,7 +35,7 @@ export function buildSeedReloadActions(state: ClusterState): readonly StepAction
   const { nodes, name } = state.cluster
   const command =
     nodes.every(({ version }) => isCertainlySince(version, '4.0')) && getReloadSeedsCommand(nodes[0]!.version.series)
-  return command ? [{ kind: 'run', on: `each node of ${name}`, command }] : buildRestartActions(state, nodes)
+  return command ? [{ kind: 'run', on: `each node of cluster ${name}`, command }] : buildRestartActions(state, nodes)
 }
 
 /**

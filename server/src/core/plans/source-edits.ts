@@ -36,8 +36,9 @@ export function mapContentsToSources(snapshot: Snapshot, desired: FileContents):
   const sourcePaths = listOriginFiles(renderedFiles[0]!).map(({ path }) => path)
   return err(
     joinSentences(
-      msg`${baseName(renderedFiles[0]!.path)} is made from ${sourcePaths}, and no edit there is known that does just this.`,
-      'Make the edit by hand, and let foretell diff judge it.',
+      msg`${baseName(renderedFiles[0]!.path)} is generated from ${sourcePaths},`,
+      'and Foretell found no edit there that makes only this change.',
+      'Make the edit yourself, and check it with `foretell diff`.',
     ),
   )
 }

@@ -13,15 +13,16 @@ import type { ClusterState, Precondition, StepAction } from './procedure.ts'
 
 /**
  * Builds the precondition that clients stay available during an outage. `targets` use the syntax of `foretell
- * simulate`, such as `node:db3`.
+ * simulate`, such as `node:db3`, and `subject` names them for the reader, such as `node db3`.
  */
 export function buildOutagePrecondition(
   { snapshot, cluster }: ClusterState,
   subject: string,
   targets: readonly string[],
 ): Precondition {
+  const description = `Client requests succeed while ${subject} is down.`
   const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
-  if (!result.ok) return { description: `clients go on without ${subject}`, verifyWith: 'nodetool status' }
+  if (!result.ok) return { description, verifyWith: 'nodetool status' }
   const { lines, scenario } = result.value.pages[0]!
   // A result that rests on an assumed replication neither passes nor fails a plan.
   const isAssumed = ({ results }: SummaryLine) =>
@@ -30,11 +31,10 @@ export function buildOutagePrecondition(
     )
   const failing = lines.filter(({ kind }) => kind === 'stops' || kind === 'partly')
   const certain = failing.find(line => !isAssumed(line))
-  if (certain)
-    return { description: joinSentences(`clients go on without ${subject}: no.`, certain.says), isMet: false }
+  if (certain) return { description: joinSentences(description, certain.says), isMet: false }
   const uncertain = lines.find(({ kind }) => kind === 'unknown') ?? failing[0]
-  if (uncertain) return { description: `clients go on without ${subject}: ${uncertain.says}` }
-  return { description: `clients go on without ${subject}`, isMet: true }
+  if (uncertain) return { description: joinSentences(description, uncertain.says) }
+  return { description, isMet: true }
 }
 
 /** Returns the most urgent recovery advice for an outage, such as the time within which no repair is needed. */

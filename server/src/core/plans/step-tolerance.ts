@@ -9,7 +9,8 @@ import {
 } from '../analysis/cut-sets/resilience-rows.ts'
 import { memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
-import { formatList } from '../format/text-format.ts'
+import { code } from '../format/message-template.ts'
+import { capitalize, formatList, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { formatTolerated, listRelevantUnits } from '../reports/tolerance-tables.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
@@ -45,8 +46,8 @@ const getRequestKey = ({ keyspace, operation, level, commitLevel, clientDatacent
   JSON.stringify([keyspace, operation, level, commitLevel ?? null, clientDatacenter])
 
 /**
- * Describes rows in lines such as `shop at LOCAL_QUORUM survives the loss of any node or any rack`. Equal results share
- * a line.
+ * Describes rows in sentences such as "Requests to keyspace `shop` at LOCAL_QUORUM tolerate the failure of any one
+ * node." Equal results share a sentence.
  */
 export function describeClientTolerance(rows: readonly ResilienceRow[]): readonly string[] {
   const units = listRelevantUnits(rows)
@@ -58,31 +59,30 @@ export function describeClientTolerance(rows: readonly ResilienceRow[]): readonl
     const from = clients.length < clientCount ? ` from ${formatList(clients)}` : ''
     return { keyspace: group[0]!.keyspace, text: `at ${group[0]!.level}${from} ${describeTolerance(group[0]!, units)}` }
   })
-  return [...groupBy(results, ({ text }) => text)].map(
-    ([text, group]) =>
-      `${formatList(
-        group.map(({ keyspace }) => keyspace),
-        4,
-      )} ${text}`,
-  )
+  return [...groupBy(results, ({ text }) => text)].map(([text, group]) => {
+    const keyspaces = group.map(({ keyspace }) => code(keyspace))
+    return `Requests to ${keyspaces.length > 1 ? 'keyspaces' : 'keyspace'} ${formatList(keyspaces, 4)} ${text}.`
+  })
 }
 
 function describeTolerance(row: ResilienceRow, units: readonly FailureUnitKind[]): string {
-  if (row.smallestFatal.nodes.size === 0) return 'is not served'
+  if (row.smallestFatal.nodes.size === 0) return 'fail even with all nodes up'
   const tolerances = units.map(unit => ({ unit, amount: formatTolerated(row, unit) }))
-  if (tolerances.some(({ amount }) => amount === '?')) return 'may fail for a part of the data as it is'
+  if (tolerances.some(({ amount }) => amount === '?')) return 'may fail for part of the data even with all nodes up'
   const phrases = tolerances
     .filter(({ amount }) => amount !== '0')
     .map(({ unit, amount }) => describeUnitCount(unit, amount))
-  if (phrases.length === 0) return 'survives no loss'
+  if (phrases.length === 0) return 'tolerate no failures'
   const last = phrases.length > 1 ? ` or ${phrases.pop()}` : ''
-  return `survives the loss of ${phrases.join(', ')}${last}`
+  return `tolerate the failure of ${phrases.join(', ')}${last}`
 }
 
 function describeUnitCount(unit: FailureUnitKind, amount: string): string {
   const singular = unit.slice(0, -1)
-  if (amount === 'any') return unit === 'datacenters' ? 'every other datacenter' : `every ${singular}`
-  return amount === '1' ? `any ${singular}` : `any ${amount} ${unit}`
+  if (amount === 'any') return unit === 'datacenters' ? 'all remote datacenters' : `all ${unit}`
+  if (amount === '0+') return `an unknown number of ${unit}`
+  if (amount.endsWith('+')) return `at least ${pluralize(Number.parseInt(amount, 10), singular)}`
+  return amount === '1' ? `any one ${singular}` : `any ${amount} ${unit}`
 }
 
 /** The result of checking a step's guarantee against the simulations before and after the step. */
@@ -131,13 +131,13 @@ function findRegression(
   if (getMinCutSize(after, unit) >= requiredSize) return undefined
   const { size } = after.smallestFatal[unit]
   const { operation, keyspace, level, clientDatacenter } = before
-  const subject = `${operationNouns[operation]} of ${keyspace} at ${level} from ${clientDatacenter}`
-  if (size === null) return { isCertain: false, description: `whether ${subject} still survive as many ${unit}` }
-  if (size === 0) return { isCertain: true, description: `${subject} are no longer served` }
-  return {
-    isCertain: true,
-    description: `${subject} survive ${formatTolerance(size)} instead of ${formatTolerance(requiredSize)} lost ${unit}`,
-  }
+  const operations = capitalize(operationNouns[operation])
+  const subject = `${operations} in keyspace ${code(keyspace)} at ${level} from ${clientDatacenter}`
+  const failure = `${unit.slice(0, -1)} failure`
+  if (size === null) return { isCertain: false, description: `${subject} may tolerate fewer ${failure}s than before.` }
+  if (size === 0) return { isCertain: true, description: `${subject} will fail even with all nodes up.` }
+  const [tolerated, required] = [pluralize(size - 1, failure), formatTolerance(requiredSize)]
+  return { isCertain: true, description: `${subject} will tolerate ${tolerated} instead of ${required}.` }
 }
 
 /** Returns the size of the smallest failure that may break the request, or infinity if there is none. */
@@ -146,5 +146,4 @@ function getMinCutSize({ smallestFatal }: ResilienceRow, unit: FailureUnitKind):
   return size ?? atLeast ?? Number.POSITIVE_INFINITY
 }
 
-const formatTolerance = (cutSize: number) =>
-  cutSize === Number.POSITIVE_INFINITY ? 'any number of' : String(cutSize - 1)
+const formatTolerance = (cutSize: number) => (cutSize === Number.POSITIVE_INFINITY ? 'any number' : String(cutSize - 1))

@@ -6,6 +6,7 @@
  */
 
 import { addToGroup } from '../collections/group-by.ts'
+import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { MeshInterface } from '../model/mesh/mesh.ts'
 import { quoteShellWord } from './operator-commands.ts'
@@ -26,7 +27,10 @@ export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on:
     return command === undefined
       ? {
           kind: 'do',
-          instruction: `Restart the interface with wg-quick on ${target}: no file there tells its private key.`,
+          instruction: joinSentences(
+            `Restart the interface with ${code('wg-quick')} on ${target}.`,
+            'It cannot be reloaded, because the files do not say where its private key is.',
+          ),
         }
       : { kind: 'run', on: target, command }
   })

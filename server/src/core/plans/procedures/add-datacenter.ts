@@ -5,8 +5,7 @@
 
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -30,7 +29,7 @@ interface PlanParameters {
 
 export const addDatacenter: Procedure = {
   name: 'add-datacenter',
-  summary: 'add a datacenter, and fill it before clients read there',
+  summary: 'Add a datacenter and stream the existing data to it',
   usage: '--dc madrid --new db7=10.20.3.11,r1 --new db8=10.20.3.12,r2 …',
   plan(request, state) {
     const result = resolveParameters(request, state)
@@ -38,13 +37,13 @@ export const addDatacenter: Procedure = {
     const params = result.value
     const { datacenter } = params
     return ok({
-      title: `Add the datacenter ${datacenter}`,
+      title: `Add datacenter ${datacenter}`,
       rationale: joinSentences(
-        `${datacenter} answers reads with nothing until it is filled: nobody may read there,`,
-        'and no level may count its copies, before the last node is done.',
+        `Datacenter ${datacenter} has none of the existing data until it is rebuilt.`,
+        'Until its last node is done, no client may read from it, and no read may count its replicas.',
       ),
       steps: [
-        ...(state.cluster.mesh ? [createTunnelStep(state, datacenter, params)] : []),
+        ...(state.cluster.mesh ? [createTunnelStep(state, `datacenter ${datacenter}`, params)] : []),
         createStartStep(params),
         createReplicationStep(params),
         createRebuildStep(params),
@@ -56,18 +55,18 @@ export const addDatacenter: Procedure = {
 
 function resolveParameters({ datacenter, hosts }: PlanRequest, state: ClusterState): Result<PlanParameters> {
   const { cluster } = state
-  if (datacenter === undefined) return err('add-datacenter needs --dc NAME')
+  if (datacenter === undefined) return err('add-datacenter needs --dc NAME.')
   const existing = cluster.datacenters.find(({ name }) => name === datacenter)
-  if (!existing && hosts.length === 0) return err('add-datacenter needs its nodes: --new NAME=ADDRESS,RACK for each')
+  if (!existing && hosts.length === 0) return err('add-datacenter needs --new NAME=ADDRESS,RACK for each node.')
   const source = findRebuildSource(cluster, datacenter)
   const reference = source === undefined ? undefined : cluster.datacenters.find(({ name }) => name === source)?.nodes[0]
-  if (source === undefined || !reference) return err('no datacenter is here that the new one could be filled from')
+  if (source === undefined || !reference) return err('There is no existing datacenter to rebuild the new one from.')
   const exists = ({ name }: { readonly name: string }) => existing?.nodes.some(node => node.name === name) === true
   const newHosts = hosts.filter(host => !exists(host))
   const conflicting = newHosts.find(({ name, address }) =>
     cluster.nodes.some(node => node.name === name || node.knownAddresses.includes(address)),
   )
-  if (conflicting) return err(`the name or address of ${conflicting.name} is that of a node already`)
+  if (conflicting) return err(`Another node already has the name or address of the new node ${conflicting.name}.`)
   const problem = newHosts.length === 0 ? undefined : validateReferenceNode(state, reference)
   if (problem !== undefined) return err(problem)
   return ok({
@@ -92,13 +91,15 @@ function findRebuildSource(cluster: Cluster, excluded: string): string | undefin
 }
 
 const createStartStep = ({ datacenter, hosts, reference }: PlanParameters): Step => ({
-  title: `Start the nodes of ${datacenter}`,
+  title: `Start the nodes of datacenter ${datacenter}`,
   guarantee: 'as before',
   isCombinable: true,
   preconditions: ({ cluster }) => [
-    { description: `the new nodes reach every other one, and are reached, on storage_port ${getStoragePort(cluster)}` },
+    {
+      description: `The new nodes and all other nodes can reach each other on storage_port ${getStoragePort(cluster)}.`,
+    },
     checkReadLevels(cluster),
-    { description: `drivers name their own datacenter, so that they do not turn to ${datacenter} by themselves` },
+    { description: `Drivers have their local datacenter set, so that they do not start using ${datacenter}.` },
   ],
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -110,12 +111,15 @@ const createStartStep = ({ datacenter, hosts, reference }: PlanParameters): Step
   actions: () => [
     {
       kind: 'do',
-      instruction: msg`Start Cassandra on ${hosts}, one after another: wait until nodetool status shows each as UN.`,
+      instruction: joinSentences(
+        msg`Start Cassandra on [node|nodes] ${hosts}${hosts.length > 1 && ', one at a time'}.`,
+        'After each start, wait until `nodetool status` shows the node as UN.',
+      ),
     },
   ],
   outOfOrder: joinSentences(
-    `From 4.0 on a keyspace that names ${datacenter} before a node of it is up is refused:`,
-    'Unrecognized strategy option.',
+    `In 4.0 and later, you cannot add datacenter ${datacenter} to a keyspace before one of its nodes is up.`,
+    'The statement fails with "Unrecognized strategy option".',
   ),
 })
 
@@ -127,12 +131,13 @@ function checkReadLevels({ keyspaces, config }: Cluster) {
     ({ keyspace, read }) =>
       read !== undefined && !read.startsWith('LOCAL_') && keyspaces.some(({ name }) => name === keyspace),
   )
-  if (nonLocalReads.length === 0)
-    return { description: 'clients read at LOCAL_ONE or LOCAL_QUORUM, which count no copy of another datacenter' }
+  const description = 'Clients read at LOCAL_ONE or LOCAL_QUORUM, which do not count replicas in other datacenters.'
+  if (nonLocalReads.length === 0) return { description }
   return {
     description: joinSentences(
-      msg`reads at ${[...new Set(nonLocalReads.map(({ read }) => read!))]} may be answered by empty copies`,
-      'once keyspaces name the datacenter: read at LOCAL_QUORUM until it is filled',
+      description,
+      msg`Reads at ${[...new Set(nonLocalReads.map(({ read }) => read!))]} may be answered by the new, empty replicas.`,
+      'Use LOCAL_QUORUM until the rebuild is done.',
     ),
     isMet: false,
   }
@@ -160,11 +165,11 @@ function computeNewReplication(
 }
 
 const createReplicationStep = ({ datacenter }: PlanParameters): Step => ({
-  title: `Keep copies in ${datacenter}`,
+  title: `Replicate the keyspaces to datacenter ${datacenter}`,
   guarantee: 'any one node',
   preconditions: () => [
-    { description: `every node of ${datacenter} is up: UN in the first column`, verifyWith: nodetool.status },
-    { description: 'all nodes agree on one schema version', verifyWith: nodetool.describeCluster },
+    { description: `Every node of datacenter ${datacenter} is up (UN).`, verifyWith: nodetool.status },
+    { description: 'All nodes have the same schema version.', verifyWith: nodetool.describeCluster },
   ],
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -181,33 +186,43 @@ const createReplicationStep = ({ datacenter }: PlanParameters): Step => ({
         : [
             {
               kind: 'do' as const,
-              instruction: `Name ${datacenter} in ${formatList(missing)}, too: which map they have now, DESCRIBE KEYSPACE tells.`,
+              instruction: joinSentences(
+                msg`Also add datacenter ${datacenter} to the replication of [keyspace|keyspaces] ${missing.map(code)}.`,
+                '`DESCRIBE KEYSPACE` shows the current replication.',
+              ),
             },
           ]),
     ]
   },
-  outOfOrder: `nodetool rebuild copies only what a keyspace keeps in ${datacenter}: before this step, nothing.`,
+  outOfOrder: joinSentences(
+    'Before this step, `nodetool rebuild` streams nothing,',
+    `because no keyspace has replicas in datacenter ${datacenter}.`,
+  ),
 })
 
 const createRebuildStep = ({ datacenter, source }: PlanParameters): Step => ({
-  title: `Fill ${datacenter} from ${source}`,
+  title: `Rebuild datacenter ${datacenter} from ${source}`,
   guarantee: 'as before',
-  preconditions: () => [{ description: `nobody reads in ${datacenter}` }],
+  preconditions: () => [{ description: `No client reads from datacenter ${datacenter}.` }],
   edit(state) {
     const drafts = createFileDrafts(state)
     writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], undefined)
     return drafts.contents
   },
   actions: () => [
-    { kind: 'run', on: `each node of ${datacenter}`, command: nodetool.rebuildFrom(source) },
-    { kind: 'run', on: `each node of ${datacenter}, until no stream is left`, command: nodetool.netstats },
-    { kind: 'do', instruction: `Now clients may read and write in ${datacenter}.` },
+    { kind: 'run', on: `each node of datacenter ${datacenter}`, command: nodetool.rebuildFrom(source) },
+    {
+      kind: 'run',
+      on: `each node of datacenter ${datacenter}, until all streams have finished`,
+      command: nodetool.netstats,
+    },
+    { kind: 'do', instruction: `After that, you can send clients to datacenter ${datacenter}.` },
   ],
-  outOfOrder: `Clients that read in ${datacenter} before it has ended get nothing for what was written before.`,
+  outOfOrder: `Clients that read from datacenter ${datacenter} before the rebuild is done will miss existing data.`,
 })
 
 const createFinalStep = ({ datacenter }: PlanParameters): Step => ({
-  title: `Let ${datacenter} have seeds, and let its next nodes copy their data`,
+  title: `Add seeds in datacenter ${datacenter} and remove auto_bootstrap: false`,
   guarantee: 'as before',
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -221,7 +236,7 @@ const createFinalStep = ({ datacenter }: PlanParameters): Step => ({
   },
   actions: buildSeedReloadActions,
   outOfOrder: joinSentences(
-    `A node that joins ${datacenter} later with auto_bootstrap: false copies nothing,`,
-    'and answers reads with nothing.',
+    `A node that joins datacenter ${datacenter} later with ${code('auto_bootstrap: false')} streams no data.`,
+    'It will answer reads without having the data.',
   ),
 })

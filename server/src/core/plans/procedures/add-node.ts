@@ -4,7 +4,7 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { msg } from '../../format/message-template.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { createFileDrafts } from '../file-drafts.ts'
@@ -15,28 +15,37 @@ import { createTunnelStep } from './add-site.ts'
 
 export const addNode: Procedure = {
   name: 'add-node',
-  summary: 'add nodes to a datacenter that has data',
+  summary: 'Add nodes to an existing datacenter',
   usage: '--dc amsterdam --new db7=10.20.1.14,r1,198.51.100.14',
   plan({ datacenter, hosts }, state) {
     const { datacenters, nodes, mesh } = state.cluster
     const names = datacenters.map(({ name }) => name as string)
     const name = datacenter ?? (names.length === 1 ? names[0] : undefined)
     if (name === undefined || hosts.length === 0)
-      return err('add-node needs --dc NAME, and --new NAME=ADDRESS,RACK for each node')
+      return err('add-node needs --dc NAME, and --new NAME=ADDRESS,RACK for each node.')
     const existing = datacenters.find(candidate => candidate.name === name)
     const reference = existing?.nodes[0]
     if (!existing || !reference) return err(formatUnknownName('datacenter', name, names))
     const withoutRack = hosts.find(({ rack }) => rack === undefined)
-    if (withoutRack) return err(`--new ${withoutRack.name}=${withoutRack.address},RACK: its rack decides what it holds`)
+    if (withoutRack)
+      return err(
+        joinSentences(
+          `Node ${withoutRack.name} needs a rack, which determines the data that it stores.`,
+          `Use --new ${withoutRack.name}=${withoutRack.address},RACK.`,
+        ),
+      )
     const newHosts = hosts.filter(host => !nodes.some(node => node.name === host.name))
     const problem = validateReferenceNode(state, reference)
     if (problem !== undefined) return err(problem)
     const joining = newHosts.map(host => ({ ...host, datacenter: name, rack: host.rack!, bootstraps: true }))
     return ok({
-      title: msg`Add ${hosts} to ${name}`,
-      rationale: 'A node that joins copies the ranges that become its own. Two at once may take them from each other.',
+      title: msg`Add [node|nodes] ${hosts} to datacenter ${name}`,
+      rationale: joinSentences(
+        'A bootstrapping node streams the token ranges that it takes over.',
+        'Nodes join one at a time, because two at once may take ranges from each other.',
+      ),
       steps: [
-        ...(mesh ? [createTunnelStep(state, msg`${hosts}`, { hosts: joining, reference })] : []),
+        ...(mesh ? [createTunnelStep(state, msg`[node|nodes] ${hosts}`, { hosts: joining, reference })] : []),
         ...joining.map(host => createJoinStep(host, reference.name)),
         createCleanupStep(name),
       ],
@@ -45,12 +54,12 @@ export const addNode: Procedure = {
 }
 
 const createJoinStep = (host: NewNode, referenceName: string): Step => ({
-  title: `Let ${host.name} join`,
+  title: `Bootstrap node ${host.name}`,
   guarantee: 'any one node',
   isCombinable: true,
   preconditions: ({ cluster }) => [
-    { description: 'every node is up, and none joins, leaves or moves', verifyWith: nodetool.status },
-    { description: `${host.name} reaches every other host` },
+    { description: 'Every node is up, and no node is joining, leaving or moving.', verifyWith: nodetool.status },
+    { description: `Node ${host.name} can reach every other host.` },
     checkRackBalance(cluster, host),
   ],
   edit(state) {
@@ -63,11 +72,17 @@ const createJoinStep = (host: NewNode, referenceName: string): Step => ({
   actions: () => [
     {
       kind: 'do',
-      instruction: `Start Cassandra on ${host.name}, with empty folders, and wait until nodetool status shows it as UN.`,
+      instruction: joinSentences(
+        `Start Cassandra on node ${host.name} with empty data directories.`,
+        'Wait until `nodetool status` shows the node as UN.',
+      ),
     },
-    { kind: 'run', on: `${host.name}, to see what it still copies`, command: nodetool.netstats },
+    { kind: 'run', on: `node ${host.name}, to follow the streaming`, command: nodetool.netstats },
   ],
-  outOfOrder: 'While another node joins, this one is refused: Other bootstrapping/leaving/moving nodes detected.',
+  outOfOrder: joinSentences(
+    'Before 6.0, this node will not start while another node is joining.',
+    'It logs "Other bootstrapping/leaving/moving nodes detected".',
+  ),
 })
 
 /** Checks that the racks stay balanced. Each rack holds one replica, so the nodes of a smaller rack store more data. */
@@ -78,17 +93,26 @@ function checkRackBalance({ datacenters }: Cluster, { datacenter, rack }: NewNod
   const otherSizes = [...sizes].flatMap(([name, size]) => (name === rack ? [] : [size]))
   const isBalanced = otherSizes.every(size => Math.abs(size - newSize) <= 1) && sizes.has(rack)
   return {
-    description: `the racks of ${datacenter} stay even: ${newSize} in ${rack}, ${otherSizes.join(', ') || 'none'} in the others`,
+    description: joinSentences(
+      `The racks of datacenter ${datacenter} stay balanced.`,
+      msg`Rack ${rack} will have ${newSize} [node|nodes] (other racks: ${otherSizes.join(', ') || 'none'}).`,
+    ),
     isMet: isBalanced,
   }
 }
 
 const createCleanupStep = (datacenter: string): Step => ({
-  title: 'Free what the others no longer own',
+  title: 'Clean up the existing nodes',
   guarantee: 'as before',
   actions: () => [
-    { kind: 'run', on: `each node of ${datacenter} that was there, one after another`, command: nodetool.cleanup },
+    {
+      kind: 'run',
+      on: `each previously existing node of datacenter ${datacenter}, one at a time`,
+      command: nodetool.cleanup,
+    },
   ],
-  outOfOrder:
-    'Until then the disks keep what moved; done while a node joins, it may remove what that one still copies.',
+  outOfOrder: joinSentences(
+    'Without a cleanup, the data that moved keeps using disk space.',
+    'A cleanup while a node is joining may remove data that the node is still streaming.',
+  ),
 })

@@ -3,6 +3,7 @@
  * host to the file of every other host.
  */
 import { err, ok } from '../../control-flow/result.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { createFileDrafts } from '../file-drafts.ts'
 import { type NewNode, validateReferenceNode } from '../new-node-files.ts'
@@ -11,21 +12,26 @@ import type { ClusterState, Procedure, Step } from '../procedure.ts'
 
 export const addSite: Procedure = {
   name: 'add-site',
-  summary: 'add hosts to the mesh that run no Cassandra yet',
+  summary: 'Add hosts that do not run Cassandra yet to the WireGuard mesh',
   usage: '--dc milan --new gw1=10.20.9.1,,203.0.113.9',
   plan({ datacenter, hosts }, state) {
     if (datacenter === undefined || hosts.length === 0)
-      return err('add-site needs --dc NAME and its hosts: --new NAME=ADDRESS,,ENDPOINT for each')
+      return err('add-site needs --dc NAME, and --new NAME=ADDRESS,,ENDPOINT for each host.')
     const reference = findFullMeshInterfaces(state.cluster.mesh)?.[0]?.node
     if (!reference)
-      return err('not every host here has a tunnel to every other: which ones a new host needs, no file tells')
+      return err(
+        joinSentences(
+          'add-site needs a full WireGuard mesh, in which every host has a tunnel to every other host.',
+          'Otherwise, the files do not show which tunnels a new host needs.',
+        ),
+      )
     const problem = validateReferenceNode(state, reference)
     if (problem !== undefined) return err(problem)
     const newHosts = hosts.map(host => ({ ...host, datacenter, rack: '', bootstraps: true }))
     return ok({
-      title: `Add ${datacenter} to the mesh`,
-      rationale: 'A tunnel comes up when both ends know each other; those that are there go on meanwhile.',
-      steps: [createTunnelStep(state, datacenter, { hosts: newHosts, reference })],
+      title: `Add site ${datacenter} to the WireGuard mesh`,
+      rationale: 'A tunnel comes up when both ends list each other as peers. Existing tunnels stay up meanwhile.',
+      steps: [createTunnelStep(state, `site ${datacenter}`, { hosts: newHosts, reference })],
     })
   },
 }
@@ -45,11 +51,11 @@ export function createTunnelStep(
   { hosts, reference }: TunnelParameters,
 ): Step {
   const step = {
-    title: `Open tunnels to ${subject}`,
+    title: `Set up tunnels to ${subject}`,
     guarantee: 'as before',
     // One edit may add both the tunnels and the nodes. Other rules check reachability.
     isCombinable: true,
-    outOfOrder: 'A node that reaches some of the others only is up for these and down for the rest.',
+    outOfOrder: 'If a node can reach only some of the other nodes, the rest will see it as down.',
   } as const
   if (!findFullMeshInterfaces(cluster.mesh))
     return {
@@ -57,8 +63,10 @@ export function createTunnelStep(
       actions: () => [
         {
           kind: 'do',
-          instruction:
-            'Not every host has a tunnel to every other here: write the new ones as your gateways need them.',
+          instruction: joinSentences(
+            'Configure the new tunnels yourself, to match your gateways.',
+            'Foretell generates them only for a full mesh.',
+          ),
         },
       ],
     }

@@ -5,6 +5,7 @@
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { prepareAddressRename } from '../../editor/rename/address.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import { knownValue } from '../../source/fact.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
@@ -17,22 +18,24 @@ import { buildTunnelSyncActions } from '../sync-tunnels.ts'
 
 export const changeAddress: Procedure = {
   name: 'change-address',
-  summary: 'give a node another address',
+  summary: 'Change the IP address of a node',
   usage: '--node db3 --to 10.20.1.33',
   plan({ node: name, to }, state) {
     const { nodes } = state.cluster
-    if (name === undefined || to === undefined) return err('change-address needs --node NAME and --to ADDRESS')
+    if (name === undefined || to === undefined) return err('change-address needs --node NAME and --to ADDRESS.')
     const node = nodes.find(candidate => candidate.name === name)
     if (!node) return createUnknownNameError('node', name, nodes)
     const problem = validateNodesEditable(state, [node])
     if (problem !== undefined) return err(problem)
-    if (knownValue(node.addresses.effectiveBroadcast) === to) return err(`${name} has the address ${to} already`)
+    if (knownValue(node.addresses.effectiveBroadcast) === to) return err(`Node ${name} already has the address ${to}.`)
     const edits = computeAddressEdits(state, name, to)
     if (!edits.ok) return edits
     return ok({
-      title: `Move ${name} to ${to}`,
-      rationale:
-        'The others know a node by its host id, and take up its new address when it starts. Who starts meanwhile asks the seeds.',
+      title: `Change the address of node ${name} to ${to}`,
+      rationale: joinSentences(
+        'The other nodes identify a node by its host ID, and learn its new address when it starts.',
+        'Nodes that start in the meantime rely on their seeds.',
+      ),
       steps: [createMoveStep(name, to)],
     })
   },
@@ -43,16 +46,16 @@ function computeAddressEdits(state: ClusterState, name: string, to: string): Res
   const node = state.cluster.nodes.find(candidate => candidate.name === name)
   const span = node?.addresses.effectiveBroadcast.kind === 'known' ? node.addresses.effectiveBroadcast.span : undefined
   const renameTarget = span && prepareAddressRename(state.snapshot, span.file.path, span.start)
-  if (!renameTarget) return err(`no file tells the address of ${name}`)
+  if (!renameTarget) return err(`The files do not state the address of node ${name}.`)
   return renameTarget.ok ? renameTarget.value.rename(to) : renameTarget
 }
 
 const createMoveStep = (name: string, to: string): Step => ({
-  title: `Restart ${name} as ${to}`,
+  title: `Restart node ${name} with address ${to}`,
   guarantee: 'as before',
   preconditions: state => [
-    { description: 'every node is up: UN in the first column', verifyWith: nodetool.status },
-    buildOutagePrecondition(state, name, [`node:${name}`]),
+    { description: 'Every node is up (UN).', verifyWith: nodetool.status },
+    buildOutagePrecondition(state, `node ${name}`, [`node:${name}`]),
   ],
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -71,8 +74,10 @@ const createMoveStep = (name: string, to: string): Step => ({
     ...listSeedReloadActions(state),
     ...listRecoveryActions(state, [`node:${name}`]),
   ],
-  outOfOrder:
-    'A list of seeds that still has the old address alone keeps the node from starting: Unable to gossip with any peers.',
+  outOfOrder: joinSentences(
+    'If the old address is the only entry in a seed list, the node with that list will not start.',
+    'It logs "Unable to gossip with any peers".',
+  ),
 })
 
 /**
@@ -81,5 +86,5 @@ const createMoveStep = (name: string, to: string): Step => ({
  */
 function listSeedReloadActions({ cluster: { nodes, name } }: ClusterState): readonly StepAction[] {
   const command = getReloadSeedsCommand(nodes[0]!.version.series)
-  return command === undefined ? [] : [{ kind: 'run', on: `each node of ${name}`, command }]
+  return command === undefined ? [] : [{ kind: 'run', on: `each node of cluster ${name}`, command }]
 }

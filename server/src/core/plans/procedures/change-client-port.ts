@@ -17,20 +17,21 @@ const getClientPort = (node: Node) => knownValue(getNumberSetting(node, 'native_
 
 export const changeClientPort: Procedure = {
   name: 'change-client-port',
-  summary: 'change native_transport_port',
+  summary: 'Change the client port (native_transport_port)',
   usage: '--to 9142',
   plan({ to = '' }, state) {
     const { nodes, datacenters } = state.cluster
     const port = Number(to)
-    if (!/^\d{1,5}$/.test(to) || port < 1 || port > 65535) return err(`--to takes a port, not "${to}"`)
+    if (!/^\d{1,5}$/.test(to) || port < 1 || port > 65535)
+      return err(`Invalid --to "${to}". Expected a port from 1 to 65535.`)
     const problem = validateClusterEditable(state)
     if (problem !== undefined) return err(problem)
-    if (nodes.every(node => getClientPort(node) === port)) return err(`every node has the port ${to} already`)
+    if (nodes.every(node => getClientPort(node) === port)) return err(`Every node already uses port ${to}.`)
     return ok({
-      title: `Let clients connect to port ${to}`,
+      title: `Change the client port to ${to}`,
       rationale: joinSentences(
-        'A node has one port for clients. A driver that learned the old one does not find the node any more,',
-        'so that the clients of a datacenter go elsewhere while it changes.',
+        'A node has one client port, and a driver that has learned the old port will no longer reach the node.',
+        'So the port changes in one datacenter at a time, while its clients use another datacenter.',
       ),
       steps: datacenters.map(({ name }) => createPortStep(name, port)),
     })
@@ -45,22 +46,28 @@ const getDatacenterNodes = ({ cluster }: ClusterState, datacenter: string) =>
  */
 function checkNoClients({ cluster }: ClusterState, datacenter: string): Precondition {
   const hasClients = cluster.config.workloads.some(({ clients }) => clients.includes(datacenter))
-  const description = `the clients of ${datacenter} are in another datacenter: foretell plan switch-clients`
+  const description = joinSentences(
+    `The clients of datacenter ${datacenter} are using another datacenter.`,
+    'See `foretell plan switch-clients`.',
+  )
   return hasClients ? { description, isMet: false } : { description }
 }
 
 const createPortStep = (datacenter: string, port: number): Step => ({
-  title: `Change the port in ${datacenter}`,
+  title: `Change the port in datacenter ${datacenter}`,
   guarantee: 'as before',
   isCombinable: true,
   preconditions: state => [
     checkNoClients(state, datacenter),
     {
       description: getDatacenterNodes(state, datacenter).every(({ version }) => isCertainlySince(version, '4.0'))
-        ? 'your drivers read the port of each node in system.peers_v2, or have one for all: their documentation tells'
-        : 'your drivers have one port for all nodes: it changes when they change it',
+        ? joinSentences(
+            'You know from their documentation whether your drivers read the port of each node',
+            'from `system.peers_v2` or use one port for all nodes.',
+          )
+        : 'You can change the port in your drivers, which use one port for all nodes.',
     },
-    { description: `firewalls let clients through to port ${port}` },
+    { description: `Firewalls allow clients to connect to port ${port}.` },
   ],
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -69,7 +76,7 @@ const createPortStep = (datacenter: string, port: number): Step => ({
   },
   actions: state => [
     ...buildRestartActions(state, getDatacenterNodes(state, datacenter)),
-    { kind: 'do', instruction: `Send the clients of ${datacenter} back, with port ${port}.` },
+    { kind: 'do', instruction: `Move the clients back to datacenter ${datacenter}, using port ${port}.` },
   ],
-  outOfOrder: 'Clients that stay lose one node after another, until they are told the new port.',
+  outOfOrder: 'Clients that stay in the datacenter lose each node as it restarts, until they use the new port.',
 })

@@ -4,7 +4,7 @@
  */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError, formatUnknownName } from '../../help/unknown-name.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { createFileDrafts } from '../file-drafts.ts'
@@ -20,21 +20,24 @@ interface PlanParameters {
 
 export const changeFactor: Procedure = {
   name: 'change-factor',
-  summary: 'raise or lower the number of copies of a keyspace',
+  summary: 'Raise or lower the replication factor of a keyspace',
   usage: '--keyspace shop --dc amsterdam --to 5',
   plan(request, state) {
     const result = resolveParameters(request, state)
     if (!result.ok) return result
     const { params, currentRf } = result.value
     const { keyspace, datacenter, rf } = params
-    const title = `Keep ${rf} instead of ${currentRf} copies of ${keyspace} in ${datacenter}`
+    const title = `Change the RF of keyspace ${keyspace} in datacenter ${datacenter} from ${currentRf} to ${rf}`
     if (rf < currentRf)
       return ok({
         title,
-        rationale: 'What is no longer a copy stays on the disks until it is cleaned up.',
+        rationale: 'Nodes that are no longer replicas keep the data on disk until a cleanup.',
         steps: [createLowerStep(params)],
       })
-    const rationale = 'A new copy is empty until it is repaired. One at a time, the full ones still outvote it.'
+    const rationale = joinSentences(
+      'New replicas are empty until you run a repair.',
+      'Raise the replication factor (RF) by 1 at a time, so that every quorum includes a replica with data.',
+    )
     return ok({
       title,
       rationale,
@@ -49,18 +52,24 @@ function resolveParameters(
   { keyspace, datacenter, to }: PlanRequest,
   { cluster }: ClusterState,
 ): Result<{ readonly params: PlanParameters; readonly currentRf: number }> {
-  if (keyspace === undefined || to === undefined) return err('change-factor needs --keyspace NAME and --to COPIES')
+  if (keyspace === undefined || to === undefined) return err('change-factor needs --keyspace NAME and --to RF.')
   const target = cluster.keyspaces.find(({ name }) => name === keyspace)
   if (!target) return createUnknownNameError('keyspace', keyspace, cluster.keyspaces)
   const factors = findRfByDatacenter(target)
-  if (!factors) return err(`${keyspace} has no number of copies for each datacenter: use NetworkTopologyStrategy first`)
+  if (!factors)
+    return err(
+      joinSentences(
+        `Keyspace ${code(keyspace)} has no known replication factor per datacenter.`,
+        'This plan needs NetworkTopologyStrategy without transient replicas.',
+      ),
+    )
   const name = datacenter ?? (factors.size === 1 ? [...factors.keys()][0] : undefined)
   const currentRf = name === undefined ? undefined : factors.get(name)
   if (name === undefined || currentRf === undefined)
     return err(formatUnknownName('datacenter', name ?? '', factors.keys()))
   const rf = Number(to)
-  if (!/^[1-9]\d{0,2}$/.test(to)) return err(`--to takes a number of copies, not "${to}"`)
-  if (rf === currentRf) return err(`${keyspace} has ${currentRf} copies in ${name} already`)
+  if (!/^[1-9]\d{0,2}$/.test(to)) return err(`Invalid --to "${to}". Expected a replication factor from 1 to 999.`)
+  if (rf === currentRf) return err(`Keyspace ${code(keyspace)} already has RF ${currentRf} in datacenter ${name}.`)
   return ok({ params: { keyspace, datacenter: name, rf }, currentRf })
 }
 
@@ -82,16 +91,16 @@ const findAlterAction = (state: ClusterState, name: string) => {
 }
 
 const createRaiseStep = (params: PlanParameters): Step => ({
-  title: `Keep ${params.rf} copies of ${params.keyspace} in ${params.datacenter}`,
+  title: `Raise the RF of keyspace ${params.keyspace} in datacenter ${params.datacenter} to ${params.rf}`,
   guarantee: 'any one node',
   preconditions({ cluster }) {
     const nodeCount = cluster.datacenters.find(({ name }) => name === params.datacenter)?.nodes.length ?? 0
     return [
       {
-        description: `${params.datacenter} has a node for each copy: ${nodeCount} for ${params.rf}`,
+        description: `Datacenter ${params.datacenter} has at least ${params.rf} nodes. It has ${nodeCount}.`,
         isMet: nodeCount >= params.rf,
       },
-      { description: 'no node joins, leaves or moves', verifyWith: nodetool.status },
+      { description: 'No node is joining, leaving or moving.', verifyWith: nodetool.status },
     ]
   },
   edit: state => editReplication(params, state),
@@ -99,27 +108,24 @@ const createRaiseStep = (params: PlanParameters): Step => ({
     ...[findAlterAction(state, params.keyspace)].flat(),
     {
       kind: 'run',
-      on: `each node of ${params.datacenter}, one after another`,
+      on: `each node of datacenter ${params.datacenter}, one at a time`,
       command: nodetool.repair(params.keyspace),
     },
   ],
   outOfOrder: joinSentences(
-    'Until the repair has ended, reads may miss what only the older copies have.',
-    'Two new copies at once may make up a quorum that has nothing.',
+    'Until the repair is done, reads may miss data that only the old replicas have.',
+    'If you add two replicas at once, a quorum may consist only of empty replicas.',
   ),
 })
 
 const createLowerStep = (params: PlanParameters): Step => ({
-  title: `Keep ${params.rf} [copy|copies] of ${params.keyspace} in ${params.datacenter}`.replace(
-    '[copy|copies]',
-    params.rf === 1 ? 'copy' : 'copies',
-  ),
+  title: `Lower the RF of keyspace ${params.keyspace} in datacenter ${params.datacenter} to ${params.rf}`,
   guarantee: 'any one node',
-  preconditions: () => [{ description: 'no node joins, leaves or moves', verifyWith: nodetool.status }],
+  preconditions: () => [{ description: 'No node is joining, leaving or moving.', verifyWith: nodetool.status }],
   edit: state => editReplication(params, state),
   actions: state => [
     ...[findAlterAction(state, params.keyspace)].flat(),
-    { kind: 'run', on: `each node of ${params.datacenter}, one after another`, command: nodetool.cleanup },
+    { kind: 'run', on: `each node of datacenter ${params.datacenter}, one at a time`, command: nodetool.cleanup },
   ],
-  outOfOrder: 'Without the cleanup the disks stay as full as they are.',
+  outOfOrder: 'Without the cleanup, no disk space is freed.',
 })

@@ -4,6 +4,7 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { getOuterFamily } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -13,17 +14,21 @@ import type { ClusterState, Precondition, Procedure, Step } from '../procedure.t
 
 export const changeMtu: Procedure = {
   name: 'change-mtu',
-  summary: 'change the MTU of the mesh',
+  summary: 'Change the MTU of the WireGuard mesh',
   usage: '--to 1380',
   plan({ to = '' }, state) {
     const newMtu = Number(to)
-    if (!/^\d{3,5}$/.test(to) || newMtu < 576 || newMtu > 65535) return err(`--to takes an MTU in bytes, not "${to}"`)
+    if (!/^\d{3,5}$/.test(to) || newMtu < 576 || newMtu > 65535)
+      return err(`Invalid --to "${to}". Expected an MTU from 576 to 65535 bytes.`)
     const interfaces = state.cluster.mesh?.interfaces ?? []
-    if (interfaces.length === 0) return err('no file of WireGuard is here')
-    if (interfaces.every(iface => getMtu(iface) === newMtu)) return err(`every interface has an MTU of ${to} already`)
+    if (interfaces.length === 0) return err('No WireGuard configuration was found for this cluster.')
+    if (interfaces.every(iface => getMtu(iface) === newMtu)) return err(`Every interface already has MTU ${to}.`)
     return ok({
-      title: `Change the MTU of the mesh to ${to}`,
-      rationale: 'A packet that is too big for the way is dropped in silence: small ones pass, and streams hang.',
+      title: `Change the MTU of the WireGuard mesh to ${to}`,
+      rationale: joinSentences(
+        'Packets that are too large for the network path are silently dropped.',
+        'Small requests then succeed while streaming hangs.',
+      ),
       steps: [createMtuStep(newMtu)],
     })
   },
@@ -35,7 +40,7 @@ const getMtu = ({ file }: MeshInterface) => knownValue(file.interface.mtu)
 const overheadByFamily = { 4: 60, 6: 80 } as const
 
 const createMtuStep = (newMtu: number): Step => ({
-  title: `Write MTU = ${newMtu} on every host`,
+  title: `Set the MTU to ${newMtu} on every host`,
   guarantee: 'as before',
   preconditions: state => [checkUnderlayMtu(state, newMtu)],
   edit(state) {
@@ -54,11 +59,13 @@ const createMtuStep = (newMtu: number): Step => ({
   actions: ({ cluster }) =>
     [...new Set(cluster.mesh?.interfaces.map(iface => iface.interfaceName))].map(name => ({
       kind: 'run',
-      on: 'each host, one after another',
+      on: 'each host, one at a time',
       command: `ip link set dev ${quoteShellWord(name)} mtu ${newMtu}`,
     })),
-  outOfOrder:
-    'Until both ends have it, foretell check tells them apart; as long as the greater one fits the way, nothing is lost.',
+  outOfOrder: joinSentences(
+    'Until both ends of a tunnel have the new MTU, `foretell check` reports the difference.',
+    'No packets are lost as long as the larger MTU fits the network path.',
+  ),
 })
 
 /** Checks the MTU against the smallest underlay MTU in foretell.yaml, minus WireGuard's overhead. */
@@ -69,10 +76,10 @@ function checkUnderlayMtu({ cluster: { config, mesh } }: ClusterState, newMtu: n
   const isIpv6 = mesh?.interfaces.some(({ peers }) => peers.some(peer => getOuterFamily(peer) === 6))
   const overhead = overheadByFamily[isIpv6 ? 6 : 4]
   const pingSize = newMtu + overhead - (isIpv6 ? 48 : 28)
-  const verifyWith = `ping -M do -s ${pingSize} HOST, between all hosts, outside of the tunnels`
-  if (underlayMtus.length === 0)
-    return { description: `every way carries packets of ${newMtu + overhead} bytes`, verifyWith }
+  const verifyWith = `ping -M do -s ${pingSize} HOST`
+  const requirement = `Outside the tunnels, every path between hosts carries packets of ${newMtu + overhead} bytes.`
+  if (underlayMtus.length === 0) return { description: requirement, verifyWith }
   const minMtu = Math.min(...underlayMtus)
-  const description = `every way carries packets of ${newMtu + overhead} bytes: the narrowest one has ${minMtu}`
+  const description = `${requirement} The smallest path MTU in foretell.yaml is ${minMtu}.`
   return { description, isMet: minMtu >= newMtu + overhead, verifyWith }
 }

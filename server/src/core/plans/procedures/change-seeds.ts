@@ -12,36 +12,35 @@ import { buildSeedReloadActions, writeSeeds } from '../seed-lists.ts'
 
 export const changeSeeds: Procedure = {
   name: 'change-seeds',
-  summary: 'name other nodes as seeds',
+  summary: 'Replace the seed nodes',
   usage: '--to 10.20.1.12,10.20.2.12',
   plan({ to }, state) {
     const newSeeds = (to ?? '').split(',').flatMap(seed => seed.trim() || [])
-    if (newSeeds.length === 0) return err('change-seeds needs --to ADDRESS,ADDRESS')
+    if (newSeeds.length === 0) return err('change-seeds needs --to ADDRESS,ADDRESS.')
     const { nodes } = state.cluster
     const unknownSeed = newSeeds.find(
       seed => !nodes.some(({ knownAddresses }) => knownAddresses.includes(normalizeIpAddress(seed) ?? seed)),
     )
-    if (unknownSeed !== undefined) return err(`no node here has the address ${unknownSeed}`)
+    if (unknownSeed !== undefined) return err(`No node in this cluster has the address ${unknownSeed}.`)
     const problem = validateNodesEditable(state, nodes)
     if (problem !== undefined) return err(problem)
     const isNewSeed = (seed: string) => newSeeds.includes(seed)
     return ok({
-      title: `Name ${formatList(newSeeds, 6)} as seeds`,
-      rationale:
-        'A node that starts asks its seeds who else is there. Where none of a new list answers, it does not start.',
+      title: `Change the seeds to ${formatList(newSeeds, 6)}`,
+      rationale: 'A starting node asks its seeds for the other nodes. If no seed responds, it will not start.',
       steps: [
         createSeedStep(
-          'Name the new seeds beside the old ones',
+          'Add the new seeds and keep the old ones',
           seeds =>
             newSeeds.every(seed => seeds.includes(seed))
               ? seeds
               : [...seeds, ...newSeeds.filter(seed => !seeds.includes(seed))],
-          'Every seed replaced at once: a node that restarts while the new ones are down is refused.',
+          'If you replace all seeds at once, a node that restarts while the new seeds are down will not start.',
         ),
         createSeedStep(
-          'Take the old seeds out',
+          'Remove the old seeds',
           seeds => (seeds.every(isNewSeed) ? seeds : newSeeds),
-          'Nodes that still have the old list alone ask for hosts that may be gone.',
+          'Nodes that list only the old seeds depend on hosts that may no longer exist.',
         ),
       ],
     })

@@ -3,6 +3,7 @@
  * written first, so that no node changes its location.
  */
 import { err, ok } from '../../control-flow/result.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { dirName } from '../../source/source-file.ts'
@@ -14,32 +15,45 @@ const targetSnitch = 'GossipingPropertyFileSnitch'
 
 export const changeSnitch: Procedure = {
   name: 'change-snitch',
-  summary: 'read the names of datacenters and racks from a file of each node',
+  summary: 'Switch the snitch and keep the datacenter and rack names',
   usage: `--to ${targetSnitch}`,
   plan({ to = targetSnitch }, state) {
     const { nodes } = state.cluster
     if (to !== targetSnitch)
-      return err(`a plan leads to ${targetSnitch} alone: the names that ${to} would give, no file of yours decides`)
+      return err(
+        joinSentences(
+          `This plan can only switch to ${targetSnitch}.`,
+          `Your files do not determine the datacenter and rack names that ${to} would use.`,
+        ),
+      )
     const problem = validateNodesEditable(state, nodes) ?? validateNodes(nodes)
     if (problem !== undefined) return err(problem)
     return ok({
       title: `Change the snitch to ${targetSnitch}`,
-      rationale:
-        'A node with data refuses to start in a datacenter or rack of another name. Other names need a new datacenter.',
+      rationale: joinSentences(
+        'A node with data will not start if its datacenter or rack name changes.',
+        'To use different names, add a new datacenter.',
+      ),
       steps: [writeRackdcStep, switchSnitchStep],
     })
   },
 }
 
 function validateNodes(nodes: readonly Node[]): string | undefined {
-  if (nodes.every(node => knownValue(node.snitch) === targetSnitch)) return `every node has ${targetSnitch} already`
+  if (nodes.every(node => knownValue(node.snitch) === targetSnitch)) return `Every node already uses ${targetSnitch}.`
   const withoutLocation = nodes.find(
     ({ location }) => location.datacenter.kind !== 'known' || location.rack.kind !== 'known',
   )
   if (withoutLocation)
-    return `the datacenter and rack of ${withoutLocation.name} are not known: nodetool status shows them`
+    return `The datacenter or rack of node ${withoutLocation.name} is unknown. ${code('nodetool status')} shows both.`
   const shared = nodes.find(({ yamlIsShared }) => yamlIsShared)
-  return shared && `${shared.yaml!.file.path} is shared: each node needs a folder with a cassandra-rackdc.properties`
+  return (
+    shared &&
+    joinSentences(
+      `Several nodes share ${shared.yaml!.file.path}.`,
+      'Each node needs its own folder for its cassandra-rackdc.properties.',
+    )
+  )
 }
 
 /** Returns the path of the node's cassandra-rackdc.properties. A new file goes next to its cassandra.yaml. */
@@ -49,7 +63,7 @@ const getRackdcPath = ({ rackdc, yaml }: Node) => {
 }
 
 const writeRackdcStep: Step = {
-  title: 'Write the names that nodes have now',
+  title: 'Write the current datacenter and rack names to cassandra-rackdc.properties',
   guarantee: 'as before',
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -59,18 +73,20 @@ const writeRackdcStep: Step = {
     }
     return drafts.contents
   },
-  outOfOrder: 'Without them the new snitch takes other names, and nodes refuse to start.',
+  outOfOrder: 'Without these files, the new snitch uses different names, and the nodes will not start.',
 }
 
 const switchSnitchStep = createRollingStep({
-  title: `Use ${targetSnitch}`,
+  title: `Set endpoint_snitch to ${targetSnitch}`,
   preconditions: [
     {
-      description: 'nodetool status shows the datacenters and racks that the files name',
+      description: 'The running cluster has the same datacenter and rack names as the files.',
       verifyWith: 'nodetool status',
     },
   ],
-  outOfOrder:
-    'A node that is left behind goes on telling the others its old names: the same ones, as long as nobody edits them.',
+  outOfOrder: joinSentences(
+    'A node that keeps the old snitch continues to report its old datacenter and rack names.',
+    'They match the new names only as long as nobody edits them.',
+  ),
   write: (drafts, state: ClusterState) => writeSetting(drafts, state.cluster.nodes, ['endpoint_snitch'], targetSnitch),
 })

@@ -3,6 +3,7 @@
  * every client has switched.
  */
 import { err, ok } from '../../control-flow/result.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -16,19 +17,21 @@ const getTlsState = (node: Node) => knownValue(getClientEncryption(node))
 
 export const clientEncryptionProcedure: Procedure = {
   name: 'client-encryption',
-  summary: 'make clients use TLS, or no longer',
+  summary: 'Enable or disable TLS for clients',
   usage: '--to on | off',
   plan({ to = 'on' }, state) {
-    if (to !== 'on' && to !== 'off') return err(`--to takes on or off, not "${to}"`)
+    if (to !== 'on' && to !== 'off') return err(`Invalid --to "${to}". Choose from: on, off`)
     const undetermined = state.cluster.nodes.find(node => getTlsState(node) === undefined)
     const problem = undetermined
-      ? `whether clients of ${undetermined.name} use TLS now is not known: a template fills it in`
+      ? `The current client encryption of node ${undetermined.name} is unknown, because it comes from a template.`
       : validateClusterEditable(state)
     if (problem !== undefined) return err(problem)
     return ok({
-      title: to === 'on' ? 'Make clients use TLS' : 'Let clients connect without TLS',
-      rationale:
-        'A node that takes only the one cuts off every client that speaks the other, node by node as they restart.',
+      title: to === 'on' ? 'Enable TLS for clients' : 'Disable TLS for clients',
+      rationale: joinSentences(
+        'A node that accepts only TLS, or only unencrypted connections, rejects all other clients after its restart.',
+        'So the nodes accept both kinds until every client has switched.',
+      ),
       steps: [createAcceptBothStep(to === 'on' ? 'off' : 'on'), createSwitchClientsStep(to), createEnforceStep(to)],
     })
   },
@@ -40,9 +43,9 @@ export const clientEncryptionProcedure: Procedure = {
  */
 const createAcceptBothStep = (from: 'on' | 'off'): Step =>
   createRollingStep({
-    title: 'Take connections with TLS and without',
-    preconditions: [{ description: 'each node has a keystore with its own certificate' }],
-    outOfOrder: 'Clients that speak the other are refused by each node from its restart on.',
+    title: 'Accept clients with and without TLS',
+    preconditions: [{ description: 'Each node has a keystore with its own certificate.' }],
+    outOfOrder: 'Without this step, each restarted node rejects the clients that have not switched yet.',
     write(drafts, { cluster }) {
       for (const node of cluster.nodes.filter(candidate => getTlsState(candidate) === from)) {
         const values = [
@@ -56,22 +59,22 @@ const createAcceptBothStep = (from: 'on' | 'off'): Step =>
   })
 
 const createSwitchClientsStep = (to: 'on' | 'off'): Step => ({
-  title: to === 'on' ? 'Switch TLS on in every client' : 'Switch TLS off in every client',
+  title: to === 'on' ? 'Enable TLS in every client' : 'Disable TLS in every client',
   guarantee: 'as before',
   actions: () => [
     {
       kind: 'do',
-      instruction: 'Roll the drivers’ new setting out, and do not forget tools: cqlsh, backups, monitoring.',
+      instruction: 'Roll out the new driver setting. Include tools such as cqlsh, backups and monitoring.',
     },
   ],
-  outOfOrder: 'A client that is left behind is cut off by the next step.',
+  outOfOrder: 'A client that has not switched will be disconnected in the next step.',
 })
 
 const createEnforceStep = (to: 'on' | 'off'): Step =>
   createRollingStep({
-    title: to === 'on' ? 'Take TLS alone' : 'Take no TLS any more',
-    preconditions: [{ description: 'no client is left behind: the nodes’ logs and your own lists of clients tell' }],
-    outOfOrder: 'Every client that was forgotten is refused.',
+    title: to === 'on' ? 'Require TLS' : 'Stop accepting TLS',
+    preconditions: [{ description: 'Every client has switched. Check the node logs and your own list of clients.' }],
+    outOfOrder: 'Any client that has not switched will be rejected.',
     write(drafts, { cluster }) {
       const nodes = cluster.nodes.filter(node => getTlsState(node) !== to)
       writeSetting(drafts, nodes, [section, 'enabled'], String(to === 'on'))

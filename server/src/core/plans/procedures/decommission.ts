@@ -4,7 +4,7 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -18,18 +18,20 @@ import { buildTunnelSyncActions } from '../sync-tunnels.ts'
 
 export const decommission: Procedure = {
   name: 'decommission',
-  summary: 'take a live node out of the cluster',
+  summary: 'Remove a live node from the cluster',
   usage: '--node db3',
   plan({ node: name }, state) {
-    if (name === undefined) return err('decommission needs --node NAME')
+    if (name === undefined) return err('decommission needs --node NAME.')
     const node = state.cluster.nodes.find(candidate => candidate.name === name)
     if (!node) return createUnknownNameError('node', name, state.cluster.nodes)
     const problem = validateNodesEditable(state, [node])
     if (problem !== undefined) return err(problem)
     return ok({
-      title: `Take ${name} out of the cluster`,
-      rationale:
-        'A node that is only switched off stays in the ring as down, its copies are missing, and levels go on counting them.',
+      title: `Decommission node ${name}`,
+      rationale: joinSentences(
+        'A node that is only shut down stays in the ring as a down node.',
+        'Its replicas are unavailable, but consistency levels still count them.',
+      ),
       steps: [...(includesSeed(state, [node]) ? [createSeedRemovalStep([node])] : []), createDecommissionStep([node])],
     })
   },
@@ -42,7 +44,7 @@ const findCurrentNodes = ({ cluster }: ClusterState, nodes: readonly Node[]) => 
 
 /** Creates the step that removes the nodes from every seed list. */
 export const createSeedRemovalStep = (nodes: readonly Node[]): Step => ({
-  title: msg`Take ${nodes} out of the lists of seeds`,
+  title: msg`Remove [node|nodes] ${nodes} from the seed lists`,
   guarantee: 'as before',
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -50,7 +52,10 @@ export const createSeedRemovalStep = (nodes: readonly Node[]): Step => ({
     return drafts.contents
   },
   actions: buildSeedReloadActions,
-  outOfOrder: 'A node that starts later asks seeds that are gone, and does not start where it finds no other.',
+  outOfOrder: joinSentences(
+    'Without this step, a node that starts later contacts seeds that no longer exist.',
+    'It will not start unless it reaches another node.',
+  ),
 })
 
 /** The additional work when a whole datacenter is decommissioned. */
@@ -65,12 +70,15 @@ interface DatacenterRemoval {
 }
 
 export const createDecommissionStep = (nodes: readonly Node[], removal?: DatacenterRemoval): Step => ({
-  title: msg`Let ${nodes} hand over [its|their] data and leave`,
+  title: msg`Decommission [node|nodes] ${nodes}`,
   guarantee: 'any one node',
   preconditions: state => [
-    { description: 'every node is up, and none joins, leaves or moves', verifyWith: nodetool.status },
+    { description: 'Every node is up, and no node is joining, leaving or moving.', verifyWith: nodetool.status },
     ...checkRemainingNodes(state.cluster, findCurrentNodes(state, nodes)),
-    { description: 'the disks of the others have room for what they take over', verifyWith: nodetool.status },
+    {
+      description: 'The remaining nodes have enough disk space for the data that they take over.',
+      verifyWith: nodetool.status,
+    },
   ],
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -83,12 +91,15 @@ export const createDecommissionStep = (nodes: readonly Node[], removal?: Datacen
     ...buildDecommissionCommands(nodes, removal?.isForced === true),
     {
       kind: 'do',
-      instruction: msg`Only when nodetool status shows [it|them] no more, stop Cassandra on ${nodes} and remove the files.`,
+      instruction: joinSentences(
+        msg`Wait until ${code('nodetool status')} no longer lists [node|nodes] ${nodes}.`,
+        'Only then stop Cassandra there and remove the files.',
+      ),
     },
-    ...buildTunnelSyncActions(after.cluster.mesh?.interfaces ?? [], 'each host that is left'),
+    ...buildTunnelSyncActions(after.cluster.mesh?.interfaces ?? [], 'each remaining host'),
     ...(removal?.actions(after) ?? []),
   ],
-  outOfOrder: 'Files and tunnels that go first leave a node that runs, and cannot hand over its data.',
+  outOfOrder: 'If you remove the files and tunnels first, the node keeps running but cannot hand over its data.',
 })
 
 function buildDecommissionCommands(nodes: readonly Node[], isForced: boolean): readonly StepAction[] {
@@ -97,9 +108,9 @@ function buildDecommissionCommands(nodes: readonly Node[], isForced: boolean): r
   const command = nodetool.decommission
   return [
     ...(unforced.length > 0
-      ? [{ kind: 'run' as const, on: msg`${unforced}${unforced.length > 1 && ', one after another'}`, command }]
+      ? [{ kind: 'run' as const, on: msg`[node|nodes] ${unforced}[|, one at a time]`, command }]
       : []),
-    ...(last ? [{ kind: 'run' as const, on: `${last.name}, the last one`, command: `${command} --force` }] : []),
+    ...(last ? [{ kind: 'run' as const, on: `the last node, ${last.name}`, command: `${command} --force` }] : []),
   ]
 }
 
@@ -110,7 +121,10 @@ function checkRemainingNodes({ datacenters, keyspaces }: Cluster, leaving: reado
     const remaining = nodes.filter(node => !leavingSet.has(node)).length
     if (remaining === nodes.length || remaining === 0) return []
     const maxRf = Math.max(0, ...keyspaces.map(keyspace => findRfByDatacenter(keyspace)?.get(name) ?? 0))
-    const description = `${name} keeps as many nodes as a keyspace has copies there: ${remaining} for ${maxRf}`
+    const description = joinSentences(
+      `Datacenter ${name} keeps at least as many nodes as its highest replication factor (RF ${maxRf}).`,
+      msg`${remaining} [node|nodes] will remain.`,
+    )
     return [{ description, isMet: remaining >= maxRf }]
   })
 }

@@ -6,7 +6,7 @@
 
 import { isCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { formatList } from '../../format/text-format.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { getInternodeEncryption, type InternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getStringSetting } from '../../model/node/setting.ts'
@@ -35,25 +35,30 @@ const acceptsTls = (node: Node) =>
 
 export const internodeEncryptionProcedure: Procedure = {
   name: 'internode-encryption',
-  summary: 'switch TLS between nodes on or off',
+  summary: 'Enable or disable TLS between nodes',
   usage: '--to all | dc | rack | none',
   plan({ to = 'all' }, state) {
     const { nodes } = state.cluster
     const mode = encryptionModes.find(candidate => candidate === to)
-    if (!mode) return err(`--to takes ${formatList(encryptionModes, 4)}, not "${to}"`)
+    if (!mode) return err(`Invalid --to "${to}". Choose from: ${encryptionModes.join(', ')}`)
     const undetermined = nodes.find(node => getInternodeEncryption(node).kind === 'unknown')
     const problem = undetermined
-      ? `whether ${undetermined.name} uses TLS now is not known: a template fills it in`
+      ? `The current internode encryption of node ${undetermined.name} is unknown, because it comes from a template.`
       : validateClusterEditable(state)
     if (problem !== undefined) return err(problem)
     if (!nodes.every(({ version }) => isCertainlySince(version, '4.0')))
       return err(
-        'before 4.0 a node takes TLS or plain connections from the others, never both: upgrade to 4.0 first, or stop all nodes, write the setting into every file, and start them',
+        joinSentences(
+          'Before 4.0, internode encryption cannot be changed with a rolling restart.',
+          'Upgrade to 4.0 first, or stop all nodes, change the setting on every node, and start them again.',
+        ),
       )
     return ok({
-      title: mode === 'none' ? 'Switch TLS between nodes off' : `Switch TLS between nodes on (${mode})`,
-      rationale:
-        'The nodes must go on talking to each other while some are restarted and some are not yet: each rolling restart changes only what the other side accepts already.',
+      title: mode === 'none' ? 'Disable TLS between nodes' : `Enable TLS between nodes (${mode})`,
+      rationale: joinSentences(
+        'Restarted nodes must stay connected to the nodes that have not restarted yet.',
+        'So each rolling restart changes only what the other side already accepts.',
+      ),
       steps: mode === 'none' ? disableSteps : createEnableSteps(mode, nodes.every(supportsTlsFallback)),
     })
   },
@@ -77,16 +82,21 @@ const createOptionsStep = (
 const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): readonly Step[] => [
   createOptionsStep(
     {
-      title: 'Give every node its keystore and truststore, and go on dialling without TLS',
+      title: 'Add a keystore and truststore to every node, and keep connecting without TLS',
       isCombinable: fallsBack,
       preconditions: [
         {
-          description:
-            'each node has a keystore with its own certificate, and a truststore with the authority of all of them',
+          description: joinSentences(
+            'Each node has a keystore with its own certificate,',
+            'and a truststore with the certificate authority of all nodes.',
+          ),
         },
       ],
-      outOfOrder:
-        'Before 5.0 the first node that dials TLS reaches nobody and does not even start, with `optional: true` either: Unable to gossip with any peers. From 5.0 on it dials again without TLS.',
+      outOfOrder: joinSentences(
+        'Without this step, the first node that connects with TLS reaches no peer.',
+        'Before 5.0 it will not start, even with `optional: true`, and logs "Unable to gossip with any peers".',
+        'In 5.0 and later, a node with `optional: true` retries without TLS.',
+      ),
     },
     node => !acceptsTls(node),
     node => [
@@ -97,9 +107,9 @@ const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): reado
   ),
   createOptionsStep(
     {
-      title: 'Dial TLS, and still take connections without it',
+      title: 'Connect with TLS, and still accept unencrypted connections',
       isCombinable: fallsBack,
-      outOfOrder: 'Without `optional: true` a restarted node refuses all that are not restarted yet.',
+      outOfOrder: 'Without `optional: true`, a restarted node rejects the nodes that have not restarted yet.',
     },
     node => knownValue(getInternodeEncryption(node)) !== mode,
     () => [
@@ -111,8 +121,8 @@ const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): reado
     ? [
         createOptionsStep(
           {
-            title: 'Take TLS alone',
-            outOfOrder: 'Done while some node still dials without TLS, it cuts that node off.',
+            title: 'Require TLS',
+            outOfOrder: 'Any node that still connects without TLS will be cut off.',
           },
           node => isOptional(node) !== false,
           () => [['optional', 'false']],
@@ -124,16 +134,16 @@ const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): reado
 const disableSteps: readonly Step[] = [
   createOptionsStep(
     {
-      title: 'Take connections without TLS, too',
-      outOfOrder: 'The first node that dials without TLS is refused by all others.',
+      title: 'Also accept unencrypted connections',
+      outOfOrder: 'Without this step, all other nodes reject the first node that connects without TLS.',
     },
     node => connectsWithTls(node) && isOptional(node) !== true,
     () => [['optional', 'true']],
   ),
   createOptionsStep(
     {
-      title: 'Dial without TLS, and still take it',
-      outOfOrder: 'A node that takes no TLS any more refuses all that are not restarted yet.',
+      title: 'Connect without TLS, and still accept TLS',
+      outOfOrder: 'A node that stops accepting TLS in this step rejects the nodes that have not restarted yet.',
     },
     connectsWithTls,
     () => [
@@ -143,8 +153,8 @@ const disableSteps: readonly Step[] = [
   ),
   createOptionsStep(
     {
-      title: 'Take no TLS any more',
-      outOfOrder: 'Done while some node still dials TLS, it cuts that node off.',
+      title: 'Stop accepting TLS',
+      outOfOrder: 'Any node that still connects with TLS will be cut off.',
     },
     node => isOptional(node) !== false,
     () => [['optional', 'false']],

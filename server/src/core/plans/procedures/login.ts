@@ -4,7 +4,7 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
@@ -21,17 +21,19 @@ const hasAuthorizer = (node: Node) => knownValue(getClassSetting(node, 'authoriz
 
 export const loginProcedure: Procedure = {
   name: 'login',
-  summary: 'ask clients for a name and a password, then for permissions',
+  summary: 'Enable authentication and authorization',
   usage: '',
   plan(_, state) {
     const problem = validateNodesEditable(state, state.cluster.nodes)
     if (problem !== undefined) return err(problem)
     if (state.cluster.nodes.every(node => hasAuthenticator(node) && hasAuthorizer(node)))
-      return err('every node asks for logins and permissions already')
+      return err('Authentication and authorization are already enabled on every node.')
     return ok({
-      title: 'Ask clients to log in',
-      rationale:
-        'A node that asks for logins refuses every client without one from its restart on. Until then it ignores them.',
+      title: 'Enable authentication and authorization',
+      rationale: joinSentences(
+        'Once a node restarts with authentication enabled, it rejects clients without credentials.',
+        'Until then it ignores credentials, so clients can start sending them early.',
+      ),
       steps: [
         replicateAuthStep,
         createRolesStep,
@@ -66,7 +68,7 @@ function computeAuthReplication({ cluster }: ClusterState): ReadonlyMap<Keyspace
 }
 
 const replicateAuthStep: Step = {
-  title: 'Keep copies of system_auth in every datacenter',
+  title: 'Replicate system_auth to every datacenter',
   guarantee: 'as before',
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -78,12 +80,15 @@ const replicateAuthStep: Step = {
     return [
       (systemAuth && buildAlterAction(systemAuth)) ?? {
         kind: 'do',
-        instruction: `Give system_auth ${recommendedAuthRf} copies in each datacenter, with ALTER KEYSPACE.`,
+        instruction: joinSentences(
+          `Use ${code('ALTER KEYSPACE')} to give keyspace ${code('system_auth')}`,
+          `a replication factor of ${recommendedAuthRf} in each datacenter.`,
+        ),
       },
-      { kind: 'run', on: 'each node, one after another', command: nodetool.repair('system_auth') },
+      { kind: 'run', on: 'each node, one at a time', command: nodetool.repair('system_auth') },
     ]
   },
-  outOfOrder: 'With a single copy nobody can log in while its node is down.',
+  outOfOrder: 'If keyspace `system_auth` has RF 1, a user cannot log in while the node that stores the role is down.',
 }
 
 /**
@@ -103,9 +108,9 @@ function createFirstNodeStep({ isEnabled, key, value, describeSetup, ...step }: 
     ...step,
     guarantee: 'as before',
     preconditions: state => [
-      buildOutagePrecondition(state, getFirstNode(state).name, [`node:${getFirstNode(state).name}`]),
+      buildOutagePrecondition(state, `node ${getFirstNode(state).name}`, [`node:${getFirstNode(state).name}`]),
       {
-        description: `clients are kept away from ${getFirstNode(state).name}: it refuses them until they are prepared`,
+        description: `No client uses node ${getFirstNode(state).name}, which rejects clients until they are set up.`,
       },
     ],
     edit(state) {
@@ -121,46 +126,52 @@ function createFirstNodeStep({ isEnabled, key, value, describeSetup, ...step }: 
 }
 
 const createRolesStep = createFirstNodeStep({
-  title: 'Ask for logins on one node, and make the roles there',
+  title: 'Enable authentication on one node, and create the roles there',
   isEnabled: hasAuthenticator,
   key: 'authenticator',
   value: 'PasswordAuthenticator',
   describeSetup: node =>
     joinSentences(
-      `Log in on ${node} as cassandra: create a superuser of your own, and a role for each client.`,
-      'Then log in as your own superuser, and take LOGIN and SUPERUSER from cassandra.',
+      `Log in to node ${node} as ${code('cassandra')}. Create your own superuser, and a role for each client.`,
+      'Then log in as your superuser, and set `LOGIN = false` and `SUPERUSER = false` for the role `cassandra`.',
     ),
   outOfOrder: joinSentences(
-    'Roles can be made only on a node that asks for logins: elsewhere everybody is anonymous.',
-    'Until they are there, clients that turn to this node are refused.',
+    'Roles can be created only on a node with authentication enabled, because all users are anonymous elsewhere.',
+    'Until the roles exist, this node rejects clients.',
   ),
 })
 
 const grantPermissionsStep = createFirstNodeStep({
-  title: 'Ask for permissions on one node, and grant them there',
+  title: 'Enable authorization on one node, and grant the permissions there',
   isEnabled: hasAuthorizer,
   key: 'authorizer',
   value: 'CassandraAuthorizer',
   describeSetup: node =>
-    `Log in on ${node} as your superuser, and give each role what it needs: GRANT … ON KEYSPACE … TO …`,
+    joinSentences(
+      `Log in to node ${node} as your superuser.`,
+      'Grant each role the permissions that it needs, with `GRANT … ON KEYSPACE … TO …`.',
+    ),
   outOfOrder: joinSentences(
-    'Only a node that asks for permissions takes a GRANT.',
-    'Until they are granted, each restarted node refuses what clients ask.',
+    '`GRANT` works only on a node with authorization enabled.',
+    'Until the permissions are granted, each restarted node rejects client requests.',
   ),
 })
 
 const configureClientsStep: Step = {
-  title: 'Give every client its name and password',
+  title: 'Configure every client with its credentials',
   guarantee: 'as before',
   actions: () => [
-    { kind: 'do', instruction: 'Roll out the drivers’ new setting: nodes that do not ask for a login ignore it.' },
+    {
+      kind: 'do',
+      instruction: 'Roll out the user name and password to the drivers. Nodes without authentication ignore them.',
+    },
   ],
-  outOfOrder: 'Clients without a login are refused node by node, as these restart.',
+  outOfOrder: 'Each node will reject clients without credentials once it restarts with authentication enabled.',
 }
 
 const enableAuthenticationStep = createRollingStep({
-  title: 'Ask for logins on every node',
-  outOfOrder: 'While some nodes ask and others do not, it depends on the node whether a client is let in.',
+  title: 'Enable authentication on every node',
+  outOfOrder: 'While only some nodes require authentication, whether a client can connect depends on the node.',
   write: (drafts, { cluster }) =>
     writeSetting(
       drafts,
@@ -171,9 +182,9 @@ const enableAuthenticationStep = createRollingStep({
 })
 
 const enableAuthorizationStep = createRollingStep({
-  title: 'Ask for permissions on every node',
-  preconditions: [{ description: 'every role has what it needs', verifyWith: 'LIST ALL PERMISSIONS' }],
-  outOfOrder: 'A role without permissions is refused whatever it asks.',
+  title: 'Enable authorization on every node',
+  preconditions: [{ description: 'Every role has the permissions that it needs.', verifyWith: 'LIST ALL PERMISSIONS' }],
+  outOfOrder: 'All requests of a role without permissions will be rejected.',
   write: (drafts, { cluster }) =>
     writeSetting(
       drafts,

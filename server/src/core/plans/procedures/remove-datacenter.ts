@@ -5,7 +5,7 @@
 
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import { createFileDrafts, type FileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { includesSeed } from '../node-removal.ts'
@@ -17,23 +17,30 @@ import { createDecommissionStep, createSeedRemovalStep } from './decommission.ts
 
 export const removeDatacenter: Procedure = {
   name: 'remove-datacenter',
-  summary: 'take a datacenter out, without a copy or a client lost',
+  summary: 'Move the clients of a datacenter away, and remove it',
   usage: '--dc frankfurt',
   plan({ datacenter, to }, state) {
     const { datacenters } = state.cluster
-    if (datacenter === undefined) return err('remove-datacenter needs --dc NAME')
+    if (datacenter === undefined) return err('remove-datacenter needs --dc NAME.')
     const names = datacenters.map(({ name }) => name as string)
     const nodes = datacenters.find(({ name }) => name === datacenter)?.nodes
     if (!nodes) return err(formatUnknownName('datacenter', datacenter, names))
     const others = names.filter(name => name !== datacenter)
     const [successor = undefined] = to === undefined ? others : others.filter(name => name === to)
-    if (successor === undefined) return err(`no datacenter is left for the clients of ${datacenter}`)
+    if (successor === undefined)
+      return err(
+        to === undefined
+          ? `There is no other datacenter for the clients of ${datacenter}.`
+          : `Invalid --to "${to}". Expected another datacenter of this cluster for the clients of ${datacenter}.`,
+      )
     const problem = validateNodesEditable(state, nodes)
     if (problem !== undefined) return err(problem)
     return ok({
-      title: `Take the datacenter ${datacenter} out`,
-      rationale:
-        'Nodes or files that go first leave a datacenter that levels still count: QUORUM waits for copies that nobody has.',
+      title: `Remove datacenter ${datacenter}`,
+      rationale: joinSentences(
+        'If you remove the nodes or their files first, consistency levels still count the datacenter.',
+        'QUORUM then waits for replicas that no longer exist.',
+      ),
       steps: [
         createMoveClientsStep(datacenter, successor),
         createRepairStep(datacenter, successor),
@@ -58,7 +65,7 @@ export const removeDatacenter: Procedure = {
 }
 
 const createMoveClientsStep = (datacenter: string, successor: string): Step => ({
-  title: `Send the clients of ${datacenter} to ${successor}`,
+  title: `Move the clients of datacenter ${datacenter} to ${successor}`,
   guarantee: 'as before',
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -73,28 +80,31 @@ const createMoveClientsStep = (datacenter: string, successor: string): Step => (
   },
   actions: ({ cluster }) => {
     const command = getClientStatsCommand(cluster.version.series)
-    const on = `each node of ${datacenter}, until only your own sessions are left`
+    const on = `each node of datacenter ${datacenter}, until only your own sessions are left`
     return [
       {
         kind: 'do',
-        instruction: `Point clients at nodes of ${successor}, and name ${successor} as the local datacenter of their drivers.`,
+        instruction: `In the drivers, set the local datacenter to ${successor} and use its nodes as contact points.`,
       },
       ...(command === undefined ? [] : [{ kind: 'run' as const, on, command }]),
     ]
   },
-  outOfOrder: `LOCAL_ONE and LOCAL_QUORUM fail in ${datacenter} from the moment on at which no keyspace names it.`,
+  outOfOrder: `LOCAL_ONE and LOCAL_QUORUM requests in datacenter ${datacenter} will fail once it has no replicas.`,
 })
 
 const createRepairStep = (datacenter: string, successor: string): Step => ({
-  title: `Bring the last writes of ${datacenter} over`,
+  title: `Repair, so that ${successor} has the last writes of datacenter ${datacenter}`,
   guarantee: 'as before',
   actions: state =>
     listReplicatedKeyspaces(state, datacenter).map(({ name }) => ({
       kind: 'run',
-      on: `each node of ${successor}, one after another`,
+      on: `each node of datacenter ${successor}, one at a time`,
       command: nodetool.repair(name),
     })),
-  outOfOrder: `What only ${datacenter} took, hints that expired among it, is lost with its copies.`,
+  outOfOrder: joinSentences(
+    `Without the repair, writes that reached only datacenter ${datacenter} will be lost.`,
+    'This includes writes whose hints have expired.',
+  ),
 })
 
 const listReplicatedKeyspaces = ({ cluster }: ClusterState, datacenter: string) =>
@@ -123,7 +133,7 @@ function writeDatacenterRf(
 }
 
 const createDropReplicasStep = (datacenter: string): Step => ({
-  title: `Keep no copies in ${datacenter}`,
+  title: `Remove datacenter ${datacenter} from the replication of the keyspaces`,
   guarantee: 'any one node',
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -137,14 +147,16 @@ const createDropReplicasStep = (datacenter: string): Step => ({
     {
       kind: 'do',
       instruction: joinSentences(
-        `Take ${datacenter} out of the maps of every other keyspace that names it, too: DESCRIBE SCHEMA tells.`,
+        `Also remove datacenter ${datacenter} from the replication of every other keyspace.`,
+        '`DESCRIBE SCHEMA` lists the keyspaces.',
         requiresAuthEverywhere(state) &&
-          `system_auth keeps one copy there: it must name every datacenter that has nodes.`,
+          `Keep RF 1 in ${datacenter} for ${code('system_auth')}, which needs replicas in every datacenter with nodes.`,
       ),
     },
   ],
   outOfOrder: joinSentences(
-    `A node of ${datacenter} that leaves while keyspaces name it gives its data to the others there,`,
-    'until nodetool refuses: Not enough live nodes to maintain replication factor.',
+    `While keyspaces have replicas in datacenter ${datacenter}, a leaving node streams its data to the others there.`,
+    'In 4.0 and later, `nodetool decommission` eventually fails',
+    'with "Not enough live nodes to maintain replication factor".',
   ),
 })

@@ -4,6 +4,7 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -18,20 +19,22 @@ const replaceFlag = '-Dcassandra.replace_address_first_boot='
 
 export const replaceNode: Procedure = {
   name: 'replace-node',
-  summary: 'put an empty node in the place of a dead one',
+  summary: 'Replace a dead node with an empty one',
   usage: '--node db3',
   plan({ node: name }, state) {
     const { nodes } = state.cluster
-    if (name === undefined) return err('replace-node needs --node NAME')
+    if (name === undefined) return err('replace-node needs --node NAME.')
     const node = nodes.find(candidate => candidate.name === name)
     if (!node) return createUnknownNameError('node', name, nodes)
     const address = knownValue(node.addresses.effectiveBroadcast)
     const problem = validateNodesEditable(state, [node])
-    if (problem !== undefined || address === undefined) return err(problem ?? `the address of ${name} is not known`)
+    if (problem !== undefined || address === undefined) return err(problem ?? `The address of node ${name} is unknown.`)
     return ok({
-      title: `Replace ${name}`,
-      rationale:
-        'The new node takes over the tokens of the dead one and copies its data. Removing the dead one first moves everything twice.',
+      title: `Replace node ${name}`,
+      rationale: joinSentences(
+        'The new node takes over the tokens of the dead node and streams their data from the other replicas.',
+        'Removing the dead node first would move the data twice.',
+      ),
       steps: [
         ...(includesSeed(state, [node]) ? [createSeedRemovalStep([node])] : []),
         createReplaceStep(name, address),
@@ -58,12 +61,15 @@ function readWithoutFlag(drafts: FileDrafts, path: string): string {
 }
 
 const createReplaceStep = (name: string, address: string): Step => ({
-  title: `Start an empty ${name} in the place of the dead one`,
+  title: `Start an empty node in place of ${name}`,
   guarantee: 'as before',
   preconditions: state => [
-    { description: `${name} is down (DN), and its old disk is never started again`, verifyWith: nodetool.status },
-    buildOutagePrecondition(state, name, [`node:${name}`]),
-    { description: 'its folders for data, commit log, hints and saved caches are empty' },
+    {
+      description: `Node ${name} is down (DN), and will never be started from its old disk again.`,
+      verifyWith: nodetool.status,
+    },
+    buildOutagePrecondition(state, `node ${name}`, [`node:${name}`]),
+    { description: 'The data, commit log, hints and saved caches directories of the new node are empty.' },
   ],
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -73,12 +79,20 @@ const createReplaceStep = (name: string, address: string): Step => ({
   },
   actions: state => [
     ...(findOwnOptionsPath(state, findNode(state, name)) === undefined
-      ? [{ kind: 'do' as const, instruction: `Start it with ${replaceFlag}${address} among its Java options.` }]
-      : [{ kind: 'do' as const, instruction: `Start Cassandra on ${name}.` }]),
-    { kind: 'run', on: `${name}, until no stream is left`, command: nodetool.netstats },
+      ? [
+          {
+            kind: 'do' as const,
+            instruction: `Start Cassandra on node ${name} with the JVM option ${code(replaceFlag + address)}.`,
+          },
+        ]
+      : [{ kind: 'do' as const, instruction: `Start Cassandra on node ${name}.` }]),
+    { kind: 'run', on: `node ${name}, until all streams have finished`, command: nodetool.netstats },
     ...listRepairActions(state, name),
   ],
-  outOfOrder: 'As a seed, or with auto_bootstrap: false, it joins without data.',
+  outOfOrder: joinSentences(
+    'The new node will not start if it is in its own seed list or has `auto_bootstrap: false`.',
+    'It logs "Replacing a node without bootstrapping risks invalidating consistency guarantees".',
+  ),
 })
 
 /**
@@ -88,12 +102,12 @@ const createReplaceStep = (name: string, address: string): Step => ({
 function listRepairActions(state: ClusterState, name: string): readonly StepAction[] {
   const { hintWindow } = getOutageDeadlines(state, [`node:${name}`])
   if (hintWindow === undefined) return []
-  const on = `${name}, if the dead one was down for more than ${hintWindow}`
+  const on = `node ${name}, if the dead node was down for more than ${hintWindow}`
   return [{ kind: 'run', on, command: 'nodetool repair -full' }]
 }
 
 const createRemoveFlagStep = (name: string): Step => ({
-  title: 'Take the option away',
+  title: 'Remove the replace_address_first_boot option',
   guarantee: 'as before',
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -101,6 +115,6 @@ const createRemoveFlagStep = (name: string): Step => ({
     if (path !== undefined) drafts.write(path, readWithoutFlag(drafts, path))
     return drafts.contents
   },
-  actions: () => [{ kind: 'do', instruction: `Start ${name} without the option from now on.` }],
-  outOfOrder: 'The older option, replace_address, refuses the next start when it is left.',
+  actions: () => [{ kind: 'do', instruction: `From now on, start node ${name} without this JVM option.` }],
+  outOfOrder: 'If you used the older option replace_address and leave it set, the node will not start again.',
 })

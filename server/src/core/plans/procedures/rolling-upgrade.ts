@@ -9,7 +9,7 @@ import { findCompatibilityMode, findIntermediateSeries } from '../../catalog/upg
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { computeMigration } from '../../editor/cassandra-yaml/version-migration.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeFilePaths } from '../../model/node/node.ts'
@@ -26,11 +26,11 @@ const maxBatchSteps = 8
 
 export const rollingUpgrade: Procedure = {
   name: 'upgrade',
-  summary: 'upgrade all nodes to another release while the cluster serves',
+  summary: 'Upgrade Cassandra with a rolling restart',
   usage: '--to 5.0',
   plan({ to }, state) {
     const target = to === undefined ? state.cluster.config.upgradeTo : parseVersion(to)
-    if (!target) return err(to === undefined ? 'upgrade needs --to RELEASE' : `there is no release "${to}"`)
+    if (!target) return err(to === undefined ? 'upgrade needs --to VERSION.' : `Unknown Cassandra version "${to}".`)
     const problem = validateUpgrade(target, state)
     if (problem !== undefined) return err(problem)
     const from = findOldestSeries(state.cluster.nodes)
@@ -38,13 +38,15 @@ export const rollingUpgrade: Procedure = {
     if (from === target.series)
       return ok({
         title: `Finish the upgrade to Cassandra ${from}`,
-        rationale: 'Every node runs the new release, and some still write what the old one could read.',
+        rationale: 'Every node runs the new version, but some nodes still use a storage compatibility mode.',
         steps: finalSteps,
       })
     return ok({
       title: `Upgrade from Cassandra ${from} to ${target.series}`,
-      rationale:
-        'Old and new nodes serve together in between: until the last one is upgraded, nothing may be written that an old node cannot read.',
+      rationale: joinSentences(
+        'Old and new nodes serve requests together during the upgrade.',
+        'Until the last node is upgraded, nothing may be written that an old node cannot read.',
+      ),
       steps: [createPreparationStep(from), ...createUpgradeSteps(state, from, target), ...finalSteps],
     })
   },
@@ -57,17 +59,20 @@ function validateUpgrade({ series }: CassandraVersion, state: ClusterState): str
   const { nodes } = state.cluster
   const undeclared = nodes.filter(({ version }) => !version.stated)
   if (undeclared.length > 0)
-    return `foretell.yaml does not say which release runs: write cassandra: "${undeclared[0]!.version.series}", or what it is`
+    return joinSentences(
+      'foretell.yaml does not state the current Cassandra version.',
+      `Add the version that your nodes run, such as ${code(`cassandra: "${undeclared[0]!.version.series}"`)}.`,
+    )
   const from = findOldestSeries(nodes)
   const isDeclared = declareClusterVersion(state, series).size === 0
   if (
     isBefore(series, from) ||
     (from === series && isDeclared && (isBefore(series, '5.0') || nodes.every(isInFinalMode)))
   )
-    return `every node runs ${from} already`
+    return `Every node already runs Cassandra ${from} or later.`
   const intermediate = findIntermediateSeries(from, series)
   if (intermediate !== undefined)
-    return `nodes of ${from} and ${series} do not talk to each other: upgrade to ${intermediate} first`
+    return `Cassandra ${from} and ${series} cannot communicate. Upgrade to ${intermediate} first.`
   return validateNodesEditable(state, nodes)
 }
 
@@ -79,23 +84,23 @@ const getStorageMode = (node: Node) => knownValue(getStringSetting(node, 'storag
 const isInFinalMode = (node: Node) => getStorageMode(node) === 'NONE'
 
 const createPreparationStep = (from: VersionSeries): Step => ({
-  title: 'Bring the cluster to rest',
+  title: 'Prepare the cluster',
   guarantee: 'as before',
   preconditions: () => [
-    { description: 'every node is up: UN in the first column', verifyWith: nodetool.status },
-    { description: 'all nodes agree on one schema version', verifyWith: nodetool.describeCluster },
-    { description: 'no repair runs, and no node joins, leaves or moves', verifyWith: nodetool.netstats },
+    { description: 'Every node is up (UN).', verifyWith: nodetool.status },
+    { description: 'All nodes have the same schema version.', verifyWith: nodetool.describeCluster },
+    { description: 'No repair is running, and no node is joining, leaving or moving.', verifyWith: nodetool.netstats },
   ],
   actions: ({ cluster }) => [
-    { kind: 'run', on: `each node of ${cluster.name}`, command: nodetool.upgradeSstables },
+    { kind: 'run', on: `each node of cluster ${cluster.name}`, command: nodetool.upgradeSstables },
     {
       kind: 'do',
-      instruction: 'Change no schema, run no repair and add or remove no node until the last step is done.',
+      instruction: 'Until the last step is done, do not change the schema, run repairs, or add or remove nodes.',
     },
   ],
   outOfOrder: joinSentences(
-    `Files from before ${from} may be too old for the new release,`,
-    'and nodes that disagree on the schema stay so while releases are mixed.',
+    `SSTables from versions before ${from} may be too old for the new version.`,
+    'A schema disagreement will not resolve while the nodes run different versions.',
   ),
 })
 
@@ -111,7 +116,7 @@ function createUpgradeSteps(start: ClusterState, from: VersionSeries, target: Ca
     const listPendingNodes = ({ cluster }: ClusterState) =>
       cluster.nodes.filter(({ name, version }) => names.has(name) && isBefore(version.series, target.series))
     return {
-      title: `Upgrade ${formatList([...names], 8)}`,
+      title: `Upgrade ${names.size === 1 ? 'node' : 'nodes'} ${formatList([...names], 8)}`,
       guarantee: 'as before',
       isCombinable: true,
       restartsNodes: true,
@@ -131,13 +136,13 @@ function createUpgradeSteps(start: ClusterState, from: VersionSeries, target: Ca
         {
           kind: 'restart',
           batches: group,
-          instruction: `put the new files and Cassandra ${target.series} in place between stop and start`,
+          instruction: `Install Cassandra ${target.series} and the new files while each node is stopped.`,
         },
       ],
       outOfOrder:
         index === 0
-          ? 'Begin with one node of the batch and read its log: from the second one on, mistakes are made twice.'
-          : 'Two batches at once may hold every copy of some data.',
+          ? 'A mistake will affect every node in the batch. Upgrade one node first, and check its log.'
+          : 'If two batches are down at once, all replicas of some data may be down.',
     }
   })
 }
@@ -148,9 +153,10 @@ function listRejectedSettings(
   { series }: CassandraVersion,
 ): readonly Precondition[] {
   const errors = remaining.filter(({ severity }) => severity === 'error')
-  return errors
-    .slice(0, 5)
-    .map(({ message, span }) => ({ description: `${series}: ${span.file.path}: ${message}`, isMet: false }))
+  return errors.slice(0, 5).map(({ message, span }) => ({
+    description: `${span.file.path} is valid for Cassandra ${series}. ${message}`,
+    isMet: false,
+  }))
 }
 
 /** Creates the steps that can start only after every node is upgraded. */
@@ -160,23 +166,34 @@ function createFinalSteps({ cluster }: ClusterState, from: VersionSeries, target
   const needsModeSteps = hasModes && !cluster.nodes.every(node => node.version.series === target && isInFinalMode(node))
   return [
     {
-      title: `Say that the cluster runs ${target}`,
+      title: `Set the cluster version to ${target} in foretell.yaml`,
       guarantee: 'as before',
       isCombinable: true,
-      preconditions: () => [{ description: `every node runs ${target}`, verifyWith: nodetool.describeCluster }],
+      preconditions: () => [
+        { description: `Every node runs Cassandra ${target}.`, verifyWith: nodetool.describeCluster },
+      ],
       edit: state => declareClusterVersion(state, target),
       actions: ({ cluster: { name, nodes } }) => [
         ...(cmsCommand === undefined
           ? []
-          : [{ kind: 'run' as const, on: `one node, ${nodes[0]?.name}`, command: cmsCommand }]),
+          : [{ kind: 'run' as const, on: `one node only, such as ${nodes[0]?.name}`, command: cmsCommand }]),
         ...(!needsModeSteps
-          ? [{ kind: 'run' as const, on: `each node of ${name}, one after another`, command: nodetool.upgradeSstables }]
+          ? [
+              {
+                kind: 'run' as const,
+                on: `each node of cluster ${name}, one at a time`,
+                command: nodetool.upgradeSstables,
+              },
+            ]
           : []),
       ],
       outOfOrder:
         cmsCommand === undefined
-          ? 'A repair, a schema change or a new node may fail while an old node is left.'
-          : 'Until the metadata service is initialized, neither the schema nor the nodes of the cluster can be changed; with an old node left it cannot be.',
+          ? 'Repairs, schema changes and bootstraps may fail while any node runs the old version.'
+          : joinSentences(
+              'Schema and topology changes are not possible until the cluster metadata service is initialized.',
+              'It cannot be initialized while any node runs the old version.',
+            ),
     },
     ...(needsModeSteps ? compatibilitySteps : []),
   ]
@@ -198,11 +215,13 @@ function declareClusterVersion(state: ClusterState, target: VersionSeries) {
 
 /** Creates a step that sets the storage compatibility mode on the nodes that have not reached that mode yet. */
 const createModeStep = (mode: string, isAffected: (node: Node) => boolean, outOfOrder: string): Step => ({
-  title: `Write storage_compatibility_mode: ${mode}`,
+  title: `Set storage_compatibility_mode to ${mode}`,
   guarantee: 'as before',
   restartsNodes: true,
   preconditions: () => [
-    { description: 'nobody wants to go back: from now on nodes write what the older release cannot read' },
+    {
+      description: 'You will not need to roll back. From this step on, the previous version cannot read the SSTables.',
+    },
   ],
   edit(state) {
     const drafts = createFileDrafts(state)
@@ -212,7 +231,7 @@ const createModeStep = (mode: string, isAffected: (node: Node) => boolean, outOf
   actions: state => [
     ...buildRestartActions(state, state.cluster.nodes),
     ...(mode === 'NONE'
-      ? [{ kind: 'run' as const, on: 'each node, one after another', command: nodetool.upgradeSstables }]
+      ? [{ kind: 'run' as const, on: 'each node, one at a time', command: nodetool.upgradeSstables }]
       : []),
   ],
   outOfOrder,
@@ -222,11 +241,11 @@ const compatibilitySteps: readonly Step[] = [
   createModeStep(
     'UPGRADING',
     node => getStorageMode(node) !== 'UPGRADING' && !isInFinalMode(node),
-    'A node in a mode that another one does not know yet may write what that one cannot read.',
+    'If any node does not support this mode yet, other nodes may write data that it cannot read.',
   ),
   createModeStep(
     'NONE',
     node => !isInFinalMode(node),
-    'Done before every node is in UPGRADING, it switches on what the others do not know.',
+    'Setting NONE before every node is in mode UPGRADING enables features that other nodes do not support.',
   ),
 ]

@@ -4,6 +4,7 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
@@ -16,53 +17,58 @@ import { buildTunnelSyncActions, findPrivateKeyFile } from '../sync-tunnels.ts'
 
 export const rotateKey: Procedure = {
   name: 'rotate-key',
-  summary: 'give a host another WireGuard key',
+  summary: 'Rotate the WireGuard key of a host',
   usage: '--node db3',
   plan({ node: name }, state) {
     const hosts = state.cluster.mesh?.hosts ?? []
-    if (name === undefined) return err('rotate-key needs --node NAME')
+    if (name === undefined) return err('rotate-key needs --node NAME.')
     const host = hosts.find(candidate => candidate.name === name)
     if (!host) return createUnknownNameError('host', name, hosts)
-    if (host.interfaces.length !== 1) return err(`${name} has several interfaces: plan for one at a time by hand`)
+    if (host.interfaces.length !== 1)
+      return err(`Host ${name} has several interfaces, but this plan supports only one. Rotate their keys manually.`)
     return ok({
-      title: `Give ${name} another WireGuard key`,
-      rationale:
-        'An interface has one private key. From the moment it changes until a peer knows the new one, that tunnel is down.',
+      title: `Rotate the WireGuard key of host ${name}`,
+      rationale: joinSentences(
+        'An interface has only one private key.',
+        'After the key changes, each tunnel is down until its peer has the new public key.',
+      ),
       steps: [createRotationStep(name, host.interfaces[0]!)],
     })
   },
 }
 
 const createRotationStep = (name: string, iface: MeshInterface): Step => ({
-  title: `Change the key of ${name}, and tell every peer`,
+  title: `Replace the key of host ${name} and update every peer`,
   guarantee: 'as before',
   preconditions: state => [
-    ...(iface.node ? [buildOutagePrecondition(state, name, [`node:${name}`])] : []),
-    { description: 'you reach every host on another way than through its tunnels' },
+    ...(iface.node ? [buildOutagePrecondition(state, `node ${name}`, [`node:${name}`])] : []),
+    { description: 'You can reach every host without using its tunnels.' },
   ],
   edit: state => writeKeyPlaceholders(state, name),
   actions: state => [
     {
       kind: 'run',
-      on: name,
+      on: `host ${name}`,
       command: `umask 077; wg genkey > ${getKeyPath(iface)}.new; wg pubkey < ${getKeyPath(iface)}.new`,
     },
     {
       kind: 'run',
-      on: name,
+      on: `host ${name}`,
       command: `wg set ${quoteShellWord(iface.interfaceName)} private-key ${getKeyPath(iface)}.new`,
     },
     ...buildTunnelSyncActions(
       (state.cluster.mesh?.interfaces ?? []).filter(({ host }) => host.name !== name),
-      'each other host, at once',
+      'all other hosts, immediately',
     ),
     findPrivateKeyFile(iface) === undefined
-      ? { kind: 'do', instruction: `Write the new private key into ${iface.file.file.path} on ${name}.` }
-      : { kind: 'run', on: name, command: `mv ${getKeyPath(iface)}.new ${getKeyPath(iface)}` },
+      ? { kind: 'do', instruction: `Write the new private key to ${iface.file.file.path} on host ${name}.` }
+      : { kind: 'run', on: `host ${name}`, command: `mv ${getKeyPath(iface)}.new ${getKeyPath(iface)}` },
     ...(iface.node ? listRecoveryActions(state, [`node:${name}`]) : []),
   ],
-  outOfOrder:
-    'A peer that still has the old key ignores the host: its handshakes fail, and the tunnel ends within 3 minutes.',
+  outOfOrder: joinSentences(
+    'A peer that still has the old public key ignores the host.',
+    'Handshakes fail, and the tunnel goes down within 3 minutes.',
+  ),
 })
 
 const getKeyPath = (iface: MeshInterface) =>

@@ -5,6 +5,7 @@
 
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import type { WorkloadConfig } from '../../model/project-config/project-config.ts'
 import { createFileDrafts } from '../file-drafts.ts'
@@ -16,17 +17,20 @@ import { buildOutagePrecondition, getOutageDeadlines, listRecoveryActions } from
 
 export const switchClients: Procedure = {
   name: 'switch-clients',
-  summary: 'send clients to another datacenter, and back',
+  summary: 'Move clients to another datacenter and back',
   usage: '--dc amsterdam --to frankfurt',
   plan({ datacenter: from, to }, state) {
     const names = state.cluster.datacenters.map(({ name }) => name as string)
-    if (from === undefined || to === undefined) return err('switch-clients needs --dc NAME and --to NAME')
+    if (from === undefined || to === undefined) return err('switch-clients needs --dc NAME and --to NAME.')
     const unknown = [from, to].find(name => !names.includes(name))
     if (unknown !== undefined) return err(formatUnknownName('datacenter', unknown, names))
-    if (from === to) return err(`the clients are in ${from} already`)
+    if (from === to) return err(`--dc and --to must be different datacenters, but both are ${from}.`)
     return ok({
-      title: `Send the clients of ${from} to ${to}, and back`,
-      rationale: `${to} may not have the last writes of ${from} yet, and ${from} misses what is written while it is down.`,
+      title: `Move the clients of datacenter ${from} to ${to} and back`,
+      rationale: joinSentences(
+        `Datacenter ${to} may not have the last writes from ${from} yet.`,
+        `Datacenter ${from} misses the writes that are made while it is down.`,
+      ),
       steps: [
         createSwitchAwayStep(from, to),
         createMaintenanceStep(from),
@@ -37,7 +41,7 @@ export const switchClients: Procedure = {
 }
 
 const createSwitchAwayStep = (from: string, to: string): Step => ({
-  title: `Send clients to ${to}`,
+  title: `Move the clients to datacenter ${to}`,
   guarantee: 'as before',
   preconditions: state => [checkTargetReplicas(state, from, to)],
   edit(state) {
@@ -49,18 +53,24 @@ const createSwitchAwayStep = (from: string, to: string): Step => ({
     return drafts.contents
   },
   actions: () => [
-    { kind: 'do', instruction: `Name ${to} as the local datacenter of the drivers, and its nodes as contact points.` },
-    { kind: 'do', instruction: `Reads in ${to} may miss the last writes of ${from} until they have arrived.` },
+    {
+      kind: 'do',
+      instruction: `In the drivers, set the local datacenter to ${to} and use its nodes as contact points.`,
+    },
+    {
+      kind: 'do',
+      instruction: `Expect that reads in ${to} may miss the last writes from ${from} until they have replicated.`,
+    },
   ],
-  outOfOrder: `What happens to ${from} before is noticed by its clients.`,
+  outOfOrder: `If you start the maintenance in datacenter ${from} before this step, it will affect the clients there.`,
 })
 
 const createMaintenanceStep = (from: string): Step => ({
-  title: `Do what is to be done in ${from}`,
+  title: `Do the maintenance in datacenter ${from}`,
   guarantee: 'as before',
-  preconditions: state => [buildOutagePrecondition(state, from, [`dc:${from}`])],
+  preconditions: state => [buildOutagePrecondition(state, `datacenter ${from}`, [`dc:${from}`])],
   actions: state => listRecoveryActions(state, [`dc:${from}`]),
-  outOfOrder: `Clients that are still in ${from} lose it.`,
+  outOfOrder: `Clients that still use datacenter ${from} will lose their connections.`,
 })
 
 /**
@@ -72,17 +82,18 @@ function checkTargetReplicas({ cluster }: ClusterState, from: string, to: string
     const factors = findRfByDatacenter(keyspace)
     return factors !== undefined && (factors.get(from) ?? 0) > 0 && (factors.get(to) ?? 0) === 0
   })
+  const description = `Datacenter ${to} has replicas of every keyspace that ${from} has.`
   return missing.length === 0
-    ? { description: `${to} has copies of everything that ${from} has`, isMet: true }
-    : { description: `${to} has no copies of ${missing.map(({ name }) => name).join(', ')}`, isMet: false }
+    ? { description, isMet: true }
+    : { description: `${description} It has no replicas of ${missing.map(code).join(', ')}.`, isMet: false }
 }
 
 /** Creates the step that moves clients back. `original` holds the workloads as they were before the move. */
 const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[]): Step => ({
-  title: `Send clients back to ${from}`,
+  title: `Move the clients back to datacenter ${from}`,
   guarantee: 'as before',
   preconditions: state => [
-    { description: `every node of ${from} is up: UN in the first column`, verifyWith: nodetool.status },
+    { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetool.status },
     ...listCatchUpPreconditions(state, from),
   ],
   edit(state) {
@@ -91,9 +102,9 @@ const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[])
     return drafts.contents
   },
   actions: (): readonly StepAction[] => [
-    { kind: 'do', instruction: `Name ${from} as the local datacenter of the drivers again.` },
+    { kind: 'do', instruction: `In the drivers, set the local datacenter back to ${from}.` },
   ],
-  outOfOrder: `Clients that go back too early read in ${from} what was true when it went down.`,
+  outOfOrder: `Clients that return to datacenter ${from} too early will read stale data.`,
 })
 
 /**
@@ -106,13 +117,25 @@ function listCatchUpPreconditions(state: ClusterState, from: string): readonly P
   return [
     ...(hintWindow === undefined
       ? []
-      : [{ description: `away for less than ${hintWindow}: the others have sent it their hints`, ...hintCheck }]),
-    { description: `away for longer: each node of ${from} is repaired`, verifyWith: 'nodetool repair -full' },
+      : [
+          {
+            description: `If ${from} was down for less than ${hintWindow}, the other nodes have delivered their hints.`,
+            ...hintCheck,
+          },
+        ]),
+    {
+      description:
+        `If ${from} was down for longer than the hint window, ` +
+        'you have run `nodetool repair -full` on each of its nodes.',
+    },
     ...(gcGrace === undefined
       ? []
       : [
           {
-            description: `away for more than ${gcGrace}: it was filled anew from nothing, else deleted rows return`,
+            description: joinSentences(
+              `If ${from} was down for more than ${gcGrace}, you have wiped and rebuilt it.`,
+              'Otherwise, deleted data can come back.',
+            ),
           },
         ]),
   ]
