@@ -8,34 +8,47 @@
 /** Keyed by the name used in CQL, or by class name for a strategy. */
 const descriptions: Readonly<Record<string, string>> = {
   NetworkTopologyStrategy:
-    'A number of copies for each datacenter, on nodes of different racks where there are enough racks.',
+    'Sets a replication factor for each datacenter. ' +
+    'Replicas are placed in different racks if there are enough racks.',
   SimpleStrategy:
-    'Copies on the next nodes of the ring, whatever datacenter and rack they are in: for one datacenter, or for trying things out.',
-  replication: 'How many copies of each row the cluster keeps, and where.',
+    'Places replicas on the next nodes of the token ring, ignoring datacenters and racks. ' +
+    'Use it only with a single datacenter or for testing.',
+  replication:
+    'The replication strategy and replication factors, which decide how many replicas each row has and where.',
   durable_writes:
-    'false: writes go past the commit log, and what is not yet on disk is lost when Cassandra stops at once.',
-  additional_write_policy: 'When a write is sent to one more replica because others are slow to answer.',
-  allow_auto_snapshot: 'Whether DROP and TRUNCATE of this table leave a snapshot behind.',
+    'Whether writes go through the commit log. ' +
+    'With `false`, a node loses the writes that it has not flushed yet if Cassandra crashes.',
+  additional_write_policy:
+    'When a coordinator sends a write to an additional replica because other replicas respond slowly.',
+  allow_auto_snapshot: 'Whether a snapshot is taken when this table is dropped or truncated.',
   bloom_filter_fp_chance:
-    'How often a file is searched in vain for a key that it does not have. Smaller takes more memory.',
-  caching: 'Whether positions of keys, and how many rows of each partition, are kept in memory.',
-  cdc: 'Whether changes are kept in the commit log for programs that read them from there.',
-  comment: 'A note for people.',
-  compaction: 'How files of the table are merged into fewer ones, which takes away what was deleted or replaced.',
-  compression: 'How blocks of the files on disk are packed.',
-  crc_check_chance: 'Of how many blocks that are read the checksum is tested: 1 is every one.',
-  default_time_to_live: 'Seconds after which a row expires, unless the write says otherwise. 0: never.',
+    'The false positive rate of the Bloom filter: how often a read searches an SSTable that lacks the key. ' +
+    'Lower values use more memory.',
+  caching: 'Whether this table uses the key cache, and how many rows per partition it keeps in the row cache.',
+  cdc: 'Whether changes to this table are kept in the commit log for change data capture (CDC) consumers.',
+  comment: 'A free-text description of the table.',
+  compaction:
+    'The compaction strategy, which merges the SSTables of this table and removes deleted or overwritten data.',
+  compression: 'How the SSTables of this table are compressed.',
+  crc_check_chance:
+    'The probability that the checksum of a block is verified when it is read. With 1, every block is verified.',
+  default_time_to_live:
+    'The default TTL, in seconds, for writes that do not set their own. With 0, the data never expires.',
   gc_grace_seconds:
-    'How long the mark of a deletion is kept. A replica that missed the deletion has to be repaired within this time, else the data may come back.',
-  incremental_backups: 'Whether each new file of the table is linked into its folder of backups.',
-  max_index_interval: 'The greatest distance between keys whose places are held in memory, when memory is short.',
-  memtable: 'Which of the memtables that cassandra.yaml configures holds what is written until it goes to disk.',
+    'How long tombstones are kept, in seconds. ' +
+    'A replica that missed a deletion must be repaired within this time, or the deleted data can come back.',
+  incremental_backups: 'Whether each flushed SSTable of this table is hard-linked into its backups directory.',
+  max_index_interval: 'The largest gap between the partition keys in the index summary, used when memory is short.',
+  memtable: 'The memtable configuration from cassandra.yaml that this table uses.',
   memtable_flush_period_in_ms:
-    'Milliseconds after which what is in memory is written to disk in any case. 0: no such limit.',
-  min_index_interval: 'The smallest distance between keys whose places are held in memory.',
+    'How often, in milliseconds, the memtable is flushed even if it is not full. 0 disables periodic flushes.',
+  min_index_interval: 'The smallest gap between the partition keys in the index summary, which is kept in memory.',
   read_repair:
-    'blocking: replicas that differ are mended before the client gets its answer, so that it never reads backwards. none: they are not.',
-  speculative_retry: 'When a read is sent to one more replica because the first ones are slow to answer.',
+    'Whether a read repairs the replicas that it finds inconsistent. ' +
+    '`BLOCKING` repairs them before it responds, so a later quorum read never returns older data. ' +
+    '`NONE` does not repair them.',
+  speculative_retry:
+    'When a coordinator sends a read to an additional replica because the first replicas respond slowly.',
 }
 
 export function findCqlOptionDescription(name: string): string | undefined {

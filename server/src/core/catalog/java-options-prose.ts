@@ -7,31 +7,32 @@
 
 /** Descriptions of `-XX` flags, by name. */
 export const javaFlagDescriptions: { readonly [name: string]: string } = {
-  UseG1GC: 'Collects garbage with G1.',
-  UseConcMarkSweepGC: 'Collects the old generation with CMS, beside the running program.',
-  UseZGC: 'Collects garbage with ZGC.',
-  UseShenandoahGC: 'Collects garbage with Shenandoah.',
-  MaxGCPauseMillis: 'Milliseconds that a pause for garbage is to last at most: a goal, not a promise.',
+  UseG1GC: 'Selects the G1 garbage collector.',
+  UseConcMarkSweepGC: 'Selects the CMS garbage collector, which collects the old generation while Cassandra runs.',
+  UseZGC: 'Selects the ZGC garbage collector.',
+  UseShenandoahGC: 'Selects the Shenandoah garbage collector.',
+  MaxGCPauseMillis: 'The target for the longest GC pause, in milliseconds. The JVM does not guarantee it.',
   InitiatingHeapOccupancyPercent:
-    'Percent of the old generation in use from which G1 begins to mark garbage beside the running program.',
-  ParallelGCThreads: 'Threads that collect garbage during a pause. Not set, Java chooses by the processors.',
-  ConcGCThreads: 'Threads that collect garbage beside the running program. Not set, Java chooses.',
-  G1HeapRegionSize: 'Size of the regions into which G1 cuts the heap.',
-  AlwaysPreTouch: 'Touches every page of the heap when it is taken from the system: a slower start, no faults later.',
-  HeapDumpOnOutOfMemoryError: 'Writes the heap to a file when memory runs out.',
-  HeapDumpPath: 'File or folder for the heap that is written when memory runs out.',
-  ExitOnOutOfMemoryError: 'Ends Java the first time that memory runs out.',
-  CrashOnOutOfMemoryError: 'Aborts Java with an error log and a core dump the first time that memory runs out.',
-  StringTableSize: 'Buckets of the table of interned strings.',
-  MaxDirectMemorySize: 'Most memory for direct buffers of NIO, outside of the heap.',
+    'The occupancy of the old generation, in percent, at which G1 starts a concurrent marking cycle.',
+  ParallelGCThreads: 'The number of GC threads that run during a pause. By default, it depends on the number of CPUs.',
+  ConcGCThreads: 'The number of GC threads that run concurrently with Cassandra. By default, the JVM chooses it.',
+  G1HeapRegionSize: 'The size of the regions into which G1 divides the heap.',
+  AlwaysPreTouch:
+    'Touches every page of the heap when it is allocated. Startup is slower, but there are no page faults later.',
+  HeapDumpOnOutOfMemoryError: 'Writes a heap dump when an OutOfMemoryError occurs.',
+  HeapDumpPath: 'The file or directory for the heap dump that is written after an OutOfMemoryError.',
+  ExitOnOutOfMemoryError: 'Exits the JVM at the first OutOfMemoryError.',
+  CrashOnOutOfMemoryError: 'Aborts the JVM with an error log and a core dump at the first OutOfMemoryError.',
+  StringTableSize: 'The number of buckets in the table of interned strings.',
+  MaxDirectMemorySize: 'The maximum off-heap memory for direct NIO buffers.',
 }
 
 /** Descriptions of the size options, which take their value without `=`. */
 export const javaSizeDescriptions: { readonly [option: string]: string } = {
-  '-Xms': 'Size of the heap at the start. cassandra-env.sh wants it together with -Xmx.',
-  '-Xmx': 'Greatest size of the heap. cassandra-env.sh wants it together with -Xms.',
-  '-Xmn': 'Size of the young generation. With G1, cassandra-env.sh from 4.0 on refuses it.',
-  '-Xss': 'Size of the stack of a thread.',
+  '-Xms': 'The initial heap size. cassandra-env.sh requires you to set it together with -Xmx.',
+  '-Xmx': 'The maximum heap size. cassandra-env.sh requires you to set it together with -Xms.',
+  '-Xmn': 'The size of the young generation. Since 4.0, cassandra-env.sh rejects it with G1.',
+  '-Xss': 'The stack size of each thread.',
 }
 
 export interface EnvScriptVariable {
@@ -44,34 +45,36 @@ export const envScriptVariables: readonly EnvScriptVariable[] = [
   {
     name: 'MAX_HEAP_SIZE',
     description:
-      'Heap of the server, as -Xms and -Xmx, where no option file sets them. Unset, the script works it out from the memory of the machine.',
+      'The heap size, passed as -Xms and -Xmx unless a JVM options file sets them. ' +
+      'If it is not set, cassandra-env.sh calculates it from the memory of the machine.',
     example: '8G',
   },
   {
     name: 'HEAP_NEWSIZE',
     description:
-      'Size of the young generation, as -Xmn; only with CMS. Then it must be set together with MAX_HEAP_SIZE, or the script stops.',
+      'The size of the young generation, passed as -Xmn. It applies only to the CMS garbage collector. ' +
+      'With CMS, set it together with MAX_HEAP_SIZE, or cassandra-env.sh will exit with an error.',
     example: '800M',
   },
-  { name: 'JMX_PORT', description: 'Port on which nodetool and monitoring reach the node.', example: '7199' },
+  { name: 'JMX_PORT', description: 'The JMX port, which nodetool and monitoring tools connect to.', example: '7199' },
   {
     name: 'LOCAL_JMX',
-    description: 'yes: JMX answers on this machine only. Anything else opens it to the network.',
+    description: 'With `yes`, JMX accepts only local connections. Any other value opens JMX to the network.',
     example: 'yes',
   },
   {
     name: 'CASSANDRA_HEAPDUMP_DIR',
-    description: 'Folder for the heap that is written when memory runs out.',
+    description: 'The directory for the heap dump that is written after an OutOfMemoryError.',
     example: '/var/lib/cassandra/dumps',
   },
   {
     name: 'JVM_OPTS',
-    description: 'Options that Java is started with; each line of the script adds some.',
+    description: 'The options that the JVM is started with. cassandra-env.sh adds to them line by line.',
     example: '$JVM_OPTS -XX:+AlwaysPreTouch',
   },
   {
     name: 'JVM_EXTRA_OPTS',
-    description: 'Options that are added behind all others, so that they win.',
+    description: 'Extra JVM options. They come after all other options, so they take precedence.',
     example: '-Dcassandra.ring_delay_ms=60000',
   },
 ]

@@ -10,149 +10,181 @@ type Descriptions = { readonly [key: string]: string }
 /** Keyed by options class. A nested class also uses the descriptions of its outer class. */
 const optionDescriptions: { readonly [className: string]: Descriptions } = {
   ParameterizedClass: {
-    class_name: 'The class, by its name; bundled ones mostly without their package.',
-    parameters: 'What the class reads: a block of `name: value`, in the list form a list with one such block.',
+    class_name: 'The name of the class. For most classes that come with Cassandra, you can omit the package.',
+    parameters:
+      'The parameters of the class, as `name: value` pairs. In the list form, they are a list with one such block.',
   },
   InheritingClass: {
-    class_name: 'The class, by its name.',
-    inherits: 'Another configuration of this block, whose values count where this one says nothing.',
-    parameters: 'What the class reads.',
+    class_name: 'The name of the class.',
+    inherits:
+      'The name of another configuration in this block. Its values apply unless this configuration overrides them.',
+    parameters: 'The parameters of the class.',
   },
   EncryptionOptions: {
     internode_encryption:
-      'Which connections between nodes are encrypted: all; dc, those that leave the datacenter; rack, those that leave the rack; none. `all` is the choice where tunnels or links are shared.',
-    enabled: 'Whether clients may use TLS. Between nodes it has no effect: `internode_encryption` decides.',
-    optional: 'Takes unencrypted connections too, on the same port. For the time of a change-over; then switch it off.',
+      'Which connections between nodes are encrypted. ' +
+      'The values are `all`, `dc` (between datacenters), `rack` (between racks) and `none`. ' +
+      'Use `all` if tunnels or links are shared with others.',
+    enabled:
+      'Whether clients may connect with TLS. It has no effect between nodes, where internode_encryption applies.',
+    optional:
+      'Whether the same port also accepts unencrypted connections. ' +
+      'Enable it while you switch to TLS, and disable it afterward.',
     legacy_ssl_storage_port_enabled:
-      'Listens on ssl_storage_port besides storage_port, for nodes of 3.x during the upgrade. Off once every node runs 4.0 or later.',
-    keystore: "The file with this node's certificate and private key.",
-    keystore_password: 'Opens the keystore. Kept in this file: its rights should be those of a secret.',
-    keystore_password_file: 'A file that holds the password of the keystore.',
-    outbound_keystore: "The certificate that this node shows when it dials others, where that is not the keystore's.",
-    outbound_keystore_password: 'Opens the outbound keystore.',
-    outbound_keystore_password_file: 'A file that holds the password of the outbound keystore.',
-    truststore: 'The file with the certificates of those who may sign for the other side.',
-    truststore_password: 'Opens the truststore.',
-    truststore_password_file: 'A file that holds the password of the truststore.',
+      'Whether the node listens on ssl_storage_port as well as on storage_port. ' +
+      'It is needed for 3.x nodes during an upgrade. Disable it once every node runs 4.0 or later.',
+    keystore: 'The file that contains the certificate and private key of this node.',
+    keystore_password:
+      'The password of the keystore. Restrict who can read this file, because it contains the password.',
+    keystore_password_file: 'A file that contains the password of the keystore.',
+    outbound_keystore:
+      'A separate keystore with the certificate that this node presents when it connects to other nodes.',
+    outbound_keystore_password: 'The password of the outbound keystore.',
+    outbound_keystore_password_file: 'A file that contains the password of the outbound keystore.',
+    truststore: 'The file with the trusted certificates against which the certificate of the other side is verified.',
+    truststore_password: 'The password of the truststore.',
+    truststore_password_file: 'A file that contains the password of the truststore.',
     require_client_auth:
-      'The side that dials must show a certificate, too. Between nodes it keeps strangers out; with `dc` or `rack` above it does not go together.',
+      'Whether the connecting side must also present a certificate (mutual TLS). ' +
+      'Between nodes, it keeps unknown hosts out. ' +
+      'It can be bypassed if internode_encryption is `dc` or `rack`, so use it with `all`.',
     require_endpoint_verification:
-      'The certificate must name the address that was dialled. Every node then needs a certificate of its own.',
-    protocol: 'The protocol family handed to Java; `TLS` leaves the version to accepted_protocols.',
-    accepted_protocols: 'Versions of TLS that are taken, such as TLSv1.2 and TLSv1.3.',
-    cipher_suites: "Ciphers that are taken. Missing: Java's own choice.",
-    algorithm: 'The algorithm of key managers in Java.',
-    store_type: 'The format of the stores: JKS or PKCS12.',
+      'Whether a certificate must match the address that was connected to. ' +
+      'If so, every node needs its own certificate.',
+    protocol: 'The name of the protocol that is passed to Java. With `TLS`, accepted_protocols decides the versions.',
+    accepted_protocols: 'The TLS versions that are accepted, such as `TLSv1.2` and `TLSv1.3`.',
+    cipher_suites: 'The cipher suites that are accepted. If it is not set, the Java defaults apply.',
+    algorithm: 'The algorithm of the Java key manager.',
+    store_type: 'The format of the keystore and truststore, `JKS` or `PKCS12`.',
     ssl_context_factory:
-      'The class that makes TLS contexts: files in Java formats unless said otherwise, PEM with PEMBasedSslContextFactory.',
-    max_certificate_validity_period: 'Refuses certificates that are valid for longer.',
-    certificate_validity_warn_threshold: 'Warns when a certificate runs out within this time.',
+      'The class that loads the keys and certificates for TLS. The default class reads Java keystores. ' +
+      '`PEMBasedSslContextFactory` reads the PEM format.',
+    max_certificate_validity_period:
+      'The maximum validity period of a certificate. Certificates that are valid for longer are rejected.',
+    certificate_validity_warn_threshold: 'How long before a certificate expires Cassandra starts to warn about it.',
   },
   AuditLogOptions: {
-    enabled: 'Whether requests are logged from the start. nodetool enableauditlog does it while running.',
-    logger: 'Where the log goes: BinAuditLogger into binary files, FileAuditLogger through logback.',
-    audit_logs_dir: 'The folder of the binary log.',
-    included_keyspaces: 'Only these keyspaces, separated by commas; empty: all.',
-    excluded_keyspaces: 'Not these keyspaces.',
-    included_categories: 'Only these kinds of requests: QUERY, DML, DDL, DCL, OTHER, AUTH, ERROR, PREPARE.',
-    excluded_categories: 'Not these kinds of requests.',
-    included_users: 'Only these users.',
-    excluded_users: 'Not these users.',
+    enabled: 'Whether audit logging is enabled at startup. `nodetool enableauditlog` enables it on a running node.',
+    logger:
+      'The class that writes the audit log. ' +
+      '`BinAuditLogger` writes binary files, and `FileAuditLogger` writes through Logback.',
+    audit_logs_dir: 'The directory for the binary audit log.',
+    included_keyspaces: 'A comma-separated list of the keyspaces to audit. If it is empty, all keyspaces are audited.',
+    excluded_keyspaces: 'The keyspaces that are not audited.',
+    included_categories:
+      'The categories of requests to audit: `QUERY`, `DML`, `DDL`, `DCL`, `OTHER`, `AUTH`, `ERROR` or `PREPARE`.',
+    excluded_categories: 'The categories of requests that are not audited.',
+    included_users: 'The users to audit. If it is set, no other users are audited.',
+    excluded_users: 'The users that are not audited.',
   },
-  FullQueryLoggerOptions: { log_dir: 'The folder of the log; it is emptied when logging starts.' },
+  FullQueryLoggerOptions: {
+    log_dir: 'The directory for the full query log. `nodetool resetfullquerylog` deletes the log files in it.',
+  },
   /** The audit log and the full query log share this implementation. */
   BinLogOptions: {
-    roll_cycle: 'How often a new file begins.',
-    block: 'When the disk is too slow: requests wait (true), or entries are dropped.',
-    max_queue_weight: 'Bytes of entries that may wait for the disk.',
-    max_log_size: 'Bytes of files that are kept; the oldest go first.',
-    archive_command: 'A program that is run with each finished file (`%path`).',
-    max_archive_retries: 'How often a failed archive command is tried again.',
+    roll_cycle: 'How often a new log file is started.',
+    block:
+      'What happens when the disk cannot keep up with the log. ' +
+      '`true` makes requests wait, and `false` drops log entries.',
+    max_queue_weight: 'The maximum size, in bytes, of the log entries that are waiting to be written to disk.',
+    max_log_size: 'The maximum size, in bytes, of all log files together. The oldest files are deleted first.',
+    archive_command: 'A command that is run for each finished log file. `%path` stands for the path of the file.',
+    max_archive_retries: 'How many times a failed archive command is retried.',
     allow_nodetool_archive_command:
-      'Whether nodetool may set the archive command: it lets whoever reaches JMX run programs.',
+      'Whether nodetool may set the archive command. If so, anyone with JMX access can run programs on the node.',
   },
   TransparentDataEncryptionOptions: {
-    enabled: 'Whether commit log and hints are encrypted on disk. Data files are not.',
-    chunk_length_kb: 'KiB that are encrypted at a time.',
-    cipher: 'The cipher, as Java names it.',
-    key_alias: 'Which key of the store.',
-    iv_length: 'Bytes of the initialisation vector.',
-    key_provider: 'Where keys come from: JKSKeyProvider reads a keystore.',
+    enabled: 'Whether the commit log and hints are encrypted on disk. SSTables are not encrypted.',
+    chunk_length_kb: 'The size, in KiB, of each chunk that is encrypted.',
+    cipher: 'The Java name of the cipher.',
+    key_alias: 'The alias of the encryption key in the keystore.',
+    iv_length: 'The length, in bytes, of the initialization vector.',
+    key_provider: 'The class that supplies the encryption keys. `JKSKeyProvider` reads them from a keystore.',
   },
   ReplicaFilteringProtectionOptions: {
     cached_rows_warn_threshold:
-      'Warns when a coordinator holds more rows of one filtered read, to ask replicas about them again.',
+      'The number of rows that a coordinator may hold to recheck one filtered read before it logs a warning.',
     cached_rows_fail_threshold:
-      'Ends the read beyond so many rows. Many such rows mean that replicas are out of step: repair.',
+      'The number of rows that a coordinator may hold to recheck one filtered read before the read fails. ' +
+      'Many such rows mean that the replicas are inconsistent and need a repair.',
   },
   MemtableOptions: {
-    configurations: 'Kinds of memtables by names of your choice; tables ask for one with `WITH memtable = …`.',
+    configurations: 'Memtable configurations with names that you choose. A table selects one with `WITH memtable = …`.',
   },
   SSTableConfig: {
     selected_format:
-      'The format of new files: big or bti. A release reads what older ones wrote, not what newer ones write.',
-    format: 'Options of each format.',
+      'The format of new SSTables, `big` or `bti`. ' +
+      'Cassandra can read the SSTables of older versions, but not those of newer versions.',
+    format: 'The options for each SSTable format.',
   },
   StorageAttachedIndexOptions: {
-    segment_write_buffer_size: 'Room for building index segments, shared by all builds of the node.',
-    prioritize_over_legacy_index: 'Whether a query that both could serve takes the storage-attached index.',
+    segment_write_buffer_size: 'The memory for building index segments, shared by all index builds on this node.',
+    prioritize_over_legacy_index:
+      'Whether a query uses the storage-attached index when a legacy secondary index could also serve it.',
   },
-  RepairConfig: { retries: 'Whether and how messages of a repair are sent again.' },
+  RepairConfig: { retries: 'Whether and how repair messages are retried.' },
   RetrySpec: {
-    max_attempts: 'How often at most.',
-    base_sleep_time: 'The first wait; it grows with each attempt.',
-    max_sleep_time: 'The longest wait.',
-    enabled: 'Whether it is tried again at all.',
-    merkle_tree_response: 'The same for answers with Merkle trees, which are large.',
+    max_attempts: 'The maximum number of attempts to send a repair message.',
+    base_sleep_time: 'The delay before the first retry. The delay grows with each attempt.',
+    max_sleep_time: 'The maximum delay between two attempts.',
+    enabled: 'Whether repair messages are retried.',
+    merkle_tree_response: 'Separate retry settings for responses that contain Merkle trees, which are large.',
   },
   RequestSchedulerOptions: {
-    throttle_limit: 'Requests of one client in flight.',
-    default_weight: 'Weight of a keyspace that weights does not name.',
-    weights: 'Requests for each keyspace in a round.',
+    throttle_limit: 'The maximum number of requests in progress for one client.',
+    default_weight: 'The scheduling weight of a keyspace that is not listed in weights.',
+    weights: 'The number of requests that are handled for each keyspace in one scheduling round.',
   },
   JMXServerOptions: {
-    enabled: 'Whether JMX is served.',
-    remote: 'Whether JMX is reached from other hosts; false: from this one only.',
-    jmx_port: 'The port of JMX.',
-    rmi_port: 'The port on which the objects are. Not set, any free one, which firewalls do not pass.',
+    enabled: 'Whether the JMX server is started.',
+    remote: 'Whether JMX accepts connections from other hosts. With `false`, it accepts only local connections.',
+    jmx_port: 'The port for JMX connections.',
+    rmi_port: 'The RMI port for JMX. If it is not set, any free port is used, which a firewall will block.',
     authenticate:
-      'Whether JMX asks for a login. It can stop the node and read its configuration: switch it on with remote.',
-    password_file: 'The file of users and passwords.',
-    access_file: 'The file of rights.',
-    authorizer: 'The class that checks rights: AuthorizationProxy goes by the roles of Cassandra.',
-    login_config_file: 'The JAAS configuration.',
-    login_config_name: 'Its entry.',
-    jmx_encryption_options: 'TLS for JMX.',
+      'Whether JMX requires a login. ' +
+      'Enable it whenever remote is `true`, because a JMX client can stop the node and read its configuration.',
+    password_file: 'The file that lists the JMX users and their passwords.',
+    access_file: 'The file that lists the access rights of the JMX users.',
+    authorizer: 'The class that checks JMX permissions. `AuthorizationProxy` uses the roles defined in Cassandra.',
+    login_config_file: 'The JAAS configuration file for JMX logins.',
+    login_config_name: 'The name of the entry to use in the JAAS configuration file.',
+    jmx_encryption_options: 'The TLS settings for JMX connections.',
   },
   AutoRepairConfig: {
-    enabled: 'Whether nodes repair themselves, in turn.',
-    repair_type_overrides: 'Options of each kind of repair: full, incremental, preview_repaired.',
-    global_settings: 'Options that hold for every kind.',
-    repair_check_interval: 'How often a node looks whether it is its turn.',
-    repair_task_min_duration: 'Least time of one task, so that small tables do not hurry through.',
-    history_clear_delete_hosts_buffer_interval: 'After how long nodes that left are forgotten.',
-    mixed_major_version_repair_enabled: 'Whether it goes on while nodes run different major releases.',
+    enabled: 'Whether the repair scheduler runs, so that nodes take turns repairing their data.',
+    repair_type_overrides: 'The options for each type of repair: `full`, `incremental` and `preview_repaired`.',
+    global_settings: 'The options that apply to every type of repair.',
+    repair_check_interval: 'How often a node checks whether it is its turn to repair.',
+    repair_task_min_duration:
+      'The minimum duration of one repair task, so that many short tasks do not overload the node.',
+    history_clear_delete_hosts_buffer_interval:
+      'How long the scheduler keeps the repair history of nodes that have left the cluster.',
+    mixed_major_version_repair_enabled: 'Whether automatic repairs continue while nodes run different major versions.',
   },
   AutoRepairOptions: {
-    enabled: 'Whether this kind of repair runs.',
-    min_repair_interval: 'Least time between two rounds. All of it must fit into gc_grace_seconds.',
-    ignore_dcs: 'Datacenters that do not take part.',
-    parallel_repair_count: 'Nodes that repair at once.',
-    parallel_repair_percentage: 'Share of nodes that repair at once; the larger of both counts.',
-    repair_primary_token_range_only: 'Each node repairs only the ranges that it holds first: each range once.',
-    repair_by_keyspace: 'Tables of a keyspace in one session.',
-    number_of_repair_threads: 'Threads of each repair.',
-    sstable_upper_threshold: 'Leaves out tables with more files.',
-    table_max_repair_time: 'Leaves a table after this time.',
-    repair_session_timeout: 'Gives a session up after this time.',
-    initial_scheduler_delay: 'Waits this long after the start.',
-    force_repair_new_node: 'A new node repairs as soon as it has joined.',
-    materialized_view_repair_enabled: 'Whether views are repaired, too.',
-    repair_max_retries: 'How often a failed repair is tried again.',
-    repair_retry_backoff: 'How long it waits before that.',
-    token_range_splitter: 'Cuts the ranges into pieces of bounded size.',
+    enabled: 'Whether this type of repair is scheduled.',
+    min_repair_interval:
+      'The minimum time between two repair cycles. A whole cycle must finish within gc_grace_seconds.',
+    ignore_dcs: 'The datacenters that are excluded from automatic repair.',
+    parallel_repair_count: 'The number of nodes that repair at the same time.',
+    parallel_repair_percentage:
+      'The percentage of nodes that repair at the same time. ' +
+      'Cassandra uses this or parallel_repair_count, whichever allows more nodes.',
+    repair_primary_token_range_only:
+      'Whether each node repairs only its primary token ranges, so that each range is repaired once.',
+    repair_by_keyspace: 'Whether the tables of a keyspace are repaired together in one session.',
+    number_of_repair_threads: 'The number of threads for each repair.',
+    sstable_upper_threshold: 'The number of SSTables above which automatic repair skips a table.',
+    table_max_repair_time: 'The maximum time spent repairing one table before the scheduler moves on to the next.',
+    repair_session_timeout: 'How long a repair session may run before it is abandoned.',
+    initial_scheduler_delay: 'How long the repair scheduler waits after the node starts.',
+    force_repair_new_node: 'Whether a new node runs a repair as soon as it has joined the cluster.',
+    materialized_view_repair_enabled: 'Whether materialized views are also repaired.',
+    repair_max_retries: 'How many times a failed repair is retried.',
+    repair_retry_backoff: 'The delay before a failed repair is retried.',
+    token_range_splitter: 'The class that splits token ranges into repair tasks of limited size.',
   },
-  SubnetGroups: { subnets: 'Networks, as 10.0.0.0/8.' },
+  SubnetGroups: { subnets: 'A list of subnets in CIDR notation, such as 10.0.0.0/8.' },
 }
 
 const baseClasses: { readonly [className: string]: readonly string[] } = {
@@ -165,82 +197,99 @@ const baseClasses: { readonly [className: string]: readonly string[] } = {
 const parameterDescriptions: { readonly [className: string]: Descriptions } = {
   SimpleSeedProvider: {
     seeds:
-      'Addresses of the seeds, separated by commas, in one text. The same on every node: two of each datacenter, in different racks, by the addresses at which all others reach them.',
-    resolve_multiple_ip_addresses_per_dns_record: 'Takes every address of a name, not only the first (5.0 and later).',
+      'The addresses of the seed nodes, as one comma-separated string. ' +
+      'Use the same list on every node, with two seeds per datacenter in different racks. ' +
+      'Use addresses that all other nodes can reach.',
+    resolve_multiple_ip_addresses_per_dns_record:
+      'Whether to use every IP address of a seed host name, not only the first (5.0 and later).',
   },
   LZ4Compressor: {
-    lz4_compressor_type: '`fast`, or `high` for better compression at the price of the writer.',
-    lz4_high_compressor_level: 'Level of `high`, 1 to 17.',
+    lz4_compressor_type: 'The LZ4 variant, `fast` or `high`. `high` compresses better, but writes more slowly.',
+    lz4_high_compressor_level: 'The compression level of the `high` compressor, from 1 to 17.',
   },
-  ZstdCompressor: { compression_level: 'Higher is smaller and slower to write.' },
+  ZstdCompressor: {
+    compression_level: 'The Zstd compression level. Higher levels give smaller files, but write more slowly.',
+  },
   JKSKeyProvider: {
-    keystore: 'The file of keys.',
-    keystore_password: 'Opens the file.',
-    store_type: 'JCEKS or PKCS12.',
-    key_password: 'Opens the key.',
+    keystore: 'The keystore file that contains the encryption keys.',
+    keystore_password: 'The password of the keystore.',
+    store_type: 'The format of the keystore, `JCEKS` or `PKCS12`.',
+    key_password: 'The password of the key in the keystore.',
   },
   RateBasedBackPressure: {
-    high_ratio: 'Share of answered writes at which the rate may rise.',
-    factor: 'How fast the rate falls and rises.',
-    flow: 'Waits for the SLOW or the FAST replica.',
+    high_ratio: 'The fraction of writes that must be acknowledged before the rate limit is raised.',
+    factor: 'How quickly the rate limit is lowered and raised.',
+    flow: 'Whether writes are limited to the speed of the slowest replica (`SLOW`) or the fastest replica (`FAST`).',
   },
   MutualTlsAuthenticator: {
-    validator_class_name: 'Reads the identity out of a certificate, such as SpiffeCertificateValidator.',
+    validator_class_name:
+      'The class that extracts an identity from a certificate, such as `SpiffeCertificateValidator`.',
   },
-  MutualTlsWithPasswordFallbackAuthenticator: { validator_class_name: 'Reads the identity out of a certificate.' },
+  MutualTlsWithPasswordFallbackAuthenticator: {
+    validator_class_name: 'The class that extracts an identity from a certificate.',
+  },
   MutualTlsInternodeAuthenticator: {
-    validator_class_name: 'Reads the identity out of a certificate.',
-    trusted_peer_identities: 'Identities that may join.',
-    node_identity: 'The identity of this node.',
+    validator_class_name: 'The class that extracts an identity from a certificate.',
+    trusted_peer_identities: 'The certificate identities of the nodes that may connect.',
+    node_identity: 'The certificate identity of this node.',
   },
   PEMBasedSslContextFactory: {
-    private_key: 'The private key, or nothing where the keystore is a PEM file.',
-    private_key_password: 'Opens the private key.',
-    trusted_certificates: 'Certificates that sign for the other side.',
+    private_key: 'The private key in PEM format. Omit it if the keystore is a PEM file.',
+    private_key_password: 'The password of the private key.',
+    trusted_certificates: 'The trusted certificates against which the certificate of the other side is verified.',
   },
   CassandraCIDRAuthorizer: {
-    cidr_checks_for_superusers: 'Whether superusers are checked, too.',
-    cidr_authorizer_mode: 'MONITOR only logs, ENFORCE refuses.',
-    cidr_groups_cache_refresh_interval: 'Minutes between two readings of the groups.',
-    ip_cache_max_size: 'Addresses that are remembered.',
+    cidr_checks_for_superusers: 'Whether the IP address restrictions also apply to superusers.',
+    cidr_authorizer_mode:
+      'Whether access from a disallowed IP address is only logged (`MONITOR`) or rejected (`ENFORCE`).',
+    cidr_groups_cache_refresh_interval: 'How often, in minutes, the CIDR groups are reloaded.',
+    ip_cache_max_size: 'The maximum number of IP addresses whose CIDR groups are cached.',
   },
   DefaultCryptoProvider: {
-    fail_on_missing_provider: 'Whether the start fails where the native library does not load.',
+    fail_on_missing_provider: 'Whether startup fails if the native cryptography library cannot be loaded.',
   },
   UnifiedCompactionStrategy: {
-    scaling_parameters: 'How eagerly levels are merged: T4 as size tiers, L10 as levels, N between them.',
-    target_sstable_size: 'The size that files are cut to.',
-    base_shard_count: 'Into how many pieces the ring is cut at the least.',
-    max_sstables_to_compact: 'Files of one compaction.',
-    sstable_growth: 'How far files grow with the data instead of in number.',
-    min_sstable_size: 'Files are not cut smaller.',
+    scaling_parameters:
+      'How eagerly the SSTables of each level are compacted. ' +
+      '`T4` is like size-tiered compaction, `L10` is like leveled compaction, and `N` is between the two.',
+    target_sstable_size: 'The SSTable size that compaction aims for.',
+    base_shard_count: 'The minimum number of shards into which the token range is split.',
+    max_sstables_to_compact: 'The maximum number of SSTables in one compaction.',
+    sstable_growth: 'How much of the growth in data goes into larger SSTables rather than into more SSTables.',
+    min_sstable_size: 'The size below which SSTables are not split into shards.',
   },
-  TrieMemtable: { shards: 'Pieces of a memtable that are written at once; by default as many as cores.' },
+  TrieMemtable: {
+    shards: 'The number of memtable shards that can be written concurrently. The default is the number of CPU cores.',
+  },
   ShardedSkipListMemtable: {
-    shards: 'Pieces of a memtable that are written at once.',
-    serialize_writes: 'One writer for each piece, instead of many that try again.',
+    shards: 'The number of memtable shards that can be written concurrently.',
+    serialize_writes:
+      'Whether each shard accepts one write at a time, instead of concurrent writes that may have to retry.',
   },
 }
 
 /** Descriptions of free-form keys, by path from the top level. `*` matches any key. */
 const pathDescriptions: Descriptions = {
   'startup_checks.check_filesystem_ownership':
-    'A file with a token in each data folder must show that the volume is the right one.',
-  'startup_checks.check_dc': 'The datacenter must be the one that the node had.',
-  'startup_checks.check_rack': 'The rack must be the one that the node had.',
+    'Checks at startup that the correct volumes are mounted, using an ownership file in each data directory.',
+  'startup_checks.check_dc': 'Checks at startup that the datacenter of this node has not changed.',
+  'startup_checks.check_rack': 'Checks at startup that the rack of this node has not changed.',
   'startup_checks.check_data_resurrection':
-    'Refuses the start of a node that was down for longer than gc_grace_seconds: deleted rows would come back.',
-  'startup_checks.*.enabled': 'Whether the check is made.',
-  'startup_checks.*.ownership_token': 'What the ownership file must hold.',
+    'Keeps a node from starting if it was down for longer than gc_grace_seconds. ' +
+    'Such a node could bring deleted data back.',
+  'startup_checks.*.enabled': 'Whether this startup check runs.',
+  'startup_checks.*.ownership_token': 'The token that the ownership file must contain.',
   'startup_checks.*.ownership_filename': 'The name of the ownership file.',
-  'startup_checks.*.heartbeat_file': 'Where the node notes that it is alive.',
-  'startup_checks.*.excluded_keyspaces': 'Keyspaces that do not count.',
-  'startup_checks.*.excluded_tables': 'Tables that do not count.',
-  'memtable.configurations.*': 'A kind of memtable under a name of your choice; tables that name none take `default`.',
-  'sstable.format.*': 'Options of one format.',
-  'sstable.format.*.row_index_granularity': 'From which size a partition of the bti format gets an index of its rows.',
-  'auto_repair.repair_type_overrides.*': 'Options of one kind of repair.',
-  'minimum_client_driver_versions_warned.*': 'The oldest version of this driver without a warning.',
+  'startup_checks.*.heartbeat_file': 'The file in which the node records when it was last running.',
+  'startup_checks.*.excluded_keyspaces': 'The keyspaces that this startup check ignores.',
+  'startup_checks.*.excluded_tables': 'The tables that this startup check ignores.',
+  'memtable.configurations.*':
+    'A memtable configuration with a name that you choose. Tables that do not select one use `default`.',
+  'sstable.format.*': 'The options for one SSTable format.',
+  'sstable.format.*.row_index_granularity':
+    'The amount of data in a partition that one row index entry covers in the `bti` format.',
+  'auto_repair.repair_type_overrides.*': 'The options for one type of repair.',
+  'minimum_client_driver_versions_warned.*': 'The oldest version of this driver that connects without a warning.',
   'minimum_client_driver_versions_disallowed.*': 'The oldest version of this driver that may connect.',
 }
 

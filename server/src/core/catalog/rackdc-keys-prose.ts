@@ -14,27 +14,32 @@ export interface RackdcKey {
 export const rackdcKeys: readonly RackdcKey[] = [
   {
     key: 'dc',
-    description: 'The datacenter of this node, as replication maps name it. Capitals count.',
+    description:
+      'The datacenter of this node, as keyspaces name it in their replication settings. It is case-sensitive.',
     source: 'GossipingPropertyFileSnitch',
   },
   {
     key: 'rack',
-    description: 'The rack of this node: replicas of a key go to different racks where there are enough.',
+    description: 'The rack of this node. Replicas are placed in different racks if there are enough racks.',
     source: 'GossipingPropertyFileSnitch, NetworkTopologyStrategy',
   },
   {
     key: 'prefer_local',
-    description: 'true: nodes of the same datacenter are dialled at their listen_address. Only the word true counts.',
+    description:
+      'Whether this node connects to nodes in the same datacenter at their listen_address. ' +
+      'Only the value `true` enables it.',
     source: 'GossipingPropertyFileSnitch',
   },
   {
     key: 'dc_suffix',
-    description: 'Is put behind the datacenter that a snitch takes from its cloud. Others ignore it.',
+    description:
+      'A suffix that cloud snitches append to the datacenter name from the cloud provider. Other snitches ignore it.',
     source: 'SnitchProperties, Ec2Snitch',
   },
   {
     key: 'ec2_naming_scheme',
-    description: 'standard or legacy: how Ec2Snitch names datacenters and racks. All nodes need the same.',
+    description:
+      'How Ec2Snitch names datacenters and racks, `standard` or `legacy`. All nodes must use the same scheme.',
     source: 'Ec2Snitch',
   },
 ]

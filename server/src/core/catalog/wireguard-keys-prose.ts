@@ -18,22 +18,27 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg',
     description:
-      'The secret half of this host’s key. Better kept out of repositories: `PostUp = wg set %i private-key FILE`.',
-    example: 'as `wg genkey` prints it',
+      'The private key of this interface. ' +
+      'To keep it out of your repository, load it with `PostUp = wg set %i private-key FILE`.',
+    example: 'the output of `wg genkey`',
   },
   {
     key: 'ListenPort',
     section: 'Interface',
     tool: 'wg',
     description:
-      'UDP port on which peers call this host. Without it a new random port at every start, which nobody’s Endpoint can name. Above 65535 it is cut to 16 bits.',
+      'The UDP port on which this host receives packets from its peers. ' +
+      'If it is not set, the port is random at every start, so no peer can use it in an Endpoint. ' +
+      'A number above 65535 is truncated to 16 bits.',
     example: '51820',
   },
   {
     key: 'FwMark',
     section: 'Interface',
     tool: 'wg',
-    description: 'Mark on outgoing encrypted packets, for routing rules. `off`, decimal or `0x…`.',
+    description:
+      'A firewall mark on outgoing encrypted packets, for use in routing rules. ' +
+      'The value is `off`, a decimal number or a hexadecimal number (`0x…`).',
     example: 'off',
   },
   {
@@ -41,7 +46,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'Addresses of this host in the tunnel, with the bits of their network. Cassandra binds to one of them. Checked by ip(8) only when the interface comes up.',
+      'The tunnel addresses of this host, each with its prefix length. Cassandra binds to one of them. ' +
+      'They are checked by ip(8) only when the interface comes up.',
     example: '10.20.1.11/24',
     repeatable: true,
   },
@@ -50,7 +56,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'Resolvers and search domains while the interface is up; needs resolvconf, without it the interface is removed again.',
+      'The DNS servers and search domains to use while the interface is up. It requires resolvconf. ' +
+      'Without resolvconf, wg-quick fails and removes the interface.',
     example: '10.20.0.53',
     repeatable: true,
   },
@@ -59,7 +66,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'Largest packet inside the tunnel: the network’s MTU less 60, or less 80 over IPv6. Without it wg-quick takes a local link’s less 80 and cannot see the path.',
+      'The size of the largest packet inside the tunnel. Set it to the path MTU minus 60, or minus 80 over IPv6. ' +
+      'If it is not set, wg-quick uses the MTU of a local link minus 80, because it cannot detect the path MTU.',
     example: '1420',
   },
   {
@@ -67,7 +75,9 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'Routing table for AllowedIPs. `auto`: the main one; `off`: no routes at all; a number: only that table, without a rule. Case counts.',
+      'The routing table that gets the routes for AllowedIPs. The value is case-sensitive. ' +
+      '`auto` uses the main table, and `off` adds no routes. ' +
+      'A number puts the routes in that table only, and adds no routing rule for it.',
     example: 'auto',
   },
   {
@@ -75,15 +85,16 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'Command run as root before the interface is configured. Before tools 1.0.20250521 there is no interface yet.',
-    example: 'command with %i',
+      'A command that is run as root before the interface is configured. ' +
+      'With wireguard-tools older than 1.0.20250521, the interface does not exist yet at that point.',
+    example: 'a shell command, in which `%i` is the interface name',
     repeatable: true,
   },
   {
     key: 'PostUp',
     section: 'Interface',
     tool: 'wg-quick',
-    description: 'Command run as root after the interface is up. If it fails, the interface is removed.',
+    description: 'A command that is run as root after the interface is up. If it fails, the interface is removed.',
     example: 'wg set %i private-key /etc/wireguard/%i.key',
     repeatable: true,
   },
@@ -91,16 +102,16 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     key: 'PreDown',
     section: 'Interface',
     tool: 'wg-quick',
-    description: 'Command run as root before the interface goes down.',
-    example: 'command with %i',
+    description: 'A command that is run as root before the interface goes down.',
+    example: 'a shell command, in which `%i` is the interface name',
     repeatable: true,
   },
   {
     key: 'PostDown',
     section: 'Interface',
     tool: 'wg-quick',
-    description: 'Command run as root after the interface is gone.',
-    example: 'command with %i',
+    description: 'A command that is run as root after the interface is removed.',
+    example: 'a shell command, in which `%i` is the interface name',
     repeatable: true,
   },
   {
@@ -108,7 +119,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      '`true`: this file is rewritten from the interface’s state when it goes down; comments and edits are lost.',
+      'Whether wg-quick overwrites this file with the current state of the interface when it goes down. ' +
+      'With `true`, your comments and edits will be lost.',
     example: 'false',
   },
   {
@@ -116,22 +128,27 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Peer',
     tool: 'wg',
     description:
-      'Who the peer is: the public half of its PrivateKey. Two blocks with one key are one peer, and the later one wins.',
-    example: 'as `wg pubkey` prints it',
+      'The public key that identifies the peer. It is derived from the PrivateKey of the peer. ' +
+      'Two [Peer] sections with the same key count as one peer, and the later section overrides the earlier one.',
+    example: 'the output of `wg pubkey`',
   },
   {
     key: 'PresharedKey',
     section: 'Peer',
     tool: 'wg',
-    description: 'An additional secret of this pair, equal on both sides. On one side only, no handshake completes.',
-    example: 'as `wg genpsk` prints it',
+    description:
+      'An additional secret that this host shares with the peer. It must be the same on both sides. ' +
+      'If only one side sets it, the handshake will fail.',
+    example: 'the output of `wg genpsk`',
   },
   {
     key: 'AllowedIPs',
     section: 'Peer',
     tool: 'wg',
     description:
-      'Which addresses go to this peer, and from which it may send. The longest prefix wins; an equal one belongs to the last peer of the file. Without a mask /32 or /128.',
+      'The addresses that are routed to this peer, and from which packets of this peer are accepted. ' +
+      'The longest matching prefix wins. If several peers list the same prefix, the last one in the file gets it. ' +
+      'An address without a prefix length means /32 (IPv4) or /128 (IPv6).',
     example: '10.20.1.12/32',
     repeatable: true,
   },
@@ -140,7 +157,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Peer',
     tool: 'wg',
     description:
-      'Where the peer is called: address and its ListenPort. One side of a pair needs it. Names are resolved once, at start.',
+      'The address and ListenPort at which this host contacts the peer. ' +
+      'At least one side of a tunnel needs an Endpoint. A host name is resolved only once, at startup.',
     example: '192.0.2.2:51820',
   },
   {
@@ -148,7 +166,9 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Peer',
     tool: 'wg',
     description:
-      'Seconds between packets that keep address translation open; 25 is below the usual 30. It also makes a restarted host call at once.',
+      'The interval, in seconds, between keepalive packets that keep a NAT mapping open. ' +
+      'The value 25 is below the common NAT timeout of 30 seconds. ' +
+      'It also makes a restarted host contact the peer immediately.',
     example: '25',
   },
 ]

@@ -8,7 +8,8 @@ import { computeConvictionSeconds, computeStartupConvictionSeconds } from '../..
 import { computeExpectedNeighbors, computeOutagesPerCentury } from '../../analysis/failure/outage-probability.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
-import { formatDecimal, pluralize } from '../../format/text-format.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatDecimal, formatList, pluralize } from '../../format/text-format.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -23,8 +24,12 @@ const describeTimeout: EffectDescriber = (value, node, cluster) => {
   const slowest = findSlowestLink(node, cluster)
   if (!slowest || value === 0) return []
   const roundTrips = Math.floor(value / slowest.millis)
-  const comparison = roundTrips < 1 ? 'longer than this' : `about ${pluralize(roundTrips, 'trip')} fit into it`
-  return [`The round trip to ${slowest.remote} takes ${formatDuration(slowest.millis)}: ${comparison}.`]
+  const roundTrip = `A round trip to datacenter ${slowest.remote} takes ${formatDuration(slowest.millis)}`
+  return [
+    roundTrips < 1
+      ? `${roundTrip}, which is longer than this timeout.`
+      : `${roundTrip}, so this timeout allows about ${pluralize(roundTrips, 'round trip')}.`,
+  ]
 }
 
 const formatMinSeconds = (value: number) => formatEstimate({ value, unit: 's', relation: 'atLeast' })
@@ -40,7 +45,7 @@ function findSlowestLink(node: Node, cluster: Cluster | undefined) {
   return links.sort((a, b) => b.millis - a.millis)[0]
 }
 
-/** Describes a timeout of conditional updates. The Paxos variant decides which of the two timeouts applies. */
+/** Describes a timeout of lightweight transactions. The Paxos variant decides which of the two timeouts applies. */
 const createPaxosTimeoutDescriber =
   (name: 'write_request_timeout' | 'cas_contention_timeout'): EffectDescriber =>
   (value, node, cluster) => {
@@ -49,13 +54,10 @@ const createPaxosTimeoutDescriber =
     if (name === 'write_request_timeout')
       return isPaxosV2 || sentences.length === 0
         ? sentences
-        : [...sentences, 'A conditional update needs four of them at SERIAL, all within this time (paxos v1).']
+        : [...sentences, 'With Paxos v1, a lightweight transaction at SERIAL needs four round trips within this time.']
     return isPaxosV2
-      ? [
-          ...sentences,
-          'Prepare and propose of a conditional update need two of them at SERIAL, within this time (paxos v2).',
-        ]
-      : ['With paxos v1 a conditional update has to fit into write_request_timeout; this is for trying again.']
+      ? [...sentences, 'With Paxos v2, the prepare and propose phases at SERIAL need two round trips within this time.']
+      : ['With Paxos v1, this setting only limits retries. Each transaction must fit into write_request_timeout.']
   }
 
 /**
@@ -68,7 +70,10 @@ const describeStreamLimit: EffectDescriber = (_value, node, cluster) => {
   const duration = formatMinSeconds(time.minSeconds)
   const load = formatEstimate({ value: time.bytes, unit: 'B', relation: 'about' })
   return [
-    `Replacing a node of ${datacenter.name} (${load}, up to ${pluralize(time.senders, 'sender')}) takes ${duration}.`,
+    joinSentences(
+      `Replacing a node in datacenter ${datacenter.name} will take ${duration}.`,
+      `The new node streams ${load} from up to ${pluralize(time.senders, 'node')}.`,
+    ),
   ]
 }
 
@@ -78,23 +83,24 @@ const effectDescribers: { readonly [newestName: string]: EffectDescriber } = {
       formatSeconds(computeConvictionSeconds(value)),
       formatSeconds(computeStartupConvictionSeconds(value)),
     ]
-    const alternatives = [8, 10, 12].filter(phi => phi !== value)
+    const alternatives = [8, 10, 12]
+      .filter(phi => phi !== value)
+      .map(phi => `${phi} gives ${formatSeconds(computeConvictionSeconds(phi))}`)
     return [
-      [
-        `**${silence}** of silence until others take a node for down (${value} × ln 10 × 1 s between heartbeats)`,
-        `just after a start twice that, ${afterStart}.`,
-      ].join('; '),
-      alternatives.map(phi => `${phi}: ${formatSeconds(computeConvictionSeconds(phi))}`).join(' · '),
+      joinSentences(
+        `An unresponsive node is marked down after **${silence}** (${value} × ln 10 × 1 s heartbeat interval).`,
+        `Shortly after startup, it takes twice as long (${afterStart}).`,
+      ),
+      `For comparison, ${formatList(alternatives)}.`,
     ]
   },
   num_tokens: describeTokenCount,
   max_hint_window: (value, node, cluster) => {
     const longestOutage = (cluster?.config ?? undefined)?.longestOutageMillis
-    const missed = `A node that is down for longer than ${formatDuration(value)} misses writes until it is repaired.`
+    const missed = `A node that is down for longer than ${formatDuration(value)} will miss writes and need a repair.`
     if (!longestOutage || !node) return [missed]
-    const coverage =
-      longestOutage.value <= value ? 'hints cover them' : 'what is written later than that needs a repair'
-    return [missed, `foretell.yaml expects outages of up to ${formatDuration(longestOutage.value)}: ${coverage}.`]
+    const coverage = longestOutage.value <= value ? 'Hints cover such an outage.' : 'Such an outage will need a repair.'
+    return [missed, `foretell.yaml expects outages of up to ${formatDuration(longestOutage.value)}. ${coverage}`]
   },
   hinted_handoff_throttle: (value, _node, cluster) => {
     const otherNodeCount = (cluster?.nodes.length ?? 0) - 1
@@ -102,9 +108,13 @@ const effectDescribers: { readonly [newestName: string]: EffectDescriber } = {
     const ratePerNode = formatEstimate({ value: value / otherNodeCount, unit: 'B/s', relation: 'about' })
     const worstHour = cluster && findWorstHourlyHintForecast(cluster)
     return [
-      `Divided by the ${otherNodeCount} other nodes, lost ones too: **${ratePerNode}** from each to a node that is back.`,
+      joinSentences(
+        `Each node sends hints to a returning node at **${ratePerNode}**.`,
+        `The limit is divided among the ${otherNodeCount} other nodes, including any that are down.`,
+      ),
       worstHour
-        ? `Hints of each hour without ${worstHour.failedDatacenter} take ${formatMinSeconds(worstHour.backlog.deliverySeconds)} to deliver.`
+        ? `For each hour that datacenter ${worstHour.failedDatacenter} is down, ` +
+          `delivering the hints will take ${formatMinSeconds(worstHour.backlog.deliverySeconds)}.`
         : '',
     ]
   },
@@ -114,8 +124,9 @@ const effectDescribers: { readonly [newestName: string]: EffectDescriber } = {
     const rate = computeBatchReplayRate(value / 1024, nodes)
     return [
       rate === undefined
-        ? `Divided by the ${nodes} nodes that is less than 1 KiB/s for each, which Cassandra takes for no limit.`
-        : `Divided by the ${nodes} nodes, in whole KiB: ${formatEstimate({ value: rate, unit: 'B/s', relation: 'about' })} on each.`,
+        ? `Divided among ${nodes} nodes, this is less than 1 KiB/s per node, which Cassandra treats as no limit.`
+        : `Divided among ${nodes} nodes and rounded down to whole KiB, ` +
+          `this is ${formatEstimate({ value: rate, unit: 'B/s', relation: 'about' })} per node.`,
     ]
   },
   compaction_throughput: (value, node, cluster) => {
@@ -123,9 +134,8 @@ const effectDescribers: { readonly [newestName: string]: EffectDescriber } = {
       ?.loadBytes
     if (!load || value === 0) return []
     const duration = formatMinSeconds(load / value)
-    return [
-      `To write all data of a node once (${formatEstimate({ value: load, unit: 'B', relation: 'about' })}) takes ${duration}.`,
-    ]
+    const size = formatEstimate({ value: load, unit: 'B', relation: 'about' })
+    return [`At this rate, compacting all the data of a node (${size}) once will take ${duration}.`]
   },
   stream_throughput_outbound: describeStreamLimit,
   entire_sstable_stream_throughput_outbound: describeStreamLimit,
@@ -145,8 +155,9 @@ const effectDescribers: { readonly [newestName: string]: EffectDescriber } = {
       .sort((a, b) => a.rateBitsPerSecond! - b.rateBitsPerSecond!)[0]
     if (!narrowestLink || value === 0) return []
     const percent = Math.round((value * 800) / narrowestLink.rateBitsPerSecond!)
-    const bandwidth = `${formatDecimal(narrowestLink.rateBitsPerSecond! / 1e6)} Mbit/s between ${narrowestLink.between.join(' and ')}`
-    return [`${percent} % of the declared ${bandwidth}, from this node alone.`]
+    const bandwidth = `${formatDecimal(narrowestLink.rateBitsPerSecond! / 1e6)} Mbit/s in foretell.yaml`
+    const link = `the link between datacenters ${narrowestLink.between.join(' and ')}`
+    return [`This limit lets one node use ${percent} % of ${link} (${bandwidth}).`]
   },
 }
 
@@ -189,11 +200,16 @@ function describeTokenCount(value: number, node: Node, cluster: Cluster | undefi
     return `| ${cells.join(' | ')} |`
   }
   const tokenCounts = [...new Set([1, 4, 16, 256, value])].sort((a, b) => a - b)
-  const assumed = knownRf === undefined ? ' (assumed: no keyspace here says)' : ''
+  const rf = `${knownRf === undefined ? 'assumed ' : ''}RF ${replicationFactor}`
+  const header = ['| Tokens per node | Neighbors per node | Outages per century |', '|--:|--:|--:|']
   return [
-    `In ${datacenter.name}, ${pluralize(nodes, 'node')}, ${replicationFactor} copies${assumed}, with random tokens:`,
-    `| tokens | nodes that share ranges with one | outages in a century |\n|--:|--:|--:|\n${tokenCounts.map(formatRow).join('\n')}`,
-    'An outage: two such nodes are down at once. Each node fails once in two years, holds 300 GiB and is rebuilt with 12 MB/s from each neighbour, 125 MB/s at most (Lynch and Snyder 2018).',
+    `Estimates for datacenter ${datacenter.name} (${pluralize(nodes, 'node')}, ${rf}) with random tokens:`,
+    [...header, ...tokenCounts.map(formatRow)].join('\n'),
+    joinSentences(
+      'Neighbors are nodes that share a token range. An outage means that two neighbors are down at the same time.',
+      'The model assumes that each node fails once in two years,',
+      'holds 300 GiB, and is rebuilt at 12 MB/s per neighbor, up to 125 MB/s (Lynch and Snyder 2018).',
+    ),
   ]
 }
 
