@@ -17,12 +17,12 @@ const hover = (word: string) => getHover(snapshot, path, text.indexOf(word) + 1)
 
 test('hover on a variable documents the setting that it becomes', () => {
   expect(hover('GossipingPropertyFileSnitch')).toContain('**endpoint_snitch**')
-  expect(hover('GossipingPropertyFileSnitch')).toContain('The 5 other nodes of shop agree.')
+  expect(hover('GossipingPropertyFileSnitch')).toContain('The value is the same on the 5 other nodes in cluster shop.')
 })
 
 test('hover recognizes the names of datacenters, nodes and keyspaces', () => {
   expect(hover('amsterdam')).toBe(
-    'Datacenter **amsterdam** of cluster **shop**: 3 nodes\n\n- rack **r1**: ams1\n- rack **r2**: ams2\n- rack **r3**: ams3\n\nSeeds: ams1, ams2',
+    'Datacenter **amsterdam** in cluster **shop**: 3 nodes\n\n- Rack **r1**: ams1\n- Rack **r2**: ams2\n- Rack **r3**: ams3\n\nSeeds: ams1, ams2',
   )
   expect(hover('ams3:')).toBe(
     'Node **ams3** (amsterdam/r3)\n\nCluster **shop** · Cassandra 5.0 · 16 tokens · GossipingPropertyFileSnitch',
@@ -38,14 +38,14 @@ test('a seed resolves to its service and can be renamed', () => {
 
 test('shows code lenses on each service, datacenter and keyspace', () => {
   expect(getCodeLenses(snapshot, path).map(({ span, title }) => `${getSpanText(span)}: ${title}`)).toEqual([
-    'ams1: Simulate outage of ams1…',
+    'ams1: Simulate outage of node ams1…',
     'amsterdam: Simulate outage of datacenter amsterdam…',
-    'ams2: Simulate outage of ams2…',
-    'ams3: Simulate outage of ams3…',
-    'fra1: Simulate outage of fra1…',
+    'ams2: Simulate outage of node ams2…',
+    'ams3: Simulate outage of node ams3…',
+    'fra1: Simulate outage of node fra1…',
     'frankfurt: Simulate outage of datacenter frankfurt…',
-    'fra2: Simulate outage of fra2…',
-    'fra3: Simulate outage of fra3…',
+    'fra2: Simulate outage of node fra2…',
+    'fra3: Simulate outage of node fra3…',
     'orders: LOCAL_QUORUM tolerates one node, rack or remote datacenter down',
     'orders: Simulate failure…',
   ])

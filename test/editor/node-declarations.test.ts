@@ -68,13 +68,13 @@ w2 dc=West`
 describe('hover shows the settings produced by', () => {
   test('a container variable', () =>
     expect(hover(composeFixture('      CASSANDRA_SE$0EDS: db1,db2'))).toBe(
-      '`CASSANDRA_SEEDS` comes to\n\n- `seeds: "db1,db2"` on db1',
+      'Variable `CASSANDRA_SEEDS` produces this configuration:\n\n- `seeds: "db1,db2"` on db1',
     ))
   test('a container variable in list syntax', () =>
     expect(hover(composeFixture('      - CASSANDRA_CLUSTER_$0NAME=shop'))).toContain('`cluster_name: shop` on db1'))
   test('a templated Ansible variable', () =>
     expect(hover(inventoryFixture(hosts).replace('seeds: "{{ g', 'se$0eds: "{{ g'))).toBe(
-      '`seeds` comes to\n\n- `seeds: "e1,e2"` on all 5 nodes',
+      'Variable `seeds` produces this configuration:\n\n- `seeds: "e1,e2"` on all 5 nodes',
     ))
   test('an Ansible group variable', () =>
     expect(hover(inventoryFixture(hosts.replace('dc=E', 'd$0c=E')))).toContain('`dc=East` on e1, e2 and e3'))
@@ -82,17 +82,17 @@ describe('hover shows the settings produced by', () => {
 
 test('shows a host group as a datacenter when it matches one', () => {
   expect(hover(inventoryFixture(hosts.replace('[west', '[we$0st')))).toContain(
-    'Datacenter **West** of cluster **shop**: 2 nodes',
+    'Datacenter **West** in cluster **shop**: 2 nodes',
   )
   expect(hover(inventoryFixture(hosts.replace('[cassandra:', '[cass$0andra:')))).toContain(
-    '5 nodes of cluster **shop**',
+    '5 nodes in cluster **shop**',
   )
   expect(listLenses(inventoryFixture(hosts), 'hosts')).toEqual([
     'east: Simulate outage of datacenter East…',
     'e[1:3]: Simulate outage of one of these 3 nodes…',
     'west: Simulate outage of datacenter West…',
-    'w1: Simulate outage of w1…',
-    'w2: Simulate outage of w2…',
+    'w1: Simulate outage of node w1…',
+    'w2: Simulate outage of node w2…',
   ])
 })
 

@@ -57,7 +57,9 @@ test('returns all safe fixes as one edit, lists the remaining findings, and is i
   expect(result).toMatchObject({ release: '5.0', files: 2 })
   expect(result.settled + result.left.count).toBe(result.findings)
   expect(result.left.first.join('\n')).toContain('enable_dropped_thing')
-  expect(result.markdown).toContain('These files state another release; say 5.0 there, too: dc2/db21/cassandra.yaml')
+  expect(result.markdown).toContain(
+    'Another Cassandra version is still set in dc2/db21/cassandra.yaml. Change it to 5.0',
+  )
   for (const [path, text] of Object.entries(texts)) {
     await lsp.open(path)
     await lsp.edit(path, text)

@@ -34,22 +34,27 @@ test('warns about running nodes and asks for confirmation if the client supports
   })
   const { documentChanges, changeAnnotations } = await rename(lsp, 'dc1', 'east')
   expect(documentChanges).toHaveLength(4)
-  expect(messages).toEqual(['Nodes that have data refuse to start in a datacenter of another name.'])
+  expect(messages).toEqual(['Nodes that already have data will not start with a different datacenter name.'])
   expect(changeAnnotations).toEqual({
     rename: {
       label: 'datacenter dc1 → east',
       needsConfirmation: true,
-      description: 'Nodes that have data refuse to start in a datacenter of another name.',
+      description: 'Nodes that already have data will not start with a different datacenter name.',
     },
   })
   await lsp.end()
 })
 
 test.each([
-  ['dc1', 'dc2', 'There is a datacenter dc2 already: the two would become one.'],
-  ['dc1', 'a b', 'Write letters, digits, _, - and . alone: other signs mean something in some of the files.'],
-  ['shop', 'my-store', 'Cassandra refuses the name: a keyspace has at most 48 letters, digits and _.'],
-  ['shop', 'system_auth', 'system_auth is a keyspace of Cassandra itself.'],
+  ['dc1', 'dc2', 'A datacenter named dc2 already exists. The rename would merge the two.'],
+  [
+    'dc1',
+    'a b',
+    'Use only letters, digits, underscores, hyphens and periods. ' +
+      'Other characters have a special meaning in some of the files.',
+  ],
+  ['shop', 'my-store', 'Cassandra will reject this name. Use at most 48 letters, digits and underscores.'],
+  ['shop', 'system_auth', 'The name `system_auth` is reserved for a system keyspace.'],
   ['CREATE', 'x', 'Nothing here has a name that can be changed.'],
 ])('rejects %s → %s with a reason', async (word, newName, message) => {
   const lsp = await startLspSession(createTwoDcFiles())
@@ -65,7 +70,7 @@ test('prepareRename rejects a system keyspace', async () => {
     position: getPosition(text, 'system_auth', 2),
   })
   await expect(response).rejects.toMatchObject({
-    message: "system_auth is Cassandra's own keyspace and keeps its name.",
+    message: 'Keyspace `system_auth` is a system keyspace and cannot be renamed.',
   })
   await lsp.end()
 })

@@ -43,10 +43,10 @@ describe('key completion', () => {
   })
   test('shows the type, default and description, and ranks deprecated keys last', () => {
     const phi = findItem('$0\n', 'phi_convict_threshold')!
-    expect(phi.detail).toBe('number · 8')
+    expect(phi.detail).toBe('number · default: 8')
     expect(phi.documentation).toContain('failure detector')
     expect(phi.insertText).toBe('phi_convict_threshold: ')
-    expect(findItem('$0\n', 'max_hint_window')!.detail).toBe('duration (ms, s, m, h, d) · 3h')
+    expect(findItem('$0\n', 'max_hint_window')!.detail).toBe('duration (ms, s, m, h, d) · default: 3h')
     const items = complete('$0\n')
     const maxCurrentRank = Math.max(...items.filter(({ deprecated }) => !deprecated).map(({ rank }) => rank ?? 0))
     const minDeprecatedRank = Math.min(...items.filter(({ deprecated }) => deprecated).map(({ rank }) => rank ?? 0))

@@ -28,8 +28,8 @@ describe('inlay hints', () => {
     expect(listHints(`#- cassandra: 5.0\n#- db1/jvm-server.options\n-Xmx8G\n#- db1/cassandra.yaml\n${yaml}`)).toEqual([
       '3:21 = 2 GiB',
       '4:23 = 2',
-      '5:26 not set: 512 MiB',
-      '6:26 not set: 16 MiB',
+      '5:26 default: 512 MiB',
+      '6:26 default: 16 MiB',
     ])
   })
   test('show the formula when the machine is unknown', () => {
@@ -37,7 +37,7 @@ describe('inlay hints', () => {
       listHints(
         `#- cassandra: 5.0\n#- db1/cassandra.yaml\n${preamble}memtable_heap_space:\n# file_cache_size: 512MiB\n`,
       ),
-    ).toEqual(['3:21 a quarter of the heap'])
+    ).toEqual(['3:21 default: a quarter of the heap'])
   })
   test('use the core count from foretell.yaml', () => {
     const yaml = `${preamble}concurrent_compactors:\ndata_file_directories: [/a, /b, /c, /d]\n`
@@ -51,7 +51,7 @@ describe('inlay hints', () => {
       '3:32 = 3 h',
       '5:34 = 8 GiB',
       '6:49 = 25 MB/s',
-      '7:26 23.0 s until a silent node counts as down',
+      '7:26 marks an unresponsive node down after 23.0 s',
     ])
   })
   test('convert large quantities to readable units', () => {
@@ -100,14 +100,14 @@ function describeSignature(body: string): string | undefined {
 
 test('signature help lists the options of a block and documents the one at the cursor', () => {
   expect(describeSignature('client_encryption_options:\n  optional: $0\n')).toMatch(
-    /^client_encryption_op \| optional \| true or false\. Takes unencrypted connections/,
+    /^client_encryption_op \| optional \| true or false · Whether the same port also accepts unencrypted connections/,
   )
   expect(describeSignature('client_encryption_options:\n  optio$0\n')).toContain('| optional |')
   expect(
     describeSignature(
       'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: $0\n',
     ),
-  ).toMatch(/^parameters: seeds.* \| seeds \| Addresses/)
+  ).toMatch(/^parameters: seeds.* \| seeds \| The addresses of the seed nodes/)
   expect(describeSignature('num_tokens: $0\n')).toBeUndefined()
   expect(describeSignature('$0\n')).toBeUndefined()
 })

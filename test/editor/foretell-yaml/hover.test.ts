@@ -20,7 +20,7 @@ test.each([
   ['longest$0Outage: 6h', '**longestOutage**: duration (ms, s, m, h, d, w)\n\nThe longest outage'],
   ['network: { links: [{ between: [dc1, dc2], round$0Trip: 8ms }] }', '**roundTrip**: duration (ms, s, m, h, d, w)'],
   ['nodes:\n  db1:\n    mem$0ory: 64GiB', '**memory**: size (MiB, GiB, TiB, MB, GB, TB)\n\nMemory of the machine.'],
-  ['workloads: [{ keyspace: shop, clients: [d$0c1] }]', 'Datacenter **dc1** of cluster **prod**: 3 nodes'],
+  ['workloads: [{ keyspace: shop, clients: [d$0c1] }]', 'Datacenter **dc1** in cluster **prod**: 3 nodes'],
   ['workloads: [{ keyspace: sh$0op }]', '**shop**'],
   ['suppress: [{ rule: seeds/too-$0few, reason: x }]', '**'],
   ['unheard$0Of: 1', undefined],
@@ -31,10 +31,16 @@ test.each([
 })
 
 test.each([
-  ['shop LOCAL_QUORUM from dc1 survives$0 any 1 rack', /^\*\*Kept\.\*\* Not with 2 racks lost: .*r\d/],
-  ['shop QUORUM from dc1 survives$0 any 1 datacenter', /^\*\*Not kept\*\*: .*dc2/],
-  ['shop LOCAL_QUORUM from d$0c1 survives any 1 rack', /^\*\*Kept\.\*\* (?:.|\n)*---\n\nDatacenter \*\*dc1\*\*/],
-  ['every datacenter reaches$0 every other', /^\*\*Cannot be told\*\*: no WireGuard file/],
+  [
+    'shop LOCAL_QUORUM from dc1 survives$0 any 1 rack',
+    /^\*\*Assertion passed\.\*\* It would fail with 2 racks down\. .*r\d/,
+  ],
+  ['shop QUORUM from dc1 survives$0 any 1 datacenter', /^\*\*Assertion failed\*\*: .*dc2/],
+  [
+    'shop LOCAL_QUORUM from d$0c1 survives any 1 rack',
+    /^\*\*Assertion passed\.\*\* (?:.|\n)*---\n\nDatacenter \*\*dc1\*\*/,
+  ],
+  ['every datacenter reaches$0 every other', /^\*\*Assertion cannot be checked\*\*: .*no WireGuard file/],
 ])('shows the result of the assertion "%s"', (assertion, expected) => {
   expect(hover(`assertions:\n  - ${assertion}`)).toMatch(expected)
 })
@@ -45,5 +51,5 @@ test('hover on a link lists the requests that cross it and their minimum latency
   expect(hover(`${link}\n${workload('SERIAL')}`)).toContain(
     '- lightweight transactions of shop at SERIAL from dc1: at least 320 ms',
   )
-  expect(hover(`${link}\n${workload('LOCAL_SERIAL')}`)).toContain('No declared request waits for the way')
+  expect(hover(`${link}\n${workload('LOCAL_SERIAL')}`)).toContain('No workload in foretell.yaml waits for the link')
 })

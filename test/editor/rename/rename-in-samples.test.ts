@@ -20,18 +20,16 @@ const samplesFolder = join(import.meta.dirname, '../../../samples')
 const expectedRejections: Readonly<Record<string, readonly RegExp[]>> = {
   'ansible-mesh': [
     // The template selects as seeds the hosts that are not in this rack.
-    /^More depends on the name r3 than the places that spell it: node n1 would change/,
+    /^Cannot rename r3 safely\. Replacing the name would also change node n1/,
   ],
-  'k8ssandra-two-datacenters': [
-    / is declared in cluster.yaml to an operator, which makes pods and services by that name/,
-  ],
+  'k8ssandra-two-datacenters': [/because a Kubernetes operator manages this \w+ \(cluster.yaml\)/],
   // Lesson 9 has two revisions of one cluster side by side.
-  course: [/^system_auth is Cassandra's own keyspace/, /^More depends on .*: node before\//],
-  'lost-quorum': [/^system_auth is Cassandra's own keyspace/],
-  'two-datacenters': [/^system_auth is Cassandra's own keyspace/],
-  'two-hours-apart': [/^system_auth is Cassandra's own keyspace/],
-  'mtu-above-underlay': [/^This key follows from the PrivateKey in .*wg0.conf/],
-  'one-sided-mesh': [/^This key follows from the PrivateKey in .*wg0.conf/],
+  course: [/^Keyspace `system_auth` is a system keyspace/, /would also change node before\//],
+  'lost-quorum': [/^Keyspace `system_auth` is a system keyspace/],
+  'two-datacenters': [/^Keyspace `system_auth` is a system keyspace/],
+  'two-hours-apart': [/^Keyspace `system_auth` is a system keyspace/],
+  'mtu-above-underlay': [/^This public key is derived from the PrivateKey in .*wg0.conf/],
+  'one-sided-mesh': [/^This public key is derived from the PrivateKey in .*wg0.conf/],
 }
 
 /** Samples whose folders are revisions of one cluster, which would never be in the same workspace. */

@@ -72,11 +72,14 @@ test('renames an IPv6 address in tunnels, routes, seeds and topology files', () 
 })
 
 test.each([
-  ['fd00::2', 'fd00::2 is taken: it stands in db1/cassandra-topology.properties, line 2.'],
-  ['fd00:1::9', 'fd00:1::9 lies outside fd00::1/64 of db1/wg0.conf, line 2, unlike the address of now.'],
-  ['10.0.0.1', 'fd00::1 is an IPv6 address: another IPv6 address can take its place.'],
-  ['db9', 'db9 is no IP address.'],
-  ['::1', '::1 is the machine itself: a node needs an address of its own.'],
+  ['fd00::2', 'Address fd00::2 is already used in db1/cassandra-topology.properties, line 2.'],
+  [
+    'fd00:1::9',
+    'Address fd00:1::9 is outside subnet fd00::1/64 (db1/wg0.conf, line 2), but the current address is inside it.',
+  ],
+  ['10.0.0.1', 'fd00::1 is an IPv6 address, so the new address must also be IPv6.'],
+  ['db9', 'db9 is not an IP address.'],
+  ['::1', '::1 is a loopback address. A node needs an address of its own.'],
 ])('rejects renaming an address to %s', (newName, reason) => {
   expect(rename(twoNodeMesh('fd00::$01', 'fd00::2'), newName)).toBe(reason)
 })
@@ -136,9 +139,12 @@ test('renames a datacenter everywhere in foretell.yaml', () => {
 })
 
 test('rejects a name that is taken, and renaming a node whose name comes from its path', () => {
-  expect(rename(configuredCluster, 'dc2')).toBe('There is a datacenter dc2 already: the two would become one.')
+  expect(rename(configuredCluster, 'dc2')).toBe(
+    'A datacenter named dc2 already exists. The rename would merge the two.',
+  )
   expect(rename(configuredCluster.replace('d$0c1', 'dc1').replace('db1: {', 'd$0b1: {'), 'db9')).toBe(
-    'db1 has its name from the path dc1/db1/cassandra.yaml: rename the folder, and foretell.yaml follows.',
+    'Node db1 is named after its folder (dc1/db1/cassandra.yaml). ' +
+      'Rename the folder instead, and Foretell will update foretell.yaml.',
   )
 })
 
@@ -256,7 +262,7 @@ test('warns that a renamed service leaves its anonymous volumes behind', () => {
   const result = runToCompletion(
     computeRename(buildSnapshot(parseFixture(composeFixture('d$0b1'))), file.path, offset, 'ring1'),
   )
-  expect(result).toMatchObject({ value: { warning: expect.stringContaining('a volume without a name stays') } })
+  expect(result).toMatchObject({ value: { warning: expect.stringContaining('Data in anonymous volumes will stay') } })
 })
 
 test('renames a service from a depends_on entry', () => {
@@ -264,11 +270,11 @@ test('renames a service from a depends_on entry', () => {
 })
 
 test.each([
-  ['api', composeFixture('d$0b1'), 'api is taken: it stands in compose.yaml, line 7.'],
+  ['api', composeFixture('d$0b1'), 'The name api is already used in compose.yaml, line 7.'],
   [
     'ring1',
     composeFixture('cass$0andra', '    command: sh -c "wait-for cassandra && exec cassandra"\n'),
-    'cassandra may mean something else in compose.yaml, line 14: rename it by hand.',
+    'The name cassandra may mean something else in compose.yaml, line 14. Rename the node manually.',
   ],
 ])('rejects renaming a service to %s', (newName, text, reason) => {
   expect(rename(text, newName)).toBe(reason)
@@ -279,9 +285,11 @@ test('renames an inventory host in every group', () => {
 })
 
 test('rejects renaming a host that comes from a range or has a host_vars file', () => {
-  expect(rename(inventoryFixture('db[1:$03]'), 'ring1')).toBe('hosts, line 2, makes the name db1 from db[1:3].')
+  expect(rename(inventoryFixture('db[1:$03]'), 'ring1')).toBe(
+    'Cannot rename node db1, because its name is generated from `db[1:3]` in hosts, line 2.',
+  )
   expect(rename(inventoryFixture('d$0b1\ndb2', '#- host_vars/db1.yml\nrack: r1\n'), 'ring1')).toBe(
-    'host_vars/db1.yml belongs to db1 by its own name: rename both by hand.',
+    'The path host_vars/db1.yml is named after host db1. Rename the host and that path manually.',
   )
 })
 
@@ -312,5 +320,7 @@ test('renames the datacenter of pods through its variable, but rejects renaming 
     'cassandra.yaml:16 east → west',
     'schema.cql:1 east → west',
   ])
-  expect(rename(statefulSet.replace('{ name: cassandra }', '{ name: cass$0andra }'), 'ring')).toMatch(/others reach/)
+  expect(rename(statefulSet.replace('{ name: cassandra }', '{ name: cass$0andra }'), 'ring')).toMatch(
+    /other hosts reach/,
+  )
 })

@@ -37,8 +37,8 @@ describe('hover', () => {
     const markdown = getHover(snapshot, path, findOffset('[Peer]'))!.markdown
     expect(markdown).toContain('**db2** · dc1/r2 · 10.20.1.12')
     expect(markdown).toContain('the preshared keys differ')
-    expect(markdown).toContain('MTU 1420 here, 1380 there')
-    expect(markdown).toContain('1500 less 60 leaves 1440')
+    expect(markdown).toContain('The MTU is 1420 on this host and 1380 on the peer.')
+    expect(markdown).toContain('Up to 1440 fits (assumed path MTU 1500, minus 60 bytes of overhead)')
   })
   test('on a key documents the key', () => {
     expect(getHover(snapshot, path, findOffset('ListenPort'))!.markdown).toContain('UDP port')
@@ -116,14 +116,14 @@ describe('annotations and outline', () => {
     expect(
       getCodeLenses(snapshot, path).map(({ title, command }) => `${title} ${JSON.stringify(command?.arguments[0])}`),
     ).toEqual([
-      'Simulate outage of db1… {"lose":["node:db1"],"cluster":"prod"}',
+      'Simulate outage of node db1… {"lose":["node:db1"],"cluster":"prod"}',
       'Simulate outage of this tunnel… {"lose":["tunnel:db1/db2"],"cluster":"prod"}',
     ])
   })
   test('the outline shows host names and no secrets', () => {
     const symbols = getDocumentSymbols(snapshot, 'dc1/db2/wg0.conf')
     expect(symbols.map(({ name, detail }) => `${name} ${detail ?? ''}`.trim())).toEqual([
-      'Interface of db2',
+      'Interface of host db2',
       'db1 10.20.1.11/32',
       'db3 10.20.1.13/32',
     ])

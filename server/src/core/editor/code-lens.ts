@@ -109,11 +109,13 @@ function createDeclarationLens(
   const [first, ...others] = nodes
   if (isGroup) {
     if (datacenter || nodes.length === cluster.nodes.length) return []
-    const title = `Simulate outage of ${others.length === 0 ? first.name : `these ${nodes.length} nodes`}…`
+    const title = `Simulate outage of ${others.length === 0 ? `node ${first.name}` : `these ${nodes.length} nodes`}…`
     return [{ span, title, command: createSimulateCommand(cluster, ...nodes.map(({ name }) => `node:${name}`)) }]
   }
   const title =
-    others.length === 0 ? `Simulate outage of ${first.name}…` : `Simulate outage of one of these ${nodes.length} nodes…`
+    others.length === 0
+      ? `Simulate outage of node ${first.name}…`
+      : `Simulate outage of one of these ${nodes.length} nodes…`
   return [{ span, title, command: createSimulateCommand(cluster, `node:${first.name}`) }]
 }
 
@@ -131,7 +133,7 @@ function createNodeLenses(
   if (!span) return []
   const simulate = {
     span,
-    title: `Simulate outage of ${node.name}…`,
+    title: `Simulate outage of node ${node.name}…`,
     command: createSimulateCommand(cluster, `node:${node.name}`),
   }
   return [...lenses, simulate, ...(kind === 'cassandra-yaml' ? createSeedLenses(cluster, node, span) : [])]

@@ -1,7 +1,6 @@
 /** Code actions for findings: their fixes, and comments that suppress them. */
 
 import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
-import { pluralize } from '../format/text-format.ts'
 import type { Fix } from '../rules/rule.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../source/line-index.ts'
 import { createSpan } from '../source/span.ts'
@@ -30,9 +29,7 @@ export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonl
     const globalFixes = occurrences.length > 1 ? parent.fixes() : []
     return [
       ...localFixes.map(fix => toQuickFix(fix, fix.title, fix.safe && safe.length === 1)),
-      ...globalFixes.map(fix =>
-        toQuickFix(fix, `Everywhere (${pluralize(occurrences.length, 'place')}): ${fix.title}`, false),
-      ),
+      ...globalFixes.map(fix => toQuickFix(fix, `${fix.title} (all ${occurrences.length} occurrences)`, false)),
     ]
   })
   return [...fixes.filter(fix => fix.safe), ...fixes.filter(fix => !fix.safe)].map(({ safe: _, ...fix }) => fix)
@@ -92,7 +89,7 @@ export function getSuppressionActions(
     const top = /^(?:#!|%YAML)/.test(file.text) ? (getLineStarts(file)[1] ?? file.text.length) : 0
     return [
       {
-        title: `Suppress ${rule} here, with a reason`,
+        title: `Suppress ${rule} for this line`,
         edits: [{ span: createSpan(file, lineStart, lineStart), newText: indentation + formatComment('ignore') }],
         rule,
         preferred: false,
@@ -100,7 +97,7 @@ export function getSuppressionActions(
         purpose: 'suppress',
       },
       {
-        title: `Suppress ${rule} in this file, with a reason`,
+        title: `Suppress ${rule} for this file`,
         edits: [{ span: createSpan(file, top, top), newText: formatComment('ignore-file') }],
         rule,
         preferred: false,

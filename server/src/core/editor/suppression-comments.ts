@@ -37,8 +37,14 @@ export function getSuppressionCompletions(
   const replace = createSpan(file, offset - prefix.length, offset)
   if (before === '')
     return [
-      { label: 'ignore', kind: 'keyword', detail: 'the next line', insertText: 'ignore ', replace },
-      { label: 'ignore-file', kind: 'keyword', detail: 'the whole file', insertText: 'ignore-file ', replace },
+      { label: 'ignore', kind: 'keyword', detail: 'suppress a rule on the next line', insertText: 'ignore ', replace },
+      {
+        label: 'ignore-file',
+        kind: 'keyword',
+        detail: 'suppress a rule in the whole file',
+        insertText: 'ignore-file ',
+        replace,
+      },
     ]
   if (before === 'ignore' || before === 'ignore-file') {
     const reportedRules = new Set(snapshot.getFileFindings(file.path).map(({ rule }) => rule))
@@ -52,6 +58,14 @@ export function getSuppressionCompletions(
     }))
   }
   return /^ignore(?:-file)? \S+$/.test(before)
-    ? [{ label: 'until', kind: 'keyword', detail: 'the last day that it counts', insertText: 'until ', replace }]
+    ? [
+        {
+          label: 'until',
+          kind: 'keyword',
+          detail: 'the last day on which the suppression applies',
+          insertText: 'until ',
+          replace,
+        },
+      ]
     : []
 }

@@ -189,7 +189,7 @@ function getKeyDocumentation(
   return cache.get(key)
 }
 
-/** Formats the type and default of a setting, such as `duration (ms, s, m, h, d) · 3h`. */
+/** Formats the type and default of a setting, such as `duration (ms, s, m, h, d) · default: 3h`. */
 function formatKeyDetail(keys: readonly KeyPathSegment[], series: VersionSeries): string | undefined {
   const resolved = resolveKeyPath(series, keys)
   const definition = resolved?.definition
@@ -200,5 +200,5 @@ function formatKeyDetail(keys: readonly KeyPathSegment[], series: VersionSeries)
   const defaultText =
     describeSettingDefault(definition, key) ??
     (keys.length === 1 ? describeComputedDefault(getLatestSettingName(key)) : undefined)
-  return defaultText === undefined ? type : `${type} · ${defaultText.replaceAll('`', '')}`
+  return defaultText === undefined ? type : `${type} · default: ${defaultText.replaceAll('`', '')}`
 }

@@ -28,7 +28,7 @@ const fractionOfHeap =
 
 const computedDefaults: { readonly [newestName: string]: ComputedDefault } = {
   memtable_heap_space: { description: 'a quarter of the heap', compute: fractionOfHeap(4) },
-  memtable_offheap_space: { description: 'as much as a quarter of the heap', compute: fractionOfHeap(4) },
+  memtable_offheap_space: { description: 'a quarter of the heap size', compute: fractionOfHeap(4) },
   file_cache_size: { description: 'the smaller of a quarter of the heap and 512 MiB', compute: fractionOfHeap(4, 512) },
   networking_cache_size: {
     description: 'the smaller of a sixteenth of the heap and 128 MiB',
@@ -51,25 +51,25 @@ const computedDefaults: { readonly [newestName: string]: ComputedDefault } = {
     compute: fractionOfHeap(40),
   },
   concurrent_compactors: {
-    description: 'as many as data folders or cores, at least 2 and at most 8',
+    description: 'the number of data directories or CPU cores, whichever is smaller, but between 2 and 8',
     compute: ({ dataDirectories, cores }) =>
       dataDirectories === undefined || (cores === undefined && dataDirectories > 2)
         ? undefined
         : String(Math.min(8, Math.max(2, Math.min(cores ?? dataDirectories, dataDirectories)))),
   },
-  concurrent_validations: { description: 'as many as concurrent_compactors' },
+  concurrent_validations: { description: 'the value of concurrent_compactors' },
   memtable_flush_writers: {
-    description: '2 with one data folder, else 1 for each folder',
+    description: '2 with a single data directory, otherwise 1 per directory',
     compute: ({ dataDirectories }) => {
       if (dataDirectories === undefined) return undefined
-      return dataDirectories === 1 ? '2' : '1 for each data folder'
+      return dataDirectories === 1 ? '2' : '1 per data directory'
     },
   },
   max_mutation_size: {
     description: 'half of commitlog_segment_size',
     compute: ({ segmentBytes }) => (segmentBytes === undefined ? undefined : formatBytes(segmentBytes / 2)),
   },
-  internode_max_message_size: { description: 'the smaller of the two reserves for one node' },
+  internode_max_message_size: { description: 'the smaller of the send and receive queue reserves for one node' },
   authenticator: { description: 'AllowAllAuthenticator', compute: () => 'AllowAllAuthenticator' },
   authorizer: { description: 'AllowAllAuthorizer', compute: () => 'AllowAllAuthorizer' },
   role_manager: { description: 'CassandraRoleManager', compute: () => 'CassandraRoleManager' },
@@ -79,12 +79,12 @@ const computedDefaults: { readonly [newestName: string]: ComputedDefault } = {
     compute: () => 'AllowAllInternodeAuthenticator',
   },
   num_tokens: { description: '1', compute: () => '1' },
-  commitlog_total_space: { description: 'the smaller of 8192 MiB and a quarter of the volume' },
-  cdc_total_space: { description: 'the smaller of 4096 MiB and an eighth of the volume' },
-  listen_address: { description: "the host's own address" },
-  rpc_address: { description: "the host's own address" },
-  broadcast_address: { description: 'the listen address' },
-  broadcast_rpc_address: { description: 'the rpc address' },
+  commitlog_total_space: { description: 'the smaller of 8192 MiB and a quarter of the commit log volume' },
+  cdc_total_space: { description: 'the smaller of 4096 MiB and an eighth of the CDC volume' },
+  listen_address: { description: 'the address that the local host name resolves to' },
+  rpc_address: { description: 'the address that the local host name resolves to' },
+  broadcast_address: { description: 'the value of listen_address' },
+  broadcast_rpc_address: { description: 'the value of rpc_address' },
   memtable_cleanup_threshold: { description: '1 / (memtable_flush_writers + 1)' },
 }
 

@@ -109,7 +109,7 @@ function buildSettingDocs(
   if (!isSupported)
     facts.unshift(
       candidateSeries || !isValidated
-        ? `Of ${formatSeriesRange(supportedSeries)}`
+        ? describeAvailability(supportedSeries)
         : describeUnsupportedKey(keys, version.series, supportedSeries),
     )
   return {
@@ -129,11 +129,11 @@ function listSettingFacts(setting: DocumentedSetting, found: ResolvedProperty): 
   const facts: string[] = []
   if (defaultText !== undefined) facts.push(`Default in ${series}: ${defaultText}`)
   if (validRange !== undefined) facts.push(`Must be ${validRange}`)
-  if (isSupported) facts.push(`In ${formatSeriesRange(supportedSeries)}`)
+  if (isSupported) facts.push(describeAvailability(supportedSeries))
   facts.push(...describeNameHistory(setting, found))
   if (deprecated !== undefined && !found.renamed)
-    facts.push(`Marked for removal${typeof deprecated === 'string' ? ` since ${deprecated}` : ''}`)
-  if (isSecretSetting(key)) facts.push('Its value is never shown')
+    facts.push(`Deprecated${typeof deprecated === 'string' ? ` since ${deprecated}` : ''}`)
+  if (isSecretSetting(key)) facts.push('The value is a secret, so Foretell never shows it')
   return facts
 }
 
@@ -159,9 +159,7 @@ function describeValidRange({ series, resolved }: DocumentedSetting): string | u
 
 function describeNameHistory({ keys, key, isTopLevel }: DocumentedSetting, found: ResolvedProperty): readonly string[] {
   if (found.renamed && found.renamed.by !== key)
-    return [
-      `Old name of \`${found.name}\`, which stands in its place from ${findFirstSeriesWithName(keys, found.name)}`,
-    ]
+    return [`Renamed to \`${found.name}\` in ${findFirstSeriesWithName(keys, found.name)}`]
   return isTopLevel ? describeOtherNames(key) : []
 }
 
@@ -175,7 +173,7 @@ function getDescription(
     const text = owner.ownerClass === undefined ? undefined : findParameterDescription(owner.ownerClass, key)
     const reader = owner.ownerClass === undefined ? 'the class' : `\`${owner.ownerClass}\``
     return {
-      description: [text ?? `A parameter that ${reader} reads itself.`],
+      description: [text ?? `A parameter that is passed to ${reader}.`],
       source: `Cassandra: ${owner.ownerClass ?? 'ParameterizedClass'}`,
     }
   }
@@ -209,13 +207,17 @@ function toNewestPath(names: readonly string[]): string {
   return [getLatestSettingName(first), ...rest].join('.')
 }
 
-/** Formats a range of versions, such as `4.1 and later`, `3.11 and 4.0` or `every release from 3.11`. */
+/** Formats a range of versions, such as `4.1 and later`, `3.11 and 4.0` or `all versions since 3.11`. */
 function formatSeriesRange(seriesList: readonly VersionSeries[]): string {
-  if (seriesList.length === allVersionSeries.length) return 'every release from 3.11'
+  if (seriesList.length === allVersionSeries.length) return 'all versions since 3.11'
   const last = seriesList.at(-1)!
   if (seriesList.length === 1) return last === allVersionSeries.at(-1) ? `${last} and later` : `${last} only`
   if (last === allVersionSeries.at(-1)) return `${seriesList[0]} and later`
   return seriesList.length === 2 ? `${seriesList[0]} and ${last}` : `${seriesList[0]} to ${last}`
+}
+
+function describeAvailability(supportedSeries: readonly VersionSeries[]): string {
+  return `Available in ${formatSeriesRange(supportedSeries)}`
 }
 
 function describeUnsupportedKey(
@@ -224,8 +226,9 @@ function describeUnsupportedKey(
   supportedSeries: readonly VersionSeries[],
 ): string {
   const translatedKeys = translateKeyPath(series, keys)
-  const instead = translatedKeys ? `; it calls it \`${translatedKeys.map(({ key }) => key).join('.')}\`` : ''
-  return `**Cassandra ${series} refuses this key**${instead}. It is of ${formatSeriesRange(supportedSeries)}`
+  const nameInSeries = translatedKeys?.map(({ key }) => key).join('.')
+  const replacement = nameInSeries === undefined ? '' : ` In ${series}, it is called \`${nameInSeries}\`.`
+  return `**Cassandra ${series} rejects this setting.**${replacement} ${describeAvailability(supportedSeries)}`
 }
 
 /** Finds the first version series that has the last key of a path under its new name. */

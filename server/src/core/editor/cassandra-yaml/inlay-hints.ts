@@ -63,8 +63,8 @@ export function getCassandraYamlInlayHints(snapshot: Snapshot, yaml: ParsedCassa
     hints.push({
       span,
       side: 'after',
-      text: `not set: ${value}`,
-      tooltip: `Not set: ${describeComputedDefault(settingName)}.`,
+      text: `default: ${value}`,
+      tooltip: `Not set, so the default applies: ${describeComputedDefault(settingName)}.`,
     })
   }
   return hints
@@ -91,8 +91,8 @@ function createComputedDefaultHint(settingName: string, keySpan: Span, facts: Ma
   return {
     span: createHintSpan(keySpan),
     side: 'after',
-    text: value === undefined ? description : `= ${value}`,
-    tooltip: `Not set: ${description}.`,
+    text: value === undefined ? `default: ${description}` : `= ${value}`,
+    tooltip: `Not set, so the default applies: ${description}.`,
   }
 }
 
@@ -132,7 +132,7 @@ function formatReadableValue(text: string, definition: ResolvedProperty, setting
  */
 function describeConvictionTime(phi: number): string | undefined {
   return phi >= 5 && phi <= 16
-    ? `${computeConvictionSeconds(phi).toFixed(1)} s until a silent node counts as down`
+    ? `marks an unresponsive node down after ${computeConvictionSeconds(phi).toFixed(1)} s`
     : undefined
 }
 

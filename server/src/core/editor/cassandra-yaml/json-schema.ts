@@ -33,7 +33,7 @@ export function buildSettingsSchema(series: VersionSeries): JsonSchema {
     if (name !== rootConfigClass) definitions[name] = buildClassSchema(series, name, shape)
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
-    title: `cassandra.yaml of Cassandra ${version}`,
+    title: `cassandra.yaml for Cassandra ${version}`,
     ...buildClassSchema(series, rootConfigClass, classes[rootConfigClass]!),
     $defs: definitions,
   }
@@ -50,7 +50,7 @@ function buildClassSchema(series: VersionSeries, name: string, shape: ClassSchem
     if (type === undefined) continue
     properties[key] = {
       ...allowNull(buildTypeSchema(series, type, target?.of)),
-      description: `Now called ${renamed.by}.`,
+      description: `Renamed to ${renamed.by}.`,
       deprecated: true,
     }
   }

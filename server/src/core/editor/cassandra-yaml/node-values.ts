@@ -11,7 +11,7 @@ import {
   rootConfigClass,
 } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { escapeMarkdownText } from '../../format/escape.ts'
+import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -123,10 +123,10 @@ function describeLocalValue(
 ): string | undefined {
   const fact = getEffectiveSetting(yaml, series, name)
   const computed = isTopLevel ? evaluateComputedDefault(topLevelName, getMachineFacts(node)) : undefined
-  if (computed !== undefined && isComputedAtStartup(fact)) return `Here **${computed}**, as it is not set.`
+  if (computed !== undefined && isComputedAtStartup(fact)) return `Current value: **${computed}** (default).`
   const text = fact.kind === 'known' ? format(fact.value) : undefined
   return fact.kind === 'known' && text !== undefined
-    ? `Here **${escapeMarkdownText(text)}**${fact.span ? '' : ', the default'}.`
+    ? `Current value: ${formatBold(text)}${fact.span ? '' : ' (default)'}.`
     : undefined
 }
 
@@ -152,16 +152,18 @@ function describeOtherNodeValues(query: SettingQuery, cluster: Cluster): string 
     else groups.set(text, [node.name])
   }
   const sorted = [...groups].sort((a, b) => b[1].length - a[1].length)
-  const subject = `${pluralize(otherNodes.length, 'other node')} of ${escapeMarkdownText(cluster.name)}`
-  if (sorted.length > 4) return `${sorted.length} different values on ${subject}.`
-  if (sorted.length > 1)
-    return `On ${subject}: ${sorted.map(([text, names]) => `**${escapeMarkdownText(text)}** (${escapeMarkdownText(formatList(names))})`).join(', ')}.`
+  const subject = `${pluralize(otherNodes.length, 'other node')} in cluster ${escapeMarkdownText(cluster.name)}`
+  if (sorted.length > 4) return `The ${subject} use ${sorted.length} different values.`
+  if (sorted.length > 1) {
+    const values = sorted.map(([text, names]) => `${formatBold(text)} (${escapeMarkdownText(formatList(names))})`)
+    return `Values on the ${subject}: ${values.join(', ')}.`
+  }
   const [text, names] = sorted[0] ?? []
   if (text === undefined || names === undefined) return undefined
-  if (names.length < otherNodes.length) return `${names.length} of ${subject}: ${escapeMarkdownText(text)}.`
+  if (names.length < otherNodes.length) return `Value on ${names.length} of the ${subject}: ${formatBold(text)}.`
   const localNode = cluster.nodes.find(node => node.yaml === query.yaml)
-  if (localNode && formatValueOnNode(localNode, query) === text) return `The ${subject} agree.`
-  return `The ${subject} ${otherNodes.length === 1 ? 'has' : 'have'} **${escapeMarkdownText(text)}**.`
+  if (localNode && formatValueOnNode(localNode, query) === text) return `The value is the same on the ${subject}.`
+  return `Value on the ${subject}: ${formatBold(text)}.`
 }
 
 /** Formats the value on a node, or returns undefined if the value is unknown or must not be shown. */

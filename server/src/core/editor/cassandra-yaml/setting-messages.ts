@@ -16,7 +16,7 @@ import type { SettingValue } from '../../validation/cassandra-yaml/settings/effe
 const unitNames: { readonly [unit: string]: string } = { ms: 'milliseconds', s: 'seconds', m: 'minutes', B: 'bytes' }
 
 /**
- * Describes the type of a setting, such as `duration (ms, s, m, h, d)`, `one of all, dc, none` or `whole number, in
+ * Describes the type of a setting, such as `duration (ms, s, m, h, d)`, `one of all, dc, none` or `integer, in
  * milliseconds`.
  */
 export function describeSettingType(series: VersionSeries, definition: ResolvedProperty): string {
@@ -42,7 +42,7 @@ export function describeSettingType(series: VersionSeries, definition: ResolvedP
     case 'long':
     case 'Long':
     case 'OptionaldPositiveInt':
-      return `whole number${formatUnitSuffix(definition)}`
+      return `integer${formatUnitSuffix(definition)}`
     case 'double':
     case 'Double':
     case 'float':
@@ -50,7 +50,7 @@ export function describeSettingType(series: VersionSeries, definition: ResolvedP
       return `number${formatUnitSuffix(definition)}`
     case 'String':
     case 'StringRetryStrategy':
-      return 'text'
+      return 'string'
     case 'ParameterizedClass':
     case 'InheritingClass':
       return 'class with parameters'
@@ -141,14 +141,14 @@ function stringifyValue(value: SettingValue): string | undefined {
 export function describeSettingDefault(definition: ResolvedProperty, key: string): string | undefined {
   const value = definition.property.default as CatalogValue | undefined
   if (value === undefined || value === null) return undefined
-  if (isSecretSetting(key)) return 'set by the release'
+  if (isSecretSetting(key)) return 'a built-in value (not shown)'
   if (Array.isArray(value))
     return value.length === 0 ? 'an empty list' : `\`${truncate(value.map(String).join(', '))}\``
   if (typeof value === 'object') return undefined
   if (value === '') return 'empty'
   const literal = `\`${truncate(String(value))}\``
   if (definition.renamed && definition.renamed.by !== key)
-    return definition.renamed.converter === 'IDENTITY' ? literal : `${literal} of \`${definition.name}\``
+    return definition.renamed.converter === 'IDENTITY' ? literal : `${literal} (as \`${definition.name}\`)`
   const amount = typeof value === 'number' ? convertLegacyNumber(definition, value) : undefined
   const kind = getQuantityKind(definition)
   const readable = amount !== undefined && kind ? formatAmount(amount, kind) : undefined

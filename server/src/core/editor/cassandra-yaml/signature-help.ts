@@ -42,7 +42,7 @@ export function getCassandraYamlSignatureHelp(
     labelOffset += name.length + 2
     const definition = resolveKeyPath(series, [...parentKeys, { key: name, siblingClassName: undefined }])?.definition
     const parts = [definition ? describeSettingType(series, definition) : '', describeOption(block, name) ?? '']
-    return { start, end: start + name.length, documentation: parts.filter(Boolean).join('. ') }
+    return { start, end: start + name.length, documentation: parts.filter(Boolean).join(' · ') }
   })
   return { label: labelPrefix + names.join(', '), parameters, activeParameter: Math.max(0, activeIndex) }
 }

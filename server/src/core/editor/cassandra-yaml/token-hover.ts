@@ -47,7 +47,7 @@ export function getTokenHover(snapshot: Snapshot, yaml: ParsedCassandraYaml, off
   return undefined
 }
 
-const formatOwnedToken = ({ token, node }: OwnedToken): string => `${formatBold(node.name)} at ${token}`
+const formatOwnedToken = ({ token, node }: OwnedToken): string => `${token} (node ${formatBold(node.name)})`
 
 function renderTokenHover({ nodes }: Cluster, ring: readonly OwnedToken[], ringIndex: number): string {
   const { token, node } = ring[ringIndex]!
@@ -56,10 +56,13 @@ function renderTokenHover({ nodes }: Cluster, ring: readonly OwnedToken[], ringI
   const unknownCount = nodes.filter(candidate => knownValue(candidate.tokens) === undefined).length
   const percent = computeRangeSize(previous.token, token) * 100
   return [
-    `Token of ${formatBold(node.name)}: ends the range from ${previous.token}, ${formatDecimal(percent)} % of the ring`,
-    ...(ring.length > 1 ? [`Before it ${formatOwnedToken(previous)}, after it ${formatOwnedToken(next)}`] : []),
+    `Token of node ${formatBold(node.name)}. ` +
+      `It ends the range that starts after ${previous.token} and covers ${formatDecimal(percent)} % of the ring.`,
+    ...(ring.length > 1
+      ? [`The previous token is ${formatOwnedToken(previous)}. The next token is ${formatOwnedToken(next)}.`]
+      : []),
     ...(unknownCount > 0
-      ? [`_Without the tokens of ${unknownCount} of ${nodes.length} nodes, which are not known._`]
+      ? [`_The tokens of ${unknownCount} of the ${nodes.length} nodes are unknown and are not included._`]
       : []),
   ].join('\n\n')
 }

@@ -135,7 +135,7 @@ const unitNames: { readonly [unit: string]: string } = {
   h: 'hours',
   d: 'days',
   B: 'bytes',
-  'B/s': 'bytes a second',
+  'B/s': 'bytes per second',
 }
 
 function listClassesForKey(series: VersionSeries, key: string): readonly string[] {
@@ -152,13 +152,15 @@ function suggestWorkspaceNames(snapshot: Snapshot, path: string, key: string): r
     case 'hinted_handoff_disabled_datacenters':
     case 'ignore_dcs':
       return findCandidateClusters(snapshot, path).flatMap(cluster =>
-        cluster.datacenters.map(({ name }, rank) => suggest(name, 'name', rank, `datacenter of ${cluster.name}`)),
+        cluster.datacenters.map(({ name }, rank) =>
+          suggest(name, 'name', rank, `datacenter in cluster ${cluster.name}`),
+        ),
       )
     case 'cluster_name': {
       const otherNodes = snapshot.nodes.filter(node => !owners?.nodes.includes(node))
       const names = new Set(otherNodes.flatMap(node => knownValue(node.clusterName) ?? []))
       return names.size > 0
-        ? [...names].map((name, rank) => suggest(name, 'name', rank, 'as other nodes have it'))
+        ? [...names].map((name, rank) => suggest(name, 'name', rank, 'used by other nodes'))
         : undefined
     }
     case 'seeds':

@@ -5,6 +5,7 @@
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import type { Finding } from '../../findings/finding.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -126,28 +127,31 @@ function listFilesWithOtherVersion(snapshot: Snapshot, { series }: CassandraVers
 /** Renders a Markdown report of what was or would be changed, and of the remaining findings. */
 export function renderMigrationReport(migration: VersionMigration): string {
   const { version, remaining, filesWithOtherVersion } = migration
+  const checkCommand = code(`foretell check --cassandra ${version.series}`)
   const lines = [`# Migrate to Cassandra ${version.series}`, '']
   lines.push(describeChanges(migration), '')
   if (filesWithOtherVersion.length > 0)
     lines.push(
-      `These files state another release; say ${version.series} there, too: ${filesWithOtherVersion.map(escapeMarkdown).join(', ')}.`,
+      joinSentences(
+        `Another Cassandra version is still set in ${filesWithOtherVersion.map(escapeMarkdown).join(', ')}.`,
+        `Change it to ${version.series} there too.`,
+      ),
       '',
     )
-  lines.push(`## Left for a person: ${remaining.length}`, '')
-  if (remaining.length === 0)
-    lines.push(`Nothing: \`foretell check --cassandra ${version.series}\` has nothing to say of the settings.`)
+  lines.push(`## Findings to fix manually: ${remaining.length}`, '')
+  if (remaining.length === 0) lines.push(`None. ${checkCommand} reports no problems with the settings.`)
   for (const { severity, rule, span, message } of remaining.slice(0, maxListedFindings))
     lines.push(
       `- ${severity} ${escapeMarkdown(span.file.path)}:${offsetToPosition(span.file, span.start).line + 1}: ${escapeMarkdown(message)} (${rule})`,
     )
   if (remaining.length > maxListedFindings)
-    lines.push(`- … and ${remaining.length - maxListedFindings} more: \`foretell check --cassandra ${version.series}\``)
+    lines.push(`- … and ${remaining.length - maxListedFindings} more. Run ${checkCommand} to see them all.`)
   return `${lines.join('\n')}\n`
 }
 
 function describeChanges({ fixedCount, files, remaining }: VersionMigration): string {
-  if (files > 0) return `${pluralize(fixedCount, 'finding')} settled in ${pluralize(files, 'file')}.`
-  return remaining.length === 0 ? 'Nothing has to be changed.' : 'Nothing can safely be changed by itself.'
+  if (files > 0) return `${pluralize(fixedCount, 'finding')} fixed in ${pluralize(files, 'file')}.`
+  return remaining.length === 0 ? 'No changes are needed.' : 'No finding has a safe automatic fix.'
 }
 
 const maxListedFindings = 30

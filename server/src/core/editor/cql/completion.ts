@@ -125,12 +125,12 @@ function completeStatementStart(snapshot: Snapshot, path: string, replace: Span)
   const snippets: readonly (readonly [string, string, string])[] = [
     [
       'CREATE KEYSPACE',
-      'with every datacenter of the workspace',
+      'replicated to every datacenter in the workspace',
       `CREATE KEYSPACE \${1:name} WITH replication = ${map};$0`,
     ],
     [
       'ALTER KEYSPACE',
-      'to every datacenter of the workspace',
+      'replicate to every datacenter in the workspace',
       `ALTER KEYSPACE \${1:name} WITH replication = ${map};$0`,
     ],
     [
@@ -138,8 +138,8 @@ function completeStatementStart(snapshot: Snapshot, path: string, replace: Span)
       'with a primary key',
       `CREATE TABLE \${1:keyspace}.\${2:table} (\n  \${3:id uuid},\n  PRIMARY KEY (\${4:id})\n);$0`,
     ],
-    ['USE', 'a keyspace', `USE \${1:name};$0`],
-    ['CONSISTENCY', 'cqlsh: the level of what follows', `CONSISTENCY \${1:LOCAL_QUORUM}$0`],
+    ['USE', 'select a keyspace', `USE \${1:name};$0`],
+    ['CONSISTENCY', 'set the consistency level in cqlsh', `CONSISTENCY \${1:LOCAL_QUORUM}$0`],
   ]
   return snippets.map(([label, detail, insertText], rank) => ({
     label,
@@ -178,7 +178,7 @@ function completePropertyNames(
 
 function describeOptionType(option: string): string | undefined {
   const value = findTableOption(option)?.value
-  if (value?.kind === 'integer') return value.max === undefined ? 'whole number' : `0 to ${value.max}`
+  if (value?.kind === 'integer') return value.max === undefined ? 'integer' : `0 to ${value.max}`
   if (value?.kind === 'boolean') return 'true or false'
   return value?.kind === 'map' ? 'map' : undefined
 }
@@ -286,7 +286,7 @@ function completeReplicationFactors(
     .filter(rf => nodeCount === undefined || rf <= nodeCount)
     .map((rf, rank) => {
       const quorum = `quorum ${Math.floor(rf / 2) + 1}`
-      const detail = nodeCount === undefined ? quorum : `${quorum}, ${pluralize(nodeCount, 'node')}`
+      const detail = nodeCount === undefined ? quorum : `${quorum}, datacenter has ${pluralize(nodeCount, 'node')}`
       return { label: String(rf), kind: 'value', detail, insertText: String(rf), replace: prefix.word, rank }
     })
 }

@@ -12,18 +12,18 @@ import { getCqlPropertyHover, getTableHover } from './schema-hover.ts'
 
 /** Based on org.apache.cassandra.db.ConsistencyLevel. */
 const levelDescriptions: { readonly [L in ConsistencyLevel]: string } = {
-  ANY: 'A write is taken when any node has it, be it only as a hint. No read has this level.',
-  ONE: 'One replica, wherever it is.',
-  TWO: 'Two replicas, wherever they are.',
-  THREE: 'Three replicas, wherever they are.',
-  QUORUM: 'More than half of all replicas, over all datacenters together.',
-  ALL: 'Every replica: one that is down fails the request.',
-  LOCAL_QUORUM: 'More than half of the replicas in the datacenter of the coordinator.',
-  EACH_QUORUM: 'More than half of the replicas in each datacenter.',
-  SERIAL: 'Of lightweight transactions: more than half of all replicas agree.',
+  ANY: 'A write succeeds once any node has stored it, even if only as a hint. Reads cannot use this level.',
+  ONE: 'One replica in any datacenter must respond.',
+  TWO: 'Two replicas in any datacenters must respond.',
+  THREE: 'Three replicas in any datacenters must respond.',
+  QUORUM: 'A majority of all replicas, counted across all datacenters, must respond.',
+  ALL: 'Every replica must respond. The request fails if any replica is down.',
+  LOCAL_QUORUM: 'A majority of the replicas in the datacenter of the coordinator must respond.',
+  EACH_QUORUM: 'A majority of the replicas in each datacenter must respond.',
+  SERIAL: 'For lightweight transactions. A majority of all replicas, counted across all datacenters, must agree.',
   LOCAL_SERIAL:
-    'Of lightweight transactions: more than half of the replicas in the datacenter of the coordinator agree.',
-  LOCAL_ONE: 'One replica in the datacenter of the coordinator.',
+    'For lightweight transactions. A majority of the replicas in the datacenter of the coordinator must agree.',
+  LOCAL_ONE: 'One replica in the datacenter of the coordinator must respond.',
 }
 
 /** The maximum number of keyspaces that the hover of a consistency level lists. */
@@ -33,7 +33,7 @@ export function renderConsistencyLevelHover({ keyspaces }: Snapshot, level: Cons
   const userKeyspaces = keyspaces.filter(({ isSystem }) => !isSystem)
   const lines = userKeyspaces.slice(0, maxListedKeyspaces).flatMap(keyspace => {
     const details = describeLevelRequirements(keyspace, level)
-    return details.length > 0 ? [`- ${formatBold(keyspace.name)}: ${details.join('; ')}`] : []
+    return details.length > 0 ? [`- Keyspace ${formatBold(keyspace.name)}: ${details.join('; ')}`] : []
   })
   return [`**${level}**`, levelDescriptions[level], lines.join('\n')].filter(Boolean).join('\n\n')
 }
@@ -68,11 +68,11 @@ function renderReplicationFactorHover(
   const cluster = findKeyspaceAtOffset(snapshot, file.path, key.span.start)?.cluster
   const datacenter = cluster?.datacenters.find(({ name }) => name === key.text)
   const quorum = computeQuorum(rf)
-  const replicas = `**${pluralize(rf, 'copy', 'copies')}** of each row`
+  const replicas = `**${pluralize(rf, 'replica')}** of each row`
   const nodes = datacenter && pluralize(datacenter.nodes.length, 'node')
   const racks = datacenter && pluralize(datacenter.racks.length, 'rack')
   return [
-    datacenter ? `${replicas} in ${formatBold(datacenter.name)}, on ${nodes} in ${racks}` : replicas,
-    `A quorum of them is ${quorum}: ${rf - quorum} may be down.`,
+    datacenter ? `${replicas} in datacenter ${formatBold(datacenter.name)} (${nodes}, ${racks})` : replicas,
+    `A quorum needs ${pluralize(quorum, 'replica')}, so ${rf === quorum ? 'none' : rf - quorum} can be down.`,
   ].join('\n\n')
 }

@@ -27,7 +27,7 @@ export function getCqlInlayHints(snapshot: Snapshot, path: string): readonly Inl
       span,
       side: 'after',
       text,
-      tooltip: `Copies of each row of \`${keyspace.name}\` in all datacenters, and how many of them QUORUM asks for.`,
+      tooltip: `Total replication factor (RF) of keyspace \`${keyspace.name}\`, and how many replicas QUORUM needs.`,
     })
   }
   return hints

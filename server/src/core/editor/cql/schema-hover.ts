@@ -54,17 +54,18 @@ function renderTableHover(keyspace: string, { name, statements, gcGraceSeconds, 
   const graceSeconds = knownValue(gcGraceSeconds)
   const ttlSeconds = Number(options.get('default_time_to_live')?.value ?? 0)
   return [
-    `Table ${formatBold(name.value)} of keyspace ${formatBold(keyspace)}`,
+    `Table ${formatBold(name.value)} in keyspace ${formatBold(keyspace)}`,
     createStatement && createStatement.partitionKey.length > 0
-      ? `${pluralize(createStatement.columns.length, 'column')}; a partition for each ${formatColumns(createStatement.partitionKey)}` +
+      ? `${pluralize(createStatement.columns.length, 'column')}` +
+        ` · partition key: ${formatColumns(createStatement.partitionKey)}` +
         (createStatement.clusteringKey.length > 0
-          ? `, its rows in order of ${formatColumns(createStatement.clusteringKey)}`
+          ? ` · clustering key: ${formatColumns(createStatement.clusteringKey)}`
           : '')
       : '',
     graceSeconds === undefined
       ? ''
-      : `Deletions are remembered for ${formatDuration(graceSeconds * 1000)} (gc_grace_seconds).`,
-    ttlSeconds > 0 ? `Rows expire after ${formatDuration(ttlSeconds * 1000)} (default_time_to_live).` : '',
+      : `Tombstones are kept for ${formatDuration(graceSeconds * 1000)} (gc_grace_seconds).`,
+    ttlSeconds > 0 ? `By default, rows expire after ${formatDuration(ttlSeconds * 1000)} (default_time_to_live).` : '',
   ]
     .filter(Boolean)
     .join('\n\n')

@@ -1,5 +1,6 @@
 /** Signature help for a CQL replication map: shows the next entry and explains each entry. */
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SignatureHelp } from '../editor-types.ts'
 import {
@@ -22,14 +23,16 @@ export function getCqlSignatureHelp(snapshot: Snapshot, path: string, offset: nu
       mapContext.key === 'replication_factor' || (mapContext.side === 'key' && mapContext.entries.size > 0)
     return createSignatureHelp(
       ["'class': 'SimpleStrategy'", "'replication_factor': n"],
-      ['Ignores datacenters and racks.', 'Copies of each row, on any nodes.'],
+      ['Places replicas without regard to datacenters and racks.', 'The number of replicas in the whole cluster.'],
       inFactor ? 1 : 0,
     )
   }
   const names = listCandidateDatacenters(snapshot, path)
   const datacenters = names.length > 0 ? names : ['dc']
-  const transientNote = hasReplicationBehavior('transient-factor', series) ? ' `3/1` makes one of three transient.' : ''
-  const knownNote = names.length > 0 ? `Known: ${names.join(', ')}.` : ''
+  const transientNote = hasReplicationBehavior('transient-factor', series)
+    ? '`3/1` means three replicas, one of them transient.'
+    : ''
+  const knownNote = names.length > 0 ? `Known datacenters: ${names.join(', ')}.` : ''
   const parts = ["'class': 'NetworkTopologyStrategy'", ...datacenters.map(name => `'${name}': n`)]
   const currentKey = mapContext.side === 'value' ? mapContext.key : undefined
   const currentIndex = currentKey === undefined ? -1 : datacenters.indexOf(currentKey)
@@ -41,9 +44,13 @@ export function getCqlSignatureHelp(snapshot: Snapshot, path: string, offset: nu
   return createSignatureHelp(
     parts,
     [
-      'Places copies by datacenter and rack.',
+      'Places replicas by datacenter and rack.',
       ...datacenters.map(name =>
-        `Copies of each row in ${name}; the name compares letter by letter.${transientNote} ${knownNote}`.trimEnd(),
+        joinSentences(
+          `The replication factor in datacenter ${name}. The name is case-sensitive.`,
+          transientNote,
+          knownNote,
+        ),
       ),
     ],
     activeIndex,

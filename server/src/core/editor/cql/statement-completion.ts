@@ -92,7 +92,7 @@ function suggestTypes(series: VersionSeries): readonly Suggestion[] {
       (label): Suggestion => ({
         label,
         kind: 'snippet',
-        detail: 'of types',
+        detail: 'parameterized type',
         insertText: `${label}<$1>$0`,
         snippet: true,
         rank: 1,

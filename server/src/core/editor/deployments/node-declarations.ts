@@ -6,9 +6,10 @@
 import { memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
+import { pluralize } from '../../format/text-format.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { describeNodeLocation, formatCount } from '../../reports/failure-target-list.ts'
+import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -72,7 +73,7 @@ export function getNodeDeclarationHover({ clusters }: Snapshot, path: string, of
     )
     return {
       span,
-      markdown: `${formatCount(nodes.length, 'node')} of cluster ${formatBold(cluster.name)}\n\n${lines.join('\n')}`,
+      markdown: `${pluralize(nodes.length, 'node')} in cluster ${formatBold(cluster.name)}\n\n${lines.join('\n')}`,
     }
   }
   return undefined

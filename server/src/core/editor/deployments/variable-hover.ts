@@ -40,7 +40,7 @@ export function getVariableHover(snapshot: Snapshot, file: SourceFile, offset: n
   return {
     span: assignment.whole,
     markdown: [
-      `${formatCodeSpan(assignment.name)} comes to`,
+      `Variable ${formatCodeSpan(assignment.name)} produces this configuration:`,
       [...items.slice(0, maxListedLines), ...(omittedCount > 0 ? [`- and ${omittedCount} more`] : [])].join('\n'),
     ].join('\n\n'),
   }

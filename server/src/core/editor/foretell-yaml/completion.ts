@@ -134,7 +134,7 @@ function suggestNames(
   return names.map(name => ({
     label: name,
     kind: 'name',
-    detail: kind === 'entity' ? 'thing' : kind,
+    detail: kind,
     insertText: isQuoted || /^[A-Za-z][\w.-]*$/.test(name) ? name : `"${name}"`,
     rank: 1,
   }))

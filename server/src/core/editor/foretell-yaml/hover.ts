@@ -5,8 +5,8 @@
 
 import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
-import { msg } from '../../format/message-template.ts'
-import { pluralize } from '../../format/text-format.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { capitalize, pluralize } from '../../format/text-format.ts'
 import { getRuleDocsUrl } from '../../help/documentation-url.ts'
 import { findRuleById } from '../../help/rule-page.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -50,8 +50,11 @@ function describeLinkRequests(clusters: readonly Cluster[], offset: number): str
     const waiting = listRequestsDelayedByLink(cluster, link)
     const names = link.between.map(formatBold).join(' and ')
     return waiting.length === 0
-      ? [`No declared request waits for the way between ${names}.`]
-      : [`For the way between ${names} wait:`, waiting.map(text => `- ${escapeMarkdownText(text)}`).join('\n')]
+      ? [`No workload in foretell.yaml waits for the link between datacenters ${names}.`]
+      : [
+          `These requests wait for the link between datacenters ${names}:`,
+          waiting.map(text => `- ${escapeMarkdownText(text)}`).join('\n'),
+        ]
   })
   return lines.length > 0 ? lines.join('\n\n') : undefined
 }
@@ -82,7 +85,7 @@ function describeAssertion({ text, span }: ConfigName, clusters: readonly Cluste
   const results = clusters.flatMap(cluster => {
     const result = describeClusterResult(cluster, assertion)
     if (result === undefined) return []
-    return clusters.length === 1 ? result : `${formatBold(cluster.name)}: ${result}`
+    return clusters.length === 1 ? result : `Cluster ${formatBold(cluster.name)} · ${result}`
   })
   return results.length > 0 ? results.join('\n\n') : undefined
 }
@@ -93,13 +96,16 @@ function describeClusterResult(cluster: Cluster, assertion: ValidAssertion): str
     case 'elsewhere':
       return undefined
     case 'failed':
-      return `**Not kept**: ${escapeMarkdownText(verdict.reason)}.`
+      return `**Assertion failed**: ${escapeMarkdownText(verdict.reason)}.`
     case 'undecidable':
-      return `**Cannot be told**: ${escapeMarkdownText(verdict.missing)}.`
+      return `**Assertion cannot be checked**: ${escapeMarkdownText(verdict.missing)}.`
     case 'unrefuted':
-      return `**Not refuted**: ${escapeMarkdownText(verdict.detail)}. It can be refuted, never proven.`
+      return joinSentences(
+        `**No violation found**: ${escapeMarkdownText(verdict.detail)}.`,
+        'Foretell can disprove this kind of assertion, but cannot prove it.',
+      )
     case 'holds':
-      return `**Kept.** ${describeMargin(cluster, assertion)}`.trim()
+      return `**Assertion passed.** ${describeMargin(cluster, assertion)}`.trim()
   }
 }
 
@@ -114,6 +120,7 @@ function describeMargin(cluster: Cluster, assertion: ValidAssertion): string {
   const larger = { ...first, count: first.count + 1 }
   const verdict = evaluateAssertion(cluster, { ...assertion, failure: { any: [larger], named } })
   const failed = pluralize(larger.count, larger.unit)
-  if (verdict.kind === 'failed') return `Not with ${failed} lost: ${escapeMarkdownText(verdict.reason)}.`
-  return verdict.kind === 'holds' ? msg`It would be with any ${failed} lost, too.` : ''
+  if (verdict.kind === 'failed')
+    return `It would fail with ${failed} down. ${capitalize(escapeMarkdownText(verdict.reason))}.`
+  return verdict.kind === 'holds' ? `It would also pass with any ${failed} down.` : ''
 }

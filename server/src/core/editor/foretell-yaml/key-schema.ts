@@ -67,9 +67,9 @@ function describePlainType(
 ) {
   if (constants) return constants.length > 6 ? 'consistency level' : constants.join(', ')
   if (properties) return 'settings'
-  if (additionalProperties) return 'names with their settings'
-  if (type === 'integer') return 'whole number'
+  if (additionalProperties) return 'map of names to settings'
+  if (type === 'integer') return 'integer'
   if (type === 'number') return 'number'
   if (type === 'boolean') return 'true or false'
-  return toKeyPattern(keys) === 'assertions' ? 'promises' : 'text'
+  return toKeyPattern(keys) === 'assertions' ? 'assertions' : 'string'
 }

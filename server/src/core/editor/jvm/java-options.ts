@@ -63,20 +63,20 @@ function renderFlagDocs(name: string, javaVersions: readonly number[]): string |
 
 function describeSupport(support: JavaFlag | 'ignored' | 'none'): string {
   if (typeof support === 'object') return describeFlag(support)
-  return support === 'ignored' ? 'taken, and does nothing' : '**refused**'
+  return support === 'ignored' ? 'accepted, but has no effect' : '**rejected** as an unrecognized option'
 }
 
 const typeDescriptions = {
-  boolean: 'on with +, off with -',
-  number: 'whole number',
+  boolean: 'boolean (+ enables, - disables)',
+  number: 'integer',
   decimal: 'number',
-  text: 'text',
+  text: 'string',
 } as const
 
 function describeFlag({ type, min, max, lock }: JavaFlag): string {
   const from = min === undefined ? '' : ` from ${min}`
-  const to = max === undefined ? '' : ` to ${max}`
-  return `${typeDescriptions[type]}${from}${to}${lock ? `, only behind ${getUnlockFlag(lock)}` : ''}`
+  const to = max === undefined ? '' : ` ${min === undefined ? 'up to' : 'to'} ${max}`
+  return `${typeDescriptions[type]}${from}${to}${lock ? `, must come after ${getUnlockFlag(lock)}` : ''}`
 }
 
 /**

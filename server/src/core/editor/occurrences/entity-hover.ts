@@ -4,11 +4,12 @@
  */
 
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
+import { pluralize } from '../../format/text-format.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import { getSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import type { AddressEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { describeNodeLocation, formatCount } from '../../reports/failure-target-list.ts'
+import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Occurrence } from './occurrences.ts'
 
@@ -23,7 +24,7 @@ export function renderEntityHover({ entity }: Occurrence): string | undefined {
       return renderDatacenterHover(entity)
     case 'missing':
       if (entity.expectedKind !== 'datacenter' || !entity.cluster) return undefined
-      return `${formatBold(entity.name)} is no datacenter of ${formatBold(entity.cluster.name)}, as far as its files tell`
+      return `The files of cluster ${formatBold(entity.cluster.name)} define no datacenter ${formatBold(entity.name)}.`
     case 'node':
       return renderNodeHover(entity)
     case 'keyspace':
@@ -34,25 +35,25 @@ export function renderEntityHover({ entity }: Occurrence): string | undefined {
 
 function renderAddressHover({ cluster, text }: AddressEntity): string | undefined {
   const node = cluster.nodes.find(candidate => candidate.knownAddresses.includes(text))
-  return node
-    ? `Node ${formatBold(node.name)} (${escapeMarkdownText(describeNodeLocation(node))}) of cluster ${formatBold(cluster.name)}`
-    : undefined
+  return node ? `${formatNodeHeading(node)} in cluster ${formatBold(cluster.name)}` : undefined
 }
 
 /** Renders a declared node with the settings that result from its declaration. */
 function renderNodeHover(node: Node): string {
   const { version, clusterName, tokenCount, snitch } = node
+  const name = knownValue(clusterName)
   const facts = [
-    `Cluster ${formatBold(knownValue(clusterName) ?? 'not known')}`,
+    name === undefined ? 'Cluster name unknown' : `Cluster ${formatBold(name)}`,
     version.stated ? `Cassandra ${version.series}` : undefined,
     knownValue(tokenCount) === undefined ? undefined : `${knownValue(tokenCount)} tokens`,
     escapeMarkdownText(knownValue(snitch) ?? ''),
   ]
-  return `Node ${formatBold(node.name)} (${escapeMarkdownText(describeNodeLocation(node))})\n\n${facts.filter(Boolean).join(' · ')}`
+  return `${formatNodeHeading(node)}\n\n${facts.filter(Boolean).join(' · ')}`
 }
 
 function renderRackHover({ name, datacenter, nodes }: Rack): string {
-  return `Rack ${formatBold(name)} of ${formatBold(datacenter.name)}: ${formatCount(nodes.length, 'node')}, ${formatNodeNames(nodes)}`
+  const members = `${pluralize(nodes.length, 'node')} (${formatNodeNames(nodes)})`
+  return `Rack ${formatBold(name)} in datacenter ${formatBold(datacenter.name)}: ${members}`
 }
 
 export function renderDatacenterHover({ name, cluster, nodes, racks }: Datacenter): string {
@@ -61,12 +62,16 @@ export function renderDatacenterHover({ name, cluster, nodes, racks }: Datacente
   const localSeeds = nodes.filter(node => seeds.has(node))
   const areSeedsKnown = cluster.nodes.every(node => editableLists.has(node))
   return [
-    `Datacenter ${formatBold(name)} of cluster ${formatBold(cluster.name)}: ${formatCount(nodes.length, 'node')}`,
-    racks.map(rack => `- rack ${formatBold(rack.name)}: ${formatNodeNames(rack.nodes)}`).join('\n'),
-    localSeeds.length > 0 ? `Seeds: ${formatNodeNames(localSeeds)}` : areSeedsKnown && 'None of its nodes is a seed',
+    `Datacenter ${formatBold(name)} in cluster ${formatBold(cluster.name)}: ${pluralize(nodes.length, 'node')}`,
+    racks.map(rack => `- Rack ${formatBold(rack.name)}: ${formatNodeNames(rack.nodes)}`).join('\n'),
+    localSeeds.length > 0 ? `Seeds: ${formatNodeNames(localSeeds)}` : areSeedsKnown && 'This datacenter has no seed.',
   ]
     .filter(Boolean)
     .join('\n\n')
+}
+
+function formatNodeHeading(node: Node): string {
+  return `Node ${formatBold(node.name)} (${escapeMarkdownText(describeNodeLocation(node))})`
 }
 
 function formatNodeNames(nodes: readonly Node[]): string {

@@ -17,7 +17,10 @@ export function getSnitchPropertyHover(parsed: ParsedProperties, offset: number)
   if (!entry) return undefined
   if (parsed.kind === 'topology')
     return entry.key === 'default'
-      ? { span: entry.keySpan, markdown: '**default**\n\nWhere nodes are that have no line of their own here.' }
+      ? {
+          span: entry.keySpan,
+          markdown: '**default**\n\nThe datacenter and rack of any node that is not listed in this file.',
+        }
       : undefined
   const prose = rackdcKeys.find(({ key }) => key === entry.key)
   return (
@@ -71,7 +74,7 @@ function suggestValues(key: string, { clusters }: Snapshot, parsed: ParsedProper
     (selected.length > 0 ? selected : datacenters)
       .flatMap(({ racks }) => racks)
       .map(({ name, nodes, datacenter }) =>
-        suggestName(name, `${pluralize(nodes.length, 'node')} of ${datacenter.name}`),
+        suggestName(name, `${pluralize(nodes.length, 'node')} in datacenter ${datacenter.name}`),
       ),
   )
 }

@@ -33,7 +33,8 @@ export function prepareAddressRename(
   if (!literal) return undefined
   const name = literal.isKey ? literal.address : getSpanText(literal.span)
   const sharedUse = describeSharedAddress(literal.address)
-  if (sharedUse !== undefined) return err(`${name} is ${sharedUse}: it is no address of one machine.`)
+  if (sharedUse !== undefined)
+    return err(`Cannot rename ${name}, because it is ${sharedUse} and does not identify one host.`)
   if (!getHostAddresses(snapshot).has(literal.address)) return undefined
   const rename = (newName: string) => renameAddress(snapshot, path, literal.address, newName)
   return ok({ span: literal.span, name, kind: 'address', scope: undefined, rename })
@@ -63,12 +64,12 @@ const getHostAddresses = memoize((snapshot: Snapshot): ReadonlySet<string> => {
 function describeSharedAddress(address: string): string | undefined {
   switch (classifyIpAddress(parseIpAddress(address)!)) {
     case 'unspecified':
-      return 'every address of a machine'
+      return 'a wildcard address'
     case 'loopback':
-      return 'the machine itself'
+      return 'a loopback address'
     case 'multicast':
     case 'broadcast':
-      return 'an address of many machines'
+      return 'a multicast or broadcast address'
     default:
       return undefined
   }
@@ -84,13 +85,11 @@ function renameAddress(
   const before = parseIpAddress(oldAddress)!
   const after = parseIpAddress(written)
   const address = normalizeIpAddress(written)
-  if (!after || address === undefined) return err(`${newName} is no IP address.`)
+  if (!after || address === undefined) return err(`${newName} is not an IP address.`)
   if (after.family !== before.family)
-    return err(
-      `${oldAddress} is an IPv${before.family} address: another IPv${before.family} address can take its place.`,
-    )
+    return err(`${oldAddress} is an IPv${before.family} address, so the new address must also be IPv${before.family}.`)
   const sharedUse = describeSharedAddress(address)
-  if (sharedUse !== undefined) return err(`${address} is ${sharedUse}: a node needs an address of its own.`)
+  if (sharedUse !== undefined) return err(`${address} is ${sharedUse}. A node needs an address of its own.`)
   const literals = listFilesInSameClusters(snapshot, path).flatMap(file => findAddressLiterals(file, before.family))
   const rejection = address === oldAddress ? undefined : findAddressConflict(literals, { before, after, address })
   if (rejection !== undefined) return err(rejection)
@@ -112,12 +111,13 @@ function findAddressConflict(
   for (const literal of literals) {
     if (literal.address !== address && literal.prefixLength === undefined) continue
     if (isOnCommentLine(literal.span)) continue
-    if (literal.address === address) return `${address} is taken: it stands in ${formatFileAndLine(literal.span)}.`
+    if (literal.address === address) return `Address ${address} is already used in ${formatFileAndLine(literal.span)}.`
     const network = getLiteralNetwork(literal)
     if (network && prefixContains(network, before) !== prefixContains(network, after)) {
       const text = `${literal.address}/${literal.prefixLength}`
-      const relation = prefixContains(network, before) ? 'outside' : 'inside'
-      return `${address} lies ${relation} ${text} of ${formatFileAndLine(literal.span)}, unlike the address of now.`
+      const [oldSide, newSide] = prefixContains(network, before) ? ['inside', 'outside'] : ['outside', 'inside']
+      const subnet = `subnet ${text} (${formatFileAndLine(literal.span)})`
+      return `Address ${address} is ${newSide} ${subnet}, but the current address is ${oldSide} it.`
     }
   }
   return undefined

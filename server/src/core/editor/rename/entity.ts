@@ -7,6 +7,8 @@ import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { findSystemKeyspace, maxKeyspaceNameLength } from '../../catalog/cql-replication.ts'
 import { latestSeries } from '../../catalog/versions/version-series.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -44,9 +46,9 @@ export function prepareEntityRename(
 function getNodeRenameWarning({ deployment }: Node): string | undefined {
   switch (deployment?.kind) {
     case 'compose':
-      return 'Compose makes a new container: data in a volume without a name stays with the old one.'
+      return 'Compose will create a new container. Data in anonymous volumes will stay with the old container.'
     case 'ansible':
-      return 'Ansible connects to the new name where the host has no ansible_host.'
+      return 'Ansible will connect to the new host name, unless the host has ansible_host set.'
     default:
       return undefined
   }
@@ -71,20 +73,26 @@ const kubernetesOperators = new Set<string>(['k8ssandra', 'cass-operator', 'cass
 /** Explains why no edit to these files can change a name. Returns undefined if the name can be changed. */
 function explainFixedName(entity: NamedEntity, name: string): string | undefined {
   if (getEntityKind(entity) === 'keyspace' && findSystemKeyspace(name, latestSeries))
-    return `${name} is Cassandra's own keyspace and keeps its name.`
+    return `Keyspace ${code(name)} is a system keyspace and cannot be renamed.`
   const nodes = listNodes(entity)
   const managedNode = nodes.find(({ deployment }) => deployment && kubernetesOperators.has(deployment.kind))
-  if (managedNode) {
-    const origin = `declared in ${managedNode.span.file.path} to an operator`
-    return `${name} is ${origin}, which makes pods and services by that name: what runs keeps it.`
-  }
-  if (entity.kind === 'datacenter' || entity.kind === 'rack') return explainFixedLocationName(entity.nodes, name)
+  if (managedNode)
+    return joinSentences(
+      `Cannot rename ${name},`,
+      `because a Kubernetes operator manages this ${entity.kind} (${managedNode.span.file.path}).`,
+      'The operator names pods and services after it, and the running ones would keep the old name.',
+    )
+  if (entity.kind === 'datacenter' || entity.kind === 'rack') return explainFixedLocationName(entity)
   if (entity.kind !== 'node') return undefined
   const { deployed, config, files } = entity
   if (isNamedHost(entity)) return explainFixedHostName(entity)
-  if (deployed) return `${name} is declared in ${entity.span.file.path}, and others reach the node by that name.`
+  if (deployed)
+    return `Cannot rename node ${name}, because other hosts reach it by the name declared in ${entity.span.file.path}.`
   if (config.files) return undefined
-  return `${name} has its name from the path ${files[0]?.path ?? ''}: rename the folder, and foretell.yaml follows.`
+  return joinSentences(
+    `Node ${name} is named after its folder (${files[0]?.path ?? ''}).`,
+    'Rename the folder instead, and Foretell will update foretell.yaml.',
+  )
 }
 
 /**
@@ -94,9 +102,12 @@ function explainFixedName(entity: NamedEntity, name: string): string | undefined
 function explainFixedHostName(node: Node): string | undefined {
   const span = resolveOrigin(node.span)
   if (getSpanText(span) !== node.name)
-    return `${formatFileAndLine(span)}, makes the name ${node.name} from ${getSpanText(span)}.`
+    return joinSentences(
+      `Cannot rename node ${node.name},`,
+      `because its name is generated from ${code(getSpanText(span))} in ${formatFileAndLine(span)}.`,
+    )
   const varsPath = node.deployment && [...node.deployment.usedPaths].find(path => isHostVarsPath(path, node.name))
-  return varsPath && `${varsPath} belongs to ${node.name} by its own name: rename both by hand.`
+  return varsPath && `The path ${varsPath} is named after host ${node.name}. Rename the host and that path manually.`
 }
 
 function isHostVarsPath(path: string, host: string): boolean {
@@ -104,11 +115,11 @@ function isHostVarsPath(path: string, host: string): boolean {
   return segment === host || segment?.replace(/\.(?:ya?ml|json)$/, '') === host
 }
 
-function explainFixedLocationName(nodes: readonly Node[], name: string): string | undefined {
+function explainFixedLocationName({ kind, name, nodes }: Datacenter | Rack): string | undefined {
   const sources = new Set(nodes.map(({ location }) => location.source))
-  if (sources.has('simple-snitch')) return `${name} is what SimpleSnitch calls it, whatever files say.`
+  if (sources.has('simple-snitch')) return `Cannot rename ${kind} ${name}, because SimpleSnitch always uses this name.`
   if (sources.has('rack-inferring'))
-    return `${name} follows from the addresses of its nodes: RackInferringSnitch reads it there.`
+    return `Cannot rename ${kind} ${name}, because RackInferringSnitch derives the name from the node addresses.`
   return undefined
 }
 
@@ -125,10 +136,13 @@ function renameEntity(snapshot: Snapshot, { entity, name }: Occurrence, newName:
     )
     if (other && getEntityKind(other.entity) === getEntityKind(entity))
       return err(
-        `${formatFileAndLine(span)}, names another ${getEntityKind(entity)} ${name}, too: give each a line of its own first.`,
+        joinSentences(
+          `Another ${getEntityKind(entity)} also gets the name ${name} from ${formatFileAndLine(span)}.`,
+          'Define the two names on separate lines first.',
+        ),
       )
     if (getSpanText(span) !== name && getSpanText(span).toLowerCase() !== name)
-      return err(`${formatFileAndLine(span)}, makes the name ${name} of something else.`)
+      return err(`Cannot rename ${name}, because the name is generated from other text in ${formatFileAndLine(span)}.`)
     edits.push(createRenameEdit(span, entity, newName))
   }
   return ok(edits)
@@ -139,12 +153,16 @@ function renameEntity(snapshot: Snapshot, { entity, name }: Occurrence, newName:
  */
 function checkHostNameConflicts(snapshot: Snapshot, node: Node, newName: string): string | undefined {
   const conflict = findHostNameInDeployment(snapshot, node, newName).find(({ meaning }) => meaning === 'host')
-  if (conflict && newName !== node.name) return `${newName} is taken: it stands in ${formatFileAndLine(conflict.span)}.`
+  if (conflict && newName !== node.name)
+    return `The name ${newName} is already used in ${formatFileAndLine(conflict.span)}.`
   const spans = getOccurrences(snapshot).flatMap(({ entity, span }) => (entity === node ? span : []))
   const ambiguous = findHostNameInDeployment(snapshot, node, node.name).find(
     ({ meaning, span }) => meaning === 'unclear' && !spans.some(reference => isSameSpan(reference, span)),
   )
-  return ambiguous && `${node.name} may mean something else in ${formatFileAndLine(ambiguous.span)}: rename it by hand.`
+  return (
+    ambiguous &&
+    `The name ${node.name} may mean something else in ${formatFileAndLine(ambiguous.span)}. Rename the node manually.`
+  )
 }
 
 /** Finds the span of every reference to an entity. */
@@ -177,21 +195,23 @@ export function isSameSpan(a: Span, b: Span): boolean {
   return a.file.path === b.file.path && a.start === b.start && a.end === b.end
 }
 
+const specialCharacterNote = 'Other characters have a special meaning in some of the files.'
+
 function validateNewName(entity: NamedEntity, name: string): string | undefined {
   switch (getEntityKind(entity)) {
     case 'keyspace':
-      if (findSystemKeyspace(name, latestSeries)) return `${name} is a keyspace of Cassandra itself.`
+      if (findSystemKeyspace(name, latestSeries)) return `The name ${code(name)} is reserved for a system keyspace.`
       return /^\w+$/.test(name) && name.length <= maxKeyspaceNameLength
         ? undefined
-        : `Cassandra refuses the name: a keyspace has at most ${maxKeyspaceNameLength} letters, digits and _.`
+        : `Cassandra will reject this name. Use at most ${maxKeyspaceNameLength} letters, digits and underscores.`
     case 'cluster':
       return /^[\w.-]+(?: [\w.-]+)*$/.test(name)
         ? undefined
-        : 'Write letters, digits, _, - and . with single blanks: other signs mean something in some of the files.'
+        : `Use only letters, digits, underscores, hyphens, periods and single spaces. ${specialCharacterNote}`
     default:
       return /^[\w.-]+$/.test(name)
         ? undefined
-        : 'Write letters, digits, _, - and . alone: other signs mean something in some of the files.'
+        : `Use only letters, digits, underscores, hyphens and periods. ${specialCharacterNote}`
   }
 }
 
@@ -199,7 +219,7 @@ function validateNewName(entity: NamedEntity, name: string): string | undefined 
 function checkNameConflict({ clusters }: Snapshot, entity: NamedEntity, name: string): string | undefined {
   const checkUnused = (siblings: readonly { readonly name: string }[], kind: string) =>
     siblings.some(sibling => sibling.name === name)
-      ? `There is a ${kind} ${name} already: the two would become one.`
+      ? `A ${kind} named ${name} already exists. The rename would merge the two.`
       : undefined
   switch (entity.kind) {
     case 'datacenter':

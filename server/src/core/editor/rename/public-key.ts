@@ -31,12 +31,12 @@ export function preparePublicKeyRename(
   const owner = interfaces.find(iface => iface.publicKey === name)
   if (owner)
     return err(
-      `This key follows from the PrivateKey in ${owner.file.file.path}. Write the new private key there first.`,
+      `This public key is derived from the PrivateKey in ${owner.file.file.path}. Change that private key first.`,
     )
   const rename = (newName: string) => {
     const key = newName.trim()
-    if (!isWireGuardKey(key)) return err('Write a public key as `wg pubkey` prints it.')
-    if (key !== name && keys.has(key)) return err('Another peer has this key.')
+    if (!isWireGuardKey(key)) return err('Enter a public key in the format that `wg pubkey` prints.')
+    if (key !== name && keys.has(key)) return err('Another peer already has this public key.')
     return ok(
       listFilesInSameClusters(snapshot, path).flatMap(({ file }) =>
         findOffsets(file.text, name).map(start => ({ span: createSpan(file, start, start + 44), newText: key })),

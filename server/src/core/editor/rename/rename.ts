@@ -43,28 +43,30 @@ export function* computeRename(
 ): Task<Result<RenameResult> | undefined> {
   const target = prepareRename(snapshot, path, offset)
   if (!target?.ok) return target
-  const what = target.value
-  const renamed = what.rename(newName)
+  const renameTarget = target.value
+  const renamed = renameTarget.rename(newName)
   if (!renamed.ok) return renamed
   const edits = renamed.value
   const after = yield* snapshot.withEdits(edits)
-  const changedEntity = findUnexpectedChange(snapshot, after, what, newName)
+  const changedEntity = findUnexpectedChange(snapshot, after, renameTarget, newName)
   if (changedEntity !== undefined)
-    return err(`More depends on the name ${what.name} than the places that spell it: ${changedEntity} would change.`)
+    return err(
+      `Cannot rename ${renameTarget.name} safely. Replacing the name would also change ${changedEntity} in other ways.`,
+    )
   const newProblem = findNewProblem(snapshot.findings, after.findings)
-  if (newProblem) return err(`The new name would bring a fault: ${newProblem.message}`)
+  if (newProblem) return err(`The rename would cause a new problem. ${newProblem.message}`)
   return ok({
     edits,
-    title: `${what.kind} ${what.name} → ${newName}`,
-    warning: what.warning ?? warningsByKind[what.kind],
+    title: `${renameTarget.kind} ${renameTarget.name} → ${newName}`,
+    warning: renameTarget.warning ?? warningsByKind[renameTarget.kind],
   })
 }
 
 const warningsByKind: { readonly [K in RenameTarget['kind']]?: string } = {
-  cluster: 'Nodes that have data refuse to start under another cluster_name.',
-  datacenter: 'Nodes that have data refuse to start in a datacenter of another name.',
-  rack: 'Nodes that have data refuse to start in a rack of another name.',
-  keyspace: 'A running cluster keeps the old keyspace with its data: Cassandra renames none.',
+  cluster: 'Nodes that already have data will not start with a different cluster_name.',
+  datacenter: 'Nodes that already have data will not start with a different datacenter name.',
+  rack: 'Nodes that already have data will not start with a different rack name.',
+  keyspace: 'Cassandra cannot rename a keyspace. A running cluster will keep the data in the old keyspace.',
 }
 
 /** Finds the first error or warning of a rule that reports more problems than before. */

@@ -24,8 +24,8 @@ export function getWireGuardInlayHints(snapshot: Snapshot, path: string): readon
         text: `${formatInterfaceName(remote)}${matchedBy === 'likely' ? '?' : ''}`,
         tooltip:
           matchedBy === 'likely'
-            ? 'Likely: its address is in AllowedIPs'
-            : `Its key is the public half of ${remote.file.file.path}`,
+            ? 'Probably this host. It was matched by address, endpoint or comment, not by key.'
+            : `The PublicKey matches the PrivateKey in ${remote.file.file.path}.`,
       },
     ]
   })
@@ -49,7 +49,7 @@ export function getWireGuardCodeLenses(snapshot: Snapshot, path: string): readon
   if (iface.node)
     lenses.push({
       span: iface.span,
-      title: `Simulate outage of ${iface.node.name}…`,
+      title: `Simulate outage of node ${iface.node.name}…`,
       command: createSimulateCommand(`node:${iface.node.name}`),
     })
   else
@@ -82,7 +82,7 @@ export function getWireGuardSymbols(
       ({ lineSpan }) => lineSpan.start >= span.start && lineSpan.end <= span.end,
     )
     symbols.push({
-      name: iface ? `Interface of ${iface.host.name}` : 'Interface',
+      name: iface ? `Interface of host ${iface.host.name}` : 'Interface',
       kind: 'interface',
       span,
       nameSpan: header,

@@ -73,7 +73,7 @@ function suggestKeys({ parsed, peer }: WireGuardContext, offset: number): readon
     .map(({ key, description, example, tool }) => ({
       label: key,
       kind: 'key',
-      detail: tool,
+      detail: `read by ${tool}`,
       documentation: `${description}\n\nFor example: ${example}`,
       insertText: `${key} = `,
       rank: 1,
@@ -91,13 +91,13 @@ function suggestPeerSections(snapshot: Snapshot, { iface }: WireGuardContext): r
     const block = suggestPeerSection(mesh, other)
     if (!block) return []
     const name = formatInterfaceName(other)
-    const source = `The whole block for ${name}, from ${other.file.file.path}.`
+    const source = `Inserts a complete [Peer] section for host ${name}, based on ${other.file.file.path}.`
     return [
       {
         label: `[Peer] ${name}`,
         kind: 'snippet',
         detail: other.addresses.map(({ address }) => formatIpAddress(address)).join(', '),
-        documentation: `${source} Add this host to its file as well.`,
+        documentation: `${source} Also add this host as a peer in that file.`,
         insertText: `${block.slice(1).join('\n')}\n`,
         rank: 3,
       },

@@ -6,6 +6,7 @@
 import { getTunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
 import { wireguardKeyDocs } from '../../catalog/wireguard-keys-prose.ts'
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { formatTruncatedList, pluralize } from '../../format/text-format.ts'
 import { formatIpAddress, formatIpPrefix } from '../../ip/ip-network.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
@@ -39,7 +40,7 @@ export function getWireGuardHover(snapshot: Snapshot, path: string, offset: numb
   if (!setting) return undefined
   const onKey = offset <= setting.keySpan.end
   const prose = wireguardKeyDocs.find(({ key }) => key === setting.key)!
-  const description = `**${prose.key}** (${prose.tool}) ${prose.description}`
+  const description = `**${prose.key}** · read by ${prose.tool}\n\n${prose.description}`
   if (!onKey && mesh && peer && ['PublicKey', 'Endpoint', 'AllowedIPs'].includes(setting.key))
     return { span: setting.valueSpan, markdown: renderPeerHover(mesh, peer) }
   const details = mesh && iface && describeEffectiveValue(setting.key, mesh, iface)
@@ -61,18 +62,17 @@ function renderPeerHover(mesh: Mesh, peer: MeshPeer): string {
   const lines: string[] = []
   if (!remote) {
     const name = peer.section.name ?? (key === undefined ? 'Peer' : formatPublicKey(key))
-    lines.push(`${formatBold(name)}: no file of this workspace has the private half of this key.`)
+    lines.push(`${formatBold(name)}: no file in this workspace has the private key for this peer.`)
   } else {
-    lines.push(
-      `${formatBold(formatInterfaceName(remote))}${matchedBy === 'likely' ? ' (likely, by its address)' : ''}${formatNodeLocation(remote)}`,
-    )
+    const caveat = matchedBy === 'likely' ? ' (probable match, not confirmed by key)' : ''
+    lines.push(`Peer ${formatBold(formatInterfaceName(remote))}${caveat}${formatNodeLocation(remote)}`)
     const addresses = remote.addresses.map(({ address }) => formatIpAddress(address)).join(', ')
-    if (addresses) lines.push(`in the tunnel: ${addresses}`)
+    if (addresses) lines.push(`Tunnel ${remote.addresses.length === 1 ? 'address' : 'addresses'}: ${addresses}`)
   }
   const routes = peer.prefixes.map(({ prefix, isOverridden }) =>
-    isOverridden ? `~~${formatIpPrefix(prefix)}~~` : formatIpPrefix(prefix),
+    isOverridden ? `~~${formatIpPrefix(prefix)}~~ (taken by a later peer)` : formatIpPrefix(prefix),
   )
-  if (routes.length > 0) lines.push(`carries: ${formatTruncatedList(routes, 12)}`)
+  if (routes.length > 0) lines.push(`Routed to this peer: ${formatTruncatedList(routes, 12)}`)
   if (remote) {
     lines.push(describeTunnelStatus(peer, reverse), describeTunnelMtu(mesh, peer, remote))
   }
@@ -85,25 +85,33 @@ function describeTunnelMtu(mesh: Mesh, peer: MeshPeer, remote: MeshInterface): s
   const configured = findConfiguredUnderlayMtu(mesh.config, peer)
   const underlay = configured ?? defaultUnderlayMtu
   const [localMtu, remoteMtu] = [getEffectiveMtu(mesh, peer.iface), getEffectiveMtu(mesh, remote)]
-  const mtuText = localMtu === remoteMtu ? localMtu : `${localMtu} here, ${remoteMtu} there`
-  const underlayText = `${configured === undefined ? 'the internet’s' : 'the declared'} ${underlay}`
-  return `MTU ${mtuText}; ${underlayText} less ${overhead} leaves ${underlay - overhead}`
+  const mtuText =
+    localMtu === remoteMtu ? `${localMtu} on both sides` : `${localMtu} on this host and ${remoteMtu} on the peer`
+  const pathMtu = configured === undefined ? `assumed path MTU ${underlay}` : `path MTU ${underlay} from foretell.yaml`
+  return joinSentences(
+    `The MTU is ${mtuText}.`,
+    `Up to ${underlay - overhead} fits (${pathMtu}, minus ${overhead} bytes of overhead).`,
+  )
 }
 
 function describeTunnelStatus(peer: MeshPeer, reversePeer: MeshPeer | undefined): string {
   const remoteName = escapeMarkdownText(formatInterfaceName(peer.remote!))
   if (!reversePeer)
     return peer.matchedBy === 'key' && peer.iface.publicKey !== undefined
-      ? `no tunnel: ${remoteName} does not list this host`
-      : `whether ${remoteName} lists this host is not known`
-  if (doPresharedKeysMatch(peer.section, reversePeer.section) === false) return 'no tunnel: the preshared keys differ'
-  if (!canTunnelComeUp(peer)) return 'no tunnel: neither side has an Endpoint'
+      ? `The tunnel will not come up, because host ${remoteName} does not list this host as a peer.`
+      : `It is unknown whether host ${remoteName} lists this host as a peer.`
+  if (doPresharedKeysMatch(peer.section, reversePeer.section) === false)
+    return 'The tunnel will not come up, because the preshared keys differ.'
+  if (!canTunnelComeUp(peer)) return 'The tunnel will not come up, because neither side has an Endpoint.'
   const missing = [...findUncoveredAddresses(peer), ...findUncoveredAddresses(reversePeer)].map(({ address }) =>
     formatIpAddress(address),
   )
-  if (missing.length > 0) return `handshakes, but drops the traffic of ${missing.join(' and ')}`
-  const initiators = [peer.endpoint && 'this side', reversePeer.endpoint && remoteName].filter(Boolean).join(' and ')
-  return `tunnel comes up; ${initiators || 'somebody'} can call`
+  if (missing.length > 0)
+    return `The tunnel will come up, but will drop traffic for ${missing.join(' and ')} (not in AllowedIPs).`
+  if (peer.endpoint && reversePeer.endpoint) return 'The tunnel will come up. Either side can start the handshake.'
+  if (peer.endpoint) return 'The tunnel will come up. This host can start the handshake.'
+  if (reversePeer.endpoint) return `The tunnel will come up. Host ${remoteName} can start the handshake.`
+  return 'The tunnel will come up.'
 }
 
 const formatNodeLocation = ({ node }: MeshInterface) =>
@@ -114,8 +122,9 @@ function renderInterfaceHover(mesh: Mesh, iface: MeshInterface): string {
   const resolved = iface.peers.filter(({ remote }) => remote).length
   const mutual = iface.peers.filter(({ reverse }) => reverse).length
   return [
-    `${formatBold(formatInterfaceName(iface))} ${escapeMarkdownText(iface.interfaceName)}${formatNodeLocation(iface)}`,
-    `${pluralize(peers, 'peer')}: ${resolved} with a file here, ${mutual} that list this host, too`,
+    `Host ${formatBold(iface.host.name)}, interface ${escapeMarkdownText(iface.interfaceName)}` +
+      formatNodeLocation(iface),
+    `Peers: ${peers} (${resolved} with a file in this workspace, ${mutual} with this host as a peer)`,
     describeMtu(mesh, iface),
   ].join('  \n')
 }
@@ -123,8 +132,12 @@ function renderInterfaceHover(mesh: Mesh, iface: MeshInterface): string {
 function describeMtu(mesh: Mesh, iface: MeshInterface): string {
   const configured = findExplicitMtu(iface)
   if (configured !== undefined)
-    return `MTU ${configured}: packets of up to ${configured + 60} bytes outside over IPv4, ${configured + 80} over IPv6`
-  return `MTU by wg-quick: ${getEffectiveMtu(mesh, iface)}, the ${usesSmallestLinkMtu(mesh, iface) ? 'smallest' : 'largest'} local link less 80`
+    return joinSentences(
+      `With MTU ${configured},`,
+      `encrypted packets are up to ${configured + 60} bytes over IPv4 and ${configured + 80} bytes over IPv6.`,
+    )
+  const link = usesSmallestLinkMtu(mesh, iface) ? 'smallest' : 'largest'
+  return `MTU is not set. wg-quick will probably use ${getEffectiveMtu(mesh, iface)} (${link} local link MTU minus 80).`
 }
 
 function describePublicKey(mesh: Mesh, iface: MeshInterface): string | undefined {
@@ -132,5 +145,8 @@ function describePublicKey(mesh: Mesh, iface: MeshInterface): string | undefined
   const listingCount = mesh.interfaces.filter(other =>
     other.peers.some(({ remote, matchedBy }) => remote === iface && matchedBy === 'key'),
   ).length
-  return `Its public half is \`${formatPublicKey(iface.publicKey)}\`, listed by ${pluralize(listingCount, 'other file')} here.`
+  return joinSentences(
+    `The public key is \`${formatPublicKey(iface.publicKey)}\`.`,
+    `It appears in ${pluralize(listingCount, 'other file')} in this workspace.`,
+  )
 }
