@@ -58,7 +58,7 @@ export function getCassandraYamlCompletions(
 function completeBlockKeys(block: BlockSchema, context: KeyCompletionContext): readonly CompletionItem[] {
   if (block.kind === 'class') return completeClassKeys(block.className, context)
   const { cursor, version, seeds } = context
-  return freeNames(block, cursor.keys)
+  return listKnownKeys(block, cursor.keys)
     .filter(name => !cursor.siblingKeys.has(name))
     .map(name => {
       const snippet = cursor.hasColon ? undefined : getSettingSnippet(name, version.series, seeds)
@@ -67,7 +67,7 @@ function completeBlockKeys(block: BlockSchema, context: KeyCompletionContext): r
 }
 
 /** Returns the common key names for a block whose keys are not defined by a class. */
-function freeNames(
+function listKnownKeys(
   block: Exclude<BlockSchema, { readonly kind: 'class' }>,
   keys: readonly KeyPathSegment[],
 ): readonly string[] {

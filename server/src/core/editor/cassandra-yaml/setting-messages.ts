@@ -65,18 +65,18 @@ export function describeSettingType(series: VersionSeries, definition: ResolvedP
 }
 
 /** Returns the unit of a plain number under an old setting name. */
-function oldUnit(definition: ResolvedProperty): ImpliedUnit | undefined {
+function findImpliedUnit(definition: ResolvedProperty): ImpliedUnit | undefined {
   return definition.renamed ? findConverterUnit(definition) : findLegacyUnit(definition.name)
 }
 
 function formatUnitSuffix(definition: ResolvedProperty): string {
-  const unit = oldUnit(definition)?.unit
+  const unit = findImpliedUnit(definition)?.unit
   return unit === undefined ? '' : `, in ${unitNames[unit] ?? unit}`
 }
 
 /** Returns the kind of quantity that a setting measures, or undefined for a plain number. */
 export function getQuantityKind(definition: ResolvedProperty): QuantityKind | undefined {
-  return findQuantityType(definition.type)?.kind ?? oldUnit(definition)?.kind
+  return findQuantityType(definition.type)?.kind ?? findImpliedUnit(definition)?.kind
 }
 
 /**
@@ -84,7 +84,7 @@ export function getQuantityKind(definition: ResolvedProperty): QuantityKind | un
  * or bytes per second.
  */
 export function convertLegacyNumber(definition: ResolvedProperty, number: number): number | undefined {
-  const unit = oldUnit(definition)
+  const unit = findImpliedUnit(definition)
   return unit && number * unit.amount
 }
 

@@ -14,7 +14,7 @@ export type ConfigNameKind =
   | 'keyspace'
   | 'rule'
   /** An assertion, whose words can be names of entities. */
-  | 'promise'
+  | 'assertion'
   /** The `kind:path` id of the entity that a suppression is limited to, or the last part of that id. */
   | 'entity'
 
@@ -31,7 +31,7 @@ const nameKindsByPattern: Readonly<Record<string, ConfigNameKind>> = {
   'workloads.clients': 'datacenter',
   'workloads.failover': 'datacenter',
   'repair.windows.*': 'datacenter',
-  assertions: 'promise',
+  assertions: 'assertion',
   'rules.*': 'rule',
   'suppress.rule': 'rule',
   'suppress.entity': 'entity',

@@ -34,7 +34,7 @@ export function getProjectConfigHover(
   const name = getConfigNames(parsed).find(({ span }) => span.start <= offset && offset <= span.end)
   if (name?.kind === 'rule') return getRuleHover(name)
   const clusters = snapshot.clusters.filter(({ config }) => config.file === parsed.file)
-  const result = name?.kind === 'promise' ? describeAssertion(name, clusters) : undefined
+  const result = name?.kind === 'assertion' ? describeAssertion(name, clusters) : undefined
   if (name && result !== undefined)
     return { span: name.span, markdown: [result, entityHover?.markdown].filter(Boolean).join('\n\n---\n\n') }
   const hover = entityHover ?? getKeyHover(parsed, offset)

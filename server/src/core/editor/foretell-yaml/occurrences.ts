@@ -33,7 +33,7 @@ export function resolveConfigNames(cluster: Cluster, names: readonly ConfigName[
     switch (kind) {
       case 'rule':
         return []
-      case 'promise':
+      case 'assertion':
         return resolveAssertionNames(cluster, name)
       case 'entity':
         return resolveEntityId(cluster, name)
