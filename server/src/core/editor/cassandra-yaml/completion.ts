@@ -58,7 +58,7 @@ export function getCassandraYamlCompletions(
 function completeBlockKeys(block: BlockSchema, context: KeyCompletionContext): readonly CompletionItem[] {
   if (block.kind === 'class') return completeClassKeys(block.className, context)
   const { cursor, version, seeds } = context
-  return freeNames(block, cursor.keys)
+  return listKnownKeys(block, cursor.keys)
     .filter(name => !cursor.siblingKeys.has(name))
     .map(name => {
       const snippet = cursor.hasColon ? undefined : getSettingSnippet(name, version.series, seeds)
@@ -67,7 +67,7 @@ function completeBlockKeys(block: BlockSchema, context: KeyCompletionContext): r
 }
 
 /** Returns the common key names for a block whose keys are not defined by a class. */
-function freeNames(
+function listKnownKeys(
   block: Exclude<BlockSchema, { readonly kind: 'class' }>,
   keys: readonly KeyPathSegment[],
 ): readonly string[] {
@@ -189,7 +189,7 @@ function getKeyDocumentation(
   return cache.get(key)
 }
 
-/** Formats the type and default of a setting, such as `duration (ms, s, m, h, d) · 3h`. */
+/** Formats the type and default of a setting, such as `duration (ms, s, m, h, d) · default: 3h`. */
 function formatKeyDetail(keys: readonly KeyPathSegment[], series: VersionSeries): string | undefined {
   const resolved = resolveKeyPath(series, keys)
   const definition = resolved?.definition
@@ -200,5 +200,5 @@ function formatKeyDetail(keys: readonly KeyPathSegment[], series: VersionSeries)
   const defaultText =
     describeSettingDefault(definition, key) ??
     (keys.length === 1 ? describeComputedDefault(getLatestSettingName(key)) : undefined)
-  return defaultText === undefined ? type : `${type} · ${defaultText.replaceAll('`', '')}`
+  return defaultText === undefined ? type : `${type} · default: ${defaultText.replaceAll('`', '')}`
 }
