@@ -22,18 +22,24 @@ const outage = {
 
 test('prints the hint estimates for a two-hour datacenter outage', async () => {
   const { output, status } = await calculate('hints', outage)
-  expect(output).toBe(`  stored         about 7.6 GB on each coordinator, in about 2 h
-  delivery       at least 11 h, starting up to 20 s after the return
-  limited by     hinted_handoff_throttle, divided by the number of other nodes:
-                 about 95 kB/s from each coordinator to each node
-  a second loss  is not hinted from about 3 h to at least 13 h after the first
+  expect(output).toBe(`  Hints stored   about 7.6 GB on each coordinator, over about 2 h
+  Delivery time  at least 11 h, starting up to 20 s after the nodes are back
+  Delivery rate  about 95 kB/s from each coordinator to each node, limited by
+                 hinted_handoff_throttle divided by the number of other nodes
+  Second outage  no hints will be stored if the same nodes go down again from
+                 about 3 h to at least 13 h after the first outage began
                  (hint_window_persistent_enabled)
-  repair         not owed once hints are delivered
-  assuming       the defaults of Cassandra 5.0: hinted_handoff_throttle,
+  Repair         not needed if all hints are delivered
+  Assumption     Cassandra 5.0 defaults for hinted_handoff_throttle,
                  max_hints_delivery_threads, max_hint_window,
                  max_hints_size_per_host, phi_convict_threshold
 `)
   expect(status).toBe(0)
+})
+
+test('says that a repair is needed if hints are disabled', async () => {
+  const { output } = await calculate('hints', { ...outage, settings: { hintsEnabled: false } })
+  expect(output).toMatch(/^ {2}Hints stored +none\n {2}Repair +needed/)
 })
 
 test('prints plain values with --format json', async () => {
@@ -44,7 +50,7 @@ test('prints plain values with --format json', async () => {
 test('reads the inputs from a file', async () => {
   const files = new Map([['links.json', '{"legsMs": [90, 240]}']])
   const { output } = await runCommand(['calculate', 'detour', '--input', 'links.json'], files)
-  expect(output).toBe('  round trip  at least 330 ms, the sum of the links\n')
+  expect(output).toBe('  Round trip  at least 330 ms, the sum over all links\n')
 })
 
 test('help lists the required and optional inputs of each calculation', async () => {
@@ -64,16 +70,21 @@ describe('exits with 2 and gives a reason', () => {
     expect((await runCommand(['calculate'], noFiles)).errorOutput).toContain(calculationNames.join(', '))
   })
   test('for an unknown input', async () => {
-    expect(await getErrorOutput('hints', { ...outage, writesPerSec: 1 })).toContain('"writesPerS" is meant?')
+    expect(await getErrorOutput('hints', { ...outage, writesPerSec: 1 })).toContain('Did you mean "writesPerS"?')
+  })
+  test('for an unknown setting', async () => {
+    expect(await getErrorOutput('hints', { ...outage, settings: { pi: 3 } })).toContain('Unknown input "settings.pi"')
   })
   test('for a missing or invalid input', async () => {
-    expect(await getErrorOutput('hints', { ...outage, writesPerS: 'many' })).toContain('writesPerS: a number')
+    expect(await getErrorOutput('hints', { ...outage, writesPerS: 'many' })).toContain(
+      '"writesPerS" for calculation hints. Expected a number.',
+    )
     expect(await getErrorOutput('detour', {})).toContain('legsMs')
-    expect(await getErrorOutput('wg', { mtu: 20 })).toContain('an MTU from 576 bytes')
+    expect(await getErrorOutput('wg', { mtu: 20 })).toContain('an MTU of at least 576 bytes')
   })
   test('for invalid JSON and for a missing file', async () => {
     const invalidJson = await runCommand(['calculate', 'wg', '--input', '-'], noFiles, { standardInput: 'mtu 1420' })
-    expect(invalidJson.errorOutput).toContain('no JSON')
+    expect(invalidJson.errorOutput).toContain('not valid JSON')
     const missingFile = await runCommand(['calculate', 'wg', '--input', 'gone.json'], noFiles)
     expect(missingFile.errorOutput).toContain('gone.json: no such file')
   })

@@ -48,16 +48,20 @@ export function defineCalculation<Shape extends z.core.$ZodLooseShape>(
   }
 }
 
-export const nonNegativeNumber = z.number('a number').check(z.minimum(0, 'a number from 0 on'))
-export const positiveNumber = z.number('a number').check(z.positive('a number above 0'))
+export const nonNegativeNumber = z.number('a number').check(z.minimum(0, 'a number that is 0 or greater'))
+export const positiveNumber = z.number('a number').check(z.positive('a number greater than 0'))
 export const nonNegativeInteger = z
-  .number('a whole number')
-  .check(z.int('a whole number'), z.minimum(0, 'a number from 0 on'))
-export const positiveInteger = nonNegativeInteger.check(z.positive('a number above 0'))
-export const fractionInput = nonNegativeNumber.check(z.maximum(1, 'a share from 0 to 1'))
+  .number('an integer')
+  .check(z.int('an integer'), z.minimum(0, 'a number that is 0 or greater'))
+export const positiveInteger = nonNegativeInteger.check(z.positive('a number greater than 0'))
+export const fractionInput = nonNegativeNumber.check(z.maximum(1, 'a fraction from 0 to 1'))
 export const booleanInput = z.boolean('true or false')
 export const nameInput = z.string('a name')
-export const countByDatacenter = z.record(z.string(), nonNegativeInteger, 'datacenters, each with a number')
+export const countByDatacenter = z.record(
+  z.string(),
+  nonNegativeInteger,
+  'an object with a number for each datacenter, such as {"dc1": 3}',
+)
 export const versionInput = z._default(
   z.enum(allVersionSeries as unknown as [VersionSeries, ...VersionSeries[]], `one of ${allVersionSeries.join(', ')}`),
   latestStableSeries,
@@ -67,30 +71,33 @@ export const consistencyLevelInput = z.enum(consistencyLevels, `one of ${consist
 /** Creates the schema of the Cassandra settings that the user may override. Each key includes its unit. */
 export const createSettingsInput = () =>
   z._default(
-    z.strictObject({
-      hintThrottleKiB: z.optional(nonNegativeNumber),
-      hintThreads: z.optional(positiveInteger),
-      hintWindowS: z.optional(nonNegativeNumber),
-      hintsPerHostBytes: z.optional(nonNegativeNumber),
-      hintsEnabled: z.optional(booleanInput),
-      phi: z.optional(positiveNumber),
-      compactionMiBps: z.optional(nonNegativeNumber),
-      streamOutBps: z.optional(nonNegativeNumber),
-      interDcBps: z.optional(nonNegativeNumber),
-      entireBps: z.optional(nonNegativeNumber),
-      entireInterDcBps: z.optional(nonNegativeNumber),
-      writeTimeoutMs: z.optional(nonNegativeNumber),
-    }),
+    z.strictObject(
+      {
+        hintThrottleKiB: z.optional(nonNegativeNumber),
+        hintThreads: z.optional(positiveInteger),
+        hintWindowS: z.optional(nonNegativeNumber),
+        hintsPerHostBytes: z.optional(nonNegativeNumber),
+        hintsEnabled: z.optional(booleanInput),
+        phi: z.optional(positiveNumber),
+        compactionMiBps: z.optional(nonNegativeNumber),
+        streamOutBps: z.optional(nonNegativeNumber),
+        interDcBps: z.optional(nonNegativeNumber),
+        entireBps: z.optional(nonNegativeNumber),
+        entireInterDcBps: z.optional(nonNegativeNumber),
+        writeTimeoutMs: z.optional(nonNegativeNumber),
+      },
+      'an object',
+    ),
     {},
   )
 
 /** Falls back to the defaults of a Cassandra version for omitted settings, and records the numeric defaults it used. */
 export class SettingDefaults {
-  readonly #line: VersionSeries
-  readonly #taken: string[] = []
+  readonly #series: VersionSeries
+  readonly #usedDefaults: string[] = []
 
   constructor(series: VersionSeries) {
-    this.#line = series
+    this.#series = series
   }
 
   /**
@@ -99,20 +106,20 @@ export class SettingDefaults {
    */
   getNumber(override: number | undefined, name: string): number {
     if (override !== undefined) return override
-    const value = knownValue(getDefaultSetting(this.#line, name))
+    const value = knownValue(getDefaultSetting(this.#series, name))
     if (typeof value !== 'number') return 0
-    this.#taken.push(name)
+    this.#usedDefaults.push(name)
     return value
   }
 
   /** Returns the default of a boolean setting, or false if the version has no such setting. */
   getBoolean(name: string): boolean {
-    return knownValue(getDefaultSetting(this.#line, name)) === true
+    return knownValue(getDefaultSetting(this.#series, name)) === true
   }
 
   /** Describes the defaults that were used. */
   get assumptions(): readonly string[] {
-    const usedDefaults = this.#taken
-    return usedDefaults.length === 0 ? [] : [`the defaults of Cassandra ${this.#line}: ${usedDefaults.join(', ')}`]
+    const usedDefaults = this.#usedDefaults
+    return usedDefaults.length === 0 ? [] : [`Cassandra ${this.#series} defaults for ${usedDefaults.join(', ')}`]
   }
 }

@@ -32,7 +32,7 @@ import {
   versionInput,
 } from './calculation.ts'
 
-const tokenInput = z.string('a decimal token').check(z.refine(isDecimal, 'a decimal token, as text'))
+const tokenInput = z.string('a decimal token as a string').check(z.refine(isDecimal, 'a decimal token as a string'))
 
 /** Checks for a decimal integer of at most 39 digits, which is enough for the tokens of any partitioner. */
 function isDecimal(text: string): boolean {
@@ -45,12 +45,12 @@ export const loadCalculation = defineCalculation(
     nodes: z.array(
       z.object(
         { name: nameInput, dc: nameInput, rack: nameInput, tokens: z.array(tokenInput, 'a list of tokens') },
-        'a node',
+        'an object with name, dc, rack and tokens',
       ),
       'a list of nodes',
     ),
     replication: countByDatacenter,
-    lost: z._default(z.array(nameInput, 'a list of nodes'), []),
+    lost: z._default(z.array(nameInput, 'a list of node names'), []),
     clientDatacenter: nameInput,
     level: consistencyLevelInput,
   }),
@@ -97,9 +97,9 @@ export const loadCalculation = defineCalculation(
         const growth = readsAfter / readsBefore - 1
         const percentage = formatEstimate({ value: Math.abs(growth), unit: 'share', relation: 'about' })
         const text = `${percentage} ${growth < 0 ? 'fewer' : 'more'} reads`
-        return [{ label: name, text: Math.abs(growth) < 0.005 ? 'as many reads as before' : text }]
+        return [{ label: `Node ${name}`, text: Math.abs(growth) < 0.005 ? 'no change in reads' : text }]
       }),
-      assumptions: ['reads spread evenly over the live replicas that the level may use'],
+      assumptions: ['reads are spread evenly over the live replicas that the consistency level can use'],
     }
   },
 )
@@ -109,7 +109,10 @@ export const stalenessCalculation = defineCalculation(
     n: positiveInteger,
     r: positiveInteger,
     w: positiveInteger,
-    versions: z._default(z.union([positiveInteger, z.array(positiveInteger)], 'numbers of versions'), [1, 2, 5]),
+    versions: z._default(
+      z.union([positiveInteger, z.array(positiveInteger)], 'a positive integer or a list of them'),
+      [1, 2, 5],
+    ),
     roundTripMs: z.optional(nonNegativeNumber),
   }),
   ({ n, r, w, versions, roundTripMs }) => {
@@ -118,18 +121,18 @@ export const stalenessCalculation = defineCalculation(
     const versionCounts = typeof versions === 'number' ? [versions] : versions
     const steps: CalculationStep[] = [
       {
-        label: 'misses the latest',
+        label: 'Stale reads',
         text:
           pStale === 0
-            ? 'never: every read meets the latest write'
-            : `${formatEstimate({ value: pStale, unit: 'share', relation: 'about' })} of reads, until the other replicas have it`,
+            ? 'none, because every read includes a replica that has the latest write'
+            : `${formatEstimate({ value: pStale, unit: 'share', relation: 'about' })} of reads miss the latest write until it reaches the other replicas`,
       },
     ]
     if (roundTripMs) {
       const halfRoundTrip = formatEstimate({ value: roundTripMs / 2, unit: 'ms', relation: 'atLeast' })
       steps.push({
-        label: 'seen elsewhere',
-        text: `after ${halfRoundTrip}: half a round trip; no upper bound is known`,
+        label: 'Visible remotely',
+        text: `after ${halfRoundTrip} (half a round trip), with no known upper bound`,
       })
     }
     return {
@@ -150,14 +153,14 @@ export const skewCalculation = defineCalculation(
     const atRisk = conflictingWritesPerS === undefined ? null : estimateMisorderedWrites(skewMs, conflictingWritesPerS)
     const steps: CalculationStep[] = [
       {
-        label: 'window',
-        text: `exactly ${skewMs} ms: two writes of a cell that are closer may end in the wrong order`,
+        label: 'Risk window',
+        text: `two writes to the same cell less than ${skewMs} ms apart can be applied in the wrong order`,
       },
     ]
     if (atRisk !== null)
       steps.push({
-        label: 'at risk',
-        text: `about ${Number(atRisk.toPrecision(2))} writes a second, if they come by chance`,
+        label: 'Writes at risk',
+        text: `about ${Number(atRisk.toPrecision(2))} per second, if writes arrive at random times`,
       })
     return { values: { windowMs: skewMs, atRiskPerS: atRisk }, steps, assumptions: [] }
   },
@@ -195,22 +198,23 @@ export const repairCalculation = defineCalculation(
     const formatSeconds = (value: number) => formatEstimate({ value, unit: 's', relation: 'atLeast' })
     const steps: CalculationStep[] = [
       {
-        label: 'one cycle',
+        label: 'Repair cycle',
         text:
           cycle === undefined
-            ? 'unknown: no speed of validation is declared'
-            : `${formatSeconds(cycle)}, limited by validation`,
+            ? 'unknown, because the validation rate (validationBps) is not given'
+            : `${formatSeconds(cycle)}, limited by the validation rate`,
       },
     ]
     if (intervalS === undefined) return { values: { cycleS: cycle ?? null }, steps, assumptions: defaults.assumptions }
     const { verdict, maxWaitSeconds, marginSeconds } = computeRepairMargin(intervalS, gcGraceS, cycle)
+    // Programs read this text in the JSON output, so it stays as it was released.
     const marginText = `holds if a cycle takes at most ${marginSeconds} s`
     steps.push({
       label: 'gc_grace_seconds',
       text: {
-        holds: 'nothing known speaks against it',
-        fails: 'is over before the next repair',
-        'within margin': marginText,
+        holds: `long enough only if a repair cycle takes at most ${gcGraceS - intervalS} s. The minimum above fits`,
+        fails: 'too short. It ends before the next repair finishes, so deleted data can come back',
+        'within margin': `long enough only if a repair cycle takes at most ${marginSeconds} s`,
       }[verdict],
     })
     return {

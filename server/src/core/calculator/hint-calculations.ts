@@ -97,40 +97,48 @@ function describeBacklog(backlog: HintBacklog): readonly CalculationStep[] {
   const { hintedSeconds, bytes, rate, limitedBy, deliverySeconds, capReachedSeconds, needsRepair } = backlog
   const format = (value: number, unit: 's' | 'B' | 'B/s', relation: 'about' | 'atLeast') =>
     formatEstimate({ value, unit, relation })
-  if (bytes === 0) return [{ label: 'hints', text: 'none are stored' }]
+  const repairStep = {
+    label: 'Repair',
+    text: needsRepair ? 'needed, because some writes have no hint' : 'not needed if all hints are delivered',
+  }
+  if (bytes === 0) return [{ label: 'Hints stored', text: 'none' }, ...(needsRepair ? [repairStep] : [])]
   const steps: CalculationStep[] = [
     {
-      label: 'stored',
-      text: `${format(bytes, 'B', 'about')} on each coordinator, in ${format(hintedSeconds, 's', 'about')}`,
+      label: 'Hints stored',
+      text: `${format(bytes, 'B', 'about')} on each coordinator, over ${format(hintedSeconds, 's', 'about')}`,
     },
   ]
   if (capReachedSeconds !== undefined)
-    steps.push({ label: 'full', text: `after ${format(capReachedSeconds, 's', 'about')}: max_hints_size_per_host` })
-  if (rate === undefined) steps.push({ label: 'delivery', text: 'unknown: nothing declared limits it' })
+    steps.push({
+      label: 'Size limit',
+      text: `max_hints_size_per_host is reached after ${format(capReachedSeconds, 's', 'about')}`,
+    })
+  if (rate === undefined)
+    steps.push({ label: 'Delivery time', text: 'unknown, because no throttle or round-trip time limits it' })
   else {
     steps.push({
-      label: 'delivery',
-      text: `${format(deliverySeconds, 's', 'atLeast')}, starting up to 20 s after the return`,
+      label: 'Delivery time',
+      text: `${format(deliverySeconds, 's', 'atLeast')}, starting up to 20 s after the nodes are back`,
     })
     const bottleneck = {
-      throttle: 'hinted_handoff_throttle, divided by the number of other nodes',
-      'round trip': 'one page of hints for each round trip',
+      throttle: 'hinted_handoff_throttle divided by the number of other nodes',
+      'round trip': 'the round-trip time, with one page of hints per round trip',
       'nothing known': '',
     }[limitedBy]
     steps.push({
-      label: 'limited by',
-      text: `${bottleneck}: ${format(rate, 'B/s', 'about')} from each coordinator to each node`,
+      label: 'Delivery rate',
+      text: `${format(rate, 'B/s', 'about')} from each coordinator to each node, limited by ${bottleneck}`,
     })
   }
   if (backlog.blackout) {
     const { from, until } = backlog.blackout
-    const period = `from ${format(from, 's', 'about')} to ${format(until, 's', 'atLeast')} after the first`
-    steps.push({ label: 'a second loss', text: `is not hinted ${period} (hint_window_persistent_enabled)` })
+    const period = `from ${format(from, 's', 'about')} to ${format(until, 's', 'atLeast')} after the first outage began`
+    steps.push({
+      label: 'Second outage',
+      text: `no hints will be stored if the same nodes go down again ${period} (hint_window_persistent_enabled)`,
+    })
   }
-  return [
-    ...steps,
-    { label: 'repair', text: needsRepair ? 'owed: some writes have no hint' : 'not owed once hints are delivered' },
-  ]
+  return [...steps, repairStep]
 }
 
 export const hintSizeCalculation = defineCalculation(
@@ -139,7 +147,7 @@ export const hintSizeCalculation = defineCalculation(
     const bytes = computeHintBytes(mutationBytes, gcGraceS)
     return {
       values: { bytes },
-      steps: [{ label: 'one hint', text: `exactly ${bytes} bytes on disk, unless hints_compression is set` }],
+      steps: [{ label: 'Hint size', text: `exactly ${bytes} bytes on disk, unless hints_compression is set` }],
       assumptions: [],
     }
   },
@@ -161,11 +169,11 @@ export const batchlogCalculation = defineCalculation(
       values: { replayBytesPerS: rate ?? null, replayAfterS, everyS: batchReplayIntervalSeconds },
       steps: [
         {
-          label: 'replay',
+          label: 'Replay rate',
           text:
             rate === undefined
-              ? 'without a limit: less than 1 KiB/s for each node is none'
-              : `exactly ${rate / 1024} KiB/s on each node, at the most`,
+              ? 'unlimited, because a throttle below 1 KiB/s per node counts as no throttle'
+              : `at most ${rate / 1024} KiB/s on each node`,
         },
       ],
       assumptions: defaults.assumptions,

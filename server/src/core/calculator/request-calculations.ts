@@ -37,8 +37,8 @@ const requestShape = {
   links: z._default(
     z.array(
       z.object(
-        { between: z.tuple([nameInput, nameInput], 'two datacenters'), roundTripMs: nonNegativeNumber },
-        'a link',
+        { between: z.tuple([nameInput, nameInput], 'a list of two datacenter names'), roundTripMs: nonNegativeNumber },
+        'an object with between and roundTripMs',
       ),
       'a list of links',
     ),
@@ -83,13 +83,18 @@ function toTimedRequest({ operation, level, serial, paxos, clientDatacenter }: R
   }
 }
 
-const unavailableStep: CalculationStep = { label: 'floor', text: 'none: too few replicas answer' }
+const unavailableStep: CalculationStep = {
+  label: 'Minimum latency',
+  text: 'none. The request will fail because too few replicas are reachable',
+}
+
+const noDelayText = 'no network delay with the given round-trip times'
 
 function describeMinLatency(time: MinLatency | undefined): CalculationStep {
   if (!time) return unavailableStep
-  if (time.minMillis === 0) return { label: 'floor', text: 'no round trip that takes time is waited for' }
-  const trips = `${time.roundTrips} ${time.roundTrips === 1 ? 'round trip' : 'round trips, one after another'}`
-  return { label: 'floor', text: `${formatEstimate(atLeastMillis(time.minMillis))}, for the links of ${trips}` }
+  if (time.minMillis === 0) return { label: 'Minimum latency', text: noDelayText }
+  const trips = `${time.roundTrips} ${time.roundTrips === 1 ? 'round trip' : 'sequential round trips'}`
+  return { label: 'Minimum latency', text: `${formatEstimate(atLeastMillis(time.minMillis))} (${trips})` }
 }
 
 const atLeastMillis = (value: number) => ({ value, unit: 'ms', relation: 'atLeast' }) as const
@@ -103,18 +108,18 @@ export const latencyCalculation = defineCalculation(
     const steps = [describeMinLatency(time)]
     if (time?.consensusMillis)
       steps.push({
-        label: 'decided after',
-        text: `${formatEstimate(atLeastMillis(time.consensusMillis))}, without the commit`,
+        label: 'Paxos consensus',
+        text: `${formatEstimate(atLeastMillis(time.consensusMillis))}, not counting the commit`,
       })
     if (request.operation === 'read' && mismatch)
       steps.push({
-        label: 'replicas differ',
-        text: `${formatEstimate(atLeastMillis(mismatch))}, for they are read again`,
+        label: 'Digest mismatch',
+        text: `${formatEstimate(atLeastMillis(mismatch))}, because the replicas are read again`,
       })
     if (time?.worstLeaderMillis && time.worstLeaderMillis > time.minMillis)
       steps.push({
-        label: 'another leads',
-        text: `${formatEstimate(atLeastMillis(time.worstLeaderMillis))}, for the replica that leads is drawn`,
+        label: 'Slowest leader',
+        text: `${formatEstimate(atLeastMillis(time.worstLeaderMillis))}, because the leader of a counter write is a random replica`,
       })
     return {
       values: {
@@ -142,13 +147,18 @@ export const timeoutCalculation = defineCalculation(
     }
     const floorMs = getMillisWithinTimeout(time, request)
     const alwaysTimesOut = floorMs >= timeoutMs
-    const latencyText =
-      floorMs > 0 ? `${formatEstimate(atLeastMillis(floorMs))} of round trips` : 'no round trip that takes time'
+    const latencyText = floorMs > 0 ? `${formatEstimate(atLeastMillis(floorMs))} of round trips` : noDelayText
     return {
       values: { floorMs, timeoutMs, verdict: alwaysTimesOut ? 'never' : 'covered', headroomMs: timeoutMs - floorMs },
       steps: [
-        { label: 'has to fit', text: `${latencyText} into exactly ${timeoutMs} ms` },
-        { label: 'so', text: alwaysTimesOut ? 'it always times out' : 'nothing known speaks against it' },
+        { label: 'Minimum latency', text: latencyText },
+        { label: 'Timeout', text: `${timeoutMs} ms` },
+        {
+          label: 'Result',
+          text: alwaysTimesOut
+            ? 'the request will always time out'
+            : 'the timeout covers the minimum latency, but real requests take longer',
+        },
       ],
       assumptions: [],
     }
@@ -156,12 +166,12 @@ export const timeoutCalculation = defineCalculation(
 )
 
 export const detourCalculation = defineCalculation(
-  () => ({ legsMs: z.array(nonNegativeNumber, 'a list of round trips') }),
+  () => ({ legsMs: z.array(nonNegativeNumber, 'a list of round-trip times') }),
   ({ legsMs }) => {
     const roundTripMs = sumRoundTrips(legsMs)
     return {
       values: { roundTripMs },
-      steps: [{ label: 'round trip', text: `${formatEstimate(atLeastMillis(roundTripMs))}, the sum of the links` }],
+      steps: [{ label: 'Round trip', text: `${formatEstimate(atLeastMillis(roundTripMs))}, the sum over all links` }],
       assumptions: [],
     }
   },
@@ -178,7 +188,7 @@ export const failureDetectionCalculation = defineCalculation(
   ({ phi, freshWindow, requestsPerS, shareNeedingLost, timeoutMs }) => {
     const convictedS = computeConvictionSeconds(phi)
     const steps: CalculationStep[] = [
-      { label: 'marked down', text: `after about ${convictedS.toFixed(0)} s, for phi_convict_threshold is ${phi}` },
+      { label: 'Marked down', text: `after about ${convictedS.toFixed(0)} s (phi_convict_threshold: ${phi})` },
     ]
     const values = {
       convictedS,
@@ -187,9 +197,15 @@ export const failureDetectionCalculation = defineCalculation(
     if (requestsPerS === undefined) return { values, steps, assumptions: [] }
     const perSecond = requestsPerS * shareNeedingLost
     const { timedOut, inFlight } = countRequestsBeforeConviction({ perSecond, timeoutMillis: timeoutMs ?? 0 }, phi)
-    steps.push({ label: 'until then', text: `about ${Number(timedOut.toPrecision(2))} requests time out` })
+    steps.push({
+      label: 'Timeouts',
+      text: `about ${Number(timedOut.toPrecision(2))} requests will time out before the node is marked down`,
+    })
     if (timeoutMs === undefined) return { values: { ...values, timedOut }, steps, assumptions: [] }
-    steps.push({ label: 'at once', text: `about ${Number(inFlight.toPrecision(2))} requests wait` })
+    steps.push({
+      label: 'In flight',
+      text: `about ${Number(inFlight.toPrecision(2))} requests will be waiting at any moment`,
+    })
     return { values: { ...values, timedOut, inFlight }, steps, assumptions: [] }
   },
 )

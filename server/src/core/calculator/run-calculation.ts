@@ -76,20 +76,22 @@ export function runCalculation(name: string, json: string): Result<CalculationRe
   try {
     input = JSON.parse(json)
   } catch {
-    return err('the input is no JSON')
+    return err('The input is not valid JSON.')
   }
-  if (typeof input !== 'object' || input === null || Array.isArray(input)) return err('the input is no JSON object')
+  if (typeof input !== 'object' || input === null || Array.isArray(input))
+    return err('The input must be a JSON object.')
   const inputNames = Object.keys(calculation.getInputSchema().def.shape)
   const unknownKey = Object.keys(input).find(key => !getAllInputNames().has(key))
   if (unknownKey !== undefined) {
     const nearest = findClosestName(unknownKey, inputNames)
-    return err(
-      `${name} has no input "${unknownKey}"${nearest ? `: "${nearest}" is meant?` : `: it takes ${inputNames.join(', ')}`}`,
-    )
+    const hint = nearest ? `Did you mean "${nearest}"?` : `Choose from: ${inputNames.join(', ')}`
+    return err(`Unknown input "${unknownKey}" for calculation ${name}. ${hint}`)
   }
   const parsed = calculation.getInputSchema().safeParse(input)
   if (parsed.success) return ok(calculation.run(parsed.data))
   const [issue] = parsed.error.issues
   const path = issue!.path.join('.')
-  return err(`${name} needs ${path || 'its inputs'}: ${issue!.message}`)
+  if (issue!.code === 'unrecognized_keys')
+    return err(`Unknown input "${path}.${issue!.keys[0]}" for calculation ${name}.`)
+  return err(`Missing or invalid input "${path}" for calculation ${name}. Expected ${issue!.message}.`)
 }

@@ -26,7 +26,7 @@ import {
   versionInput,
 } from './calculation.ts'
 
-const efficiencyInput = z._default(fractionInput.check(z.positive('a share above 0')), 1)
+const efficiencyInput = z._default(fractionInput.check(z.positive('a fraction greater than 0')), 1)
 
 export const wanTrafficCalculation = defineCalculation(
   () => ({
@@ -43,16 +43,16 @@ export const wanTrafficCalculation = defineCalculation(
     const verdict = tooSlow ? 'too slow' : 'carries it'
     const steps: CalculationStep[] = [
       {
-        label: 'writes',
-        text: `${formatEstimate({ value: bytesPerS, unit: 'B/s', relation: 'atLeast' })} to each other datacenter`,
+        label: 'Write traffic',
+        text: `${formatEstimate({ value: bytesPerS, unit: 'B/s', relation: 'atLeast' })} to each remote datacenter`,
       },
     ]
     if (utilization !== null)
       steps.push({
-        label: 'the link',
+        label: 'Link',
         text: tooSlow
-          ? 'is too slow for that'
-          : `has ${formatEstimate({ value: utilization, unit: 'share', relation: 'atLeast' })} in use; nothing speaks against it`,
+          ? 'too slow for this write traffic'
+          : `these writes use ${formatEstimate({ value: utilization, unit: 'share', relation: 'atLeast' })} of its bandwidth`,
       })
     return {
       values: {
@@ -69,7 +69,7 @@ export const wanTrafficCalculation = defineCalculation(
 
 export const tunnelEfficiencyCalculation = defineCalculation(
   () => ({
-    mtu: z.number('an MTU in bytes').check(z.int('a whole number'), z.minimum(576, 'an MTU from 576 bytes')),
+    mtu: z.number('an MTU in bytes').check(z.int('an integer'), z.minimum(576, 'an MTU of at least 576 bytes')),
     v6: z._default(booleanInput, false),
     timestamps: z._default(booleanInput, true),
   }),
@@ -79,14 +79,20 @@ export const tunnelEfficiencyCalculation = defineCalculation(
       values: { efficiency: value },
       steps: [
         {
-          label: 'payload',
-          text: `${formatEstimate({ value, unit: 'share', relation: 'about' })} of what full packets put on the wire`,
+          label: 'Payload',
+          text: `${formatEstimate({ value, unit: 'share', relation: 'about' })} of the bytes on the wire, for full-size packets`,
         },
       ],
       assumptions: [],
     }
   },
 )
+
+const bottleneckLabels = {
+  throttle: 'the streaming throttle of the senders',
+  link: 'the bandwidth of the link',
+  interface: 'the network interface of the receiver',
+} as const
 
 export const streamingCalculation = defineCalculation(
   () => ({
@@ -128,15 +134,18 @@ export const streamingCalculation = defineCalculation(
     const duration = formatEstimate({ value: minSeconds, unit: 's', relation: 'atLeast' })
     const steps: CalculationStep[] = [
       {
-        label: 'takes',
+        label: 'Duration',
         text:
           limitedBy === 'nothing known'
-            ? 'unknown: nothing declared limits it'
-            : `${duration}, limited by the ${limitedBy}`,
+            ? 'unknown, because no throttle, link rate or interface rate limits it'
+            : `${duration}, limited by ${bottleneckLabels[limitedBy]}`,
       },
     ]
     if (fits !== undefined)
-      steps.push({ label: 'the window', text: fits ? 'nothing known speaks against it' : 'is certainly too short' })
+      steps.push({
+        label: 'Time window',
+        text: fits ? 'no known limit rules it out, but streaming can take longer' : 'too short',
+      })
     return {
       values: { atLeastS: minSeconds, limitedBy, ...(fits === undefined ? {} : { fits }) },
       steps,
@@ -165,7 +174,7 @@ export const streamSourcesCalculation = defineCalculation(
     )
     return {
       values: { senders },
-      steps: [{ label: 'senders', text: `exactly ${senders} at the most: each range comes from one node` }],
+      steps: [{ label: 'Senders', text: `at most ${senders}, because each token range is streamed from one node` }],
       assumptions: [],
     }
   },
@@ -182,8 +191,8 @@ export const diskUsageCalculation = defineCalculation(
     const bytesAfter = computeBytesAfterRemoval({ racks, nodesPerRack, rf }, dataBytes, removed)
     const text =
       bytesAfter === undefined
-        ? 'nobody is left to take over a copy'
-        : `${formatEstimate({ value: bytesAfter, unit: 'B', relation: 'about' })} on each node that takes over`
+        ? 'too few nodes remain to take over the replicas'
+        : `${formatEstimate({ value: bytesAfter, unit: 'B', relation: 'about' })} on each node that takes over data`
     return {
       values: {
         dataAfterBytes: bytesAfter ?? null,
@@ -192,7 +201,7 @@ export const diskUsageCalculation = defineCalculation(
           ? {}
           : { usedFraction: bytesAfter === undefined ? null : bytesAfter / volumeBytes }),
       },
-      steps: [{ label: 'afterwards', text }],
+      steps: [{ label: 'After removal', text }],
       assumptions: [],
     }
   },
