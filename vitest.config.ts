@@ -1,5 +1,6 @@
 /** How the tests run: those of test/ on the sources, in one process per core; nothing sleeps and nothing depends on the order. */
 import { defineConfig } from 'vitest/config'
+import { packageDefines } from './tasks/load-sources.mjs'
 
 /** They put another module in the place of one of the sources. */
 const withMocks = ['test/findings/failed-rule.test.ts']
@@ -9,6 +10,7 @@ export default defineConfig({
   test: {
     projects: [
       {
+        define: packageDefines,
         test: {
           ...common,
           name: 'sources',

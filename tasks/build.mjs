@@ -8,7 +8,7 @@ import { chmodSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs
 import { join } from 'node:path'
 import * as esbuild from 'esbuild'
 import { bundles } from './bundles.mjs'
-import { root } from './load-sources.mjs'
+import { packageDefines, root } from './load-sources.mjs'
 import { writeNotices } from './notices.mjs'
 import { lessons } from './samples.mjs'
 
@@ -23,6 +23,7 @@ function settingsOf(name) {
     charset: 'utf8',
     metafile: true,
     ...options,
+    define: { ...packageDefines, ...options.define },
   }
 }
 

@@ -1,8 +1,8 @@
 /**
- * `npm run generate`: writes the files that are made from the code and from the list of releases (docs/rules.md, the
+ * `npm run generate`: writes the files that are made from the code and from the list of releases (docs/rules, the
  * schema of foretell.yaml, the catalogue's lists, the manifest).
  */
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { loadSources, root } from './load-sources.mjs'
 
@@ -18,4 +18,7 @@ function write(files) {
 
 // The list of releases first: what comes after is made with it.
 write((await loadSources('test/generated-versions.ts')).generateVersionFiles())
-write((await loadSources('test/generated-files.ts')).generateFiles())
+const { generatedFolders, generateFiles } = await loadSources('test/generated-files.ts')
+const files = generateFiles()
+for (const folder of generatedFolders) rmSync(join(root, folder), { recursive: true, force: true })
+write(files)

@@ -2,11 +2,17 @@
  * Loads a TypeScript file of this repository into a task: bundled with what it imports into .cache/, which takes a
  * second, where a test runner transforms 700 files one by one. Nothing of vitest is in it.
  */
+import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import * as esbuild from 'esbuild'
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..')
+
+const { repository } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+
+/** Values from package.json that replace global names in the sources. */
+export const packageDefines = { PACKAGE_REPOSITORY: JSON.stringify(repository?.url ?? repository ?? '') }
 
 /** The exports of `entry`, a path from the root. */
 export async function loadSources(entry) {
@@ -19,6 +25,7 @@ export async function loadSources(entry) {
     format: 'esm',
     outfile,
     logLevel: 'error',
+    define: packageDefines,
     alias: { vitest: './tasks/no-vitest.mjs' },
     banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
   })

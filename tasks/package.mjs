@@ -23,19 +23,23 @@ for (const file of [manifest.main, manifest.browser, 'dist/core.cjs', 'dist/serv
 // has.
 const staged = join(root, '.cache/vsix')
 rmSync(staged, { recursive: true, force: true })
-for (const part of ['dist', 'docs', 'syntaxes', '.vscodeignore', 'README.md', 'CHANGELOG.md', 'LICENSE'])
+for (const part of ['dist', 'client', 'docs', 'syntaxes', '.vscodeignore', 'CHANGELOG.md', 'LICENSE'])
   cpSync(join(root, part), join(staged, part), { recursive: true })
+// The extension has its own Marketplace page.
+cpSync(join(root, 'client/README.md'), join(staged, 'README.md'))
 const { files: _, ...extension } = manifest
 writeFileSync(join(staged, 'package.json'), `${JSON.stringify(extension, null, 2)}\n`)
-const { repositoryUrl } = await loadSources('server/src/core/help/documentation-url.ts')
+const { getRepositoryUrl } = await loadSources('server/src/core/help/documentation-url.ts')
+const repositoryUrl = getRepositoryUrl()
 await createVSIX({
   cwd: staged,
   packagePath,
   dependencies: false,
   allowMissingRepository: true,
-  // The marketplaces show the README without the files beside it.
-  baseContentUrl: `${repositoryUrl}/blob/main`,
-  baseImagesUrl: `${repositoryUrl}/raw/main`,
+  // Marketplaces show the README and the changelog without the files beside them, so relative links need a repository.
+  ...(repositoryUrl === undefined
+    ? { rewriteRelativeLinks: false }
+    : { baseContentUrl: `${repositoryUrl}/blob/HEAD`, baseImagesUrl: `${repositoryUrl}/raw/HEAD` }),
   skipLicense: !existsSync(join(root, 'LICENSE')),
 })
 

@@ -11,6 +11,7 @@ import { createClusterTree } from './cluster-tree.ts'
 import { registerCommands } from './commands.ts'
 import { createComparison } from './comparison.ts'
 import { createReportDocuments } from './report-documents.ts'
+import { registerRuleDocuments, rulePageScheme } from './rule-documents.ts'
 import { createServerLifecycle } from './server-lifecycle.ts'
 import { statusMethod, type WorkspaceStatus } from './server-requests.ts'
 import { createStatusItem } from './status-item.ts'
@@ -29,7 +30,7 @@ const documentSelector = [
 
 export const clientOptions: LanguageClientOptions = {
   documentSelector,
-  initializationOptions: { clientCommands: true, clientFiles: true },
+  initializationOptions: { clientCommands: true, clientFiles: true, rulePageScheme },
   diagnosticCollectionName: 'foretell',
   // Trusted Markdown is never needed, because reports contain only text and tables.
   markdown: { isTrusted: false, supportHtml: false },
@@ -54,6 +55,7 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
     createStatusItem(server),
     createClusterTree(client, statusEmitter.event),
     registerFileHandlers(client),
+    registerRuleDocuments(server),
     whatIf,
     ...registerCommands(server, context.extensionUri, { reports, whatIf, comparison }),
     watchForRelevantFiles(() => void server.ensureStarted().catch(() => undefined)),

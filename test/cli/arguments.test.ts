@@ -39,6 +39,6 @@ test('every example in the help parses', () => {
   for (const command of commands)
     for (const example of commandTable[command].examples) {
       const [argv = ''] = example.split(`foretell ${command}`)[1]!.split(/[>)]/)
-      expect(() => parseArguments(command, argv.split(' ').filter(Boolean)), example).not.toThrow()
+      expect(() => parseArguments(command, argv.match(/"[^"]*"|\S+/g) ?? []), example).not.toThrow()
     }
 })

@@ -64,7 +64,7 @@ test('--output-file writes the report to a file, and --quiet omits the summary',
   const { output, files } = await check('--format', 'concise', '--output-file', 'report.txt')
   expect(output).toBe('')
   expect(files.get('report.txt')).toMatch(
-    /^db1\/cassandra-rackdc\.properties:1:1: \w+ suppressions\/needless .* \(and 1 more place\)\n/,
+    /^db1\/cassandra-rackdc\.properties:1:1: \w+ suppressions\/needless .* \(and 1 more location\)\n/,
   )
   expect((await check('--quiet')).output).not.toContain('in 3 files')
   expect((await check('--quiet', '--select', 'seeds')).output).toBe('')
@@ -106,7 +106,7 @@ describe('CI formats', () => {
     expect(validate.errors).toBeNull()
     const [run] = log.runs
     expect(run.invocations).toEqual([{ executionSuccessful: true }])
-    expect(run.tool.driver.informationUri).toMatch(/^https:/)
+    expect(run.tool.driver.rules[0].help.text).toContain('foretell explain ')
     expect(run.tool.driver.rules[0].defaultConfiguration.level).toMatch(/^(?:error|warning|note)$/)
     const unusedResult = run.results.find(({ ruleId }: { ruleId: string }) => ruleId === 'suppressions/needless')
     expect(unusedResult.locations).toHaveLength(2)

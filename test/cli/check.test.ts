@@ -75,7 +75,7 @@ describe('JSON output', () => {
     expect(second.range).toEqual({ start: { line: 2, column: 1 }, end: { line: 2, column: 10 } })
     const edits = [{ file: 'foretell.yaml', range: second.range, newText: 'assertions' }]
     expect(second.fixes).toEqual([{ title: 'Write assertions', safe: false, edits }])
-    expect(second.docs).toMatch(/^https:\/\/\S+#syntaxforetell-unreadable$/)
+    expect(second.docs).toMatch(/docs\/rules\/syntax\.md#syntaxforetell-unreadable$/)
   })
   test('counts nodes and clusters, but not with --isolated', async () => {
     const files = healthyCluster(2, 3)
@@ -169,9 +169,9 @@ describe('pretty output', () => {
     const { output } = await runCommand(['check'], invalidConfig)
     expect(output).toContain('foretell.yaml:1:16')
     expect(output).toContain('   1 │ longestOutage: soon\n     │                ^^^^')
-    expect(output).toMatch(/\n {2}why {3}\S/)
-    expect(output).toMatch(/\n {2}do {4}\S/)
-    expect(output.trimEnd().split('\n').at(-1)).toBe('2 errors in 1 file.')
+    expect(output).toMatch(/\n {2}Why {8}\S/)
+    expect(output).toMatch(/\n {2}Solution {3}\S/)
+    expect(output.trimEnd().split('\n').at(-2)).toBe('2 errors in 1 file.')
     expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
   })
   test('prints a message once for many files', async () => {
@@ -184,7 +184,7 @@ describe('pretty output', () => {
     )
     const { output } = await runCommand(['check'], files)
     expect(output.match(/identity\/none is no rule/g)).toHaveLength(1)
-    expect(output).toContain('more places')
+    expect(output).toContain('more locations')
   })
   test('crops a one-megabyte line and prints no terminal escape sequences', async () => {
     const { output } = await runCommand(

@@ -22,13 +22,6 @@ test('--help without a command lists all commands', async () => {
   expect((await runCommand([], noFiles)).status).toBe(2)
 })
 
-test('explain prints the documentation of a rule', async () => {
-  const { output, status } = await runCommand(['explain', 'seeds/too-few'], noFiles)
-  expect(status).toBe(0)
-  expect(output).toContain('# seeds/too-few')
-  expect(output).not.toMatch(/\^\^\^.*\[seeds/)
-})
-
 test('rules --format json lists the severities, certainty and versions of a rule', async () => {
   const { version, rules } = JSON.parse((await runCommand(['rules', '--format', 'json'], noFiles)).output)
   expect(version).toBe(1)

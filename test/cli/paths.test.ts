@@ -80,11 +80,11 @@ describe('workspace of a path', () => {
   test('is the nearest parent directory with a foretell.yaml', async () => {
     writeFiles({ ...cluster, 'foretell.yaml': 'cassandra: "5.0"\n' })
     const { output } = await runCli(join(root, dirname(firstPath)), ['check'])
-    expect(output).toMatch(/judged with 7 files, 3 nodes, 1 cluster/)
+    expect(output).toMatch(/workspace: 7 files, 3 nodes, 1 cluster/)
   })
   test('defaults to the working directory, or to the path itself if it is outside that directory', async () => {
     writeFiles(cluster)
-    expect((await runCli(root, ['check', firstPath])).output).toMatch(/in 1 file, judged with 6 files, 3 nodes/)
+    expect((await runCli(root, ['check', firstPath])).output).toMatch(/in 1 file \(workspace: 6 files, 3 nodes/)
     const elsewhere = join(root, 'elsewhere')
     mkdirSync(elsewhere)
     const [datacenter] = firstPath.split('/')
@@ -93,14 +93,19 @@ describe('workspace of a path', () => {
   test('exits with 2 if there is nothing to check, unless --allow-empty is given', async () => {
     writeFiles({ 'README.md': 'nothing' })
     const emptyRun = await runCli(root, ['check', '--format', 'json'])
-    expect(emptyRun).toMatchObject({ status: 2, errorOutput: expect.stringContaining('nothing to judge here') })
+    expect(emptyRun).toMatchObject({
+      status: 2,
+      errorOutput: expect.stringContaining(
+        'No Cassandra or WireGuard configuration was found in the working directory',
+      ),
+    })
     expect(JSON.parse(emptyRun.output).findings).toEqual([])
     expect(await runCli(root, ['check', '--allow-empty'])).toMatchObject({ status: 0, errorOutput: '' })
   })
   test('checks the other paths when one cannot be opened', async () => {
     writeFiles({ 'foretell.yaml': 'longestOutage: soon\n' })
     const result = await runCli(root, ['check', '--format', 'concise', 'nowhere', 'foretell.yaml'])
-    expect(result).toMatchObject({ status: 2, errorOutput: 'foretell: nowhere: no such file or folder\n' })
+    expect(result).toMatchObject({ status: 2, errorOutput: 'foretell: Cannot read nowhere: no such file or folder\n' })
     expect(result.output).toContain('foretell.yaml:1:16: error')
   })
   test('neither reads nor writes a baseline outside the workspace', async () => {
@@ -111,7 +116,7 @@ describe('workspace of a path', () => {
     expect((await runCli(workspace, ['check', '--update-baseline'])).status).toBe(2)
     writeFileSync(join(workspace, 'foretell.yaml'), 'baseline: known.json\n')
     symlinkSync(join(root, 'own.txt'), join(workspace, 'known.json'))
-    expect((await runCli(workspace, ['check'])).output).toContain('a symbolic link leads there')
+    expect((await runCli(workspace, ['check'])).output).toContain('the path contains a symbolic link')
     expect((await runCli(workspace, ['check', '--update-baseline'])).status).toBe(2)
     expect(readFileSync(join(root, 'own.txt'), 'utf8')).toBe(outsideText)
   })

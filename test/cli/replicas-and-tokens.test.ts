@@ -26,18 +26,23 @@ describe('replicas command', () => {
   test('prints one token range per line, with aligned numbers', async () => {
     const { output, status } = await runReplicas(rf2Schema)
     expect(output).toBe(
-      ['two in prod', '  ( 100, -100]  db1  db2', '  (-100,    0]  db2  db3', '  (   0,  100]  db3  db1', ''].join(
-        '\n',
-      ),
+      [
+        'Keyspace two in cluster prod',
+        '  Token ranges and their replicas',
+        '  ( 100, -100]  db1  db2',
+        '  (-100,    0]  db2  db3',
+        '  (   0,  100]  db3  db1',
+        '',
+      ].join('\n'),
     )
     expect(status).toBe(0)
   })
   test('prints the token and replicas of a key', async () => {
     const { output } = await runReplicas(rf2Schema, '--key', 'user-1', '--type', 'text')
     expect(output.split('\n').slice(0, 3)).toEqual([
-      'two in prod',
-      expect.stringMatching(/^ {2}token -?\d{15,}$/),
-      expect.stringMatching(/^ {2}db\d {2}db\d$/),
+      'Keyspace two in cluster prod',
+      expect.stringMatching(/^ {2}Token {5}-?\d{15,}$/),
+      expect.stringMatching(/^ {2}Replicas {2}db\d {2}db\d$/),
     ])
   })
   test('finds the replicas of a key without tokens if every node is a replica', async () => {
@@ -46,21 +51,28 @@ describe('replicas command', () => {
       const files = new Map([...healthyCluster(1, 3), ['schema.cql', schema] as const])
       return (await runCommand(['replicas', '--key', 'user-1', '--type', 'text'], files)).output
     }
-    expect(await getKeyReplicas(3)).toMatch(/token -?\d+\n {2}db1 {2}db2 {2}db3\n/)
+    expect(await getKeyReplicas(3)).toMatch(/Token {5}-?\d+\n {2}Replicas {2}db1 {2}db2 {2}db3\n/)
     expect(await getKeyReplicas(2)).toContain('the tokens of db1, db2, db3 are not known')
   })
   test('prints every distributed keyspace, or only the one given by --keyspace', async () => {
     const schema = rf2Schema + formatCreateKeyspace('three', "'class': 'SimpleStrategy', 'replication_factor': 3")
     const localSchema = formatCreateKeyspace('here', "'class': 'LocalStrategy'")
-    const getHeadings = (output: string) => output.split('\n').filter(line => / in prod$/.test(line))
-    expect(getHeadings((await runReplicas(schema + localSchema)).output)).toEqual(['two in prod', 'three in prod'])
-    expect(getHeadings((await runReplicas(schema, '--keyspace', 'three')).output)).toEqual(['three in prod'])
-    expect((await runReplicas('USE shop;\n')).output).toBe('No keyspace is described here.\n')
+    const getHeadings = (output: string) => output.split('\n').filter(line => / in cluster prod$/.test(line))
+    expect(getHeadings((await runReplicas(schema + localSchema)).output)).toEqual([
+      'Keyspace two in cluster prod',
+      'Keyspace three in cluster prod',
+    ])
+    expect(getHeadings((await runReplicas(schema, '--keyspace', 'three')).output)).toEqual([
+      'Keyspace three in cluster prod',
+    ])
+    expect((await runReplicas('USE shop;\n')).output).toBe(
+      'No keyspace was found. Run `foretell nodes` to see which files were read.\n',
+    )
   })
   test('explains why a placement is unknown', async () => {
     const customSchema = formatCreateKeyspace('own', "'class': 'com.example.Own'")
     expect((await runReplicas(customSchema)).output).toBe(
-      'own in prod\n  unknown   placement of own: the strategy com.example.Own is not one whose\n            placement is known\n',
+      'Keyspace own in cluster prod\n  Unknown   placement of own: the strategy com.example.Own is not one whose\n            placement is known\n',
     )
     const files = new Map([...healthyCluster(2, 4), ['schema.cql', rf2Schema] as const])
     const { output } = await runCommand(['replicas'], files)
@@ -74,8 +86,8 @@ describe('replicas command', () => {
       files.set(path, files.get(path)!.replace(/initial_token: .*/, `num_tokens: 80\ninitial_token: "${tokens}"`))
     }
     const lines = (await runCommand(['replicas'], files)).output.trimEnd().split('\n')
-    expect(lines).toHaveLength(202)
-    expect(lines.at(-1)).toBe('  … and 40 more ranges: --format json has all')
+    expect(lines).toHaveLength(203)
+    expect(lines.at(-1)).toBe('  … and 40 more ranges. Use --format json to see all.')
   })
   test.each([
     [['--key', '1'], 'Each --key requires a --type, but found 1 key and 0 types'],
@@ -100,12 +112,12 @@ describe('tokens command', () => {
     const { output, status } = await runTokens('--nodes', '6', '--num-tokens', '2', '--dc', 'west')
     const lines = output.trimEnd().split('\n')
     expect(status).toBe(0)
-    expect(lines[0]).toMatch(/^node1 west\/rack1 {2}holds \d+(?:\.\d)? % of the ring$/)
+    expect(lines[0]).toMatch(/^node1 west\/rack1 {2}owns \d+(?:\.\d)? % of the ring$/)
     expect(lines[1]).toMatch(/^ {3}-?\d+, -?\d+$/)
     expect(lines.filter(line => line.startsWith('node')).map(line => line.split(' ')[1])).toEqual(
       [1, 2, 3, 1, 2, 3].map(rack => `west/rack${rack}`),
     )
-    expect(lines.at(-1)).toMatch(/^The busiest node holds [1-9]\.\d\d of the mean, the idlest [01]\.\d\d\.$/)
+    expect(lines.at(-1)).toMatch(/^Nodes own between [01]\.\d\d and [1-9]\.\d\d times the average share of the ring\.$/)
   })
   test('generates the same tokens for the same seed, and different tokens for another', async () => {
     const args = ['--nodes', '3', '--format', 'json']
@@ -129,8 +141,8 @@ describe('tokens command', () => {
     expect(output).toContain(
       [
         'node3 dc1/rack1',
-        '  refused  Token allocation failed: the number of racks 2 in datacenter dc1 is',
-        '           lower than its replication factor 3.',
+        '  Will not start  Token allocation failed: the number of racks 2 in datacenter',
+        '                  dc1 is lower than its replication factor 3.',
         '',
       ].join('\n'),
     )

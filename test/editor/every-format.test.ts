@@ -187,11 +187,12 @@ test('rule ids and file paths are document links', () => {
   const { snapshot, path } = openFixture(
     `${schema}-- foretell: ignore seeds/too-few because\nSOURCE 'more/b.cql'\n#- more/b.cql\nUSE shop;`,
   )
-  expect(getDocumentLinks(snapshot, 'schema.cql').map(({ url, path: file }) => file ?? url?.split('#')[1])).toEqual([
-    'seedstoo-few',
+  const getRuleUrl = (ruleId: string) => `rule:${ruleId}`
+  expect(getDocumentLinks(snapshot, 'schema.cql', getRuleUrl).map(({ url, path: file }) => file ?? url)).toEqual([
+    'rule:seeds/too-few',
     'more/b.cql',
   ])
-  expect(getDocumentLinks(snapshot, path)).toEqual([])
+  expect(getDocumentLinks(snapshot, path, getRuleUrl)).toEqual([])
 })
 
 test('linked editing connects a column with its use in the primary key', () => {

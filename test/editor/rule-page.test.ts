@@ -1,8 +1,11 @@
 /** Tests the documentation pages of rules, which must not show notation that is only meant for tests. */
 import { expect, test } from 'vitest'
-import { renderRuleExample } from '../../server/src/core/help/rule-example.ts'
+import { renderBlocks } from '../../server/src/core/help/page-blocks.ts'
+import { buildRuleExample } from '../../server/src/core/help/rule-example.ts'
 import { renderRulePage } from '../../server/src/core/help/rule-page.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
+
+const renderExample = (fixture: string) => renderBlocks(buildRuleExample(fixture, 'a/b'))
 
 test('no page contains fixture notation', () => {
   const fixtureSyntaxPattern = /^\s*(?:#- |#\s*\^)|\$0|undefined|\(patch/m
@@ -19,7 +22,7 @@ MTU = 9000
 #- edit
 #- removed: dc1/db2
 `
-  expect(renderRuleExample(fixture)).toBe(`A healthy cluster of 2 datacenters with 3 nodes each, Cassandra 4.1, with:
+  expect(renderExample(fixture)).toBe(`A healthy cluster of 2 datacenters with 3 nodes each, Cassandra 4.1, with:
 
 \`dc1/db1/wg0.conf\`
 
@@ -28,7 +31,7 @@ MTU = 9000
 MTU = 9000
 \`\`\`
 
-Then changed:
+After the edit:
 
 \`dc1/db2\` is removed.`)
 })
@@ -43,7 +46,7 @@ rpc_interface: wg0
 #- edit
 #- dc1/db1/cassandra.yaml (patch, without num_tokens)
 `
-  expect(renderRuleExample(fixture)).toBe(`A healthy cluster of 2 nodes, connected by a full WireGuard mesh, with:
+  expect(renderExample(fixture)).toBe(`A healthy cluster of 2 nodes, connected by a full WireGuard mesh, with:
 
 \`dc1/*/cassandra.yaml\` (excerpt; \`rpc_address\` is not set)
 
@@ -51,7 +54,7 @@ rpc_interface: wg0
 rpc_interface: wg0
 \`\`\`
 
-Then changed:
+After the edit:
 
 \`num_tokens\` is removed from \`dc1/db1/cassandra.yaml\`.`)
 })

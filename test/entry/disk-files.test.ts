@@ -51,9 +51,9 @@ describe('reading a folder', () => {
     const { files, skipped } = readPaths(root, root, ['secret', 'sub'], path => path === 'sub/x.cql')
     expect(files.map(({ path }) => path)).toEqual(['secret/cassandra.yaml', 'secret/wg0.conf', 'sub/wg0.conf'])
     expect(skipped).toEqual([
-      { path: 'secret/nginx.conf', reason: 'git ignores it' },
-      { path: 'sub/x.cql', reason: 'foretell.yaml excludes it' },
-      { path: 'sub/x.tmp.cql', reason: 'git ignores it' },
+      { path: 'secret/nginx.conf', reason: 'ignored by .gitignore' },
+      { path: 'sub/x.cql', reason: 'excluded by foretell.yaml' },
+      { path: 'sub/x.tmp.cql', reason: 'ignored by .gitignore' },
     ])
     rmSync(join(root, 'secret'), { recursive: true })
   })

@@ -57,7 +57,10 @@ test('treats a file whose blob is missing as unknown on both sides', async () =>
   const { output } = await foretell('diff', '--base', 'HEAD', '--format', 'json')
   const { findings, unknown } = JSON.parse(output)
   expect(findings.new.filter(({ effect }: { effect: string }) => effect === 'refuses')).toEqual([])
-  expect(unknown).toContainEqual({ fact: rackdcPath, why: 'its text is not in this clone' })
+  expect(unknown).toContainEqual({
+    fact: rackdcPath,
+    why: 'its content at the base revision is not available in this clone',
+  })
 })
 
 test('runs no filters or commands that the repository configures', async () => {
@@ -81,7 +84,7 @@ test('rejects an unknown revision', async () => {
   expect(await foretell('diff', '--base', 'nowhere')).toEqual({
     status: 2,
     output:
-      'foretell: --base nowhere: no such folder or revision; a shallow clone has its own commits only: fetch the other ones first\n',
+      'foretell: --base nowhere: no such folder or Git revision. If this is a shallow clone, fetch the revision first\n',
   })
   expect((await foretell('diff', '--base', '--output=x')).status).toBe(2)
 })

@@ -12,9 +12,9 @@ const yaml = 'cluster_name: prod\nnum_tokens: 1\nlisten_address: 10.0.0.1\nnothi
 const checkArgv = ['check', '--format', 'concise', '--select', 'syntax', '.']
 
 test.each([
-  ['a link', 'linked.txt', 'a symbolic link leads there'],
-  ['a file behind a linked folder', 'out/tokens.txt', 'a symbolic link leads there'],
-  ['a folder', 'folder', 'it is no plain file'],
+  ['a link', 'linked.txt', 'the path contains a symbolic link'],
+  ['a file behind a linked folder', 'out/tokens.txt', 'the path contains a symbolic link'],
+  ['a folder', 'folder', 'it is not a regular file'],
   ['nothing', 'nothing.txt', 'no such file or folder'],
 ])('reports a token path that refers to %s', async (_, tokens, reason) => {
   const outside = createTempFolder({ 'tokens.txt': '1\n' })
@@ -71,7 +71,7 @@ test('skips and reports a foretell.yaml that is a symbolic link', async () => {
     'foretell.yaml': { to: join(outside.path, 'secret') },
   })
   const { output } = await folder.foretell(...checkArgv)
-  expect(output).toContain('foretell.yaml is not read: it is a symbolic link')
+  expect(output).toContain('Skipped foretell.yaml: it is a symbolic link')
   expect(output).not.toContain('top secret')
 })
 
@@ -79,5 +79,5 @@ test('stops reading an endless file', async () => {
   const folder = createTempFolder({ 'db1/cassandra.yaml': yaml })
   const { status, output } = await folder.foretell('check', '--config', '/dev/zero', '.')
   expect(status).toBe(2)
-  expect(output).toContain('--config /dev/zero: it is too big')
+  expect(output).toContain('--config /dev/zero: it is too large')
 })

@@ -167,7 +167,7 @@ describe('edits', () => {
     const keywordParams = locate(lsp, 'schema.cql', 'CREATE')
     expect(await lsp.request('textDocument/prepareRename', keywordParams)).toBeNull()
     await expect(lsp.request('textDocument/rename', { ...keywordParams, newName: 'x' })).rejects.toThrow(
-      /^Nothing here/,
+      /^There is nothing to rename/,
     )
     expect(await lsp.request<unknown[]>('textDocument/references', params)).toHaveLength(4)
     expect(await lsp.request<unknown[]>('textDocument/documentHighlight', params)).toHaveLength(1)
@@ -199,7 +199,9 @@ describe('server commands for editors without the extension', () => {
     const lsp = await connect(createTwoDcFiles(), { initializationOptions: {} })
     expect((await execute(lsp, 'explainRule', 'seeds/too-few'))!.markdown).toMatch(/^# seeds\/too-few/)
     for (const argument of ['no/such', { rule: 'seeds/too-few' }, undefined])
-      expect((await execute(lsp, 'explainRule', argument))!.problem).toBe('Foretell has no such rule.')
+      expect((await execute(lsp, 'explainRule', argument))!.problem).toBe(
+        'Unknown rule. Run `foretell rules` to list all rules.',
+      )
     expect(await execute(lsp, 'showClusterMap')).toBeNull()
     expect((await execute(lsp, 'simulate', 'rack r1'))!.markdown, 'nothing is lost').toContain('all nodes are up')
   })
@@ -233,7 +235,7 @@ describe('server commands for editors without the extension', () => {
     const files = { 'db1/cassandra.yaml': `${createNodeYaml(1, 1)}max_hint_window_in_ms: 10800000\n` }
     const lsp = await connect(files, { initializationOptions: {}, appliesEdits: false })
     expect((await execute(lsp, 'migrateToRelease', '5.0'))!.problem).toBe('The editor did not apply the changes.')
-    expect((await execute(lsp, 'migrateToRelease', 5))!.problem).toContain('no release')
+    expect((await execute(lsp, 'migrateToRelease', 5))!.problem).toContain('Unknown Cassandra version')
   })
 })
 

@@ -35,7 +35,7 @@ describe('tree of two datacenters', () => {
   test('has racks, nodes, files and keyspaces', async () => {
     const lines = renderTree(await requestTree(createTwoDcFiles()))
     expect(lines.slice(0, 7)).toEqual([
-      'cluster prod · Cassandra 5.0 (taken from its keys) · 6 nodes',
+      'cluster prod · Cassandra 5.0 (inferred from settings) · 6 nodes',
       '  datacenter dc1 · 3 nodes, 3 racks',
       '    rack r1 · 1 node',
       '      node db11 · dc1/r1 · 10.20.1.1',
@@ -83,7 +83,7 @@ test('lists a node without a rack under its datacenter, and one without a datace
     'db2/cassandra.yaml': ec2Yaml,
   }
   expect(renderTree(await requestTree(files)).filter(line => !line.includes('file '))).toEqual([
-    'cluster prod · Cassandra 5.0 (taken from its keys) · 2 nodes',
+    'cluster prod · Cassandra 5.0 (inferred from settings) · 2 nodes',
     '  datacenter dc1 · 1 node, 0 racks',
     '    node db1 · dc1 · 10.20.1.1',
     '  node db2 · datacenter unknown · 10.20.1.2',

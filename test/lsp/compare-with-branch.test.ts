@@ -46,7 +46,7 @@ test('compares unsaved edits', async () => {
   expect(files[0]!.diagnostics).toMatchObject([
     {
       code: 'change/immutable-setting',
-      source: 'Foretell: change against main',
+      source: 'Foretell: changes since main',
       range: { start: { line: 1, character: 5 }, end: { line: 1, character: 7 } },
     },
   ])
@@ -58,12 +58,14 @@ test('compares unsaved edits', async () => {
 test('reports why the base cannot be read', async () => {
   lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt } })
   const { problem } = await lsp.request<CompareResponse>(compareRequest, { base: 'nowhere' })
-  expect(problem).toBe('nowhere: no such folder or revision')
+  expect(problem).toBe('Cannot compare with nowhere: no such folder or revision.')
 })
 
 test('reports that revisions are unavailable without a file system', async () => {
   lsp = await startLspSession(baseFiles)
-  expect((await lsp.request<CompareResponse>(compareRequest, { base: 'main' })).problem).toContain('not in the browser')
+  expect((await lsp.request<CompareResponse>(compareRequest, { base: 'main' })).problem).toContain(
+    'cannot be read in the browser',
+  )
 })
 
 test('lists a rejected change in the tree and offers a code lens that reverts it', async () => {

@@ -172,7 +172,7 @@ export async function startLspSession(
     rootUri: options.rootUri ?? null,
     workspaceFolders: options.rootUri === undefined ? folders : null,
     capabilities: options.capabilities ?? {},
-    initializationOptions: options.initializationOptions ?? { clientCommands: true },
+    initializationOptions: options.initializationOptions ?? { clientCommands: true, rulePageScheme: 'foretell-rule' },
   })
   await runAndWait(() => client.sendNotification('initialized', {}))
 

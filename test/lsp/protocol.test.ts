@@ -55,5 +55,5 @@ test.each([
   })
   child.stdin.write(input)
   expect(await new Promise(resolve => child.once('exit', resolve))).toBe(1)
-  expect(stderr).toBe('foretell: no message of the language server protocol\n')
+  expect(stderr).toBe('foretell: The input is not a Language Server Protocol message.\n')
 })

@@ -50,7 +50,7 @@ test.each([
   ['dc1', 'a b', 'Write letters, digits, _, - and . alone: other signs mean something in some of the files.'],
   ['shop', 'my-store', 'Cassandra refuses the name: a keyspace has at most 48 letters, digits and _.'],
   ['shop', 'system_auth', 'system_auth is a keyspace of Cassandra itself.'],
-  ['CREATE', 'x', 'Nothing here has a name that can be changed.'],
+  ['CREATE', 'x', 'There is nothing to rename at this position.'],
 ])('rejects %s → %s with a reason', async (word, newName, message) => {
   const lsp = await startLspSession(createTwoDcFiles())
   await expect(rename(lsp, word, newName)).rejects.toMatchObject({ code: LSPErrorCodes.RequestFailed, message })

@@ -29,7 +29,7 @@ describe('diagnostics', () => {
       source: 'foretell',
       range: { start: { line: 2, character: 0 }, end: { line: 2, character: 10 } },
     })
-    expect(first!.codeDescription!.href).toMatch(/^https:.*rules\.md#/)
+    expect(first!.codeDescription!.href).toContain(String(first!.code).split('/')[1])
   })
 
   test('follow edits, are published only when they change, and are cleared after a fix', async () => {

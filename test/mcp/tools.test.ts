@@ -92,7 +92,7 @@ test("reads no files outside the server's folder", async () => {
   try {
     for (const path of ['..', '../cassandra.yaml', join(folder, 'cassandra.yaml'), 'cassandra-link.yaml']) {
       const { text } = await callTool(client, 'check', { paths: [path] })
-      expect(text).toMatch(/outside of the workspace|symbolic link/)
+      expect(text).toMatch(/outside the workspace|symbolic link/)
       expect(text).not.toContain('outside"')
     }
     const { text } = await callTool(client, 'nodes', { format: 'json' })

@@ -3,7 +3,7 @@
  * size.
  */
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -48,6 +48,13 @@ test('the installed CLI checks a bundled sample', () => {
   const sample = join(getInstallPath(), 'samples/single-seed')
   const { status, stdout } = run(folder, 'npx', '--no', 'foretell', 'check', sample)
   expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringContaining('seeds/') })
+})
+
+test('contains the rule pages that JSON output refers to', () => {
+  const { stdout } = run(folder, 'npx', '--no', 'foretell', 'rules', '--format', 'json')
+  const { rules } = JSON.parse(stdout) as { rules: readonly { docs: string }[] }
+  const pages = new Set(rules.map(({ docs }) => /docs\/rules\/[\w-]+\.md/.exec(docs)![0]))
+  expect([...pages].filter(page => !existsSync(join(getInstallPath(), page)))).toEqual([])
 })
 
 test('the example in docs/library.md compiles in strict mode and prints the expected output', () => {

@@ -33,7 +33,7 @@ test('an ignored source file is listed only if it mentions a schema', async () =
     'main.js': 'run()\n',
   })
   const { output } = await foretell('nodes')
-  expect(output).toContain('db.js: git ignores it')
+  expect(output).toContain('db.js: ignored by .gitignore')
   expect(output).not.toContain('main.js')
 })
 

@@ -17,12 +17,12 @@ export async function runCalculateCommand(argv: readonly string[], host: Host): 
     return 0
   }
   const { paint, width } = createLayout(host.terminal)
-  const labelWidth = Math.max('assuming'.length, ...steps.map(({ label }) => label.length)) + 2
+  const labelWidth = Math.max('Assumption'.length, ...steps.map(({ label }) => label.length)) + 2
   const lines = [
     ...steps.flatMap(({ label, text }) =>
       formatLabeled(sanitize(label), sanitize(text), { width, labelWidth, paint: paint.bold }),
     ),
-    ...assumptions.flatMap(text => formatLabeled('assuming', text, { width, labelWidth, paint: paint.faint })),
+    ...assumptions.flatMap(text => formatLabeled('Assumption', text, { width, labelWidth, paint: paint.faint })),
   ]
   host.write(`${lines.join('\n')}\n`)
   return 0
@@ -31,6 +31,6 @@ export async function runCalculateCommand(argv: readonly string[], host: Host): 
 async function readInput(input: string, host: Host): Promise<string> {
   if (input === '-') return host.readStdin()
   const file = host.readFile('.', input)
-  if (!file.ok) throw new UsageError(`${input}: ${file.error.reason}`)
+  if (!file.ok) throw new UsageError(`Cannot read ${input}: ${file.error.reason}`)
   return file.value.text
 }

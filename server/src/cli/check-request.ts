@@ -1,4 +1,5 @@
 /** Parses the options of `foretell check` and rejects invalid combinations. */
+import { getRuleGroup } from '../core/help/documentation-url.ts'
 import { listRuleTitles } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { type CommandOptions, parseArguments } from './arguments.ts'
@@ -70,12 +71,10 @@ function parseRuleSelectors(lists: readonly string[]): readonly string[] {
     .filter(selector => selector !== '')
     .map(selector => {
       if (!validSelectors.has(selector))
-        throw createUnknownNameError(selector.includes('/') ? 'rule' : 'group of rules', selector, validSelectors)
+        throw createUnknownNameError(selector.includes('/') ? 'rule' : 'rule group', selector, validSelectors)
       return selector
     })
 }
-
-const getRuleGroup = (id: string) => id.slice(0, id.indexOf('/'))
 
 /** Returns whether a rule is among the selectors, by its id or by its group. */
 export function matchesRuleSelector(rule: string, selectors: readonly string[]): boolean {

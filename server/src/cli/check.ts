@@ -120,13 +120,13 @@ function updateBaseline(
   const path = request.baseline ?? findConfiguredBaseline(workspace) ?? defaultBaselinePath
   const root = request.baseline === undefined ? workspace.root : ''
   const rejection = request.baseline === undefined ? validateBaselinePath(path, workspace, host) : undefined
-  if (rejection !== undefined) throw new UsageError(`nothing is written, ${path}: ${rejection}`)
+  if (rejection !== undefined) throw new UsageError(`Cannot write the baseline ${path}: ${rejection}`)
   const existing = host.readFile(root, path)
   const newFindings = existing.ok ? applyBaseline(findings, existing.value).shown : findings
   const recorded = findings.filter(finding => isSelected(finding) || !newFindings.includes(finding))
   const writeError = host.writeFile(root, path, serializeBaseline(recorded))
-  if (writeError) throw new UsageError(`${path}: ${writeError.reason}`)
-  host.writeStderr(`${path} knows ${pluralize(recorded.length, 'finding')} now.\n`)
+  if (writeError) throw new UsageError(`Cannot write the baseline ${path}: ${writeError.reason}`)
+  host.writeStderr(`Recorded ${pluralize(recorded.length, 'finding')} in ${path}.\n`)
 }
 
 /**
@@ -146,8 +146,8 @@ function validateBaselinePath(path: string, { root, snapshot }: LoadedWorkspace,
 function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | undefined {
   if (request.allowEmpty) return undefined
   if (listConfigurationPaths(snapshot).some(workspace.isRequested)) return undefined
-  const location = request.paths.length === 0 ? 'here' : `in ${request.paths.slice(0, 5).join(', ')}`
-  return `nothing to judge ${location}: no configuration of Cassandra or WireGuard (--allow-empty accepts that)`
+  const location = request.paths.length === 0 ? 'the working directory' : request.paths.slice(0, 5).join(', ')
+  return `No Cassandra or WireGuard configuration was found in ${location}. Use --allow-empty if that is expected.`
 }
 
 /** Returns whether a rule or a fix crashed. Prints an error unless a displayed finding already reports it. */
@@ -155,10 +155,14 @@ function reportInternalErrors(findings: readonly Finding[], { snapshot, workspac
   const { failedRules } = snapshot
   const failedFixes = [...new Set([...workspace.snapshot.failedFixes, ...snapshot.failedFixes])]
   if (failedRules.length > 0 && !findings.some(({ rule }) => rule === failedRuleId))
-    host.writeStderr(`foretell: ${failedRuleId}: ${failedRules.join(', ')}\n`)
+    host.writeStderr(
+      `foretell: ${failedRuleId}: The results are incomplete because of a bug in Foretell. ` +
+        `These checks crashed: ${failedRules.join(', ')}\n`,
+    )
   if (failedFixes.length > 0)
     host.writeStderr(
-      `foretell: internal/fix-failed: no fixes of ${failedFixes.join(', ')}: a fault of Foretell itself\n`,
+      'foretell: internal/fix-failed: Some fixes are missing because of a bug in Foretell. ' +
+        `The fixes of these rules crashed: ${failedFixes.join(', ')}\n`,
     )
   return failedRules.length + failedFixes.length > 0
 }
@@ -173,9 +177,12 @@ function findConfiguredBaseline({ snapshot }: LoadedWorkspace): string | undefin
 
 function readBaseline(path: string, host: Host): SourceFile {
   const result = host.readFile('', path)
-  if (!result.ok) throw new UsageError(`--baseline ${path}: ${result.error.reason}; --update-baseline writes it`)
+  if (!result.ok)
+    throw new UsageError(
+      `Cannot read the baseline ${path}: ${result.error.reason}. Use --update-baseline to create it.`,
+    )
   const problem = validateBaseline(result.value.text)
-  if (problem) throw new UsageError(`--baseline ${path} ${problem}`)
+  if (problem) throw new UsageError(`The baseline ${path} ${problem}`)
   return result.value
 }
 

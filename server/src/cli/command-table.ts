@@ -271,15 +271,21 @@ export const commandTable = {
     examples: ['foretell report -o cluster.html'],
   },
   explain: {
-    synopsis: 'RULE',
-    summary: 'Show the documentation of a rule',
+    synopsis: 'RULE|"ERROR TEXT"',
+    summary: 'Explain a rule, or find the rules for an error message',
     description:
-      'Shows why a rule matters, how to fix its findings, and its examples and sources. ' +
-      'If RULE is not a rule id, lists the rules that contain that word.',
+      'Shows what a rule checks, why it matters, how to fix it, an example and its sources.\n\n' +
+      'If the argument is not a rule id, lists the rules whose error messages, ids or titles match it. ' +
+      'You can paste a whole log line, in quotes. The exit status is 2 unless the argument is a rule id or matches ' +
+      'an error message.',
     maxPositionals: 1,
     listFirstArguments: () => listRuleEntries().map(({ id }) => id),
-    options: {},
-    examples: ['foretell explain seeds/too-few', 'foretell explain keepalive'],
+    options: { format: format('pretty', 'markdown') },
+    examples: [
+      'foretell explain seeds/too-few',
+      'foretell explain "Unable to gossip with any peers"',
+      'foretell explain keepalive',
+    ],
   },
   rules: {
     synopsis: '',

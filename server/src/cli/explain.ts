@@ -1,35 +1,75 @@
-/** `foretell explain RULE`: prints the documentation of a rule. */
-import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
+/** `foretell explain RULE`: prints the documentation of a rule, or finds the rules for an error message. */
+import { type ErrorMatch, findRulesByError } from '../core/help/error-search.ts'
+import { buildRulePage, findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
+import { type Block, buildListBlock, renderMarkdown } from '../core/reports/document.ts'
+import { findClosestName } from '../core/strings/closest-name.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
-import { createUnknownNameError, UsageError } from './usage.ts'
+import { printDocument } from './print-document.ts'
+import { printRulePage } from './print-rule-page.ts'
+import { createLayout } from './terminal-text.ts'
+import { UsageError } from './usage.ts'
 
 export async function runExplainCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { positionals } = parseArguments('explain', argv)
-  const [id] = positionals
-  if (id === undefined) throw new UsageError('Missing rule. Example: foretell explain seeds/too-few')
-  const rule = findRuleById(id)
-  if (!rule) throw createUnknownRuleError(id)
-  host.write(`${renderRulePage(rule)}\n`)
+  const { values, positionals } = parseArguments('explain', argv)
+  const [query] = positionals
+  if (query === undefined) throw new UsageError('Missing rule. Example: foretell explain seeds/too-few')
+  const isMarkdown = values.format === 'markdown'
+  const layout = createLayout(host.terminal)
+  const rule = findRuleById(query)
+  if (rule) {
+    host.write(
+      isMarkdown ? `${renderRulePage(rule)}\n` : printRulePage(buildRulePage(rule, { shortExample: true }), layout),
+    )
+    return 0
+  }
+  const errorMatches = findRulesByError(query)
+  if (errorMatches.length === 0) throw createUnknownRuleError(query)
+  const document = buildSearchDocument(query, errorMatches)
+  host.write(isMarkdown ? renderMarkdown(document) : printDocument(document, layout))
   return 0
 }
 
-/**
- * Creates an error that lists the rules whose id, or else whose title, contains the word. If there are none, it
- * suggests the closest id.
- */
-function createUnknownRuleError(word: string): UsageError {
+function buildSearchDocument(query: string, errorMatches: readonly ErrorMatch[]): readonly Block[] {
+  const otherMatches = findRulesByName(query).filter(({ id }) => !errorMatches.some(match => match.id === id))
+  return [
+    ...buildListBlock(
+      'Rules with a matching error message',
+      errorMatches.map(({ id, title, message }) => `${id}: ${title} ("${message}")`),
+    ),
+    ...buildListBlock(
+      'Rules with a matching id or title',
+      otherMatches.map(({ id, title }) => `${id}: ${title}`),
+    ),
+    {
+      kind: 'footnote',
+      text: 'Run `foretell check` to see which rules apply to your files, or `foretell explain RULE` to read about one.',
+    },
+  ]
+}
+
+/** Lists the rules whose id contains the text or, if there are none, the rules whose title contains it. */
+function findRulesByName(query: string): ReturnType<typeof listRuleTitles> {
   const rules = listRuleTitles()
-  const containsWord = (text: string) => text.toLowerCase().includes(word.toLowerCase())
-  const idMatches = rules.filter(({ id }) => containsWord(id))
-  const matches = idMatches.length > 0 ? idMatches : rules.filter(({ title }) => containsWord(title))
-  if (matches.length === 0)
-    return createUnknownNameError(
-      'rule',
-      word,
-      rules.map(({ id }) => id),
-    )
-  const width = Math.max(...matches.map(({ id }) => id.length))
-  const lines = matches.map(({ id, title }) => `  ${id.padEnd(width)}  ${title}`)
-  return new UsageError(`Unknown rule "${word}". These rules contain that word:\n${lines.join('\n')}`)
+  const containsQuery = (text: string) => text.toLowerCase().includes(query.toLowerCase())
+  const idMatches = rules.filter(({ id }) => containsQuery(id))
+  return idMatches.length > 0 ? idMatches : rules.filter(({ title }) => containsQuery(title))
+}
+
+/** Creates an error that lists the rules with a matching id or title, or else suggests the closest id. */
+function createUnknownRuleError(query: string): UsageError {
+  const matches = findRulesByName(query)
+  if (matches.length > 0) {
+    const width = Math.max(...matches.map(({ id }) => id.length))
+    const lines = matches.map(({ id, title }) => `  ${id.padEnd(width)}  ${title}`)
+    return new UsageError(`Unknown rule "${query}". These rules contain that text:\n${lines.join('\n')}`)
+  }
+  const ids = listRuleTitles().map(({ id }) => id)
+  const closestId = findClosestName(query, ids)
+  // The query is not repeated in the last case, because a pasted log line may be long or contain a secret.
+  return new UsageError(
+    closestId === undefined
+      ? 'No rule id, title or error message matches that text. Run "foretell rules" to list all rules.'
+      : `Unknown rule "${query}". Did you mean "${closestId}"?`,
+  )
 }

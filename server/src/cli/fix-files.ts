@@ -81,7 +81,7 @@ function writeChanges(changes: readonly FileChange[], { root }: LoadedWorkspace,
     const writeError = host.writeFile(root, after.path, after.text, before.text)
     if (!writeError) continue
     failedWrites++
-    host.writeStderr(`foretell: ${host.formatPath(root, after.path)} is not fixed: ${writeError.reason}\n`)
+    host.writeStderr(`foretell: Cannot fix ${host.formatPath(root, after.path)}: ${writeError.reason}\n`)
   }
   return failedWrites
 }

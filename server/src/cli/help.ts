@@ -1,5 +1,5 @@
 /** The `--help` pages, generated from the command table. */
-import { documentationUrl } from '../core/help/documentation-url.ts'
+import { getOnlineUrl } from '../core/help/documentation-url.ts'
 import { type CommandSpec, type HelpSection, listOptionValues, type OptionSpec } from './command-spec.ts'
 import { type Command, commands, commandTable } from './command-table.ts'
 import { formatLabeled, wordWrap } from './terminal-text.ts'
@@ -12,6 +12,7 @@ const introduction =
 
 export function formatOverview(): string {
   const rows = commands.map(command => [`foretell ${command}`, commandTable[command].summary] as const)
+  const documentation = getOnlineUrl('docs') ?? 'the docs folder of the foretell package'
   return joinParagraphs([
     wordWrap(introduction, pageWidth),
     formatSection({ title: 'Commands', rows }),
@@ -22,7 +23,11 @@ export function formatOverview(): string {
         ['-V, --version', 'Show the version of Foretell'],
       ],
     }),
-    ['To get started, run: foretell check', `Documentation: ${documentationUrl}`],
+    [
+      'To get started, run: foretell check',
+      'To read about a rule, run: foretell explain RULE',
+      `Documentation: ${documentation}`,
+    ],
   ])
 }
 

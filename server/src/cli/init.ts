@@ -1,4 +1,5 @@
 /** `foretell init [PATH]`: generates a foretell.yaml from the clusters that were found, for the user to complete. */
+import { pluralize } from '../core/format/text-format.ts'
 import { generateInitialForetellYaml } from '../core/help/initial-foretell-yaml.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
@@ -14,9 +15,11 @@ export async function runInitCommand(argv: readonly string[], host: Host): Promi
     return 0
   }
   const directory = positionals[0] ?? ''
-  if (host.readFile(directory, 'foretell.yaml').ok) throw new UsageError('there is a foretell.yaml already')
+  if (host.readFile(directory, 'foretell.yaml').ok)
+    throw new UsageError('foretell.yaml already exists. Run without --write to print a new one.')
   const writeError = host.writeFile(directory, 'foretell.yaml', text)
-  if (writeError) throw new UsageError(`${writeError.path}: ${writeError.reason}`)
-  host.write(`foretell.yaml is written: ${snapshot.nodes.length} nodes, ${snapshot.keyspaces.length} keyspaces.\n`)
+  if (writeError) throw new UsageError(`Cannot write ${writeError.path}: ${writeError.reason}`)
+  const counts = `${pluralize(snapshot.nodes.length, 'node')} and ${pluralize(snapshot.keyspaces.length, 'keyspace')}`
+  host.write(`Wrote foretell.yaml for ${counts}.\n`)
   return 0
 }

@@ -166,9 +166,9 @@ function reportReadErrors(
 ): boolean {
   const requestedErrors = openErrors.filter(({ path }) => paths.includes(path))
   if (requestedErrors.length > 0 && requestedErrors.length === new Set(paths).size)
-    throw new UsageError(requestedErrors.map(({ path, reason }) => `${path}: ${reason}`).join('\n'))
-  for (const { path, reason } of openErrors) host.writeStderr(`foretell: ${path}: ${reason}\n`)
-  for (const { path, reason } of unreadable) host.writeStderr(`foretell: ${path} is not read: ${reason}\n`)
+    throw new UsageError(requestedErrors.map(({ path, reason }) => `Cannot read ${path}: ${reason}`).join('\n'))
+  for (const { path, reason } of openErrors) host.writeStderr(`foretell: Cannot read ${path}: ${reason}\n`)
+  for (const { path, reason } of unreadable) host.writeStderr(`foretell: Skipped ${path}: ${reason}\n`)
   return openErrors.some(({ path }) => paths.includes(path) || isRequested(path))
 }
 
@@ -219,7 +219,7 @@ function readReferencedFiles(
 
 function readConfigFile(path: string, host: Host): SourceFile {
   const result = host.readFile('', path)
-  if (!result.ok) throw new UsageError(`--config ${path}: ${result.error.reason}`)
+  if (!result.ok) throw new UsageError(`Cannot read --config ${path}: ${result.error.reason}`)
   return result.value
 }
 

@@ -46,7 +46,7 @@ const commandHandlers: { readonly [C in Command]: (argv: readonly string[], host
   mcp: async (argv, host) => {
     const [directory = '.'] = parseArguments('mcp', argv).positionals
     if (host.readPaths('', [directory], () => true).openErrors.length > 0)
-      throw new UsageError(`${directory} cannot be opened`)
+      throw new UsageError(`Cannot open the directory ${directory}.`)
     await host.startMcpServer(directory)
     return 0
   },

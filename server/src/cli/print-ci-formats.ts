@@ -16,7 +16,7 @@ function formatLocation({ span }: Finding, formatPath: PathFormatter): string {
 }
 
 function formatMoreLocations({ occurrences }: Finding): string {
-  return occurrences.length > 1 ? ` (and ${pluralize(occurrences.length - 1, 'more place')})` : ''
+  return occurrences.length > 1 ? ` (and ${pluralize(occurrences.length - 1, 'more location')})` : ''
 }
 
 /** Prints one line per finding, as `path:line:column: severity rule message`. */

@@ -20,7 +20,7 @@ const sanitizeLine = (text: string): string => sanitize(escapeControlCharacters(
 const nonBreakingSpace = '\u0001'
 
 /** Wraps text. Keeps a number on the line of its unit, and a short command on one line so that it can be copied. */
-function wrapText(text: string, width: number): readonly string[] {
+export function wrapText(text: string, width: number): readonly string[] {
   const protectedText = sanitizeLine(text).replace(/`[^`]{1,40}`|\d (?:%|[smhd]|ms|min)(?!\w)/g, match =>
     match.length > width ? match : match.replaceAll(' ', nonBreakingSpace),
   )
@@ -53,7 +53,7 @@ function printWithHangingIndent(label: string, labelWidth: number, text: string,
   return lines.map((line, index) => `${index === 0 ? label : ' '.repeat(labelWidth)}${line}`)
 }
 
-function printItems(items: readonly string[], width: number): readonly string[] {
+export function printItems(items: readonly string[], width: number): readonly string[] {
   return items.flatMap(item => printWithHangingIndent(`${indent}- `, indent.length + 2, item, width))
 }
 

@@ -3,7 +3,7 @@
 import type { Finding } from '../core/findings/finding.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
+import { getRuleDocsLocation } from '../core/help/documentation-url.ts'
 import type { Fix } from '../core/rules/rule.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import { redactLine } from '../core/source/redact-secrets.ts'
@@ -71,7 +71,7 @@ export function findingToJson(finding: Finding, formatPath: PathFormatter) {
       ...toLocation(span),
       message,
     })),
-    docs: getRuleDocsUrl(finding.rule),
+    docs: getRuleDocsLocation(finding.rule),
     id: finding.id,
     about: finding.names(),
     fixes: listPrintableFixes(finding).map(({ title, safe, edits }) => ({
@@ -92,8 +92,8 @@ export function listPrintableFixes(finding: Finding): readonly Fix[] {
 }
 
 /**
- * Describes what was analyzed, and how many files were requested if they are only a part of it. For example: `3 files,
- * judged with 14 files, 6 nodes, 1 cluster`.
+ * Describes what was analyzed, and how many files were requested if they are only a part of it. For example: `3 files
+ * (workspace: 14 files, 6 nodes, 1 cluster)`.
  */
 export function describeCheckScope({ files, requestedFiles, nodes, clusters }: CheckSummary): string {
   const counts = [
@@ -102,5 +102,5 @@ export function describeCheckScope({ files, requestedFiles, nodes, clusters }: C
     clusters > 0 && pluralize(clusters, 'cluster'),
   ]
   const totals = counts.filter(Boolean).join(', ')
-  return requestedFiles === files ? totals : `${pluralize(requestedFiles, 'file')}, judged with ${totals}`
+  return requestedFiles === files ? totals : `${pluralize(requestedFiles, 'file')} (workspace: ${totals})`
 }

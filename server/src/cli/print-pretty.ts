@@ -82,30 +82,30 @@ function printFinding(finding: Finding, explain: boolean, report: PrettyReport, 
 /** Prints the notes below a finding: the rationale, the remedy, other locations and the fix. */
 function printNotes(finding: Finding, explain: boolean, report: PrettyReport, layout: TerminalLayout): string[] {
   const notes: string[] = []
-  const column = { width: layout.width, labelWidth: 6, paint: layout.paint.faint }
+  const column = { width: layout.width, labelWidth: 11, paint: layout.paint.faint }
   const addNote = (label: string, text: string) => notes.push(...formatLabeled(label, sanitize(text), column))
   const rule = explain ? findRuleById(finding.rule) : undefined
   if (rule) {
-    addNote('why', rule.rationale)
-    addNote('do', rule.remedy)
+    addNote('Why', rule.rationale)
+    addNote('Solution', rule.remedy)
   }
   for (const { span, message } of finding.related.slice(0, maxListedLocations))
     addNote(
-      message.startsWith('and ') ? 'also' : 'see',
+      message.startsWith('and ') ? 'Also at' : 'Related',
       `${formatLocation(span, report)} ${message.replace(/^and /, '')}`,
     )
   if (finding.related.length > maxListedLocations)
-    addNote('', `… and ${pluralize(finding.related.length - maxListedLocations, 'more place')}`)
-  if (finding.occurrences.length > 1) addNote('also', formatLocations(finding.occurrences.slice(1), report))
+    addNote('', `… and ${pluralize(finding.related.length - maxListedLocations, 'more location')}`)
+  if (finding.occurrences.length > 1) addNote('Also at', formatLocations(finding.occurrences.slice(1), report))
   const fix = finding.fixes()[0]
-  if (fix) addNote('fix', fix.safe ? `${fix.title} (foretell check --fix)` : fix.title)
+  if (fix) addNote('Quick fix', `${fix.title} (${fix.safe ? 'foretell check --fix' : 'not applied by --fix'})`)
   return notes
 }
 
 function formatLocations(occurrences: readonly RawFinding[], report: PrettyReport): string {
   const listed = occurrences.slice(0, maxListedLocations).map(({ span }) => formatLocation(span, report))
   const omittedCount = occurrences.length - listed.length
-  return `${listed.join(' ')}${omittedCount > 0 ? ` and ${pluralize(omittedCount, 'more place')}` : ''}`
+  return `${listed.join(' ')}${omittedCount > 0 ? ` and ${pluralize(omittedCount, 'more location')}` : ''}`
 }
 
 function printRemainingFindings(
@@ -120,7 +120,7 @@ function printRemainingFindings(
   for (const { span, message, occurrences } of findings.slice(0, 20)) {
     const location =
       formatLocation(span, report) +
-      (occurrences.length > 1 ? ` and ${pluralize(occurrences.length - 1, 'more place')}` : '')
+      (occurrences.length > 1 ? ` and ${pluralize(occurrences.length - 1, 'more location')}` : '')
     lines.push(`  ${paint.faint(location)}`, ...wordWrap(sanitize(message), width - 4).map(line => `    ${line}`))
   }
   if (findings.length > 20) lines.push(`  … and ${findings.length - 20} more`)
@@ -139,10 +139,13 @@ function printSummary(report: PrettyReport, paint: Painter): string[] {
   )
   const scope = `in ${describeCheckScope(report)}`
   const lines: string[] = []
-  if (report.files === 0) lines.push('Nothing here is configuration of Cassandra or WireGuard.')
-  else lines.push(totals.length === 0 ? `${paint.green('Nothing found')} ${scope}.` : `${totals.join(', ')} ${scope}.`)
+  if (report.files === 0) lines.push('No Cassandra or WireGuard configuration was found.')
+  else
+    lines.push(totals.length === 0 ? `${paint.green('No problems found')} ${scope}.` : `${totals.join(', ')} ${scope}.`)
   if (report.fixCount > 0) lines.push(`${pluralize(report.fixCount, 'fix', 'fixes')} applied.`)
   const fixable = report.findings.filter(finding => finding.fixes().some(fix => fix.safe)).length
-  if (fixable > 0) lines.push(paint.faint(`${fixable} can be fixed: foretell check --fix`))
+  if (fixable > 0)
+    lines.push(paint.faint(`Run \`foretell check --fix\` to fix ${pluralize(fixable, 'finding')} automatically.`))
+  if (totals.length > 0) lines.push(paint.faint('Run `foretell explain RULE` to read about a rule.'))
   return lines
 }

@@ -1,14 +1,10 @@
 /** Output formats for code review: GitHub Actions workflow commands, and Markdown for a pull request comment. */
 
 import type { Finding } from '../core/findings/finding.ts'
-import {
-  escapeMarkdownText,
-  escapeWorkflowData,
-  escapeWorkflowProperty,
-  formatCodeSpan,
-} from '../core/format/escape.ts'
+import { escapeWorkflowData, escapeWorkflowProperty, formatCodeSpan } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
+import { formatRuleReference } from '../core/help/documentation-url.ts'
+import { renderMarkdown } from '../core/reports/document.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import { type CheckSummary, describeCheckScope } from './print-json.ts'
@@ -39,14 +35,17 @@ export function printGithub(findings: readonly Finding[], formatPath: (path: str
     .join('')
 }
 
+/** Renders a message like the text of a report: code in backticks stays code, and everything else is escaped. */
+const renderMessage = (message: string): string =>
+  renderMarkdown([{ kind: 'footnote', text: sanitize(message) }]).trimEnd()
+
 export function printMarkdown(
   findings: readonly Finding[],
   summary: CheckSummary,
   formatPath: (path: string) => string,
 ): string {
-  const escapeCell = (text: string) => escapeMarkdownText(sanitize(text))
   const scope = describeCheckScope(summary)
-  if (findings.length === 0) return `### Foretell\n\nNothing found in ${scope}.\n`
+  if (findings.length === 0) return `### Foretell\n\nNo problems found in ${scope}.\n`
   const severities: readonly Severity[] = ['error', 'warning', 'info', 'hint']
   const counts = severities.map(
     severity => [severity, findings.filter(finding => finding.severity === severity).length] as const,
@@ -57,10 +56,10 @@ export function printMarkdown(
   const table = rows.slice(0, maxRows).map(finding => {
     const { start } = toOneBasedRange(finding.span)
     const location = formatCodeSpan(`${formatPath(finding.span.file.path)}:${start.line}`)
-    const rule = `[${finding.rule}](${getRuleDocsUrl(finding.rule)})`
-    return `| ${finding.severity} | ${location} | ${escapeCell(finding.message)} | ${rule} |`
+    const rule = formatRuleReference(finding.rule)
+    return `| ${finding.severity} | ${location} | ${renderMessage(finding.message)} | ${rule} |`
   })
   const omittedNote = rows.length > maxRows ? `\n… and ${pluralize(rows.length - maxRows, 'more finding')}.\n` : ''
-  const header = `### Foretell\n\n${total} in ${scope}.\n\n| | where | what | rule |\n|---|---|---|---|`
+  const header = `### Foretell\n\n${total} in ${scope}.\n\n| Severity | Location | Problem | Rule |\n|---|---|---|---|`
   return `${header}\n${table.join('\n')}\n${omittedNote}`
 }

@@ -1,11 +1,11 @@
 /** Prints findings as SARIF 2.1.0, the format that code scanning tools read. */
-import type { Log, ReportingDescriptor, Result } from 'sarif'
+import type { Log, MultiformatMessageString, ReportingDescriptor, Result } from 'sarif'
 import type { Finding } from '../core/findings/finding.ts'
 import type { SuppressedFinding } from '../core/findings/suppressions.ts'
 import { encodePathAsUri, stringifyCiSafeJson } from '../core/format/escape.ts'
-import { documentationUrl, getRuleDocsUrl } from '../core/help/documentation-url.ts'
-import { findRuleById, getDefaultSeverity } from '../core/help/rule-page.ts'
-import type { Fix, Severity } from '../core/rules/rule.ts'
+import { formatExplainCommand, getOnlineUrl, getRuleDocsUrl } from '../core/help/documentation-url.ts'
+import { findRuleById, getDefaultSeverity, renderRulePage } from '../core/help/rule-page.ts'
+import type { AnyRule, Fix, Severity } from '../core/rules/rule.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import type { Span } from '../core/source/span.ts'
 import { listPrintableFixes } from './print-json.ts'
@@ -35,10 +35,11 @@ export function printSarif(report: SarifReport): string {
     ruleIndex: ruleIds.indexOf(finding.rule),
     ...toSarifResult(finding, report),
   })
+  const informationUri = getOnlineUrl('docs')
   const driver = {
     name: 'foretell',
     semanticVersion: version,
-    informationUri: documentationUrl,
+    ...(informationUri === undefined ? {} : { informationUri }),
     rules: ruleIds.map(toSarifRule),
   }
   const log: Log = {
@@ -68,15 +69,21 @@ export function printSarif(report: SarifReport): string {
 
 function toSarifRule(id: string): ReportingDescriptor {
   const rule = findRuleById(id)
+  const helpUri = getRuleDocsUrl(id)
   return {
     id,
     shortDescription: { text: rule?.title ?? id },
     fullDescription: { text: rule?.rationale ?? id },
-    help: { text: rule?.remedy ?? id },
-    helpUri: getRuleDocsUrl(id),
+    help: rule ? toSarifHelp(rule) : { text: id },
+    ...(helpUri === undefined ? {} : { helpUri }),
     ...(rule ? { defaultConfiguration: { level: sarifLevels[getDefaultSeverity(rule)] } } : {}),
     properties: { certainty: rule?.certainty, effects: rule?.effects },
   }
+}
+
+function toSarifHelp(rule: AnyRule): MultiformatMessageString {
+  const paragraphs = [rule.description, rule.rationale, rule.remedy, `Details: ${formatExplainCommand(rule.id)}`]
+  return { text: paragraphs.filter(Boolean).join('\n\n'), markdown: renderRulePage(rule) }
 }
 
 /**

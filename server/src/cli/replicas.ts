@@ -41,22 +41,22 @@ export async function runReplicasCommand(argv: readonly string[], host: Host): P
 const maxRanges = 200
 
 function printReplicaReport(report: ReplicaReport, host: Host): string {
-  if (report.clusters.length === 0) return 'No keyspace is described here.\n'
+  if (report.clusters.length === 0) return 'No keyspace was found. Run `foretell nodes` to see which files were read.\n'
   const layout: TerminalLayout = { paint: createPainter(host.terminal.colors), width: host.terminal.columns }
   return `${report.clusters.map(placement => printKeyspace(placement, layout).join('\n')).join('\n\n')}\n`
 }
 
 function printKeyspace(placement: KeyspaceReplicas, { paint, width }: TerminalLayout): readonly string[] {
   const header = [
-    `${paint.bold(placement.keyspace)} ${paint.faint(`in ${placement.cluster}`)}`,
+    `${paint.bold(`Keyspace ${placement.keyspace}`)} ${paint.faint(`in cluster ${placement.cluster}`)}`,
     ...(placement.unknown ?? []).flatMap(({ fact, why: reason }) =>
-      formatLabeled('unknown', `${fact}: ${reason}`, { width, labelWidth: 10, paint: paint.faint }),
+      formatLabeled('Unknown', `${fact}: ${reason}`, { width, labelWidth: 10, paint: paint.faint }),
     ),
   ]
   if (placement.basis === 'unknown') return header
   if (placement.token !== undefined)
-    return [...header, `  token ${placement.token}`, `  ${(placement.replicas ?? []).join('  ')}`]
-  return [...header, ...printRanges(placement.ranges ?? [], paint)]
+    return [...header, `  Token     ${placement.token}`, `  Replicas  ${(placement.replicas ?? []).join('  ')}`]
+  return [...header, paint.faint('  Token ranges and their replicas'), ...printRanges(placement.ranges ?? [], paint)]
 }
 
 /** Prints one line per range, as `(after, upTo]  nodes`, with the tokens aligned. */
@@ -67,5 +67,7 @@ function printRanges(ranges: readonly ReplicaRange[], paint: Painter): readonly 
     return `  ${open}${after.padStart(digits)}${comma} ${upTo.padStart(digits)}${close}  ${replicas.join('  ')}`
   })
   const omittedCount = ranges.length - maxRanges
-  return omittedCount > 0 ? [...lines, `  … and ${omittedCount} more ranges: --format json has all`] : lines
+  return omittedCount > 0
+    ? [...lines, `  … and ${pluralize(omittedCount, 'more range')}. Use --format json to see all.`]
+    : lines
 }

@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto'
 import { groupChanges, summarizeChangeReport } from '../core/change-review/change-groups.ts'
 import { escapeHtml } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
+import { formatExplainCommand, getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import { type AssertionReportEntry, buildAssertionReport } from '../core/reports/assertion-report.ts'
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import { precomputeSimulations } from '../core/reports/precomputed-simulations.ts'
@@ -58,7 +59,7 @@ export async function runReportCommand(argv: readonly string[], host: Host): Pro
     },
   })
   const writeError = host.writeFile('', values.output, page)
-  if (writeError) throw new UsageError(`${values.output}: ${writeError.reason}`)
+  if (writeError) throw new UsageError(`Cannot write ${values.output}: ${writeError.reason}`)
   host.writeStderr(`Wrote ${values.output} (${Math.round(page.length / 1024)} kB).\n`)
   return incomplete || comparison?.incomplete ? 2 : 0
 }
@@ -72,10 +73,10 @@ function renderFindingsSection({ summary, findings }: CheckReport, date: string)
   const bySeverity = [...findings].sort(
     (a, b) => severityThresholds.indexOf(a.severity) - severityThresholds.indexOf(b.severity),
   )
-  const items = bySeverity.map(({ rule, severity, message, file, range, docs, places = [] }) => {
+  const items = bySeverity.map(({ rule, severity, message, file, range, places = [] }) => {
     const moreLocations = places.length > 0 ? ` and ${pluralize(places.length, 'more location')}` : ''
     const location = `${file}:${range.start.line}${moreLocations}`
-    return `<li class="${severity}"><p><strong>${severity}</strong> <code>${escapeHtml(location)}</code></p><p>${escapeHtml(message)}</p><p><a href="${docs}">${rule}</a></p></li>`
+    return `<li class="${severity}"><p><strong>${severity}</strong> <code>${escapeHtml(location)}</code></p><p>${escapeHtml(message)}</p><p>${renderRuleReference(rule)}</p></li>`
   })
   return [
     '<section aria-labelledby="findings" class="findings">',
@@ -84,6 +85,13 @@ function renderFindingsSection({ summary, findings }: CheckReport, date: string)
     items.length > 0 ? `<ol>${items.join('')}</ol>` : '',
     '</section>',
   ].join('')
+}
+
+function renderRuleReference(ruleId: string): string {
+  const url = getRuleDocsUrl(ruleId)
+  return url === undefined
+    ? `Details: <code>${formatExplainCommand(ruleId)}</code>`
+    : `<a href="${escapeHtml(url)}">${ruleId}</a>`
 }
 
 function renderChangesSection({ base, report, formatPath }: ReturnType<typeof compareWithBase>): string {
@@ -161,7 +169,7 @@ function renderReportPage(
 <title>${escapeHtml(title)}</title>
 <style>${style}</style>
 </head>
-<body class="report"><main aria-label="What if"></main>${body}
+<body class="report"><main aria-label="Failure simulation"></main>${body}
 <script type="application/json" id="saved">${toEscapedJson(initialState)}</script>
 <script type="application/json" id="data">${toEscapedJson(data)}</script>
 <script>${code}</script>

@@ -1,8 +1,11 @@
 /** `foretell rules`: lists all rules as text, Markdown or JSON. */
 
+import { escapeMarkdownText } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
+import { getRuleDocsLocation, getRuleDocsUrl, getRuleGroup } from '../core/help/documentation-url.ts'
 import { listRuleEntries, type RuleEntry } from '../core/help/rule-list.ts'
+import { certaintyLabels } from '../core/help/rule-page.ts'
+import { renderMarkdownTable } from '../core/reports/document.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { createPainter } from './terminal-text.ts'
@@ -15,7 +18,7 @@ export async function runRulesCommand(argv: readonly string[], host: Host): Prom
       host.write(printRulesJson(entries))
       break
     case 'markdown':
-      host.write(`| rule | severity | certainty | what |\n|---|---|---|---|\n${entries.map(printMarkdownRow).join('')}`)
+      host.write(printRulesMarkdown(entries))
       break
     case 'pretty':
       host.write(printRuleList(entries, host))
@@ -25,12 +28,19 @@ export async function runRulesCommand(argv: readonly string[], host: Host): Prom
 }
 
 function printRulesJson(entries: readonly RuleEntry[]): string {
-  const rules = entries.map(entry => ({ ...entry, docs: getRuleDocsUrl(entry.id) }))
+  const rules = entries.map(entry => ({ ...entry, docs: getRuleDocsLocation(entry.id) }))
   return `${JSON.stringify({ version: 1, rules }, undefined, 2)}\n`
 }
 
-function printMarkdownRow({ id, severities, certainty, title }: RuleEntry): string {
-  return `| [${id}](${getRuleDocsUrl(id)}) | ${severities.join(', ')} | ${certainty} | ${title.replaceAll('|', '\\|')} |\n`
+const explainHint = 'Run `foretell explain RULE` to read about a rule.'
+
+function printRulesMarkdown(entries: readonly RuleEntry[]): string {
+  const rows = entries.map(({ id, severities, certainty, title }) => {
+    const url = getRuleDocsUrl(id)
+    const rule = url === undefined ? id : `[${id}](${url})`
+    return [rule, severities.join(', '), certaintyLabels[certainty], escapeMarkdownText(title)]
+  })
+  return `${renderMarkdownTable(['Rule', 'Severity', 'Basis', 'Title'], rows)}\n\n${explainHint}\n`
 }
 
 function printRuleList(entries: readonly RuleEntry[], host: Host): string {
@@ -39,10 +49,10 @@ function printRuleList(entries: readonly RuleEntry[], host: Host): string {
   const lines: string[] = []
   let previousGroup = ''
   for (const { id, severities, title } of entries) {
-    const group = id.slice(0, id.indexOf('/'))
+    const group = getRuleGroup(id)
     if (group !== previousGroup && previousGroup !== '') lines.push('')
     previousGroup = group
     lines.push(`${id.padEnd(width)}  ${paint.faint(severities.join('/').padEnd(7))}  ${title}`)
   }
-  return `${lines.join('\n')}\n\n${pluralize(entries.length, 'rule')}; foretell explain RULE says more.\n`
+  return `${lines.join('\n')}\n\n${pluralize(entries.length, 'rule')}. ${explainHint}\n`
 }

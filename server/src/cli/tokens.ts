@@ -27,14 +27,17 @@ function printTokenPlan(plan: TokenPlan, host: Host): string {
   const paint = createPainter(colors)
   const lines: string[] = []
   for (const { node, rack, tokens, share, refused: rejection } of plan.nodes) {
-    const ownership = share === null ? '' : `  holds ${formatPercent(share)} of the ring`
+    const ownership = share === null ? '' : `  owns ${formatPercent(share)} of the ring`
     lines.push(`${paint.bold(node)} ${paint.faint(`${plan.datacenter}/${rack}`)}${ownership}`)
     if (rejection === undefined)
       lines.push(...formatLabeled('', tokens.join(', '), { width, labelWidth: 0, paint: paint.faint }))
-    else lines.push(...formatLabeled('refused', rejection, { width, labelWidth: 9, paint: paint.red }))
+    else lines.push(...formatLabeled('Will not start', rejection, { width, labelWidth: 16, paint: paint.red }))
   }
   const { busiest, idlest } = plan
   if (busiest !== null && idlest !== null)
-    lines.push('', `The busiest node holds ${busiest.toFixed(2)} of the mean, the idlest ${idlest.toFixed(2)}.`)
+    lines.push(
+      '',
+      `Nodes own between ${idlest.toFixed(2)} and ${busiest.toFixed(2)} times the average share of the ring.`,
+    )
   return `${lines.join('\n')}\n`
 }

@@ -8,6 +8,6 @@ export function writeReport(text: string, outputFile: string | undefined, host: 
     return false
   }
   const writeError = host.writeFile('', outputFile, text)
-  if (writeError) host.writeStderr(`foretell: --output-file ${outputFile}: ${writeError.reason}\n`)
+  if (writeError) host.writeStderr(`foretell: Cannot write --output-file ${outputFile}: ${writeError.reason}\n`)
   return writeError !== undefined
 }

@@ -67,7 +67,9 @@ runCommandLine(process.argv.slice(2), host).then(
     // The error message is omitted, because it may quote a file.
     const { name, stack = '' } = error instanceof Error ? error : { name: 'unknown' }
     const frames = stack.split('\n').slice(1, 3).join('\n')
-    getStderr().write(`foretell: this is a fault of Foretell itself, not of your files (${name})\n${frames}\n`)
+    getStderr().write(
+      `foretell: Internal error (${name}). This is a bug in Foretell, not a problem in your files.\n${frames}\n`,
+    )
   },
 )
 

@@ -69,7 +69,7 @@ export function readPaths(
       } else if (stats.isFile()) {
         explicitFiles.add(path)
         addFile(absolute, path)
-      } else openErrors.push({ path: requested, reason: 'is neither a file nor a folder' })
+      } else openErrors.push({ path: requested, reason: 'it is not a file or a folder' })
     } catch (error) {
       openErrors.push({ path: requested, reason: describeFileError(error) })
     }
@@ -125,13 +125,13 @@ function* walkFolder(folder: string, ignoreFiles: readonly IgnoreFile[], walk: W
   for (const entry of entries) {
     const entryPath = joinName(folder, entry.name)
     const reason = findSkipReason(entry, folder, activeIgnoreFiles)
-    if (reason === 'of no matter') {
+    if (reason === 'irrelevant') {
       if (entry.isSymbolicLink() && entry.name === 'foretell.yaml')
         walk.onUnreadable(entryPath, 'it is a symbolic link')
       continue
     }
-    if (hasUndecodableName(entry.name, entryPath)) walk.onUnreadable(entryPath, 'its name is no UTF-8')
-    else if (walk.isExcluded(entryPath)) walk.onSkipped(entryPath, 'foretell.yaml excludes it')
+    if (hasUndecodableName(entry.name, entryPath)) walk.onUnreadable(entryPath, 'its name is not valid UTF-8')
+    else if (walk.isExcluded(entryPath)) walk.onSkipped(entryPath, 'excluded by foretell.yaml')
     else if (reason !== undefined) walk.onSkipped(entryPath, reason)
     else if (entry.isDirectory()) yield* walkFolder(entryPath, activeIgnoreFiles, walk)
     else yield entryPath
@@ -158,9 +158,11 @@ function findSkipReason(
   const { name } = entry
   const isFolder = entry.isDirectory()
   if (isFolder ? skippedFolderNames.has(name) : !entry.isFile() || !isWorthReading(name, joinName(folder, name)))
-    return 'of no matter'
+    return 'irrelevant'
   if (!isFolder && isWellKnownConfigName(name)) return undefined
-  return isIgnored(toForwardSlashes(joinName(folder, name)), isFolder, activeIgnoreFiles) ? 'git ignores it' : undefined
+  return isIgnored(toForwardSlashes(joinName(folder, name)), isFolder, activeIgnoreFiles)
+    ? 'ignored by .gitignore'
+    : undefined
 }
 
 /**
@@ -205,7 +207,7 @@ export function validateConfiguredPath(folder: string, path: string): string | u
   const error = validateInsideFolder(folder, path)
   if (error !== undefined || path === folder) return error
   const stats = lstatSync(path, { throwIfNoEntry: false })
-  return stats && !stats.isFile() ? 'it is no plain file' : undefined
+  return stats && !stats.isFile() ? 'it is not a regular file' : undefined
 }
 
 /**
@@ -213,9 +215,9 @@ export function validateConfiguredPath(folder: string, path: string): string | u
  * arguments are absolute.
  */
 export function validateInsideFolder(folder: string, path: string): string | undefined {
-  if (!isBelow(path, folder)) return 'it lies outside of the workspace'
+  if (!isBelow(path, folder)) return 'it is outside the workspace'
   for (let current = path; current !== folder; current = dirname(current))
-    if (lstatSync(current, { throwIfNoEntry: false })?.isSymbolicLink()) return 'a symbolic link leads there'
+    if (lstatSync(current, { throwIfNoEntry: false })?.isSymbolicLink()) return 'the path contains a symbolic link'
   return undefined
 }
 
@@ -311,17 +313,17 @@ export function describeFileError(error: unknown): string {
     case 'EPERM':
       return 'permission denied'
     case 'ENOTDIR':
-      return 'a part of the path is no folder'
+      return 'part of the path is not a folder'
     case 'EISDIR':
-      return 'is a folder'
+      return 'it is a folder'
     case 'ELOOP':
-      return 'symbolic links go round in a circle'
+      return 'too many levels of symbolic links'
     case 'EFBIG':
-      return 'it is too big to be configuration'
+      return 'it is too large for a configuration file'
     case 'ENAMETOOLONG':
       return 'the name is too long'
     default:
-      return (error as { code?: string } | null)?.code ?? 'cannot be read'
+      return (error as { code?: string } | null)?.code ?? 'unknown error'
   }
 }
 

@@ -22,7 +22,7 @@ export function validateFraming(input: Readable): Readable {
         header = Buffer.concat([header, rest])
         const length = parseContentLength(header)
         if (length === 'malformed') {
-          done(new Error('no message of the language server protocol'))
+          done(new Error('The input is not a Language Server Protocol message.'))
           return
         }
         if (length === undefined) break

@@ -26,15 +26,16 @@ export interface GitRevision {
 
 export function openGitRevision(folder: string, name: string): Result<GitRevision> {
   const root = runGit(folder, ['rev-parse', '--show-toplevel'])
-  if (root === 'no git') return err('no such folder, and git cannot be started to look for a revision')
-  if (!root) return err('no such folder, and no Git repository is here')
+  if (root === 'no git')
+    return err('it is not a folder, and git could not be started to look for a revision with that name')
+  if (!root) return err('it is not a folder, and the workspace is not in a Git repository')
   const commit = name.startsWith('-')
     ? undefined
     : runGit(folder, ['rev-parse', '--verify', '--quiet', `${name}^{commit}`])
   if (!commit || commit === 'no git')
-    return err('no such folder or revision; a shallow clone has its own commits only: fetch the other ones first')
+    return err('no such folder or Git revision. If this is a shallow clone, fetch the revision first')
   const tree = runGit(folder, ['ls-tree', '-r', '-z', '--full-tree', toTrimmedText(commit)])
-  if (!tree || tree === 'no git') return err('its files cannot be listed')
+  if (!tree || tree === 'no git') return err('git could not list the files of this revision')
   const objects = parseTreeListing(tree.toString('utf8'))
   return ok({ root: toTrimmedText(root), objects, read: paths => readObjects(folder, objects, paths) })
 }
@@ -65,7 +66,9 @@ function readObjects(
   const blobs = ids.length === 0 ? new Map() : parseBatchOutput(runGit(folder, ['cat-file', '--batch'], ids.join('\n')))
   return paths.map(path => {
     const bytes = blobs.get(objects.get(path) ?? '')
-    return bytes ? ok({ path, ...decodeFileText(bytes, path) }) : err({ path, reason: 'its text is not in this clone' })
+    return bytes
+      ? ok({ path, ...decodeFileText(bytes, path) })
+      : err({ path, reason: 'its content at the base revision is not available in this clone' })
   })
 }
 

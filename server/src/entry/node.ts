@@ -3,7 +3,7 @@
  * to its parent process.
  */
 
-import { lstatSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { existsSync, lstatSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -42,7 +42,7 @@ const diskFileAccess: Pick<ServerHost, 'listFiles' | 'readFile' | 'readReference
 function readRegularFile(uri: string): FileText {
   try {
     const path = fileURLToPath(uri)
-    if (!lstatSync(path).isFile()) return { text: '', readError: 'it is no plain file' }
+    if (!lstatSync(path).isFile()) return { text: '', readError: 'it is not a regular file' }
     return decodeFileText(readBytes(path), path)
   } catch (error) {
     return { text: '', readError: describeFileError(error) }
@@ -62,13 +62,19 @@ async function savePage(name: string, text: string): Promise<string | undefined>
   }
 }
 
+/** The server bundle is in the `dist` folder of the package. */
+function findPackageFile(path: string): string | undefined {
+  const absolutePath = join(import.meta.dirname, '..', path)
+  return existsSync(absolutePath) ? pathToFileURL(absolutePath).href : undefined
+}
+
 async function readRevision(folder: string, revision: string): Promise<Result<RevisionFiles>> {
   try {
     const result = readFilesAtRevision(revision, fileURLToPath(folder))
     if (!result.ok) return result
     return ok(result.value.map(({ path, ...text }) => ({ uri: pathToFileURL(path).href, ...text })))
   } catch {
-    return err('it lies on no disk')
+    return err('the workspace is not on a local disk')
   }
 }
 
@@ -98,6 +104,7 @@ serve(connect(), (connection, client) => {
     },
     readRevision,
     savePage,
+    findPackageFile,
     today,
   }
 })

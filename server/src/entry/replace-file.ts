@@ -16,7 +16,7 @@ export function replaceFile(path: string, text: string, expectedText?: string): 
     const target = pathExists(path) ? realpathSync(path) : path
     const oldBytes = expectedText === undefined ? undefined : readFileSync(target)
     if (oldBytes && decodeFileText(oldBytes, target).text !== expectedText)
-      return 'it was changed meanwhile: run the command again'
+      return 'it changed while Foretell was running. Run the command again'
     const bytes = oldBytes ? encodeFileText(text, oldBytes, target) : text
     const stats = pathExists(target) ? statSync(target) : undefined
     if (stats && !stats.isFile()) {

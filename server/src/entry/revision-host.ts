@@ -115,7 +115,7 @@ export function createRevisionHosts(name: string, folder: string, currentHost: H
     validateConfiguredPath: (root, directory, path) =>
       isInFolder(toRepositoryPath(join(root, path)), toRepositoryPath(join(root, directory)))
         ? undefined
-        : 'it lies outside of the workspace',
+        : 'it is outside the workspace',
     resolveWorkspaceRoot: path => relativePath(folder, findConfigFolder(path) ?? folder),
     findForetellFileAbove: path => {
       const configFolder = findConfigFolder(path)

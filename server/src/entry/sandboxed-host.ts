@@ -51,7 +51,7 @@ function createSandboxedHost(root: string, streams: Pick<Host, 'write' | 'writeS
       const error = validatePath(base, path)
       return error ? err(error) : host.readFile(base, path)
     },
-    writeFile: (_, path) => ({ path, reason: 'nothing is written here' }),
+    writeFile: (_, path) => ({ path, reason: 'the MCP server is read-only' }),
     resolveWorkspaceRoot: path => {
       const folder = host.resolveWorkspaceRoot(path)
       return validatePath('', folder) ? '' : folder

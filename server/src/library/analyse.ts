@@ -64,7 +64,8 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
   const version = options.cassandra === undefined ? undefined : parseVersion(options.cassandra)
   if (options.cassandra !== undefined && !version)
     throw new RangeError(
-      `cassandra: ${allVersionSeries.join(', ')} or a patch level of them, not "${options.cassandra}"`,
+      `Unknown Cassandra version "${options.cassandra}". ` +
+        `Expected one of ${allVersionSeries.join(', ')}, with an optional patch number.`,
     )
   const workspace = createWorkspace({
     today: options.today ?? today(),

@@ -71,7 +71,7 @@ function buildClusterItem(cluster: Cluster, toUri: UriResolver): ClusterTreeNode
 }
 
 function describeVersion({ series, stated }: CassandraVersion): string {
-  return `Cassandra ${series}${stated ? '' : ' (taken from its keys)'}`
+  return `Cassandra ${series}${stated ? '' : ' (inferred from settings)'}`
 }
 
 function buildNodeItem(node: Node, cluster: Cluster, toUri: UriResolver): ClusterTreeNode {

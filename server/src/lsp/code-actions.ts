@@ -4,14 +4,13 @@
  */
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
 import { collectSafeFixEdits, getQuickFixes, getSuppressionActions } from '../core/editor/quick-fix.ts'
-import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import type { Span } from '../core/source/span.ts'
 import type { RequestContext } from './session.ts'
 import { toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'
 
 /** Lists the code actions for a range. `canExplain` says whether the client has the command `foretell.explainRule`. */
 export function getCodeActions(
-  { findings, snapshot, file, toUri }: RequestContext,
+  { findings, snapshot, file, toUri, getDocsUrl }: RequestContext,
   range: Span,
   context: CodeActionContext,
   canExplain: boolean,
@@ -25,8 +24,7 @@ export function getCodeActions(
   }
   if (isRequested(CodeActionKind.QuickFix)) {
     const diagnosticByRule = new Map<string, Diagnostic>()
-    for (const finding of findingsInRange)
-      diagnosticByRule.set(finding.rule, toDiagnostic(finding, toUri, getRuleDocsUrl))
+    for (const finding of findingsInRange) diagnosticByRule.set(finding.rule, toDiagnostic(finding, toUri, getDocsUrl))
     const getDiagnostics = (rule: string | undefined) => {
       const diagnostic = rule === undefined ? undefined : diagnosticByRule.get(rule)
       return diagnostic ? [diagnostic] : []
@@ -50,7 +48,7 @@ export function getCodeActions(
     const edit = edits.length ? toWorkspaceEdit(edits, toUri) : undefined
     if (edit)
       actions.push({
-        title: 'Fix all that is safe to fix (Foretell)',
+        title: 'Apply all safe fixes (Foretell)',
         kind: `${CodeActionKind.SourceFixAll}.foretell`,
         edit,
       })

@@ -36,11 +36,11 @@ export async function loadBase(session: Session, { base, folder, again }: Compar
 }
 
 async function readRevisionFiles({ host, roots }: Session, revision: string): Promise<Result<readonly SourceFile[]>> {
-  if (!host.readRevision) return err('Git revisions are read from a disk, not in the browser: compare with a folder.')
+  if (!host.readRevision) return err('Git revisions cannot be read in the browser. Compare with a folder instead.')
   const files: SourceFile[] = []
   for (const root of roots) {
     const result = await host.readRevision(root.uri, revision)
-    if (!result.ok) return err(`${revision}: ${result.error}`)
+    if (!result.ok) return err(`Cannot compare with ${revision}: ${result.error}.`)
     for (const { uri, ...text } of result.value) {
       const path = uriToPath(roots, uri)
       if (path !== undefined) files.push({ path, ...text })
@@ -50,7 +50,7 @@ async function readRevisionFiles({ host, roots }: Session, revision: string): Pr
 }
 
 async function readFolderCopy({ host, roots }: Session, folder: string): Promise<Result<readonly SourceFile[]>> {
-  if (roots.length !== 1) return err('A folder is compared with a workspace of one folder.')
+  if (roots.length !== 1) return err('To compare with a folder, the workspace must have exactly one root folder.')
   const copyRoots = createRoots([{ uri: folder, name: '' }])
   const files: SourceFile[] = []
   for (const uri of await host.listFiles(folder)) {
@@ -58,7 +58,7 @@ async function readFolderCopy({ host, roots }: Session, folder: string): Promise
     const text = path !== undefined && host.isRelevantPath(path) && (await host.readFile(uri))
     if (text) files.push({ path, ...text })
   }
-  return files.length > 0 ? ok(files) : err('That folder holds no configuration.')
+  return files.length > 0 ? ok(files) : err('That folder contains no Cassandra or WireGuard configuration.')
 }
 
 export function compareWithBase(session: Session): CompareResponse {
@@ -77,7 +77,7 @@ export function compareWithBase(session: Session): CompareResponse {
     verdict: summarizeChangeReport(report),
     files: [...groupDiagnosticsByUri(changeFindings, main.toUri, options.getDocsUrl)].map(([uri, diagnostics]) => ({
       uri,
-      diagnostics: diagnostics.map(diagnostic => ({ ...diagnostic, source: `Foretell: change against ${base.name}` })),
+      diagnostics: diagnostics.map(diagnostic => ({ ...diagnostic, source: `Foretell: changes since ${base.name}` })),
     })),
     groups: groups.map(({ kind, title, rows }) => ({
       kind,

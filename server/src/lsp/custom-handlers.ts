@@ -43,14 +43,14 @@ import { handleSimulate, listFailureTargetItems, renderRestartPlan } from './sim
 import { pathToUri } from './uri-paths.ts'
 
 const failedSimulateResponse: SimulateResponse = {
-  problem: 'The simulation failed; see the log of Foretell.',
+  problem: 'The simulation failed. See the Foretell log for details.',
   markdown: '',
 }
 
 export function registerCustomHandlers(connection: Connection, runner: RequestRunner): void {
   const { withSession } = runner
   connection.onRequest(failureTargetsRequest, (): FailureTargetItem[] =>
-    withSession('things to lose', [], session => listFailureTargetItems(getCurrentSnapshot(session))),
+    withSession('failure targets', [], session => listFailureTargetItems(getCurrentSnapshot(session))),
   )
   connection.onRequest(simulateRequest, (params: unknown, token: CancellationToken) =>
     runner.withProgress('simulate', failedSimulateResponse, {
@@ -76,7 +76,7 @@ export function registerCustomHandlers(connection: Connection, runner: RequestRu
   connection.onRequest(
     smallestFailureRequest,
     (params: unknown): SmallestFailureResponse =>
-      withSession('smallest loss', { sets: [], says: failedSimulateResponse.problem! }, session =>
+      withSession('smallest failing set', { sets: [], says: failedSimulateResponse.problem! }, session =>
         findSmallestFailure(getCurrentSnapshot(session), fromSmallestFailureParams(params)),
       ),
   )
@@ -112,9 +112,9 @@ export function registerCustomHandlers(connection: Connection, runner: RequestRu
 
 function registerCompareHandler(connection: Connection, { withSession }: RequestRunner): void {
   connection.onRequest(compareRequest, async (params: unknown): Promise<CompareResponse> => {
-    const errorMessage = 'The comparison failed; see the log of Foretell.'
+    const errorMessage = 'The comparison failed. See the Foretell log for details.'
     const problem = await withSession<Promise<string | undefined>>(
-      'files of a revision',
+      'reading a revision',
       Promise.resolve(errorMessage),
       session => loadBase(session, fromCompareParams(params)),
     )

@@ -227,6 +227,8 @@ export interface InitializationOptions {
    * them through `workspace/executeCommand`.
    */
   readonly clientCommands?: boolean
+  /** The client shows the page of a rule for the URI `SCHEME:/RULE.md`, so links to rules can use this scheme. */
+  readonly rulePageScheme?: string | undefined
   /** The client handles `foretell/listFiles` and `foretell/readFile`. */
   readonly clientFiles?: boolean
   /** The client pulls diagnostics, even though it also supports published ones. */

@@ -2,6 +2,7 @@
 
 import type { Diagnostic } from 'vscode-languageserver'
 import { addToGroup } from '../core/collections/group-by.ts'
+import type { RuleUrlResolver } from '../core/editor/document-links.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../core/findings/finding.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import { toDiagnostic, type UriResolver } from './to-lsp.ts'
@@ -9,7 +10,7 @@ import { toDiagnostic, type UriResolver } from './to-lsp.ts'
 export function groupDiagnosticsByUri(
   findings: readonly Finding[],
   toUri: UriResolver,
-  getDocsUrl: (rule: string) => string,
+  getDocsUrl: RuleUrlResolver,
 ): ReadonlyMap<string, readonly Diagnostic[]> {
   const byUri = new Map<string, FindingAtOccurrence[]>()
   for (const finding of findings.flatMap(expandOccurrences)) {
@@ -26,7 +27,7 @@ export function groupDiagnosticsByUri(
 export function toDiagnostics(
   findings: readonly FindingAtOccurrence[],
   toUri: UriResolver,
-  getDocsUrl: (rule: string) => string,
+  getDocsUrl: RuleUrlResolver,
 ): readonly Diagnostic[] {
   const sorted = [...findings].sort((a, b) => compareByLocation(a, b))
   return sorted.map(finding => toDiagnostic(finding, toUri, getDocsUrl))

@@ -86,8 +86,8 @@ function registerStructureHandlers(connection: Connection, { withDocument }: Req
     ),
   )
   connection.onDocumentLinks(params =>
-    withDocument('links', params, [], ({ snapshot, path, toUri }) =>
-      getDocumentLinks(snapshot, path).flatMap(link => toDocumentLink(link, toUri) ?? []),
+    withDocument('links', params, [], ({ snapshot, path, toUri, getDocsUrl }) =>
+      getDocumentLinks(snapshot, path, getDocsUrl).flatMap(link => toDocumentLink(link, toUri) ?? []),
     ),
   )
   connection.languages.onLinkedEditingRange(params =>

@@ -32,7 +32,9 @@ const pageRenderers: Readonly<Record<string, PageRenderer>> = {
   'foretell.planRollingRestart': session => ({ markdown: renderRestartPlan(getCurrentSnapshot(session)) }),
   'foretell.explainRule': (_, argument) => {
     const rule = findRuleById(typeof argument === 'string' ? argument : '')
-    return rule ? { markdown: renderRulePage(rule) } : { markdown: '', problem: 'Foretell has no such rule.' }
+    return rule
+      ? { markdown: renderRulePage(rule) }
+      : { markdown: '', problem: 'Unknown rule. Run `foretell rules` to list all rules.' }
   },
 }
 
@@ -53,7 +55,7 @@ export async function runPageCommand(
 ): Promise<PageResult | undefined> {
   const render = Object.hasOwn(pageRenderers, command) ? pageRenderers[command] : undefined
   if (!render) return undefined
-  const fallback: PageResult = { markdown: '', problem: 'Foretell could not do that; its log says where it failed.' }
+  const fallback: PageResult = { markdown: '', problem: 'The command failed. See the Foretell log for details.' }
   const result = runner.withSession(command, fallback, session => render(session, args?.[0]))
   if (result.problem !== undefined) showMessage(connection, MessageType.Warning, result.problem)
   else await showPage(connection, runner, command.replace('foretell.', ''), result.markdown)
@@ -64,7 +66,7 @@ async function showPage(connection: Connection, runner: RequestRunner, name: str
   const canShow = runner.getCapabilities()?.window?.showDocument?.support === true
   const uri = canShow
     ? await runner.withSession<Promise<string | undefined>>(
-        'keeping a page',
+        'saving a page',
         Promise.resolve(undefined),
         async session => session.host.savePage?.(`${name}.md`, markdown),
       )

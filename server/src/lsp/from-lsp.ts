@@ -26,6 +26,7 @@ export function fromInitializationOptions(value: unknown): InitializationOptions
   const isTrue = (name: string) => value[name] === true
   return {
     clientCommands: isTrue('clientCommands'),
+    rulePageScheme: findStringProperty(value, 'rulePageScheme'),
     clientFiles: isTrue('clientFiles'),
     pullDiagnostics: isTrue('pullDiagnostics'),
   }

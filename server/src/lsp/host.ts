@@ -38,6 +38,11 @@ export interface ServerHost {
    * without a file system.
    */
   savePage?(name: string, text: string): Promise<string | undefined>
+  /**
+   * Returns the URI of a file in the installed package, or undefined if it is missing. Not available without a file
+   * system.
+   */
+  findPackageFile?(path: string): string | undefined
   /** Calls `run` once after a delay. Returns a function that cancels the call. */
   schedule(milliseconds: number, run: () => void): () => void
   /** Returns the date in the user's time zone, as `YYYY-MM-DD`. It determines which suppressions have expired. */

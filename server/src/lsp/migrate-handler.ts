@@ -11,7 +11,7 @@ import type { MigrateResponse } from './custom-requests.ts'
 import { toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
 
 export const failedMigrateResponse: MigrateResponse = {
-  problem: 'The migration failed; see the log of Foretell.',
+  problem: 'The migration failed. See the Foretell log for details.',
   release: '',
   findings: 0,
   settled: 0,
@@ -30,7 +30,7 @@ export function handleMigrate(
   if (!version)
     return {
       ...failedMigrateResponse,
-      problem: `${requestedVersion || 'Nothing'} is no release that is judged: ${allVersionSeries.join(', ')}.`,
+      problem: `Unknown Cassandra version "${requestedVersion}". Choose from: ${allVersionSeries.join(', ')}`,
     }
   const migration = computeMigration(snapshot, version, today)
   const edit = migration.edits.length > 0 ? toWorkspaceEdit(migration.edits, toUri) : undefined

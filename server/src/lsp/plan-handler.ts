@@ -10,7 +10,7 @@ import type { PlanParams, PlanResponse } from './custom-requests.ts'
 import { toRange, type UriResolver } from './to-lsp.ts'
 
 export const failedPlanResponse: PlanResponse = {
-  problem: 'The plan failed; see the log of Foretell.',
+  problem: 'The plan could not be generated. See the Foretell log for details.',
   procedures: [],
   clusters: [],
   markdown: '',
@@ -31,7 +31,7 @@ export function handlePlan(
   const procedure = allProcedures.find(candidate => candidate.name === name)
   const cluster = snapshot.clusters.find(candidate => clusterName === undefined || candidate.name === clusterName)
   if (!procedure || !cluster)
-    return { ...listing, problem: procedure ? 'No cluster is described here.' : `There is no ${name}.` }
+    return { ...listing, problem: procedure ? 'No Cassandra cluster was found.' : `Unknown procedure "${name}".` }
   const request = parsePlanRequest(options)
   const result = request.ok ? generatePlan(procedure, request.value, { snapshot, cluster }) : request
   if (!result.ok) return { ...listing, problem: result.error }

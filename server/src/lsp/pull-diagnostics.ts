@@ -6,7 +6,6 @@ import type {
   DocumentDiagnosticReport,
   WorkspaceDocumentDiagnosticReport,
 } from 'vscode-languageserver'
-import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import type { InitializationOptions } from './custom-requests.ts'
 import { toDiagnostics } from './diagnostics.ts'
 import type { RequestRunner } from './request-runner.ts'
@@ -24,8 +23,8 @@ export function shouldUsePullDiagnostics(capabilities: ClientCapabilities, optio
 export function registerDiagnosticHandlers(connection: Connection, { withDocument, withSession }: RequestRunner): void {
   const buildReport = createReportBuilder()
   connection.languages.diagnostics.on(({ textDocument, previousResultId }) =>
-    withDocument('diagnostics', { textDocument }, { kind: 'full', items: [] }, ({ findings, toUri }) =>
-      buildReport(textDocument.uri, toDiagnostics(findings, toUri, getRuleDocsUrl), previousResultId),
+    withDocument('diagnostics', { textDocument }, { kind: 'full', items: [] }, ({ findings, toUri, getDocsUrl }) =>
+      buildReport(textDocument.uri, toDiagnostics(findings, toUri, getDocsUrl), previousResultId),
     ),
   )
   connection.languages.diagnostics.onWorkspace(({ previousResultIds }, _, __, partialResults) => {

@@ -65,12 +65,12 @@ function* handleRename(
   if (!context) return null
   const { snapshot, file, toUri } = context
   const result = yield* computeRename(snapshot, file.path, offset, newName)
-  if (!result) throw createRequestFailedError('Nothing here has a name that can be changed.')
+  if (!result) throw createRequestFailedError('There is nothing to rename at this position.')
   if (!result.ok) throw createRequestFailedError(result.error)
   const renaming = result.value
   // If the user has typed in the meantime, the spans are outdated.
   if (findRequestContext(session, textDocument.uri)?.snapshot !== snapshot)
-    throw new ResponseError(LSPErrorCodes.ContentModified, 'files have changed meanwhile')
+    throw new ResponseError(LSPErrorCodes.ContentModified, 'The files changed during the rename. Try again.')
   if (renaming.warning !== undefined) warn(renaming.warning)
   const { documentChanges, changeAnnotationSupport } = capabilities?.workspace?.workspaceEdit ?? {}
   const supportsPreview = documentChanges && changeAnnotationSupport

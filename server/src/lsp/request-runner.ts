@@ -132,7 +132,7 @@ function createDocumentContext(
   { position, range }: DocumentParams,
   encoding: PositionEncoding,
 ): DocumentContext {
-  const { snapshot, parsed, file, toUri } = context
+  const { snapshot, parsed, file, toUri, getDocsUrl } = context
   const toInternal = (clientPosition: Position) =>
     toUtf16Position(clientPosition, getLineText(file, clientPosition.line), encoding)
   const start = position ?? range?.start ?? { line: 0, character: 0 }
@@ -145,6 +145,7 @@ function createDocumentContext(
       return context.findings
     },
     toUri,
+    getDocsUrl,
     path: file.path,
     offset: span.start,
     range: span,
@@ -161,8 +162,8 @@ export function createLineLookup(session: Session): LineLookup {
 
 /** Returns the session. Before `initialize` and after `shutdown`, the protocol requires an error response instead. */
 function requireSession({ session }: ClientState): Session {
-  if (!session) throw new ResponseError(ErrorCodes.ServerNotInitialized, 'the server is not initialized')
-  if (session.stopped) throw new ResponseError(ErrorCodes.InvalidRequest, 'the server is shut down')
+  if (!session) throw new ResponseError(ErrorCodes.ServerNotInitialized, 'The server is not initialized.')
+  if (session.stopped) throw new ResponseError(ErrorCodes.InvalidRequest, 'The server has been shut down.')
   return session
 }
 
@@ -182,7 +183,8 @@ async function runWithProgress<A>(
       progress.report(step.value)
       // Yield to the event loop to process pending messages, such as a cancellation or an edit.
       await new Promise<void>(resolve => void session.host.schedule(0, resolve))
-      if (token.isCancellationRequested) throw new ResponseError(LSPErrorCodes.RequestCancelled, 'cancelled')
+      if (token.isCancellationRequested)
+        throw new ResponseError(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
     }
   } finally {
     progress.done()

@@ -17,7 +17,6 @@ import {
   type WorkDoneProgressReporter,
   type WorkspaceFolder,
 } from 'vscode-languageserver'
-import { getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import { baseName } from '../core/source/source-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { parseSettings } from './client-settings.ts'
@@ -35,6 +34,7 @@ import {
 } from './position-encoding.ts'
 import { registerDiagnosticHandlers, shouldUsePullDiagnostics } from './pull-diagnostics.ts'
 import { createLineLookup, createRequestRunner, logError } from './request-runner.ts'
+import { createRuleUrlResolver } from './rule-links.ts'
 import { buildServerCapabilities } from './server-capabilities.ts'
 import {
   createSession,
@@ -117,16 +117,17 @@ export function serve(connection: Connection, createHost: HostFactory, options: 
 function registerLifecycleHandlers(server: Server): void {
   const { connection, options } = server
   connection.onInitialize((params): InitializeResult => {
-    if (server.session) throw new ResponseError(ErrorCodes.InvalidRequest, 'the server is initialized')
+    if (server.session) throw new ResponseError(ErrorCodes.InvalidRequest, 'The server is already initialized.')
     server.initializeParams = params
     server.client = fromInitializationOptions(params.initializationOptions)
     const { capabilities } = params
     server.encoding = choosePositionEncoding(capabilities.general?.positionEncodings)
     server.usesPullDiagnostics = shouldUsePullDiagnostics(capabilities, server.client)
     const { debounce = 150, version } = options
-    server.session = createSession(server.createHost(connection, server.client), createSessionOutput(server), {
+    const host = server.createHost(connection, server.client)
+    server.session = createSession(host, createSessionOutput(server), {
       debounce,
-      getDocsUrl: getRuleDocsUrl,
+      getDocsUrl: createRuleUrlResolver(server.client, host),
     })
     return {
       serverInfo: { name: 'foretell', ...(version ? { version } : {}) },

@@ -7,6 +7,7 @@
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
+import type { RuleUrlResolver } from '../core/editor/document-links.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { ParsedFile } from '../core/syntax/parsed-file.ts'
@@ -38,6 +39,7 @@ export interface RequestContext {
   readonly file: SourceFile
   readonly findings: readonly FindingAtOccurrence[]
   readonly toUri: UriResolver
+  readonly getDocsUrl: RuleUrlResolver
 }
 
 export interface SessionOutput {
@@ -58,7 +60,7 @@ export interface SessionOutput {
 export interface SessionOptions {
   /** The delay between an edit and the full pass in a small workspace, in milliseconds. */
   readonly debounce: number
-  readonly getDocsUrl: (rule: string) => string
+  readonly getDocsUrl: RuleUrlResolver
 }
 
 /** An open document, as the client sent it. */
@@ -224,6 +226,7 @@ export function findRequestContext(session: Session, uri: string): RequestContex
       return snapshot.getFileFindings(workspacePath)
     },
     toUri,
+    getDocsUrl: session.options.getDocsUrl,
   }
 }
 
@@ -261,7 +264,7 @@ function publishIncrementally(session: Session): void {
       if (uri !== undefined) publisher.updateFile(uri, toDiagnostics(findings, main.toUri, options.getDocsUrl))
     }
   } catch (error) {
-    output.onError('judging an edit', error)
+    output.onError('checking an edit', error)
   }
 }
 
@@ -286,12 +289,12 @@ function runFullPass(session: Session): void {
         if (step.done) publishAll(session, step.value)
         else session.cancelPass = host.schedule(0, runNextStep)
       } catch (error) {
-        output.onError('judging the workspace', error)
+        output.onError('checking the workspace', error)
       }
     }
     runNextStep()
   } catch (error) {
-    output.onError('judging the workspace', error)
+    output.onError('checking the workspace', error)
   }
 }
 

@@ -24,6 +24,7 @@ import {
   type WorkspaceEdit,
   type WorkspaceSymbol,
 } from 'vscode-languageserver'
+import type { RuleUrlResolver } from '../core/editor/document-links.ts'
 import type * as editor from '../core/editor/editor-types.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
 import type { Finding, FindingAtOccurrence } from '../core/findings/finding.ts'
@@ -68,19 +69,20 @@ const maxRelatedOccurrences = 10
 export function toDiagnostic(
   finding: FindingAtOccurrence,
   toUri: UriResolver,
-  getDocsUrl: (rule: string) => string,
+  getDocsUrl: RuleUrlResolver,
 ): Diagnostic {
   const related = [...finding.related, ...listOtherOccurrences(finding)].flatMap(({ span, message }) => {
     const location = toLocation(span, toUri)
     return location ? [{ location, message }] : []
   })
   const tags = getDiagnosticTags(finding)
+  const href = getDocsUrl(finding.rule)
   return {
     range: toRange(finding.span),
     severity: severities[finding.severity],
     source: 'foretell',
     code: finding.rule,
-    codeDescription: { href: getDocsUrl(finding.rule) },
+    ...(href === undefined ? {} : { codeDescription: { href } }),
     message: finding.message,
     ...(related.length ? { relatedInformation: related } : {}),
     ...(tags.length ? { tags } : {}),
@@ -98,8 +100,8 @@ function listOtherOccurrences({ span, occurrences }: FindingAtOccurrence): reado
     .slice(0, maxRelatedOccurrences)
   return others.map(({ span: { file, start, end } }) =>
     file === span.file
-      ? { span: { file, start, end }, message: 'the same fault' }
-      : { span: { file, start: 0, end: 0 }, message: 'the same fault in this file' },
+      ? { span: { file, start, end }, message: 'Same problem here' }
+      : { span: { file, start: 0, end: 0 }, message: 'Same problem in this file' },
   )
 }
 

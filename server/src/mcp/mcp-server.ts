@@ -6,11 +6,11 @@ import { tools } from './tools.ts'
 const maxResponseLength = 60_000
 
 const instructions = [
-  'Foretell reads the configuration of Apache Cassandra clusters and of WireGuard meshes as files.',
-  'It connects to nothing and changes nothing.',
-  'Begin with nodes, to see what is there; run check after every edit;',
-  'run simulate or resilience before something is switched off.',
-  'Say "unknown" where an answer says so: it is neither good nor bad news.',
+  'Foretell analyzes the configuration files of Apache Cassandra clusters and WireGuard meshes.',
+  'It never connects to a cluster and never changes a file.',
+  'Call nodes first to see which clusters were found. Call check after every edit.',
+  'Call simulate or resilience before taking a node, rack, datacenter or tunnel down.',
+  'If a result is "unknown", report it as unknown. It means neither success nor failure.',
 ].join(' ')
 
 /** The result of a CLI command: its exit status, standard output and standard error. */
@@ -52,5 +52,5 @@ function truncateResponse(text: string): string {
   const end = text.lastIndexOf('\n', maxResponseLength)
   const kept = text.slice(0, end > 0 ? end : maxResponseLength)
   const omittedCount = text.length - kept.length
-  return `${kept}\n\n… ${omittedCount} characters more: ask for a part, by path, cluster, keyspace or select.`
+  return `${kept}\n\n… ${omittedCount} more characters were omitted. Narrow the request with path, cluster, keyspace or select.`
 }

@@ -17,14 +17,17 @@ export interface ToolDefinition {
 const optionalString = (description: string) => z.optional(z.string().check(z.describe(description)))
 const optionalStrings = (description: string) => z.optional(z.array(z.string()).check(z.describe(description)))
 
-const path = optionalString('A folder below the root, relative to it. Without it everything is read.')
+const path = optionalString('Folder to analyze, relative to the workspace root. Defaults to the whole workspace.')
 const format = z.optional(
-  z.enum(['text', 'json']).check(z.describe('text: as people read it, and shorter (default). json: for a program.')),
+  z
+    .enum(['text', 'json'])
+    .check(z.describe('Use text (the default) for short, readable output, or json for structured data.')),
 )
-const verbose = z.optional(z.boolean().check(z.describe('Leave nothing out of the text.')))
+const verbose = z.optional(z.boolean().check(z.describe('Include all details in text output.')))
 const workspaceInputs = {
   cassandra: optionalString(
-    `Judge for this release instead of the recognised one: ${allVersionSeries.join(', ')}, or a patch level.`,
+    'Cassandra version to assume instead of the detected one: ' +
+      `${allVersionSeries.join(', ')}, with an optional patch number.`,
   ),
   cluster: optionalString('Only this cluster.'),
 }
@@ -32,8 +35,8 @@ const scenarioInputs = {
   keyspace: optionalString('Only this keyspace.'),
   level: optionalString('Only this consistency level, such as LOCAL_QUORUM.'),
   operation: z.optional(z.enum(['read', 'write', 'lwt', 'counter', 'batch', 'scan'])),
-  clientDatacenter: optionalString('Only clients of this datacenter.'),
-  replication: optionalString("A replication to try instead of the schema's: dc1:3,dc2:2 or 3 or SimpleStrategy:3."),
+  clientDatacenter: optionalString('Only clients in this datacenter.'),
+  replication: optionalString('Override the replication in the schema, as dc1:3,dc2:2 or 3 or SimpleStrategy:3.'),
   verbose,
 }
 
@@ -87,13 +90,16 @@ export const tools: readonly ToolDefinition[] = [
     name: 'check',
     title: 'Check configuration',
     description:
-      'Says what is wrong in the configuration of Cassandra clusters and WireGuard meshes, what will break later, why, and what to do. Run it after every edit of cassandra.yaml, rackdc and topology properties, CQL keyspaces, JVM options, WireGuard .conf, or of the compose files, manifests and inventories that declare them.',
+      'Reports current and future problems in the configuration of Cassandra clusters and WireGuard meshes, ' +
+      'why they matter, and how to fix them. Call it after every edit of cassandra.yaml, rackdc or topology ' +
+      'properties, CQL keyspaces, JVM options, WireGuard .conf files, or the Compose files, Kubernetes manifests and ' +
+      'Ansible inventories that declare nodes.',
     input: {
       paths: optionalStrings(
-        'Files or folders below the root whose findings are wanted; they are judged with all the others.',
+        'Show only findings in these files or folders, relative to the workspace root. The whole workspace is analyzed.',
       ),
-      select: optionalStrings('Only these rules, or groups of them: "seeds", "mtu/left-to-chance".'),
-      ignore: optionalStrings('All but these rules or groups.'),
+      select: optionalStrings('Only these rules or rule groups, such as "seeds" or "mtu/left-to-chance".'),
+      ignore: optionalStrings('Skip these rules or rule groups.'),
       ...workspaceInputs,
       format,
     },
@@ -101,12 +107,14 @@ export const tools: readonly ToolDefinition[] = [
   },
   {
     name: 'nodes',
-    title: 'Show what was recognised',
+    title: 'List clusters, nodes and keyspaces',
     description:
-      'Lists the clusters, datacenters, racks, nodes and keyspaces that the files describe, which files make each node, and what was left out and why. With settings: the value that each node really starts with, and the line to edit.',
+      'Lists the clusters, datacenters, racks, nodes and keyspaces that were found, the files of each node, and ' +
+      'which files were skipped and why. For each requested setting, also shows the effective value on each node ' +
+      'and the line that sets it.',
     input: {
       path,
-      settings: optionalStrings('Settings of cassandra.yaml to show for every node; nested ones dotted.'),
+      settings: optionalStrings('cassandra.yaml settings to show for every node. Use dots for nested settings.'),
       verbose,
       ...workspaceInputs,
       format,
@@ -117,7 +125,8 @@ export const tools: readonly ToolDefinition[] = [
     name: 'simulate',
     title: 'Simulate a failure',
     description:
-      'Shows which reads, writes and logins succeed while nodes, racks, datacenters, tunnels or gateways are down, and what to do afterwards. Call it before a restart, a removal or a failover.',
+      'Shows which reads, writes and logins succeed while nodes, racks, datacenters, tunnels or gateways are down, ' +
+      'and what to do afterward. Call it before a restart, a removal or a failover.',
     input: {
       path,
       lose: z
@@ -134,17 +143,23 @@ export const tools: readonly ToolDefinition[] = [
   },
   {
     name: 'resilience',
-    title: 'Show what keyspaces survive',
+    title: 'Show failure tolerance',
     description:
-      'Says for each keyspace, consistency level and client datacenter how many nodes, racks, datacenters, tunnels and gateways may be lost, the smallest losses that break it, and which nodes may be restarted together.',
+      'Shows how many node, rack, datacenter, tunnel and gateway failures each keyspace tolerates, by consistency ' +
+      'level and client datacenter. Also shows the smallest failures that make it unavailable, and which nodes can ' +
+      'be restarted together.',
     input: { path, ...scenarioInputs, ...workspaceInputs, format },
     toArgv: args => buildArgv('resilience', args),
   },
   {
     name: 'explain',
     title: 'Explain a rule',
-    description: 'The page of one rule: why it matters, what to do, an example, and its sources.',
-    input: { rule: z.string().check(z.describe('The id of a rule as in the findings, or a word to look for.')) },
-    toArgv: args => ['explain', '--', String(args.rule)],
+    description:
+      'Shows what a rule checks, why it matters, how to fix it, an example and its sources. ' +
+      'Given an error message from Cassandra, Java or WireGuard, lists the rules that can explain it.',
+    input: {
+      rule: z.string().check(z.describe('A rule id from a finding, an error message, or a word to search for.')),
+    },
+    toArgv: args => ['explain', '--format=markdown', '--', String(args.rule)],
   },
 ]

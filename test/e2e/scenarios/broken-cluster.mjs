@@ -69,7 +69,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await typeInPalette('mtu/above')
     await quickInput.locator('.monaco-list-row', { hasText: 'mtu/above-underlay' }).click()
     await page.getByRole('tab', { name: /^mtu\/above-underlay/ }).waitFor()
-    await whatIf.getByRole('heading', { name: 'What to do' }).waitFor()
+    await whatIf.getByRole('heading', { name: 'How to fix' }).waitFor()
     await picture('rule')
     await runCommand('View: Close Editor')
   })

@@ -6,7 +6,7 @@
 
 import { escapeMarkdownText, formatCodeSpan } from '../format/escape.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
-import { getRuleDocsUrl } from '../help/documentation-url.ts'
+import { formatRuleReference } from '../help/documentation-url.ts'
 import { summarizeToleranceChanges } from '../reports/tolerance-changes.ts'
 import { toOneBasedRange } from '../source/one-based-range.ts'
 import { type ChangeRow, describeStreamedAmount, groupChanges, summarizeChangeReport } from './change-groups.ts'
@@ -57,7 +57,7 @@ function renderRow({ finding, text, span }: ChangeRow, formatPath: (path: string
   const occurrenceCount = finding ? finding.occurrences.length : 1
   const first = formatCodeSpan(`${formatPath(span.file.path)}:${toOneBasedRange(span).start.line}`)
   const location = occurrenceCount > 1 ? `${first} and ${occurrenceCount - 1} more` : first
-  const rule = finding ? ` ([${finding.rule}](${getRuleDocsUrl(finding.rule)}))` : ''
+  const rule = finding ? ` (${formatRuleReference(finding.rule)})` : ''
   return `| ${finding?.severity ?? ''} | ${location} | ${escapeCell(text)}${rule} |`
 }
 

@@ -14,7 +14,8 @@ export function generateInitialForetellYaml(snapshot: Snapshot): string {
   const datacenters = listSortedNames(snapshot.clusters.flatMap(cluster => cluster.datacenters))
   const keyspaces = listSortedNames(snapshot.keyspaces.filter(keyspace => !keyspace.isSystem))
   const lines = [
-    '# What no other file says. All of it is optional; `foretell schema` describes every key.',
+    '# Facts that the Cassandra and WireGuard files do not contain. Every key is optional.',
+    '# Run `foretell schema` for a description of each key.',
     formatVersionLine(snapshot),
     ...formatSection(
       datacenters.map(name => `  ${toYamlScalar(name)}: { role: operational }`),
@@ -23,22 +24,24 @@ export function generateInitialForetellYaml(snapshot: Snapshot): string {
     ...formatSection(snapshot.nodes.map(formatNodeLine), 'nodes:'),
     ...formatSection(
       formatWorkloadLines(keyspaces, datacenters),
-      '# Who reads and writes what, how, and from where.',
+      '# How clients use each keyspace: consistency levels and client datacenters. These values are guesses, so check them.',
       'workloads:',
     ),
     ...formatSection(
       formatLinkLines(datacenters),
-      '# What the network below the tunnels carries, as `tracepath` shows it, and how far the datacenters are apart.',
+      '# The MTU of the network that carries the tunnels (measure it with `tracepath`),',
+      '# and the round-trip time and bandwidth between datacenters.',
       '# network:',
       '#   underlayMtu: 1500',
       '#   links:',
     ),
     '',
+    '# The longest outage that must not need a repair, and the time in which every table is repaired once.',
     '# longestOutage: 6h',
     '# repair: { interval: 7d }',
     ...formatSection(
       formatAssertionLines(keyspaces, datacenters[0]),
-      '# Promises that are checked in the editor and in CI.',
+      '# Failures that the cluster must survive. Foretell checks these assertions in the editor and in CI.',
       '# assertions:',
     ),
   ]

@@ -1,40 +1,58 @@
 /**
- * Renders a rule's example as Markdown: a sentence that describes the setup, then each file under its path. The fixture
- * notation is described in CONTRIBUTING.md; its marks are for the tests and are left out.
+ * Converts a rule's example to page blocks: a sentence that describes the setup, then each file under its path. The
+ * fixture notation is described in CONTRIBUTING.md.
  */
 import { capitalize, pluralize } from '../format/text-format.ts'
+import { type CodeLine, createTextBlock, type LineMark, type PageBlock } from './page-blocks.ts'
 
-const markLine = /^\s*(?:#|--|\/\/|!)\s*\^+(?:\.\.\.)?\s*(?:💡\s*)?(?:error|warning|info|hint)\[/u
+const markLine = /^(\s*)(#|--|\/\/|!)(\s*)(\^+)(\.\.\.)?\s*(?:💡\s*)?(?:error|warning|info|hint)\[([\w/-]+)\]/u
 
 /** A `#- header` line and the lines up to the next one. */
 interface Section {
   readonly header: string
-  readonly lines: string[]
+  readonly lines: CodeLine[]
 }
 
-export function renderRuleExample(fixture: string): string {
-  const sections = splitSections(fixture)
-  const headers = sections.map(({ header }) => header)
-  const editIndex = headers.includes('edit') ? headers.indexOf('edit') : headers.length
-  const before = renderRevision(sections.slice(0, editIndex))
-  if (editIndex === headers.length) return before.join('\n\n')
-  const after = renderRevision(sections.slice(editIndex + 1))
-  return [...before, after.length > 0 ? 'Then changed:' : 'Then nothing changes.', ...after].join('\n\n')
+/** Converts a fixture. Only the marks of the given rule are kept. */
+export function buildRuleExample(fixture: string, ruleId: string): readonly PageBlock[] {
+  const sections = splitSections(fixture, ruleId)
+  const editIndex = sections.findIndex(({ header }) => header === 'edit')
+  if (editIndex < 0) return buildRevision(sections)
+  const after = buildRevision(sections.slice(editIndex + 1))
+  return [
+    ...buildRevision(sections.slice(0, editIndex)),
+    createTextBlock(after.length > 0 ? 'After the edit:' : 'The edit changes nothing.'),
+    ...after,
+  ]
 }
 
-function splitSections(fixture: string): Section[] {
+function splitSections(fixture: string, ruleId: string): Section[] {
   const sections: Section[] = []
-  for (const line of fixture.split('\n')) {
-    if (line.startsWith('#- ')) sections.push({ header: line.slice(3).trim(), lines: [] })
-    else if (!markLine.test(line)) sections.at(-1)?.lines.push(line)
+  for (const text of fixture.split('\n')) {
+    const lines = sections.at(-1)?.lines ?? []
+    const match = markLine.exec(text)
+    if (text.startsWith('#- ')) sections.push({ header: text.slice(3).trim(), lines: [] })
+    else if (!match) lines.push({ text, marks: [] })
+    else if (match[6] === ruleId) {
+      const marked = lines.pop()
+      if (marked) lines.push({ text: marked.text, marks: [...marked.marks, toLineMark(match, marked.text)] })
+    }
   }
   return sections
 }
 
-/** The paragraphs for the sections on one side of `#- edit`. */
-function renderRevision(sections: readonly Section[]): string[] {
+/** Carets that touch the comment marker also cover its columns, and `...` extends them to the end of the line. */
+function toLineMark(match: RegExpExecArray, markedText: string): LineMark {
+  const [, indent = '', commentMarker = '', gap = '', carets = '', toLineEnd] = match
+  const caretStart = indent.length + commentMarker.length + gap.length
+  const column = gap === '' ? indent.length : caretStart
+  return { column, length: (toLineEnd ? markedText.length : caretStart + carets.length) - column }
+}
+
+/** Builds the blocks for the sections on one side of `#- edit`. */
+function buildRevision(sections: readonly Section[]): PageBlock[] {
   const setup: string[] = []
-  const paragraphs: string[] = []
+  const blocks: PageBlock[] = []
   let hasCluster = false
   for (const section of sections) {
     const [directive, value = ''] = section.header.split(': ')
@@ -44,16 +62,15 @@ function renderRevision(sections: readonly Section[]): string[] {
     } else if (directive === 'mesh')
       setup.push(hasCluster ? 'connected by a full WireGuard mesh' : `a healthy WireGuard mesh of ${value} hosts`)
     else if (directive === 'cassandra') setup.push(`Cassandra ${value}`)
-    else if (directive === 'today') setup.push(`on ${value}`)
-    else if (directive === 'removed') paragraphs.push(`\`${value}\` is removed.`)
-    else if (directive !== 'isolated') paragraphs.push(renderFile(section))
+    else if (directive === 'today') setup.push(`checked on ${value}`)
+    else if (directive === 'removed') blocks.push(createTextBlock(`\`${value}\` is removed.`))
+    else if (directive !== 'isolated') blocks.push(buildFile(section))
   }
-  if (setup.length === 0) return paragraphs
-  const startsWithFile = paragraphs[0]?.endsWith('```') ?? false
-  return [capitalize(setup.join(', ')) + (startsWithFile ? ', with:' : '.'), ...paragraphs]
+  if (setup.length === 0) return blocks
+  return [createTextBlock(capitalize(setup.join(', ')) + (blocks[0]?.kind === 'code' ? ', with:' : '.')), ...blocks]
 }
 
-/** `shape` is datacenters × nodes, such as `2x3`. */
+/** `size` is datacenters × nodes, such as `2x3`. */
 function describeCluster(size: string): string {
   const [datacenters, nodes] = size.split('x').map(Number)
   const nodeCount = pluralize(nodes!, 'node')
@@ -67,12 +84,13 @@ const languageByExtension: readonly (readonly [RegExp, string])[] = [
   [/\.(?:conf|properties)$/, 'ini'],
 ]
 
-function renderFile({ header, lines }: Section): string {
+function buildFile({ header, lines: allLines }: Section): PageBlock {
   const [, path = header, patch, removedKey] = /^(\S+) \((patch)(?:, without (\w+))?\)$/.exec(header) ?? []
-  const code = lines.join('\n').trim().replaceAll('```', "'''")
-  if (removedKey && code === '') return `\`${removedKey}\` is removed from \`${path}\`.`
+  const hasText = ({ text }: CodeLine) => text.trim() !== ''
+  const lines = allLines.slice(Math.max(0, allLines.findIndex(hasText)), allLines.findLastIndex(hasText) + 1)
+  if (removedKey && lines.length === 0) return createTextBlock(`\`${removedKey}\` is removed from \`${path}\`.`)
   const removal = removedKey ? `; \`${removedKey}\` is not set` : ''
   const note = patch ? ` (excerpt${removal})` : ''
   const language = languageByExtension.find(([extension]) => extension.test(path))?.[1] ?? 'text'
-  return `\`${path}\`${note}\n\n\`\`\`${language}\n${code}\n\`\`\``
+  return { kind: 'code', caption: `\`${path}\`${note}`, language, lines }
 }

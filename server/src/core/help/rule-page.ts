@@ -1,10 +1,13 @@
 /**
- * Renders the documentation of a rule as Markdown, for the editor's *Explain Rule* command, `foretell explain` and
- * docs/rules.md.
+ * Builds the documentation of a rule, for the editor's *Explain Rule* command, `foretell explain` and the pages in
+ * docs/rules.
  */
+import { capitalize } from '../format/text-format.ts'
 import { allRules } from '../rules/all-rules.ts'
-import { type AnyRule, type Severity, severityByEffect } from '../rules/rule.ts'
-import { renderRuleExample } from './rule-example.ts'
+import { type AnyRule, type Certainty, type Effect, type Severity, severityByEffect } from '../rules/rule.ts'
+import { shortenExample } from './example-excerpt.ts'
+import { createPlainCodeBlock, createTextBlock, type PageBlock, renderBlocks } from './page-blocks.ts'
+import { buildRuleExample } from './rule-example.ts'
 
 export function findRuleById(id: string): AnyRule | undefined {
   return allRules.find(rule => rule.id === id)
@@ -15,45 +18,111 @@ export function getDefaultSeverity({ effects }: AnyRule): Severity {
   return severityByEffect[effects[0]]
 }
 
-/** Formats the possible severities of the rule's findings, each with its effect: `error (never works)`. */
-export function formatRuleSeverities({ effects }: AnyRule): string {
-  return effects.map(effect => `${severityByEffect[effect]} (${effect.replaceAll('-', ' ')})`).join(', ')
-}
-
 /** Lists the id and title of every rule for a quick pick, sorted by id. */
 export function listRuleTitles(): readonly { readonly id: string; readonly title: string }[] {
   return allRules.map(({ id, title }) => ({ id, title })).sort((a, b) => (a.id < b.id ? -1 : 1))
 }
 
+export const effectLabels: { readonly [E in Effect]: string } = {
+  refuses: 'the configuration is rejected',
+  'never-works': 'cannot work as configured',
+  'loses-data': 'data can be lost',
+  'breaks-promise': 'an assertion in foretell.yaml fails or cannot be checked',
+  'breaks-later': 'works now, but can fail later',
+  exposes: 'security risk',
+  costs: 'has a cost, such as speed or resources',
+  informs: 'worth knowing',
+  tidies: 'cleanup',
+}
+
+export const certaintyLabels: { readonly [C in Certainty]: string } = {
+  proven: 'verified behavior',
+  advice: 'recommendation',
+}
+
 const exemptionNotes = {
-  all: '',
-  'multi-node': ' Not reported for a cluster of one node.',
-  production: ' Not reported for a development cluster (one node in a container or on a loopback address).',
+  all: [],
+  'multi-node': ['Only errors are reported for a single-node cluster.'],
+  production: [
+    'Only errors are reported for a development cluster (one node in a container or on a loopback address).',
+  ],
 } as const
 
-/** Renders the page of a rule. The Markdown starts with a level-1 heading. */
-export function renderRulePage(rule: AnyRule): string {
-  const versions = rule.versions === 'all' ? 'every release' : `Cassandra ${rule.versions.join(', ')}`
+export interface RulePage {
+  readonly id: string
+  readonly summary: readonly PageBlock[]
+  readonly sections: readonly { readonly heading: string; readonly blocks: readonly PageBlock[] }[]
+}
+
+export interface RulePageOptions {
+  /** Shows only the relevant lines of the example, and no counterexample. */
+  readonly shortExample?: boolean
+  /** The terminal output for the example. */
+  readonly exampleOutput?: string
+  /** The page is one of many in a file. It has lower headings, and leaves suppression to the index of the pages. */
+  readonly isEmbedded?: boolean
+}
+
+export function buildRulePage(rule: AnyRule, options: RulePageOptions = {}): RulePage {
+  const severities = rule.effects.map(effect => `${severityByEffect[effect]} (${effectLabels[effect]})`)
+  const facts = [
+    `Severity: ${severities.join(' or ')}`,
+    `Basis: ${certaintyLabels[rule.certainty]}`,
+    `Cassandra versions: ${rule.versions === 'all' ? 'all' : rule.versions.join(', ')}`,
+  ]
+  const suppression = options.isEmbedded ? [] : [describeSuppression(rule.id)]
+  return {
+    id: rule.id,
+    summary: [createTextBlock(capitalize(rule.title)), { kind: 'list', items: facts }],
+    sections: [
+      { heading: 'What it checks', blocks: describeCheck(rule) },
+      { heading: 'Why it matters', blocks: [createTextBlock(rule.rationale)] },
+      { heading: 'How to fix', blocks: [rule.remedy, ...suppression].map(createTextBlock) },
+      { heading: 'Example', blocks: buildExampleSection(rule, options) },
+      { heading: 'Sources', blocks: [{ kind: 'list', items: rule.sources }] },
+    ],
+  }
+}
+
+/** Renders the page of a rule as Markdown. It starts with a heading that holds the rule id. */
+export function renderRulePage(rule: AnyRule, options: RulePageOptions = {}): string {
+  const { id, summary, sections } = buildRulePage(rule, options)
+  const level = options.isEmbedded ? '##' : '#'
   return [
-    `# ${rule.id}`,
-    `**${capitalize(rule.title)}** · ${formatRuleSeverities(rule)} · ${rule.certainty} · ${versions}`,
-    '## Why it matters',
-    rule.rationale + exemptionNotes[rule.appliesTo ?? 'all'],
-    '## What to do',
-    rule.remedy,
-    '## Found in',
-    renderRuleExample(rule.invalid),
-    '## Not found in',
-    renderRuleExample(rule.valid),
-    '## Sources',
-    rule.sources.map(source => `- ${source}`).join('\n'),
-    [
-      `To leave it alone in one place, write above the line: \`# foretell: ignore ${rule.id} <the reason>\`.`,
-      `To turn it off, in foretell.yaml: \`rules: { "${rule.id}": "off" }\`.`,
-    ].join(' '),
+    `${level} ${id}`,
+    renderBlocks(summary),
+    ...sections.flatMap(({ heading, blocks }) => [`${level}# ${heading}`, renderBlocks(blocks)]),
   ].join('\n\n')
 }
 
-function capitalize(text: string): string {
-  return text.slice(0, 1).toUpperCase() + text.slice(1)
+export function describeSuppression(ruleId: string): string {
+  return (
+    `To ignore one finding, add the comment \`# foretell: ignore ${ruleId} REASON\` above its line. ` +
+    `To turn the rule off, set \`rules: { "${ruleId}": "off" }\` in foretell.yaml.`
+  )
+}
+
+function describeCheck({ description, title, scope, appliesTo, errorMessages = [] }: AnyRule): readonly PageBlock[] {
+  const sentences = [
+    description ?? `${capitalize(title)}.`,
+    ...(scope === 'change' ? ['This rule runs only when two revisions are compared, as in `foretell diff`.'] : []),
+    ...exemptionNotes[appliesTo ?? 'all'],
+  ]
+  const text = createTextBlock(sentences.join(' '))
+  if (errorMessages.length === 0) return [text]
+  const wildcardNote = errorMessages.some(message => message.includes('…')) ? ' (… stands for any text)' : ''
+  return [text, createPlainCodeBlock(`Error messages that you may see${wildcardNote}:`, errorMessages)]
+}
+
+function buildExampleSection(rule: AnyRule, { shortExample, exampleOutput }: RulePageOptions): readonly PageBlock[] {
+  const invalid = buildRuleExample(rule.invalid, rule.id)
+  if (shortExample) return shortenExample(invalid)
+  const outputCaption = `\`foretell ${rule.scope === 'change' ? 'diff' : 'check'}\` reports:`
+  return [
+    createTextBlock('The rule reports this configuration.'),
+    ...invalid,
+    ...(exampleOutput === undefined ? [] : [createPlainCodeBlock(outputCaption, exampleOutput.split('\n'))]),
+    createTextBlock('The rule does not report this configuration.'),
+    ...buildRuleExample(rule.valid, rule.id),
+  ]
 }

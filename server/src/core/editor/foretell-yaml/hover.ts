@@ -7,7 +7,7 @@ import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
-import { getRuleDocsUrl } from '../../help/documentation-url.ts'
+import { formatRuleReference } from '../../help/documentation-url.ts'
 import { findRuleById } from '../../help/rule-page.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { parseAssertion, type ValidAssertion } from '../../model/project-config/assertion.ts'
@@ -59,7 +59,7 @@ function describeLinkRequests(clusters: readonly Cluster[], offset: number): str
 function getRuleHover({ text, span }: ConfigName): Hover | undefined {
   const rule = findRuleById(text)
   return (
-    rule && { span, markdown: `**${rule.title}**\n\n${rule.rationale}\n\n[${rule.id}](${getRuleDocsUrl(rule.id)})` }
+    rule && { span, markdown: `**${rule.title}**\n\n${rule.rationale}\n\nDetails: ${formatRuleReference(rule.id)}` }
   )
 }
 

@@ -1,0 +1,22 @@
+/**
+ * Serves the page of each rule as a read-only document, which diagnostics and rule ids link to.
+ *
+ * A link to a file in the extension would not work in the browser, and VS Code ignores a `command:` link in the hover
+ * of a diagnostic.
+ */
+import * as vscode from 'vscode'
+import type { ServerLifecycle } from './server-lifecycle.ts'
+import { requestRulePage } from './server-requests.ts'
+
+export const rulePageScheme = 'foretell-rule'
+
+export function registerRuleDocuments(server: ServerLifecycle): vscode.Disposable {
+  return vscode.workspace.registerTextDocumentContentProvider(rulePageScheme, {
+    async provideTextDocumentContent({ path }) {
+      const ruleId = path.slice('/'.length, -'.md'.length)
+      await server.ensureStarted()
+      const { markdown } = await requestRulePage(server.client, ruleId)
+      return markdown === '' ? `Unknown rule "${ruleId}".` : markdown
+    },
+  })
+}
