@@ -43,7 +43,7 @@ function buildSearchDocument(query: string, errorMatches: readonly ErrorMatch[])
     ),
     {
       kind: 'footnote',
-      text: 'Run `foretell check` to see which rules apply to your files, or `foretell explain RULE` to read about one.',
+      text: 'Run `foretell check` to see which rules report your files, or `foretell explain RULE` for details.',
     },
   ]
 }

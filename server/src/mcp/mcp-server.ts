@@ -52,5 +52,6 @@ function truncateResponse(text: string): string {
   const end = text.lastIndexOf('\n', maxResponseLength)
   const kept = text.slice(0, end > 0 ? end : maxResponseLength)
   const omittedCount = text.length - kept.length
-  return `${kept}\n\n… ${omittedCount} more characters were omitted. Narrow the request with path, cluster, keyspace or select.`
+  const advice = 'Narrow the request with path, cluster, keyspace or select.'
+  return `${kept}\n\n… ${omittedCount} more characters were omitted. ${advice}`
 }

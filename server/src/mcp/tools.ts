@@ -96,7 +96,7 @@ export const tools: readonly ToolDefinition[] = [
       'Ansible inventories that declare nodes.',
     input: {
       paths: optionalStrings(
-        'Show only findings in these files or folders, relative to the workspace root. The whole workspace is analyzed.',
+        'Show only findings in these files or folders, relative to the root. All files are still analyzed.',
       ),
       select: optionalStrings('Only these rules or rule groups, such as "seeds" or "mtu/left-to-chance".'),
       ignore: optionalStrings('Skip these rules or rule groups.'),

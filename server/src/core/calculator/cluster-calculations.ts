@@ -118,6 +118,7 @@ export const stalenessCalculation = defineCalculation(
   ({ n, r, w, versions, roundTripMs }) => {
     const quorum = { replicas: n, read: Math.min(r, n), written: Math.min(w, n) }
     const pStale = computeQuorumMissProbability(quorum)
+    const staleShare = formatEstimate({ value: pStale, unit: 'share', relation: 'about' })
     const versionCounts = typeof versions === 'number' ? [versions] : versions
     const steps: CalculationStep[] = [
       {
@@ -125,7 +126,7 @@ export const stalenessCalculation = defineCalculation(
         text:
           pStale === 0
             ? 'none, because every read includes a replica that has the latest write'
-            : `${formatEstimate({ value: pStale, unit: 'share', relation: 'about' })} of reads miss the latest write until it reaches the other replicas`,
+            : `${staleShare} of reads miss the latest write until it reaches the other replicas`,
       },
     ]
     if (roundTripMs) {

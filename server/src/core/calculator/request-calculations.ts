@@ -119,7 +119,7 @@ export const latencyCalculation = defineCalculation(
     if (time?.worstLeaderMillis && time.worstLeaderMillis > time.minMillis)
       steps.push({
         label: 'Slowest leader',
-        text: `${formatEstimate(atLeastMillis(time.worstLeaderMillis))}, because the leader of a counter write is a random replica`,
+        text: `${formatEstimate(atLeastMillis(time.worstLeaderMillis))}, because a random replica leads the write`,
       })
     return {
       values: {

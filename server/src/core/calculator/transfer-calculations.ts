@@ -52,7 +52,7 @@ export const wanTrafficCalculation = defineCalculation(
         label: 'Link',
         text: tooSlow
           ? 'too slow for this write traffic'
-          : `these writes use ${formatEstimate({ value: utilization, unit: 'share', relation: 'atLeast' })} of its bandwidth`,
+          : `${formatEstimate({ value: utilization, unit: 'share', relation: 'atLeast' })} used by these writes`,
       })
     return {
       values: {
@@ -80,7 +80,7 @@ export const tunnelEfficiencyCalculation = defineCalculation(
       steps: [
         {
           label: 'Payload',
-          text: `${formatEstimate({ value, unit: 'share', relation: 'about' })} of the bytes on the wire, for full-size packets`,
+          text: `${formatEstimate({ value, unit: 'share', relation: 'about' })} of each full-size packet`,
         },
       ],
       assumptions: [],

@@ -24,7 +24,8 @@ export function generateInitialForetellYaml(snapshot: Snapshot): string {
     ...formatSection(snapshot.nodes.map(formatNodeLine), 'nodes:'),
     ...formatSection(
       formatWorkloadLines(keyspaces, datacenters),
-      '# How clients use each keyspace: consistency levels and client datacenters. These values are guesses, so check them.',
+      '# How clients use each keyspace: consistency levels and client datacenters.',
+      '# These values are guesses, so check them.',
       'workloads:',
     ),
     ...formatSection(
