@@ -55,7 +55,7 @@ test.each([
   ],
   ['shop', 'my-store', 'Cassandra will reject this name. Use at most 48 letters, digits and underscores.'],
   ['shop', 'system_auth', 'The name `system_auth` is reserved for a system keyspace.'],
-  ['CREATE', 'x', 'Nothing here has a name that can be changed.'],
+  ['CREATE', 'x', 'There is nothing to rename at this position.'],
 ])('rejects %s → %s with a reason', async (word, newName, message) => {
   const lsp = await startLspSession(createTwoDcFiles())
   await expect(rename(lsp, word, newName)).rejects.toMatchObject({ code: LSPErrorCodes.RequestFailed, message })

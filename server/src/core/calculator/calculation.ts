@@ -48,16 +48,20 @@ export function defineCalculation<Shape extends z.core.$ZodLooseShape>(
   }
 }
 
-export const nonNegativeNumber = z.number('a number').check(z.minimum(0, 'a number from 0 on'))
-export const positiveNumber = z.number('a number').check(z.positive('a number above 0'))
+export const nonNegativeNumber = z.number('a number').check(z.minimum(0, 'a number that is 0 or greater'))
+export const positiveNumber = z.number('a number').check(z.positive('a number greater than 0'))
 export const nonNegativeInteger = z
-  .number('a whole number')
-  .check(z.int('a whole number'), z.minimum(0, 'a number from 0 on'))
-export const positiveInteger = nonNegativeInteger.check(z.positive('a number above 0'))
-export const fractionInput = nonNegativeNumber.check(z.maximum(1, 'a share from 0 to 1'))
+  .number('an integer')
+  .check(z.int('an integer'), z.minimum(0, 'a number that is 0 or greater'))
+export const positiveInteger = nonNegativeInteger.check(z.positive('a number greater than 0'))
+export const fractionInput = nonNegativeNumber.check(z.maximum(1, 'a fraction from 0 to 1'))
 export const booleanInput = z.boolean('true or false')
 export const nameInput = z.string('a name')
-export const countByDatacenter = z.record(z.string(), nonNegativeInteger, 'datacenters, each with a number')
+export const countByDatacenter = z.record(
+  z.string(),
+  nonNegativeInteger,
+  'an object with a number for each datacenter, such as {"dc1": 3}',
+)
 export const versionInput = z._default(
   z.enum(allVersionSeries as unknown as [VersionSeries, ...VersionSeries[]], `one of ${allVersionSeries.join(', ')}`),
   latestStableSeries,
@@ -67,20 +71,23 @@ export const consistencyLevelInput = z.enum(consistencyLevels, `one of ${consist
 /** Creates the schema of the Cassandra settings that the user may override. Each key includes its unit. */
 export const createSettingsInput = () =>
   z._default(
-    z.strictObject({
-      hintThrottleKiB: z.optional(nonNegativeNumber),
-      hintThreads: z.optional(positiveInteger),
-      hintWindowS: z.optional(nonNegativeNumber),
-      hintsPerHostBytes: z.optional(nonNegativeNumber),
-      hintsEnabled: z.optional(booleanInput),
-      phi: z.optional(positiveNumber),
-      compactionMiBps: z.optional(nonNegativeNumber),
-      streamOutBps: z.optional(nonNegativeNumber),
-      interDcBps: z.optional(nonNegativeNumber),
-      entireBps: z.optional(nonNegativeNumber),
-      entireInterDcBps: z.optional(nonNegativeNumber),
-      writeTimeoutMs: z.optional(nonNegativeNumber),
-    }),
+    z.strictObject(
+      {
+        hintThrottleKiB: z.optional(nonNegativeNumber),
+        hintThreads: z.optional(positiveInteger),
+        hintWindowS: z.optional(nonNegativeNumber),
+        hintsPerHostBytes: z.optional(nonNegativeNumber),
+        hintsEnabled: z.optional(booleanInput),
+        phi: z.optional(positiveNumber),
+        compactionMiBps: z.optional(nonNegativeNumber),
+        streamOutBps: z.optional(nonNegativeNumber),
+        interDcBps: z.optional(nonNegativeNumber),
+        entireBps: z.optional(nonNegativeNumber),
+        entireInterDcBps: z.optional(nonNegativeNumber),
+        writeTimeoutMs: z.optional(nonNegativeNumber),
+      },
+      'an object',
+    ),
     {},
   )
 
@@ -113,6 +120,6 @@ export class SettingDefaults {
   /** Describes the defaults that were used. */
   get assumptions(): readonly string[] {
     const usedDefaults = this.#usedDefaults
-    return usedDefaults.length === 0 ? [] : [`the defaults of Cassandra ${this.#series}: ${usedDefaults.join(', ')}`]
+    return usedDefaults.length === 0 ? [] : [`Cassandra ${this.#series} defaults for ${usedDefaults.join(', ')}`]
   }
 }
