@@ -97,6 +97,13 @@ test.each(['pretty', 'json', 'markdown', 'sarif'])('diff prints no workflow comm
   }
 })
 
+test('diff prints workflow commands for new findings in the github format', async () => {
+  const { output } = await diff('github')
+  for (const line of output.trimEnd().split('\n'))
+    expect(line).toMatch(/^::(?:error|warning|notice) file=[^,:]+,line=\d+/)
+  expect(output).not.toContain('##[')
+})
+
 test.each(['pretty', 'concise', 'markdown', 'github'])('%s escapes control characters in paths', async format => {
   const { output } = await check(format)
   expect(output).toMatch(/x(?:\\n|\\\\n)/)

@@ -76,9 +76,9 @@ export async function runCommandLine(argv: readonly string[], baseHost: Host): P
       host.write(`${formatCommandHelp(first)}\n`)
       return 0
     }
-    // Only `check` emits workflow commands for a CI runner, and it escapes its own output.
+    // Only `check` and `diff` emit workflow commands for a CI runner, and they escape their own output.
     const write = (text: string) => baseHost.write(escapeCiCommands(text))
-    return await commandHandlers[first](rest, first === 'check' ? host : { ...host, write })
+    return await commandHandlers[first](rest, first === 'check' || first === 'diff' ? host : { ...host, write })
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     host.writeStderr(`foretell: ${error.message}\n`)
