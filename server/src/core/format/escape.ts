@@ -56,7 +56,7 @@ export function escapeMarkdownText(text: string): string {
     .replace(/[\\`*~[\]|]/g, '\\$&')
     .replace(/&(?=[#\w]{1,40};)/g, '&amp;')
     .replaceAll('<', '&lt;')
-    .replace(/@(?=\w)|:(?=\/\/)|\bwww(?=\.)|#(?=\d)/gi, '$&\u200b')
+    .replace(/@(?=\w)|:(?=\/\/)|(?<!:)\/(?=\/\S)|\bwww(?=\.)|#(?=\d)/gi, '$&\u200b')
 }
 
 /** Escapes text for HTML, so that it cannot start an element, an attribute or an entity. */
@@ -77,8 +77,8 @@ export function formatBold(name: string): string {
 }
 
 function joinIntoOneLine(text: string): string {
-  if (!text.includes('\n')) return text
-  const lines = text.split('\n').map(line => line.trim())
+  if (!/[\r\n]/.test(text)) return text
+  const lines = text.split(/[\r\n]/).map(line => line.trim())
   return lines.filter(line => line !== '').join(' ')
 }
 
@@ -92,13 +92,23 @@ export function formatCodeSpan(text: string): string {
   return `${fence}${padding}${escapeControlCharacters(text).replaceAll('|', '\\|')}${padding}${fence}`
 }
 
-/** Renders a message as inline Markdown. Text in backticks becomes a code span, and the rest is escaped. */
+/**
+ * Renders a message as inline Markdown. Text in backticks becomes a code span, and the rest is escaped. The result is
+ * not safe inside raw HTML, where backticks do not form a code span.
+ */
 export function renderMarkdownText(text: string): string {
-  const parts = text.split('`')
-  if (parts.length % 2 === 0) return escapeMarkdownText(text)
-  return parts
-    .map((part, index) => (index % 2 === 0 || part === '' ? escapeMarkdownText(part) : formatCodeSpan(part)))
-    .join('')
+  const parts = joinIntoOneLine(text).split('`')
+  // An empty span would vanish, and the text on its two sides could join into a mention or a URL.
+  if (parts.length % 2 === 0 || text.includes('``')) return escapeMarkdownText(text)
+  return parts.map((part, index) => (index % 2 === 0 ? escapeMarkdownText(part) : renderCodePart(part))).join('')
+}
+
+/** Keeps pipes outside the code span, because inside one the escaping backslash is visible except in a table. */
+function renderCodePart(code: string): string {
+  return code
+    .split('|')
+    .map(piece => piece && formatCodeSpan(piece))
+    .join('\\|')
 }
 
 /** Encodes a path as a relative URI, in which `#` and `?` are part of the path. */
