@@ -85,8 +85,8 @@ function generateManifest(): string {
   const setting = json.contributes.configuration.properties['foretell.cassandraRelease']
   setting.examples = listedVersions.map(({ series }) => series)
   setting.markdownDescription = setting.markdownDescription.replace(
-    /judged as: .*?, or one with/,
-    `judged as: ${seriesAsMarkdown}, or one with`,
+    /against: .*?, or an exact version/,
+    `against: ${seriesAsMarkdown}, or an exact version`,
   )
   return `${JSON.stringify(json, undefined, 2)}\n`
 }

@@ -29,7 +29,7 @@ export function createChangeTree() {
   return {
     show(base: string, result: CompareResponse) {
       groups = result.groups
-      view.message = result.problem ?? `Against ${base}: ${result.verdict}`
+      view.message = result.problem ?? `Compared with ${base}: ${result.verdict}`
       changed.fire(undefined)
     },
     dispose: () => vscode.Disposable.from(view, changed).dispose(),

@@ -37,7 +37,7 @@ export function registerCommands(
         await run(...args)
       } catch (error) {
         client.error(`The command ${name} failed`, error, false)
-        const message = 'Foretell could not do that; its log says where it failed.'
+        const message = 'The command failed. See the Foretell log for details.'
         if ((await vscode.window.showErrorMessage(message, 'Show Log')) !== undefined) client.outputChannel.show()
       }
     })
@@ -104,7 +104,7 @@ async function simulateFailure(
   )
   if (targets.length === 0) {
     void vscode.window.showInformationMessage(
-      'Foretell found no nodes here: open a folder with cassandra.yaml files or a foretell.yaml.',
+      'No Cassandra nodes were found. Open a folder with cassandra.yaml files or a foretell.yaml.',
     )
     return
   }
@@ -123,13 +123,13 @@ async function showMenu(): Promise<void> {
     [
       { label: '$(warning) Show problems', command: 'workbench.actions.view.problems' },
       { label: '$(flame) Simulate failure…', command: 'foretell.simulate' },
-      { label: '$(database) Show what a keyspace survives', command: 'foretell.showKeyspace' },
+      { label: '$(database) Show keyspace failure tolerance…', command: 'foretell.showKeyspace' },
       { label: '$(type-hierarchy) Show cluster map', command: 'foretell.showClusterMap' },
       { label: '$(debug-restart) Plan rolling restart', command: 'foretell.planRollingRestart' },
       { label: '$(checklist) Plan a change…', command: 'foretell.planChange' },
       { label: '$(git-compare) Compare with branch…', command: 'foretell.compareWithBranch' },
-      { label: '$(versions) Set Cassandra release…', command: 'foretell.setCassandraRelease' },
-      { label: '$(arrow-up) Migrate to release…', command: 'foretell.migrateToRelease' },
+      { label: '$(versions) Set Cassandra version…', command: 'foretell.setCassandraRelease' },
+      { label: '$(arrow-up) Migrate to version…', command: 'foretell.migrateToRelease' },
       { label: '$(book) Explain a rule…', command: 'foretell.explainRule' },
       { label: '$(list-tree) Show clusters', command: 'foretell.clusters.focus' },
       { label: '$(refresh) Restart server', command: 'foretell.restartServer' },

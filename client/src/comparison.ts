@@ -81,7 +81,7 @@ export function createComparison(
       const { problem, markdown } = await enqueue(() => runComparison(params))
       if (problem !== undefined) return void vscode.window.showWarningMessage(problem)
       await vscode.commands.executeCommand('foretell.changes.focus')
-      await reports.show(`Change against ${params.base}`, markdown)
+      await reports.show(`Changes since ${params.base}`, markdown)
     },
     clear: async () => void (await enqueue(() => runComparison({}))),
     dispose: () => vscode.Disposable.from(...subscriptions, diagnosticCollection, changed, tree, lenses).dispose(),
@@ -89,14 +89,14 @@ export function createComparison(
 }
 
 async function pickBase(): Promise<string | vscode.Uri | undefined> {
-  const title = 'What do the edits since a branch do to running clusters?'
+  const title = 'See how your edits affect running clusters'
   const [revisionItem, folderItem] = [
-    '$(git-commit) A branch, tag or commit by its name…',
+    '$(git-commit) Enter a branch, tag or commit…',
     '$(folder) Another copy of this folder…',
   ]
   const picked = await vscode.window.showQuickPick([...(await listBranches()), revisionItem, folderItem], {
     title,
-    placeHolder: 'Pick what to compare with',
+    placeHolder: 'Select the branch, commit or folder to compare with',
   })
   if (picked === revisionItem)
     return vscode.window.showInputBox({ title, placeHolder: 'A branch, tag or commit', value: 'main' })

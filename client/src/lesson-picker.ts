@@ -16,12 +16,12 @@ export async function openLesson(extensionUri: vscode.Uri): Promise<void> {
   const lessons = JSON.parse(new TextDecoder().decode(course)) as readonly Lesson[]
   const lesson = await vscode.window.showQuickPick(
     lessons.map(entry => ({ ...entry, label: entry.title, detail: entry.question })),
-    { title: 'Small clusters with one mistake each', matchOnDetail: true },
+    { title: 'Select a lesson', placeHolder: 'Each lesson is a small cluster with one mistake', matchOnDetail: true },
   )
   if (!lesson) return
   const [parent] =
     (await vscode.window.showOpenDialog({
-      title: 'Where shall the lesson be copied to?',
+      title: 'Select a folder to copy the lesson to',
       openLabel: 'Copy Here',
       canSelectFiles: false,
       canSelectFolders: true,

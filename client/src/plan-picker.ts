@@ -10,11 +10,11 @@ import { type PlanParams, requestPlan } from './server-requests.ts'
 
 export async function planChange(client: BaseLanguageClient, reports: ReportDocuments): Promise<void> {
   const { procedures, clusters } = await requestPlan(client, {})
-  const cluster = clusters.length > 1 ? await vscode.window.showQuickPick(clusters, { title: 'Which cluster?' }) : ''
+  const cluster = clusters.length > 1 ? await vscode.window.showQuickPick(clusters, { title: 'Select a cluster' }) : ''
   if (cluster === undefined) return
   const picked = await vscode.window.showQuickPick(
     procedures.map(({ name, summary, usage }) => ({ label: name, description: summary, usage })),
-    { title: 'What is to change?', matchOnDescription: true },
+    { title: 'Select the change to plan', matchOnDescription: true },
   )
   if (!picked) return
   const params = { name: picked.label, ...(cluster === '' ? {} : { cluster }) }
@@ -45,9 +45,9 @@ async function showPlan(client: BaseLanguageClient, reports: ReportDocuments, pa
   const { markdown, next } = await requestPlan(client, params)
   await reports.show(`Plan: ${params.name}`, markdown)
   if (!next) return
-  const writeAction = 'Write the Files'
+  const writeAction = 'Apply Edits'
   const action = await vscode.window.showInformationMessage(
-    `Step ${next.number}, ${next.title}, changes ${pluralize(next.files, 'file')}.`,
+    `Step ${next.number} (${next.title}) changes ${pluralize(next.files, 'file')}. Apply these edits now?`,
     writeAction,
   )
   if (action !== writeAction) return
@@ -58,5 +58,7 @@ async function showPlan(client: BaseLanguageClient, reports: ReportDocuments, pa
       ? await client.protocol2CodeConverter.asWorkspaceEdit(currentStep.edit)
       : undefined
   if (!edit || !(await vscode.workspace.applyEdit(edit)))
-    void vscode.window.showWarningMessage('The files have changed meanwhile, or could not be written: plan again.')
+    void vscode.window.showWarningMessage(
+      'The edits were not applied, because the files have changed or could not be written. Run Plan a Change again.',
+    )
 }

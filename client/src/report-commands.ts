@@ -22,8 +22,8 @@ export async function showKeyspace(
         cluster,
       })),
       {
-        title: 'What does a keyspace survive?',
-        placeHolder: keyspaces.length ? 'Pick a keyspace' : 'No file here makes a keyspace',
+        title: 'Show the failures that a keyspace tolerates',
+        placeHolder: keyspaces.length ? 'Select a keyspace' : 'No keyspace is defined in this workspace',
       },
     )
     params = picked
@@ -32,7 +32,7 @@ export async function showKeyspace(
   const { keyspace, cluster } = params
   await showReportOrWarning(
     reports,
-    `What ${keyspace} survives`,
+    `Failure tolerance of ${keyspace}`,
     await requestSimulation(client, { lose: [], keyspace, ...(cluster ? { cluster } : {}) }),
   )
 }
@@ -56,12 +56,12 @@ export async function explainRule(
     const { rules } = await requestRulePage(client, '')
     const picked = await vscode.window.showQuickPick(
       rules.map(({ id, title }) => ({ label: id, description: title })),
-      { title: 'Explain a rule of Foretell', placeHolder: 'Type a part of its name', matchOnDescription: true },
+      { title: 'Select a rule to explain', placeHolder: 'Search by rule ID or title', matchOnDescription: true },
     )
     ruleId = picked?.label
   }
   if (ruleId === undefined) return
   const { markdown } = await requestRulePage(client, ruleId)
-  if (markdown === '') void vscode.window.showWarningMessage(`Foretell has no rule ${ruleId}.`)
+  if (markdown === '') void vscode.window.showWarningMessage(`Unknown rule "${ruleId}".`)
   else await reports.show(ruleId, markdown)
 }

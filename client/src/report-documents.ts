@@ -78,7 +78,8 @@ function createPlainTextDocuments(): ReportDocuments {
   const changed = new vscode.EventEmitter<vscode.Uri>()
   const registration = vscode.workspace.registerTextDocumentContentProvider(scheme, {
     onDidChange: changed.event,
-    provideTextDocumentContent: uri => texts.get(uri.path) ?? 'This page is gone: run the command again.',
+    provideTextDocumentContent: uri =>
+      texts.get(uri.path) ?? 'This report is no longer available. Run the command again.',
   })
   return {
     async show(title, markdown) {

@@ -6,7 +6,7 @@ export async function saveWhatIfPage(extensionUri: vscode.Uri, message: HostMess
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri
   const target = await vscode.window.showSaveDialog({
     filters: { 'Web page': ['html'] },
-    title: 'Save what is shown as one HTML file',
+    title: 'Save the simulation as an HTML file',
     ...(folder ? { defaultUri: vscode.Uri.joinPath(folder, 'what-if.html') } : {}),
   })
   if (!target) return
@@ -18,7 +18,7 @@ export async function saveWhatIfPage(extensionUri: vscode.Uri, message: HostMess
   await vscode.workspace.fs.writeFile(target, new TextEncoder().encode(renderStandaloneHtml(style, script, data)))
   const openAction = 'Open'
   const action = await vscode.window.showInformationMessage(
-    'The page is saved; it works without an editor.',
+    'The simulation was saved. You can open the file in any browser.',
     openAction,
   )
   if (action === openAction) await vscode.env.openExternal(target)

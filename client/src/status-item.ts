@@ -42,16 +42,16 @@ function describeServerState(state: ServerState): StatusItemContent {
     return { text: `$(telescope) ${text}`, tooltip: buildTooltip(state.status), label }
   }
   if (state.kind === 'failed') {
-    const tooltip = 'The language server of Foretell is not running. Click to restart it or to read its log.'
+    const tooltip = 'The Foretell language server is not running. Click to restart it or to see its log.'
     return { text: '$(error) Foretell stopped', tooltip, label: tooltip }
   }
-  const tooltip = 'Foretell reads the configuration files of this workspace.'
+  const tooltip = 'Foretell is reading the configuration files in this workspace.'
   return { text: '$(loading~spin) Foretell', tooltip, label: tooltip }
 }
 
 function buildTooltip(status: WorkspaceStatus): vscode.MarkdownString {
   const versions = status.releases.map(version =>
-    version.endsWith('?') ? `${version.slice(0, -1)} (taken from the keys present)` : version,
+    version.endsWith('?') ? `${version.slice(0, -1)} (assumed, because no file states the version)` : version,
   )
   const counts = [
     pluralize(status.clusters, 'cluster'),

@@ -1,6 +1,6 @@
 /**
- * Commands for choosing the Cassandra version. *Set Cassandra Release…* writes the workspace setting, and *Migrate to
- * Release…* first updates the files for that version.
+ * Commands for choosing the Cassandra version. *Set Cassandra Version…* writes the workspace setting, and *Migrate to
+ * Version…* first updates the files for that version.
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
@@ -10,7 +10,7 @@ import type { ReportDocuments } from './report-documents.ts'
 import { type MigrateResponse, requestMigration } from './server-requests.ts'
 
 const versionItems = [
-  { label: 'From the files', version: '', description: 'foretell.yaml, a comment, or the keys that are present' },
+  { label: 'Detect automatically', version: '', description: 'use the version that your files state or imply' },
   ...allVersionSeries.map(series => ({
     label: series as string,
     version: series as string,
@@ -22,10 +22,10 @@ export async function setCassandraVersion(): Promise<void> {
   const settings = vscode.workspace.getConfiguration('foretell')
   const currentVersion = settings.get<string>('cassandraRelease') ?? ''
   const picked = await vscode.window.showQuickPick(
-    versionItems.map(item => ({ ...item, ...(item.version === currentVersion ? { detail: 'in use now' } : {}) })),
+    versionItems.map(item => ({ ...item, ...(item.version === currentVersion ? { detail: 'Current setting' } : {}) })),
     {
-      title: 'Judge this workspace as which release of Cassandra?',
-      placeHolder: 'Every key that this release refuses or renames is marked at once',
+      title: 'Select the Cassandra version to check against',
+      placeHolder: 'Foretell will report every setting that this version rejects or has renamed',
     },
   )
   if (picked) await saveVersionSetting(picked.version)
@@ -43,8 +43,8 @@ async function saveVersionSetting(version: string): Promise<void> {
 export async function migrateToVersion(client: BaseLanguageClient, reports: ReportDocuments): Promise<void> {
   const seriesItems = versionItems.filter(({ version }) => version !== '')
   const picked = await vscode.window.showQuickPick(seriesItems, {
-    title: 'Migrate the files of this workspace to which release of Cassandra?',
-    placeHolder: 'You see what would change before anything does',
+    title: 'Select the Cassandra version to migrate your files to',
+    placeHolder: 'You can review the changes before they are applied',
   })
   if (!picked) return
   const preview = await requestMigration(client, picked.version)
@@ -62,7 +62,9 @@ export async function migrateToVersion(client: BaseLanguageClient, reports: Repo
   const finalEdit = changes && action === reviewAction ? requireConfirmation(changes, version) : changes
   const applied = problem === undefined && (!finalEdit || (await vscode.workspace.applyEdit(finalEdit)))
   if (!applied) {
-    void vscode.window.showWarningMessage(problem ?? 'The changes could not be applied; nothing was set.')
+    void vscode.window.showWarningMessage(
+      problem ?? 'The edits could not be applied, so the Cassandra version was not changed.',
+    )
     return
   }
   await saveVersionSetting(version)
@@ -70,7 +72,7 @@ export async function migrateToVersion(client: BaseLanguageClient, reports: Repo
 }
 
 const applyAction = 'Apply'
-const setVersionAction = 'Judge as This Release'
+const setVersionAction = 'Check Against This Version'
 const reviewAction = 'Review Each Change…'
 const detailsAction = 'Show Details'
 
@@ -83,13 +85,16 @@ async function promptForAction({
   edit,
 }: MigrateResponse): Promise<string | undefined> {
   const summary =
-    findings === 0 ? 'finds nothing to change' : `has ${pluralize(findings, 'finding')} about these settings`
-  const fixableText = edit ? `${fixableCount} of them can be settled by changing ${pluralize(files, 'file')}. ` : ''
-  const verb = remaining.count === 1 ? 'is' : 'are'
+    findings === 0
+      ? `Your settings need no changes for Cassandra ${version}.`
+      : `Your settings have ${pluralize(findings, 'problem')} on Cassandra ${version}.`
+  const fixableText = edit ? `Foretell can fix ${fixableCount} by editing ${pluralize(files, 'file')}. ` : ''
   const remainingText =
-    remaining.count > 0 ? `${remaining.count} ${verb} left for a person:\n${remaining.first.join('\n')}` : ''
+    remaining.count > 0
+      ? `${pluralize(remaining.count, 'problem')} cannot be fixed automatically:\n${remaining.first.join('\n')}`
+      : ''
   return vscode.window.showInformationMessage(
-    `Cassandra ${version} ${summary}.`,
+    summary,
     { modal: true, detail: `${fixableText}${remainingText}` },
     ...(edit ? [applyAction, reviewAction] : [setVersionAction]),
     detailsAction,

@@ -67,6 +67,14 @@ describe('extension manifest', () => {
       manifest.icon,
     ])
       expect(packagedFiles).toContain(file.replace(/^\.\//, ''))
-    expect(packagedFiles.filter(file => /node_modules|\.ts$|server\/|client\/|test\//.test(file))).toEqual([])
+    const sourcePattern = /node_modules|\.ts$|server\/|client\/(?!walkthrough\/\*\.md$)|test\//
+    expect(packagedFiles.filter(file => sourcePattern.test(file))).toEqual([])
+  })
+
+  test('packages the walkthrough pages', () => {
+    const pages = readdirSync(join(root, 'client/walkthrough')).map(name => `client/walkthrough/${name}`)
+    const steps: { media: { markdown?: string } }[] = contributes.walkthroughs[0].steps
+    expect(steps.flatMap(({ media }) => media.markdown ?? []).sort()).toEqual(pages.sort())
+    expect(readFileSync(join(root, '.vscodeignore'), 'utf8').split('\n')).toContain('!client/walkthrough/*.md')
   })
 })

@@ -49,19 +49,21 @@ export async function changes({ editor, folder, step, picture, whatIf, status })
     await problem('num_tokenz').waitFor({ state: 'detached' })
   })
 
-  await step('Set Cassandra Release… is taken up at once', async () => {
-    await runCommand('Foretell: Set Cassandra Release…')
+  await step('Set Cassandra Version… is taken up at once', async () => {
+    await runCommand('Foretell: Set Cassandra Version…')
     await quickInput.locator('.monaco-list-row', { hasText: '3.11' }).first().click()
     await problem('Cassandra 3.11').waitFor()
     await picture('release')
   })
 
-  await step('Migrate to Release… says what it would change, and changes it', async () => {
-    await runCommand('Foretell: Migrate to Release…')
+  await step('Migrate to Version… says what it would change, and changes it', async () => {
+    await runCommand('Foretell: Migrate to Version…')
     await quickInput.locator('.monaco-list-row', { hasText: '5.0' }).first().click()
     await page.locator('.monaco-dialog-box', { hasText: 'Cassandra 5.0' }).waitFor()
     await picture('migrate')
-    await page.locator('.monaco-dialog-box .monaco-button', { hasText: /^(?:Apply|Judge as This Release)$/ }).click()
+    await page
+      .locator('.monaco-dialog-box .monaco-button', { hasText: /^(?:Apply|Check Against This Version)$/ })
+      .click()
     await problem('Cassandra 3.11').waitFor({ state: 'detached' })
     await page.locator('.tab.active', { hasText: 'Migrate to 5.0' }).waitFor()
   })
