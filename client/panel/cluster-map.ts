@@ -111,7 +111,7 @@ function renderSite(box: SiteBox, cell: CellSize, internalLink: MapLink | undefi
 
 function renderRack(box: RackBox, site: MapSite, cell: CellSize): HTMLElement {
   const { rack, columns } = box
-  const name = rack.name || 'rack unknown'
+  const name = rack.name || 'unknown rack'
   const isSelectable = rack.name !== '' && site.name !== ''
   const nodeButtons = rack.nodes.map(node => {
     const label = `node ${node.name}${node.isGateway ? ', a gateway' : ''}${node.address ? `, ${node.address}` : ''}`

@@ -13,7 +13,7 @@ export function createElement<K extends keyof HTMLElementTagNameMap>(
   return populateElement(document.createElement(name), attributes, children)
 }
 
-/** Converts text to the children of an element. Commands in backticks become `code` elements. */
+/** Converts text to the children of an element. Names and commands in backticks become `code` elements. */
 export function renderInlineCode(text: string): readonly Child[] {
   const parts = text.split('`')
   return parts.length % 2 === 0

@@ -29,7 +29,7 @@ export function renderOutageTimeline(
       'li',
       { class: event },
       createElement('time', {}, formatElapsed(after)),
-      createElement('span', {}, text),
+      createElement('span', {}, ...renderInlineCode(text)),
     ),
   )
   const update = () => {

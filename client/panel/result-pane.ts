@@ -88,7 +88,12 @@ function renderTabBar(tabs: readonly (typeof operations)[number][], { redraw }: 
     checked: showsAllLevels,
     onchange,
   })
-  return createElement('div', { class: 'tabs' }, ...buttons, createElement('label', {}, checkbox, ' All levels'))
+  return createElement(
+    'div',
+    { class: 'tabs' },
+    ...buttons,
+    createElement('label', {}, checkbox, ' All consistency levels'),
+  )
 }
 
 /** Renders the reason for a cell's result, and the button that finds the smallest set of nodes that breaks it. */
@@ -128,10 +133,15 @@ function renderExplanation(
       : []),
   ]
   return [
-    createElement('p', {}, createElement('strong', {}, `${description}. `), `${capitalize(outcome.because)}.`),
+    createElement(
+      'p',
+      {},
+      createElement('strong', {}, `${description}. `),
+      ...renderInlineCode(`${capitalize(outcome.because)}.`),
+    ),
     ...(savedOn === undefined ? [createElement('div', { class: 'break' }, ...buttons)] : []),
     ...(smallest && (currentIndex >= 0 || sets.length === 0)
-      ? [createElement('p', { class: 'quiet', role: 'status' }, smallest.says)]
+      ? [createElement('p', { class: 'quiet', role: 'status' }, ...renderInlineCode(smallest.says))]
       : []),
   ]
 }

@@ -10,7 +10,7 @@ import type {
   PrecomputedSimulation,
   PrecomputedSimulations,
 } from '../../server/src/core/reports/precomputed-simulations.ts'
-import { createElement } from './create-element.ts'
+import { createElement, renderInlineCode } from './create-element.ts'
 import { createMapPane } from './map-pane.ts'
 import type { HostMessage, PageMessage, WhatIfResult, WhatIfState } from './messages.ts'
 import { createReplicationField } from './replication-field.ts'
@@ -69,9 +69,9 @@ function showPrecomputedResult({
   lose?: readonly string[]
 }): void {
   if (!precomputed || !state) return
-  const clickedIds = lose.filter(id => !state!.lose.includes(id))
+  const clickedId = lose.find(id => !state!.lose.includes(id))
   const simulation = precomputed.answers.find(
-    ({ lose: [targetId], failure }) => failure.cluster === cluster && targetId === clickedIds[0],
+    ({ lose: [targetId], failure }) => failure.cluster === cluster && targetId === clickedId,
   )
   const { outcomes } = precomputed
   const { problem: _, answer: previousResult, ...rest } = state
@@ -81,7 +81,7 @@ function showPrecomputedResult({
         ...rest,
         ...(previousResult ? { answer: previousResult } : {}),
         phase: 'failed',
-        problem: `This report has no result for ${clickedIds[0]}. Run foretell simulate --lose ${clickedIds[0]} instead.`,
+        problem: `This report has no result for ${clickedId}. Run \`foretell simulate --lose ${clickedId}\`.`,
       }
   render()
 }
@@ -200,13 +200,17 @@ function renderEmptyState({ phase, problem }: WhatIfState): readonly HTMLElement
   if (phase === 'loading' || phase === 'asking')
     return [createElement('p', { class: 'busy' }, 'Reading the cluster files…')]
   if (phase === 'failed')
-    return [createElement('p', { class: 'problem' }, problem ?? ''), renderButton('Try again', 'ask')]
+    return [
+      createElement('p', { class: 'problem' }, ...renderInlineCode(problem ?? '')),
+      renderButton('Try again', 'ask'),
+    ]
   return [
     createElement('h1', {}, 'No Cassandra cluster was found'),
     createElement(
       'p',
       {},
-      'Open a folder with the cassandra.yaml and cassandra-rackdc.properties files of your nodes, or with a compose file, a manifest or an inventory that declares them.',
+      'Open a folder with the cassandra.yaml and cassandra-rackdc.properties files of your nodes, ',
+      'or with a Compose file, Kubernetes manifest or Ansible inventory that declares them.',
     ),
   ]
 }
@@ -225,7 +229,14 @@ function renderPhaseNotice({ phase, problem }: WhatIfState): readonly HTMLElemen
       ),
     ]
   if (phase === 'failed')
-    return [createElement('p', { class: 'problem', role: 'alert' }, `${problem} `, renderButton('Try again', 'ask'))]
+    return [
+      createElement(
+        'p',
+        { class: 'problem', role: 'alert' },
+        ...renderInlineCode(`${problem} `),
+        renderButton('Try again', 'ask'),
+      ),
+    ]
   return []
 }
 
