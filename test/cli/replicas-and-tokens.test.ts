@@ -47,7 +47,7 @@ describe('replicas command', () => {
       return (await runCommand(['replicas', '--key', 'user-1', '--type', 'text'], files)).output
     }
     expect(await getKeyReplicas(3)).toMatch(/token -?\d+\n {2}db1 {2}db2 {2}db3\n/)
-    expect(await getKeyReplicas(2)).toContain('the tokens of db1, db2, db3 are not known')
+    expect(await getKeyReplicas(2)).toContain('the tokens of db1, db2, db3 are unknown')
   })
   test('prints every distributed keyspace, or only the one given by --keyspace', async () => {
     const schema = rf2Schema + formatCreateKeyspace('three', "'class': 'SimpleStrategy', 'replication_factor': 3")
@@ -60,11 +60,11 @@ describe('replicas command', () => {
   test('explains why a placement is unknown', async () => {
     const customSchema = formatCreateKeyspace('own', "'class': 'com.example.Own'")
     expect((await runReplicas(customSchema)).output).toBe(
-      'own in prod\n  unknown   placement of own: the strategy com.example.Own is not one whose\n            placement is known\n',
+      'own in prod\n  unknown   placement of own: the strategy com.example.Own is not supported\n',
     )
     const files = new Map([...healthyCluster(2, 4), ['schema.cql', rf2Schema] as const])
     const { output } = await runCommand(['replicas'], files)
-    expect(output.replace(/\s+/g, ' ')).toContain('the tokens of db1, db2, db3, db4, db5 and 3 more are not known')
+    expect(output.replace(/\s+/g, ' ')).toContain('the tokens of db1, db2, db3, db4, db5 and 3 more are unknown')
   })
   test('truncates a long list of ranges and counts the omitted ones', async () => {
     const files = new Map(createThreeNodeRing(rf2Schema))

@@ -140,7 +140,7 @@ describe('replicas command', () => {
   test.each([
     [['--key', '1'], 'requires a --type'],
     [['--key', '1', '--type', 'integer'], 'Unknown type'],
-    [['--key', 'one', '--type', 'int'], 'is no int'],
+    [['--key', 'one', '--type', 'int'], 'is not a valid int value'],
     [['--keyspace', 'shops'], 'Did you mean "shop"?'],
     [['--cluster', 'nobody'], 'Unknown cluster'],
   ])('exits with 2 for %j', async (argv, reason) => {

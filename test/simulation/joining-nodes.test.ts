@@ -64,7 +64,7 @@ describe('a joining datacenter', () => {
     expect(simulateVerdicts(joining, ['dc:dc2'], 'read').get('ONE from dc1')?.verdict).toBe('survives')
     const withAssertion = joining.replace('shop survives datacenter dc1', 'shop read ONE from dc1 survives any 1 node')
     expect(getFindings('assertions/undecidable', withAssertion).map(({ message }) => message)).toEqual([
-      expect.stringContaining('dc2 is joining and may answer, and holds no data until nodetool rebuild has ended'),
+      expect.stringContaining('dc2 is joining and may answer reads without data until `nodetool rebuild` has finished'),
     ])
   })
 
@@ -81,7 +81,7 @@ describe('a joining datacenter', () => {
     const withoutAssertions = joining.replace(/assertions:\n.*\n/, '')
     const findings = getFindings('failure/lost-with-one-datacenter', withoutAssertions)
     expect(findings.map(({ message }) => message)).toEqual([
-      expect.stringContaining('also after failover: dc2 is joining and holds no data yet'),
+      expect.stringContaining('even after a failover: datacenter dc2 is joining and has no data yet'),
     ])
   })
 

@@ -51,7 +51,7 @@ describe('partition keys', () => {
   ] as const)('rejects the %s value %s', (type, value) => {
     expect(computeKeyToken([{ type, value }])).toEqual({
       kind: 'refused',
-      reason: `${JSON.stringify(value)} is no ${type}`,
+      reason: `${JSON.stringify(value)} is not a valid ${type} value.`,
     })
   })
   it('serializes or rejects any text without throwing', () => {

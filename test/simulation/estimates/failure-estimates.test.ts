@@ -107,7 +107,7 @@ describe('write load in foretell.yaml', () => {
     expect(times).toEqual([])
     expect(failure.unknown).toContainEqual({
       fact: 'how long hints take',
-      why: 'foretell.yaml does not state meanWriteSize of shop',
+      why: 'the files do not state meanWriteSize for keyspace shop (foretell.yaml)',
     })
   })
 })

@@ -32,7 +32,11 @@ function buildEntry(cluster: Cluster, source: Located<string>): AssertionReportE
     case 'failed':
       return { ...entry, verdict: 'broken', because: result.reason }
     case 'unrefuted':
-      return { ...entry, verdict: 'unknown', because: `${result.detail}, which is only a lower bound` }
+      return {
+        ...entry,
+        verdict: 'unknown',
+        because: `${result.detail}, but this is only a lower bound and the real time may be longer`,
+      }
     case 'undecidable':
       return { ...entry, verdict: 'unknown', because: result.missing }
   }

@@ -21,13 +21,16 @@ export function* compareFailureWithBase(
   { lose, replication }: Pick<FailureRequest, 'lose' | 'replication'>,
 ): Task<{ readonly failure: ClusterFailure; readonly note: string }> {
   const changed = compareModels(base.snapshot, current).clusters.find(({ after }) => after.name === failure.cluster)
-  if (!changed) return { failure, note: `${base.name} does not have this cluster, so there is nothing to compare.` }
+  if (!changed) return { failure, note: `This cluster does not exist in ${base.name}, so there is nothing to compare.` }
   const baseTargets = new Map(changed.nodes.map(({ before, after }) => [`node:${after.name}`, `node:${before.name}`]))
   const request = { cluster: changed.before.name, lose: lose.map(id => baseTargets.get(id) ?? id), replication }
   const result = yield* buildFailureReportTask(base.snapshot, request)
   const before = result.ok ? result.value.report.clusters[0] : undefined
   if (!before)
-    return { failure, note: `${base.name} does not have everything that is down here, so there is nothing to compare.` }
+    return {
+      failure,
+      note: `Part of the selected failure does not exist in ${base.name}, so there is nothing to compare.`,
+    }
   const verdicts = new Map(before.outcomes.map(outcome => [getOutcomeKey(outcome), outcome.verdict]))
   const outcomes = failure.outcomes.map(outcome => {
     const onBase = verdicts.get(getOutcomeKey(outcome))

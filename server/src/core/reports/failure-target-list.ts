@@ -73,11 +73,11 @@ export function listClusterFailureTargets(cluster: Cluster): readonly FailureTar
   }
   const tunnels = listUsedTunnels(network).map(key => formatTunnelName(network.hosts, key))
   for (const name of [...tunnels].sort())
-    addNetworkTarget(`tunnel:${name}`, 'tunnel', name, 'the WireGuard tunnel, in both directions')
+    addNetworkTarget(`tunnel:${name}`, 'tunnel', name, 'WireGuard tunnel, both directions')
   for (const name of listGateways(network)
     .map(host => hosts[host]!)
     .sort())
-    addNetworkTarget(`gateway:${name}`, 'gateway', name, 'its tunnels, and its Cassandra node if it has one')
+    addNetworkTarget(`gateway:${name}`, 'gateway', name, 'gateway host, with its tunnels and any Cassandra node on it')
   return targets
 }
 

@@ -7,7 +7,7 @@ import type { Verdict } from '../analysis/failure/outcome.ts'
 import { type ConsistencyLevel, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
 import { levelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
 import { getTotalRf } from '../analysis/ring/cluster-topology.ts'
-import { escapeMarkdownText } from '../format/escape.ts'
+import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
@@ -27,7 +27,7 @@ export function renderKeyspaceHover(keyspace: Keyspace): string {
   const result = computeKeyspaceSurvival(keyspace)
   const inCluster = keyspace.cluster ? ` in cluster **${escapeMarkdownText(keyspace.cluster.name)}**` : ''
   const title = `Keyspace **${escapeMarkdownText(keyspace.name)}**${inCluster}`
-  if (!result.ok) return `${title}\n\nIts failure tolerance is unknown, because ${escapeMarkdownText(result.error)}.`
+  if (!result.ok) return `${title}\n\nIts failure tolerance is unknown, because ${renderMarkdownText(result.error)}.`
   const survival = result.value
   return [
     title,
@@ -36,7 +36,7 @@ export function renderKeyspaceHover(keyspace: Keyspace): string {
     renderLatencyTable(keyspace),
     renderReadAfterWrite(survival),
     survival.unknown.length
-      ? `*Some results are unknown, because ${escapeMarkdownText(formatList(survival.unknown))}.*`
+      ? `*Some results are unknown, because ${renderMarkdownText(formatList(survival.unknown))}.*`
       : '',
     keyspace.durableWrites.kind === 'known' && !keyspace.durableWrites.value
       ? '**durable_writes is false**, so a node that crashes loses the writes it has not flushed.'

@@ -116,14 +116,12 @@ function findKeyspaceReplicas(
   if (!replication)
     return createUnknownResult(
       `replication of ${keyspace}`,
-      projection.unknown.find(({ fact }) => fact === `replication of ${keyspace}`)?.why ?? 'it cannot be read',
+      projection.unknown.find(({ fact }) => fact === `replication of ${keyspace}`)?.why ??
+        'the replication settings cannot be read',
     )
   if (replication.kind === 'local') return undefined
   if (replication.kind === 'unrecognised')
-    return createUnknownResult(
-      `placement of ${keyspace}`,
-      `the strategy ${replication.name} is not one whose placement is known`,
-    )
+    return createUnknownResult(`placement of ${keyspace}`, `the strategy ${replication.name} is not supported`)
   const { ring, partitioner } = projection.simulated
   const canResolveKey = token !== undefined && partitioner === 'murmur3' && isClusterComplete(cluster)
   const fixedReplicas = canResolveKey && !ring ? findReplicasOfAllRanges(projection, replication) : undefined
@@ -135,17 +133,20 @@ function findKeyspaceReplicas(
     return createUnknownResult(
       'tokens',
       nodesWithoutTokens.length === 0
-        ? 'no node of the cluster is placed in a datacenter'
-        : `the tokens of ${formatTruncatedList(nodesWithoutTokens, 5)} are not known`,
+        ? 'the datacenter of every node is unknown'
+        : `the tokens of ${formatTruncatedList(nodesWithoutTokens, 5)} are unknown`,
     )
   }
   if (projection.nodes.length < cluster.nodes.length)
-    return createUnknownResult('datacenters', 'the datacenter of some nodes is not known')
+    return createUnknownResult('datacenters', 'the datacenter of some nodes is unknown')
   const toNodeNames = (indexes: readonly number[]) => indexes.map(index => ring.topology.nodes[index]!.name)
   const placement = placeReplicas(ring, replication)
   if (token !== undefined) {
     if (partitioner !== 'murmur3')
-      return createUnknownResult('token of the key', 'tokens of keys are known for Murmur3Partitioner only')
+      return createUnknownResult(
+        'token of the key',
+        'Foretell can compute the token of a key only for Murmur3Partitioner',
+      )
     return { ...base, basis: 'exact', token: String(token), replicas: toNodeNames(getTokenReplicas(placement, token)) }
   }
   const ranges = [...listReplicatedRanges(placement)].map(({ after, upTo, replicas }) => ({

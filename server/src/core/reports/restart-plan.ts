@@ -62,7 +62,8 @@ export const getRestartPlan: (cluster: Cluster) => ClusterRestartPlan = memoize(
   // batch is safe.
   const isAllInterrupted = interruptedClients.length === clientWorkloads.size
   const sequentialReason =
-    describeMissingInput(cluster) ?? (isAllInterrupted ? 'every further node makes the errors worse' : undefined)
+    describeMissingInput(cluster) ??
+    (isAllInterrupted ? 'each additional node that is down causes more errors' : undefined)
   if (sequentialReason === undefined) return { batches: plan.batches, interruptedWorkloads, sequentialReason }
   const names = cluster.nodes.map(({ name }) => name).sort(compareCodeUnits)
   return { batches: names.map(name => [name]), interruptedWorkloads, sequentialReason }

@@ -25,7 +25,7 @@ export function findSmallestFailure(snapshot: Snapshot, request: ScenarioRequest
     return { sets: [], says: `${subject} ${basis === 'exact' ? 'fails' : 'can fail'} even with all nodes up.` }
   if (size === null) {
     if (atLeast === undefined) return { sets: [], says: `${subject} needs only a coordinator.` }
-    const bound = atLeast > 1 ? ` It takes at least ${atLeast} nodes.` : ''
+    const bound = atLeast > 1 ? ` At least ${atLeast} nodes must be down.` : ''
     return { sets: [], says: `The smallest failure that breaks ${subject} is unknown.${bound}` }
   }
   const intro = msg`It takes ${size} [node|nodes] to break ${subject}.`
@@ -33,7 +33,8 @@ export function findSmallestFailure(snapshot: Snapshot, request: ScenarioRequest
     const examples = buildExampleSets(projection.topology, row.smallestFatal.racks.sets, size)
     return { sets: examples, says: `${intro} The tokens decide which nodes share a range, so these are only examples.` }
   }
-  if (basis !== 'exact') return { sets, says: `${intro} Whether these do depends on the tokens.` }
+  if (basis !== 'exact')
+    return { sets, says: `${intro} Whether the nodes shown break it depends on the tokens, which are unknown.` }
   if (count === null) return { sets, says: intro }
   return {
     sets,

@@ -172,7 +172,8 @@ function listAssumptions(
   const hasSimpleStrategy = keyspaces.some(({ replication }) => replication.kind === 'simple')
   return [
     withoutRack.length > 0 && msg`The rack of ${withoutRack} is unknown, so [it is|they are] treated as a single rack.`,
-    withoutTokenCount.length > 0 && msg`${withoutTokenCount} [has|have] ${String(defaultTokenCount)} tokens.`,
+    withoutTokenCount.length > 0 &&
+      msg`${withoutTokenCount} [has|have] ${String(defaultTokenCount)} tokens (num_tokens is unknown).`,
     joining.nodes.size > 0 && msg`${[...joining.nodes]} [is|are] new and [has|have] no data yet.`,
     joining.datacenters.size > 0 &&
       hasSimpleStrategy &&

@@ -122,7 +122,7 @@ function explainMissingNodes(cluster: Cluster | undefined): readonly string[] {
   if (!cluster || cluster.datacenters.length === 0) return ['no nodes of its cluster were found']
   return [
     ...(cluster.mayHaveExternalNodes ? ['the cluster may have nodes that are not in these files'] : []),
-    ...(cluster.templates.length > 0 ? ['templates stand for an unknown number of nodes'] : []),
+    ...(cluster.templates.length > 0 ? ['the number of nodes created from templates is unknown'] : []),
     ...(cluster.nodesWithoutDatacenter.length > 0
       ? [msg`the datacenter of ${cluster.nodesWithoutDatacenter} is unknown`]
       : []),

@@ -6,15 +6,15 @@ import type { NetworkNote } from '../model/mesh/network-notes.ts'
 export function describeNetworkNote({ kind, names }: NetworkNote): string {
   switch (kind) {
     case 'foreign-peers':
-      return msg`${names} [has|have] a peer that is not in these files. It is assumed to route its AllowedIPs.`
+      return msg`${names} [has|have] a peer that is not in these files. The peer is assumed to route its AllowedIPs.`
     case 'unread-peers':
-      return msg`Some peers or routes of ${names} cannot be read. Addresses behind them count as reachable.`
+      return msg`Some peers or routes of ${names} cannot be read. Addresses behind them are assumed to be reachable.`
     case 'no-files':
-      return msg`${names} [has|have] no WireGuard files and [counts|count] as reachable.`
+      return msg`${names} [has|have] no WireGuard files and [is|are] assumed to be reachable.`
     case 'several-gateways':
-      return msg`Several gateways lead to ${names}, so [it counts|they count] as reachable.`
+      return msg`Several gateways lead to ${names}, so [it is|they are] assumed to be reachable.`
     case 'beside-tunnels':
-      return msg`${names} [is|are] reached outside WireGuard where no tunnel leads there.`
+      return msg`Hosts without a WireGuard route to ${names} are assumed to reach [it|them] outside WireGuard.`
     case 'likely-peers':
       return msg`Without private keys, the WireGuard peers of ${names} were matched by address, endpoint or comment.`
     case 'refused-files':

@@ -94,7 +94,8 @@ export function* simulateFailureTask(
 }
 
 /** Ends the assumption on outcomes that depend on which replica Cassandra picks to forward a write. */
-export const forwarderCaveat = 'Not all nodes there reach each other, and Cassandra may pick a worse one.'
+export const forwarderCaveat =
+  'Some nodes there cannot reach each other, and Cassandra may pick a replica that reaches fewer.'
 
 function describeForwardingAssumption(datacenter: string, client: string): string {
   const subject = datacenter === client ? 'Counter writes' : 'Writes from other datacenters'

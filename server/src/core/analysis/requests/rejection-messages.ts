@@ -4,8 +4,8 @@ import type { ConsistencyLevel, Operation } from './consistency-level.ts'
 export function describeUnsupportedLevel(operation: Operation, level: ConsistencyLevel): string {
   if (level === 'ANY')
     return operation === 'counter' ? 'ANY is not supported for counters' : 'ANY is only supported for writes'
-  if (operation === 'lwt') return `${level} is no serial level: an LWT takes SERIAL or LOCAL_SERIAL`
-  if (operation === 'scan') return `${level} reads one partition at a time`
-  if (operation === 'truncate') return 'TRUNCATE asks every node, whatever the level'
+  if (operation === 'lwt') return `${level} is not a serial consistency level (use SERIAL or LOCAL_SERIAL)`
+  if (operation === 'scan') return `${level} can read only one partition at a time`
+  if (operation === 'truncate') return 'TRUNCATE needs every node at any consistency level'
   return `${level} is only for reads and conditional updates`
 }

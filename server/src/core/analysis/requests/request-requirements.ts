@@ -205,9 +205,10 @@ function requireSerialRead(
 
 function getLwtRequirements(context: RequirementContext, serial: SerialLevel, needsFull: boolean): RequirementsResult {
   const commit = context.request.commitLevel ?? 'QUORUM'
-  if (isSerialLevel(commit)) return { kind: 'refused', reason: `${commit} is no commit level` }
+  if (isSerialLevel(commit))
+    return { kind: 'refused', reason: `${commit} is not supported as a commit consistency level` }
   if (commit === 'EACH_QUORUM' && context.replication.kind === 'simple')
-    return { kind: 'refused', reason: 'commit level EACH_QUORUM needs NetworkTopologyStrategy' }
+    return { kind: 'refused', reason: 'a commit at EACH_QUORUM needs NetworkTopologyStrategy' }
   const commitRequirements = isPaxosV2(context)
     ? requirePaxosV2Commit(context, commit, serial)
     : [requireLevel(context, commit, { errorKind: context.behavior.commitErrorKind, isCommit: true })]

@@ -70,7 +70,7 @@ export function serializePartitionKey(columns: readonly KeyColumn[]): Serialized
   let offset = 0
   for (const part of parts) {
     if (part.length > 0xffff)
-      return reject(`a column of ${part.length} bytes is too long for a composite partition key (65535 at most)`)
+      return reject(`A column of a composite partition key has ${part.length} bytes, but the maximum is 65535.`)
     bytes[offset++] = part.length >> 8
     bytes[offset++] = part.length & 255
     bytes.set(part, offset)
@@ -85,7 +85,7 @@ function reject(reason: string): { readonly kind: 'refused'; readonly reason: st
 
 export function serializeColumn({ type, value }: KeyColumn): SerializedKey {
   const bytes = serializers[type](value)
-  return bytes ? { kind: 'bytes', bytes } : reject(`${JSON.stringify(value)} is no ${type}`)
+  return bytes ? { kind: 'bytes', bytes } : reject(`${JSON.stringify(value)} is not a valid ${type} value.`)
 }
 
 const serializers: { readonly [T in KeyType]: (value: string) => Uint8Array | undefined } = {

@@ -59,7 +59,7 @@ function estimateHintCost(cluster: Cluster, failure: Failure, forSeconds: number
   if (!getOutageSettings(cluster, failure, undefined).hintsEnabled) return noEstimates
   const result = forecastHints(cluster, failure, forSeconds ?? 3600)
   if (!result.ok) {
-    const why = msg`foretell.yaml does not state ${result.error}`
+    const why = msg`the files do not state ${result.error}`
     return { ...noEstimates, unknown: [{ fact: 'how long hints take', why }] }
   }
   const forecast = result.value

@@ -84,7 +84,7 @@ function estimateHintCutoff({
     return {
       ...createEstimate(backlog.hintedSeconds, 's', 'about'),
       limitedBy: 'max_hint_window',
-      formula: 'window + phi × ln 10 s',
+      formula: 'window + phi × ln(10) × 1 s',
       inputs: { window: formatDuration(settings.window * 1000), phi: String(settings.phiConvictThreshold) },
       source,
     }

@@ -56,7 +56,7 @@ export function forecastHints(
   const { writes, missing, assuming } = computeWriteRates(cluster, failure)
   if (missing.length > 0) return err(missing)
   if (writes.length === 0) return ok(undefined)
-  if (cluster.mayHaveExternalNodes) return err(['the number of nodes: some may be described elsewhere'])
+  if (cluster.mayHaveExternalNodes) return err(['the number of nodes (some may be defined elsewhere)'])
   const shares = writes.map(({ replication }) => getReplicaShares(simulated)(replication))
   let worst: HintForecast | undefined
   for (const datacenter of simulated.topology.datacenters) {
@@ -190,7 +190,7 @@ function combineHintSettings(nodes: readonly Node[]): Result<HintSettings> {
   const readNumbers = (name: string, fallback = 0) =>
     nodes.map(node => {
       const fact = getNumberSetting(node, name, fallback)
-      if (fact.kind !== 'known') unknown.push(`${name} of ${node.name}`)
+      if (fact.kind !== 'known') unknown.push(`${name} of node ${node.name}`)
       return knownValue(fact) ?? 0
     })
   const throttles = readNumbers('hinted_handoff_throttle')

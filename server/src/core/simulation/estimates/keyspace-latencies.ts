@@ -84,8 +84,8 @@ export function findHighestMinLatency(
 }
 
 /**
- * Lists the declared requests that would be faster if the link had no latency, as text such as `reads of shop at QUORUM
- * from dc1`.
+ * Lists the declared requests that would be faster if the link had no latency, as text such as `QUORUM reads of
+ * keyspace shop, clients in dc1: at least 80 ms`.
  */
 export function listRequestsDelayedByLink(cluster: Cluster, link: LinkConfig): readonly string[] {
   const { paxos = 'v1' } = projectCluster(cluster).simulated
@@ -110,7 +110,7 @@ export function listRequestsDelayedByLink(cluster: Cluster, link: LinkConfig): r
         return []
       const latency = formatEstimate({ value: actual.time.minMillis, unit: 'ms', relation: 'atLeast' })
       const label = operationNouns[request.operation]
-      return [`${label} of ${keyspace.name} at ${request.level} from ${request.client}: ${latency}`]
+      return [`${request.level} ${label} of keyspace ${keyspace.name}, clients in ${request.client}: ${latency}`]
     })
   })
 }

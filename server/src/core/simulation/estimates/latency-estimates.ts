@@ -77,7 +77,7 @@ function toLatencyEstimate(
     datacenter: client,
     ...createLowerBound(afterMillis),
     limitedBy: 'the round trips between datacenters',
-    formula: 'sum over the rounds: round trip to the farthest replica that has to respond',
+    formula: 'sum over all rounds of the round trip to the farthest replica that must respond',
     inputs: { rounds: String(rounds), ...Object.fromEntries(roundTrips) },
     source: formulaSources.rounds,
     assuming: [],

@@ -43,7 +43,7 @@ export function estimateLinkUtilization(cluster: Cluster, failure: Failure): rea
         to,
         title: `Write traffic on the link from ${from} to ${to}`,
         ...(rate ? createEstimate(bytes / rate, 'share', 'about') : createEstimate(bytes, 'B/s', 'about')),
-        limitedBy: 'the write rate; each write crosses once to every other datacenter',
+        limitedBy: 'the write rate (each write is sent once to each remote datacenter with replicas)',
         formula: `writes × mean size${rate ? ' ÷ payload rate of the link' : ''}`,
         inputs: {
           writes: `${Number(writesPerSecond.toPrecision(3))}/s`,
@@ -53,7 +53,7 @@ export function estimateLinkUtilization(cluster: Cluster, failure: Failure): rea
         source: formulaSources.remoteWrites,
         assuming: [
           ...assuming,
-          'internode_compression saves nothing.',
+          'Savings from internode_compression are not counted.',
           'Headers, reads, hints and streaming are not counted.',
         ],
       },

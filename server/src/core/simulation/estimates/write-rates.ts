@@ -22,7 +22,7 @@ export interface KeyspaceWrites {
 export interface WriteRates {
   readonly writes: readonly KeyspaceWrites[]
   readonly assuming: readonly string[]
-  /** Keys that a workload omits although it declares the other one of the pair, such as `meanWriteSize of shop`. */
+  /** Describes each of writesPerSecond and meanWriteSize that a workload omits although it declares the other. */
   readonly missing: readonly string[]
 }
 
@@ -38,8 +38,8 @@ export function computeWriteRates(cluster: Cluster, failure: Failure): WriteRate
     const { name } = context.workload.keyspace
     const { writesPerSecond, meanWriteBytes } = context.workload.config!
     if (writesPerSecond === undefined && meanWriteBytes === undefined) continue
-    if (writesPerSecond === undefined) missing.push(`writesPerSecond of ${name}`)
-    else if (meanWriteBytes === undefined) missing.push(`meanWriteSize of ${name}`)
+    if (writesPerSecond === undefined) missing.push(`writesPerSecond for keyspace ${name} (foretell.yaml)`)
+    else if (meanWriteBytes === undefined) missing.push(`meanWriteSize for keyspace ${name} (foretell.yaml)`)
     else {
       const perSecond = distributeRequests(context, failure, writesPerSecond)
       if (!isUndivided(perSecond, writesPerSecond)) evenlySpread.add(name)
@@ -47,7 +47,8 @@ export function computeWriteRates(cluster: Cluster, failure: Failure): WriteRate
     }
   }
   const assumption =
-    evenlySpread.size > 0 && msg`Writes to ${[...evenlySpread]} come evenly from all client datacenters.`
+    evenlySpread.size > 0 &&
+    msg`Writes to [keyspace|keyspaces] ${[...evenlySpread]} come evenly from all client datacenters.`
   return { writes, missing, assuming: assumption ? [assumption] : [] }
 }
 
