@@ -46,7 +46,7 @@ export interface ReportedNode {
     readonly rpc: ReportedFact<string>
     readonly broadcastRpc: ReportedFact<string>
   }
-  /** `seeds` are the entries as the file lists them, and `getSeedNodes` are the nodes that they resolve to. */
+  /** `seeds` are the entries as the file lists them, and `seedNodes` are the nodes that they resolve to. */
   readonly seeds: ReportedFact<readonly string[]>
   readonly seedNodes: ReportedFact<readonly string[]>
   readonly files: readonly string[]

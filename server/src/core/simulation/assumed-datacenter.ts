@@ -21,7 +21,7 @@ export interface AssumedDatacenters {
 }
 
 /**
- * Assigns every node a datacenter. `listNamedDatacenters` are the datacenters that the replication of any keyspace
+ * Assigns every node a datacenter. `namedDatacenters` are the datacenters that the replication of any keyspace
  * names. Returns undefined if no assumption is needed.
  */
 export function assumeDatacenters(

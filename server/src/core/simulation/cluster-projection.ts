@@ -218,7 +218,7 @@ function toRingNode(node: Node, datacenter: string, isNew: boolean): RingNode {
   }
 }
 
-/** Replication with the factors that the release gives it in its own cluster. */
+/** Resolves the replication factors of a keyspace for its cluster and Cassandra version. */
 export function projectReplication(keyspace: Keyspace): Result<Replication> {
   const { replication } = keyspace
   switch (replication.kind) {

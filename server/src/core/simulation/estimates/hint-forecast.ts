@@ -182,7 +182,7 @@ function computeHintRates(
 }
 
 /**
- * What coordinators that differ have in common at the best: a bound holds for the slowest of them all the same. The
+ * Combines the hint settings of several coordinators so that the delivery time is a lower bound for each of them. The
  * error names a setting that is unknown.
  */
 function combineHintSettings(nodes: readonly Node[]): Result<HintSettings> {
