@@ -172,7 +172,8 @@ function listAssumptions(
   const hasSimpleStrategy = keyspaces.some(({ replication }) => replication.kind === 'simple')
   return [
     withoutRack.length > 0 && msg`The rack of ${withoutRack} is unknown, so [it is|they are] treated as a single rack.`,
-    withoutTokenCount.length > 0 && msg`${withoutTokenCount} [has|have] ${String(defaultTokenCount)} tokens.`,
+    withoutTokenCount.length > 0 &&
+      msg`${withoutTokenCount} [has|have] ${String(defaultTokenCount)} tokens (num_tokens is unknown).`,
     joining.nodes.size > 0 && msg`${[...joining.nodes]} [is|are] new and [has|have] no data yet.`,
     joining.datacenters.size > 0 &&
       hasSimpleStrategy &&
@@ -217,7 +218,7 @@ function toRingNode(node: Node, datacenter: string, isNew: boolean): RingNode {
   }
 }
 
-/** Replication with the factors that the release gives it in its own cluster. */
+/** Resolves the replication factors of a keyspace for its cluster and Cassandra version. */
 export function projectReplication(keyspace: Keyspace): Result<Replication> {
   const { replication } = keyspace
   switch (replication.kind) {
