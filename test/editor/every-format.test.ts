@@ -42,31 +42,40 @@ initial_token: 100`
 test.each([
   [
     '#- dc1/db1/jvm11-server.options\n-XX:Max$0GCPauseMillis=300',
-    ['a goal, not a promise', 'Java 11: whole number from 1.'],
+    ['The JVM does not guarantee it', 'Java 11: integer from 1.'],
   ],
-  ['#- dc1/db1/jvm-server.options\n-XX:+Use$0BiasedLocking', ['Java 8, 11 and 17: on with +', 'Java 21: **refused**']],
-  ['#- dc1/db1/jvm-server.options\n-Xm$0x4G', ['Greatest size of the heap']],
-  ['#- dc1/db1/cassandra-env.sh\nMAX_HEAP$0_SIZE="4G"', ['works it out from the memory of the machine']],
+  [
+    '#- dc1/db1/jvm-server.options\n-XX:+Use$0BiasedLocking',
+    ['Java 8, 11 and 17: boolean (+ enables', 'Java 21: **rejected**'],
+  ],
+  ['#- dc1/db1/jvm-server.options\n-Xm$0x4G', ['The maximum heap size']],
+  ['#- dc1/db1/cassandra-env.sh\nMAX_HEAP$0_SIZE="4G"', ['calculates it from the memory of the machine']],
   ['#- dc1/db1/cassandra-env.sh\nJVM_OPTS="$JVM_OPTS -XX:+Always$0PreTouch"', ['Touches every page']],
-  ['#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\nprefer$0_local=true', ['Only the word true counts']],
-  ['#- dc1/db1/cassandra-rackdc.properties\ndc=d$0c1\nrack=r1', ['Datacenter **dc1** of cluster **prod**: 3 nodes']],
-  ['#- dc1/db1/cassandra-topology.properties\ndef$0ault=dc1:r1', ['no line of their own']],
+  [
+    '#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\nprefer$0_local=true',
+    ['Only the value `true` enables it'],
+  ],
+  ['#- dc1/db1/cassandra-rackdc.properties\ndc=d$0c1\nrack=r1', ['Datacenter **dc1** in cluster **prod**: 3 nodes']],
+  ['#- dc1/db1/cassandra-topology.properties\ndef$0ault=dc1:r1', ['not listed in this file']],
   [`${schema}CONSISTENCY LOCAL_Q$0UORUM`, ['**shop**: needs 2 of 3 for clients in dc1, dc2 (1 spare)']],
   [`${schema}CONSISTENCY EACH_Q$0UORUM`, ['2 of 3 in dc1 and 2 of 3 in dc2 (1 spare)']],
   [
     schema.replace("'dc1': 3", "'dc1': $03"),
-    ['**3 copies** of each row in **dc1**, on 3 nodes in 3 racks', 'is 2: 1 may be down'],
+    ['**3 replicas** of each row in datacenter **dc1** (3 nodes, 3 racks)', 'needs 2 replicas, so 1 can be down'],
   ],
-  [schema.replace('NetworkTop', 'Network$0Top'), ['for each datacenter, on nodes of different racks']],
+  [schema.replace('NetworkTop', 'Network$0Top'), ['for each datacenter. Replicas are placed in different racks']],
   [
     schema.replace('shop.orders', 'shop.or$0ders').replace('));', ')) WITH default_time_to_live = 86400;'),
-    ['2 columns; a partition for each `id`, its rows in order of `day`', 'remembered for 10 d', 'expire after 1 d'],
+    ['2 columns · partition key: `id` · clustering key: `day`', 'kept for 10 d', 'expire after 1 d'],
   ],
-  [`${schema}ALTER TABLE shop.orders WITH gc$0_grace_seconds = 3600`, ['has to be repaired within this time']],
+  [`${schema}ALTER TABLE shop.orders WITH gc$0_grace_seconds = 3600`, ['must be repaired within this time']],
   [`${schema}-- foretell: ignore seeds/too-$0few because`, ['**seeds/too-few** · warning', 'live seed to join']],
   [
     ringFixture('-100,$05000000000000000000'),
-    ['**db1**: ends the range from 100, 27.1 % of the ring', 'Before it **db2** at 100'],
+    [
+      '**db1**. It ends the range that starts after 100 and covers 27.1 % of the ring',
+      'The previous token is 100 (node **db2**)',
+    ],
   ],
 ])('hover on %s', (files, expectedTexts) => {
   const { snapshot, path, offset } = openFixture(files)

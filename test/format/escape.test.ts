@@ -1,6 +1,6 @@
-/** Tests the conversion of messages to Markdown: backticks become code spans, and untrusted names stay inert. */
+/** Tests the conversion of messages to Markdown and HTML: backticks mark code, and untrusted names stay inert. */
 import { describe, expect, test } from 'vitest'
-import { renderMarkdownText } from '../../server/src/core/format/escape.ts'
+import { renderHtmlText, renderMarkdownText } from '../../server/src/core/format/escape.ts'
 
 describe('renderMarkdownText', () => {
   test('keeps balanced backticks as code spans and escapes the rest', () => {
@@ -37,4 +37,9 @@ describe('renderMarkdownText', () => {
   test.each(['\n', '\r', '\r\n'])('replaces the line ending %j with a space', lineEnding => {
     expect(renderMarkdownText(['a', '`b`', '`c', 'd`'].join(lineEnding))).toBe('a `b` `c d`')
   })
+})
+
+test('renderHtmlText turns balanced backticks into code elements and escapes all text', () => {
+  expect(renderHtmlText('Drop `<b>` & retry.')).toBe('Drop <code>&lt;b&gt;</code> &amp; retry.')
+  expect(renderHtmlText('One ` and <i>')).toBe('One ` and &lt;i&gt;')
 })

@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto'
 import { groupChanges, summarizeChangeReport } from '../core/change-review/change-groups.ts'
-import { escapeHtml } from '../core/format/escape.ts'
+import { escapeHtml, renderHtmlText } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { formatExplainCommand, getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import { type AssertionReportEntry, buildAssertionReport } from '../core/reports/assertion-report.ts'
@@ -76,7 +76,7 @@ function renderFindingsSection({ summary, findings }: CheckReport, date: string)
   const items = bySeverity.map(({ rule, severity, message, file, range, places = [] }) => {
     const moreLocations = places.length > 0 ? ` and ${pluralize(places.length, 'more location')}` : ''
     const location = `${file}:${range.start.line}${moreLocations}`
-    return `<li class="${severity}"><p><strong>${severity}</strong> <code>${escapeHtml(location)}</code></p><p>${escapeHtml(message)}</p><p>${renderRuleReference(rule)}</p></li>`
+    return `<li class="${severity}"><p><strong>${severity}</strong> <code>${escapeHtml(location)}</code></p><p>${renderHtmlText(message)}</p><p>${renderRuleReference(rule)}</p></li>`
   })
   return [
     '<section aria-labelledby="findings" class="findings">',
@@ -98,7 +98,7 @@ function renderChangesSection({ base, report, formatPath }: ReturnType<typeof co
   const renderSubsection = (title: string, items: readonly string[]) =>
     items.length > 0 ? `<h3>${title}</h3><ol>${items.join('')}</ol>` : ''
   const renderItem = (kind: string, text: string, locationHtml = '') =>
-    `<li class="${kind}">${locationHtml}<p>${escapeHtml(text)}</p></li>`
+    `<li class="${kind}">${locationHtml}<p>${renderHtmlText(text)}</p></li>`
   const groups = groupChanges(report).map(({ title, rows }) =>
     renderSubsection(
       title,
@@ -133,7 +133,7 @@ const verdictLabels = { kept: 'passed', broken: 'failed', unknown: 'unknown' }
 function renderAssertionsSection(assertions: readonly AssertionReportEntry[]): string {
   if (assertions.length === 0) return ''
   const items = assertions.map(({ promise: assertion, verdict, because }) => {
-    const reasonHtml = because === undefined ? '' : `<p>${escapeHtml(because)}</p>`
+    const reasonHtml = because === undefined ? '' : `<p>${renderHtmlText(because)}</p>`
     return `<li class="${verdict}"><p><strong>${verdictLabels[verdict]}</strong> <code>${escapeHtml(assertion)}</code></p>${reasonHtml}</li>`
   })
   return `<section aria-labelledby="promises" class="findings"><h2 id="promises">Assertions</h2><ol>${items.join('')}</ol></section>`

@@ -54,9 +54,9 @@ describe('hover on a setting', () => {
   test('shows the type, value, default, versions, other names and source', () => {
     const markdown = hovered(`#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}max_hint_w$0indow: 6h\n`)!
     expect(markdown).toContain('**max_hint_window** · duration (ms, s, m, h, d)')
-    expect(markdown).toContain('Here **6 h**')
+    expect(markdown).toContain('Current value: **6 h**')
     expect(markdown).toContain('Default in 4.1: `3h`')
-    expect(markdown).toContain('In 4.1 and later')
+    expect(markdown).toContain('Available in 4.1 and later')
     expect(markdown).toContain('Called `max_hint_window_in_ms` in 3.11 and 4.0')
     expect(markdown).toContain('Source: ')
   })
@@ -65,28 +65,28 @@ describe('hover on a setting', () => {
       hovered(
         `#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}authentica$0tor:\n  class_name: PasswordAuthenticator\n`,
       ),
-    ).toContain('Here **PasswordAuthenticator**')
+    ).toContain('Current value: **PasswordAuthenticator**')
     const period = hovered(`#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}key_cache_save_pe$0riod: 0\n`)
     expect(period).toContain('duration (s, m, h, d), or a number of seconds')
-    expect(period).toContain('Here **0**')
+    expect(period).toContain('Current value: **0**')
   })
   test('resolves legacy names in nested blocks', () => {
     const markdown = hovered(
       `#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}server_encryption_options:\n  enable_legacy_ssl_stor$0age_port: false\n`,
     )
-    expect(markdown).toContain('Old name of `legacy_ssl_storage_port_enabled`, which stands in its place from 4.1')
-    expect(markdown).toContain('ssl_storage_port besides storage_port')
+    expect(markdown).toContain('Renamed to `legacy_ssl_storage_port_enabled` in 4.1')
+    expect(markdown).toContain('ssl_storage_port as well as on storage_port')
   })
   test('explains a computed default, or says that there is none', () => {
     const markdown = hovered(`#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}memtable_flush_wri$0ters:\n`)
-    expect(markdown).toContain('Default in 5.0: 2 with one data folder, else 1 for each folder')
+    expect(markdown).toContain('Default in 5.0: 2 with a single data directory, otherwise 1 per directory')
     expect(hovered(`#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}initial_to$0ken: 1\n`)).toContain(
       'Default in 5.0: none',
     )
   })
-  test('says that a setting is marked for removal', () => {
+  test('says that a setting is deprecated', () => {
     expect(hovered(`#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}otc_coalescing_stra$0tegy: DISABLED\n`)).toContain(
-      'Marked for removal',
+      'Deprecated since 4.0',
     )
   })
   test('shows the same content on the value as on the key', () => {
@@ -96,25 +96,25 @@ describe('hover on a setting', () => {
   })
   test('shows the unit of a legacy name and its replacement', () => {
     const markdown = hovered(`#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}max_hint_wind$0ow_in_ms: 10800000\n`)!
-    expect(markdown).toContain('whole number, in milliseconds')
-    expect(markdown).toContain('Old name of `max_hint_window`')
-    expect(markdown).toContain('Here **3 h**')
+    expect(markdown).toContain('integer, in milliseconds')
+    expect(markdown).toContain('Renamed to `max_hint_window`')
+    expect(markdown).toContain('Current value: **3 h**')
   })
   test('shows which versions have a rejected key, and its name in this version', () => {
     const markdown = hovered(`#- cassandra: 3.11\n#- cassandra.yaml\n${preamble}max_hint_wi$0ndow: 3h\n`)!
-    expect(markdown).toContain('Cassandra 3.11 refuses this key')
-    expect(markdown).toContain('it calls it `max_hint_window_in_ms`')
-    expect(markdown).toContain('It is of 4.1 and later')
+    expect(markdown).toContain('Cassandra 3.11 rejects this setting')
+    expect(markdown).toContain('it is called `max_hint_window_in_ms`')
+    expect(markdown).toContain('Available in 4.1 and later')
   })
   test('does not call a key rejected if a candidate version has it or the file is for another product', () => {
     const hoverWith = (rest: string) => hovered(`#- cassandra.yaml\n${preamble}start_r$0pc: false\n${rest}`)
     const newerSettings = 'max_hint_window: 3h\nread_request_timeout: 5s\n'
-    expect(hoverWith('max_hint_window: 3h\n')).not.toContain('refuses')
-    expect(hoverWith(newerSettings)).toContain('Cassandra 5.0 refuses this key')
+    expect(hoverWith('max_hint_window: 3h\n')).not.toContain('rejects')
+    expect(hoverWith(newerSettings)).toContain('Cassandra 5.0 rejects this setting')
     const scylla =
       'alternator_port: 8000\ndeveloper_mode: true\napi_port: 10000\nmurmur3_partitioner_ignore_msb_bits: 12\n'
-    expect(hoverWith(newerSettings + scylla)).toContain('Of 3.11 only')
-    expect(hoverWith(newerSettings + scylla)).not.toContain('refuses')
+    expect(hoverWith(newerSettings + scylla)).toContain('Available in 3.11 only')
+    expect(hoverWith(newerSettings + scylla)).not.toContain('rejects')
   })
   test('shows nothing for a key that no version has', () => {
     expect(hovered(`#- cassandra.yaml\n${preamble}gossip_inter$0val: 1s\n`)).toBeUndefined()
@@ -124,22 +124,22 @@ describe('hover on a setting', () => {
       hovered(
         `#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}server_encryption_options:\n  internode_enc$0ryption: dc\n`,
       ),
-    ).toContain('leave the datacenter')
+    ).toContain('between datacenters')
     expect(
       hovered(
         `#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}server_encryption_options.internode_enc$0ryption: dc\n`,
       ),
-    ).toContain('Here **dc**')
+    ).toContain('Current value: **dc**')
     expect(
       hovered(
         `#- cassandra.yaml\n${preamble}seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - see$0ds: 10.0.0.1\n`,
       ),
-    ).toContain('separated by commas')
+    ).toContain('comma-separated')
     expect(
       hovered(
         `#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}memtable:\n  configurations:\n    mine:\n      class_n$0ame: TrieMemtable\n`,
       ),
-    ).toContain('The class')
+    ).toContain('The name of the class')
   })
   test('never shows a secret', () => {
     for (const line of [
@@ -156,7 +156,7 @@ describe('hover on a setting', () => {
       '#- cluster: 1x3\n#- dc1/db1/cassandra.yaml\ncluster_name: prod\npartitioner: Murmur3Partitioner\nphi_convict_thres$0hold: 12\n',
     )!
     expect(markdown).toContain('**27.6 s**')
-    expect(markdown).toContain('8: 18.4 s')
+    expect(markdown).toContain('8 gives 18.4 s')
     expect(markdown).toContain('Must be between 5 and 16')
   })
   test('shows the values on the other nodes', () => {
@@ -165,17 +165,17 @@ describe('hover on a setting', () => {
     const otherNodeYaml = nodeYaml.replace('listen_address: 10.20.1.11', 'listen_address: 10.20.1.13').replace('{', '')
     expect(
       hovered(`#- cassandra: 5.0\n#- cluster: 1x3\n#- dc1/db1/cassandra.yaml\n${nodeYaml}phi_convict_thre$0shold: 8\n`),
-    ).toContain('The 2 other nodes of prod agree')
+    ).toContain('The value is the same on the 2 other nodes in cluster prod')
     expect(
       hovered(
         `#- cassandra: 5.0\n#- cluster: 1x3\n#- dc1/db1/cassandra.yaml\n${nodeYaml}phi_convict_thre$0shold: 12\n`,
       ),
-    ).toContain('The 2 other nodes of prod have **8**')
+    ).toContain('Value on the 2 other nodes in cluster prod: **8**')
     expect(
       hovered(
         `#- cassandra: 5.0\n#- cluster: 1x3\n#- dc1/db3/cassandra.yaml\n${otherNodeYaml}phi_convict_threshold: 9\n#- dc1/db1/cassandra.yaml\n${nodeYaml}phi_convict_thre$0shold: 12\n`,
       ),
-    ).toMatch(/On 2 other nodes of prod: \*\*(?:8|9)\*\* \(db\d\), \*\*(?:8|9)\*\* \(db\d\)/)
+    ).toMatch(/Values on the 2 other nodes in cluster prod: \*\*(?:8|9)\*\* \(db\d\), \*\*(?:8|9)\*\* \(db\d\)/)
   })
   test('shows neighbor counts and expected datacenter outages for num_tokens', () => {
     const files = Array.from({ length: 96 }, (_, i) => {
@@ -197,26 +197,26 @@ describe('hover on a setting', () => {
     const hoverOn = (line: string) =>
       hovered(`#- cluster: 2x3\n${projectConfig}#- dc1/db1/cassandra.yaml\n${nodeYaml}${line}\n`)
     expect(hoverOn('write_request_tim$0eout: 2s')).toContain(
-      'The round trip to dc2 takes 80 ms: about 25 trips fit into it.',
+      'A round trip to datacenter dc2 takes 80 ms, so this timeout allows about 25 round trips.',
     )
     expect(hoverOn('max_hint_win$0dow: 3h')).toContain(
-      'foretell.yaml expects outages of up to 6 h: what is written later than that needs a repair.',
+      'foretell.yaml expects outages of up to 6 h. Such an outage will need a repair.',
     )
-    expect(hoverOn('max_hint_win$0dow: 8h')).toContain('hints cover them')
+    expect(hoverOn('max_hint_win$0dow: 8h')).toContain('Hints cover such an outage')
     expect(hoverOn('hinted_handoff_thrott$0le: 1024KiB')).toContain(
-      'Divided by the 5 other nodes, lost ones too: **about 210 kB/s** from each to a node that is back.',
+      'at **about 210 kB/s**. The limit is divided among the 5 other nodes, including any that are down.',
     )
-    expect(hoverOn('batchlog_replay_thrott$0le: 1024KiB')).toContain('in whole KiB: about 170 kB/s on each')
-    expect(hoverOn('batchlog_replay_thrott$0le: 5KiB')).toContain('which Cassandra takes for no limit')
-    expect(hoverOn('cas_contention_time$0out: 1s')).toContain('has to fit into write_request_timeout')
-    expect(hoverOn('paxos_variant: v2\ncas_contention_time$0out: 1s')).toContain('need two of them at SERIAL')
+    expect(hoverOn('batchlog_replay_thrott$0le: 1024KiB')).toContain('whole KiB, this is about 170 kB/s per node')
+    expect(hoverOn('batchlog_replay_thrott$0le: 5KiB')).toContain('which Cassandra treats as no limit')
+    expect(hoverOn('cas_contention_time$0out: 1s')).toContain('must fit into write_request_timeout')
+    expect(hoverOn('paxos_variant: v2\ncas_contention_time$0out: 1s')).toContain('at SERIAL need two round trips')
     expect(hoverOn('inter_dc_stream_throughput_out$0bound: 24MiB/s')).toContain(
-      '20 % of the declared 1000 Mbit/s between dc1 and dc2',
+      '20 % of the link between datacenters dc1 and dc2 (1000 Mbit/s in foretell.yaml)',
     )
   })
   test('shows the value computed at startup when the heap size is known', () => {
     const text = `#- cassandra: 4.0\n#- db1/jvm-server.options\n-Xmx8G\n-Xms8G\n#- db1/cassandra.yaml\n${preamble}memtable_heap_spa$0ce_in_mb:\n`
-    expect(hovered(text)).toContain('Here **2 GiB**, as it is not set')
+    expect(hovered(text)).toContain('Current value: **2 GiB** (default)')
   })
 })
 

@@ -38,7 +38,7 @@ test('includes legacy names as deprecated properties', () => {
   }
   expect(properties.max_hint_window_in_ms).toMatchObject({
     deprecated: true,
-    description: 'Now called max_hint_window.',
+    description: 'Renamed to max_hint_window.',
   })
   expect(properties.max_hint_window?.deprecated).toBeUndefined()
 })

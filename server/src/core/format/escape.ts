@@ -71,6 +71,13 @@ export function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, char => entities[char]!)
 }
 
+/** Renders a message as HTML. Text in backticks becomes a `code` element, and everything is escaped. */
+export function renderHtmlText(text: string): string {
+  const parts = escapeHtml(text).split('`')
+  if (parts.length % 2 === 0) return parts.join('`')
+  return parts.map((part, index) => (index % 2 === 0 ? part : `<code>${part}</code>`)).join('')
+}
+
 /** Formats a name as bold Markdown. */
 export function formatBold(name: string): string {
   return `**${escapeMarkdownText(name)}**`

@@ -5,6 +5,7 @@
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import type { Finding } from '../../findings/finding.ts'
+import { escapeMarkdownText, renderMarkdownText } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
@@ -133,7 +134,7 @@ export function renderMigrationReport(migration: VersionMigration): string {
   if (filesWithOtherVersion.length > 0)
     lines.push(
       joinSentences(
-        `Another Cassandra version is still set in ${filesWithOtherVersion.map(escapeMarkdown).join(', ')}.`,
+        `Another Cassandra version is still set in ${filesWithOtherVersion.map(escapeMarkdownText).join(', ')}.`,
         `Change it to ${version.series} there too.`,
       ),
       '',
@@ -142,7 +143,7 @@ export function renderMigrationReport(migration: VersionMigration): string {
   if (remaining.length === 0) lines.push(`None. ${checkCommand} reports no problems with the settings.`)
   for (const { severity, rule, span, message } of remaining.slice(0, maxListedFindings))
     lines.push(
-      `- ${severity} ${escapeMarkdown(span.file.path)}:${offsetToPosition(span.file, span.start).line + 1}: ${escapeMarkdown(message)} (${rule})`,
+      `- ${severity} ${escapeMarkdownText(span.file.path)}:${offsetToPosition(span.file, span.start).line + 1}: ${renderMarkdownText(message)} (${rule})`,
     )
   if (remaining.length > maxListedFindings)
     lines.push(`- … and ${remaining.length - maxListedFindings} more. Run ${checkCommand} to see them all.`)
@@ -155,6 +156,3 @@ function describeChanges({ fixedCount, files, remaining }: VersionMigration): st
 }
 
 const maxListedFindings = 30
-
-/** Escapes text that comes from the user's files, so that it is not interpreted as Markdown. */
-const escapeMarkdown = (text: string) => text.replace(/\s+/g, ' ').replace(/[\\`*_[\]<>|]/g, '\\$&')

@@ -4,7 +4,7 @@
  */
 
 import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
-import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
+import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { capitalize, pluralize } from '../../format/text-format.ts'
 import { formatRuleReference } from '../../help/documentation-url.ts'
@@ -53,7 +53,7 @@ function describeLinkRequests(clusters: readonly Cluster[], offset: number): str
       ? [`No workload in foretell.yaml waits for the link between datacenters ${names}.`]
       : [
           `These requests wait for the link between datacenters ${names}:`,
-          waiting.map(text => `- ${escapeMarkdownText(text)}`).join('\n'),
+          waiting.map(text => `- ${renderMarkdownText(text)}`).join('\n'),
         ]
   })
   return lines.length > 0 ? lines.join('\n\n') : undefined
@@ -96,12 +96,12 @@ function describeClusterResult(cluster: Cluster, assertion: ValidAssertion): str
     case 'elsewhere':
       return undefined
     case 'failed':
-      return `**Assertion failed**: ${escapeMarkdownText(verdict.reason)}.`
+      return `**Assertion failed**: ${renderMarkdownText(verdict.reason)}.`
     case 'undecidable':
-      return `**Assertion cannot be checked**: ${escapeMarkdownText(verdict.missing)}.`
+      return `**Assertion cannot be checked**: ${renderMarkdownText(verdict.missing)}.`
     case 'unrefuted':
       return joinSentences(
-        `**No violation found**: ${escapeMarkdownText(verdict.detail)}.`,
+        `**No violation found**: ${renderMarkdownText(verdict.detail)}.`,
         'Foretell can disprove this kind of assertion, but cannot prove it.',
       )
     case 'holds':
@@ -121,6 +121,6 @@ function describeMargin(cluster: Cluster, assertion: ValidAssertion): string {
   const verdict = evaluateAssertion(cluster, { ...assertion, failure: { any: [larger], named } })
   const failed = pluralize(larger.count, larger.unit)
   if (verdict.kind === 'failed')
-    return `It would fail with ${failed} down. ${capitalize(escapeMarkdownText(verdict.reason))}.`
+    return `It would fail with ${failed} down. ${capitalize(renderMarkdownText(verdict.reason))}.`
   return verdict.kind === 'holds' ? `It would also pass with any ${failed} down.` : ''
 }
