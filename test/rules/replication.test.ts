@@ -52,6 +52,22 @@ test('an unknown datacenter is rejected from 4.0 on, and never works in 3.11', (
   expect(getFindings('replication/unknown-datacenter', text('3.11'))[0]!.effect).toBe('never-works')
 })
 
+test.each([3, 0])('does not suggest a datacenter that the replication map already lists with RF %i', rf => {
+  const text = `#- cluster: 1x3\n#- schema.cql\n${create(nts(`, 'dc1': ${rf}, 'dc2': 3`))}`
+  const findings = getFindings('replication/unknown-datacenter', text)
+  expect(findings.map(({ message }) => message)).toEqual([
+    'No node is in datacenter "dc2" (known datacenters: dc1). Cassandra will reject this statement.',
+  ])
+  expect(findings[0]!.fixes?.() ?? []).toEqual([])
+})
+
+test('suggests the closest datacenter that the replication map does not list yet', () => {
+  const text = `#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`
+  const [finding] = getFindings('replication/unknown-datacenter', text)
+  expect(finding!.message).toContain('Did you mean "dc2"?')
+  expect(finding!.fixes?.().map(({ title }) => title)).toEqual(["Replace with 'dc2'"])
+})
+
 test('accepts a statement that any version accepts if the version is unknown', () => {
   const implicitRf = create(nts(", 'replication_factor': 3"))
   expect(listFindings('replication/statement-refused', `#- schema.cql\n${implicitRf}`)).toEqual([])

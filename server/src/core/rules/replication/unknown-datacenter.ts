@@ -47,7 +47,7 @@ commitlog_sync_period_in_ms: 10000
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1,
 'dc2': 1};
---^^^ 💡 error[replication/unknown-datacenter]: store no replicas
+--^^^ error[replication/unknown-datacenter]: store no replicas
 `,
   ],
   valid: `
@@ -61,12 +61,15 @@ CREATE KEYSPACE shop WITH replication =
     const { replication, version } = keyspace
     if (!nodeCounts || nodeCounts.size === 0 || replication.kind !== 'network-topology') return
     const isRejected = version.candidates.every(series => hasReplicationBehavior('refuses-unknown-datacenter', series))
+    // Suggesting a datacenter that is already in the map would duplicate its key.
+    const listedNames = new Set(replication.factors.map(({ datacenter }) => datacenter.value))
+    const unlistedNames = [...nodeCounts.keys()].filter(name => !listedNames.has(name))
     for (const { datacenter, rf } of replication.factors) {
       const name = datacenter.value
       if (nodeCounts.has(name) || rf.kind !== 'known' || rf.value.total === 0) continue
       const suggestion =
-        findClosestName(name, [...nodeCounts.keys()]) ??
-        [...nodeCounts.keys()].find(candidate => candidate.toLowerCase().trim() === name.toLowerCase().trim())
+        findClosestName(name, unlistedNames) ??
+        unlistedNames.find(candidate => candidate.toLowerCase().trim() === name.toLowerCase().trim())
       yield {
         span: datacenter.span,
         effect: isRejected ? 'refuses' : 'never-works',
