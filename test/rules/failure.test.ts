@@ -51,7 +51,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x4\n${racks}${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: ONE, clients: [dc1]')}`,
     )
     expect(messages).toHaveLength(1)
-    expect(messages[0]).toMatch(/rack r1 in datacenter dc1 is down, .* One rack in dc1 holds at least 2 of 3 replicas/)
+    expect(messages[0]).toMatch(/rack r1 in datacenter dc1 is down, .* Rack r1 in dc1 holds at least 2 of 3 replicas/)
   })
 
   test('with known tokens, names only a rack that holds two replicas, and the affected share of the data', () => {
@@ -109,7 +109,7 @@ describe('failure of one datacenter', () => {
       `#- cluster: 2x3\n${twoDatacenterSchema}${workload('read: QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-datacenter] Reads of keyspace `shop` at QUORUM will fail for clients in dc1 while datacenter dc2 is down or unreachable, and for clients in dc2 while datacenter dc1 is down or unreachable: 4 replicas must respond, but only 3 are up. Use LOCAL_QUORUM, which needs only local replicas.',
+      'warning[failure/lost-with-one-datacenter] Reads of keyspace `shop` at QUORUM will fail for clients in dc1 while datacenter dc2 is down or unreachable, and for clients in dc2 while datacenter dc1 is down or unreachable: 4 replicas must respond, but only 3 are up. If you do not need consistency across datacenters, use LOCAL_QUORUM, which needs only local replicas.',
     ])
   })
 

@@ -20,7 +20,8 @@ export function describeUse(keyspace: Keyspace, use: WorkloadUse): string {
   return msg`${use.kinds.map(kind => operationNames[kind])} of keyspace ${code(keyspace)} at ${use.level}`
 }
 
-export const assumedLevelNote = '(LOCAL_QUORUM is assumed because foretell.yaml declares no consistency level.)'
+export const assumedLevelNote =
+  '(LOCAL_QUORUM is assumed because foretell.yaml declares no consistency level for these requests.)'
 
 /**
  * Returns the span of a consistency level in foretell.yaml, with the keyspace's statement as a related location.

@@ -68,7 +68,8 @@ workloads:
           ...locateLevel(workload, use),
           message: joinSentences(
             msg`${capitalize(describeUse(keyspace, use))} may wait for [datacenter|datacenters] ${remote},`,
-            msg`which you use for ${roles}. Use ${toLocalLevel(use.level)} to avoid this.`,
+            msg`which you use for ${roles}. If you do not need consistency across datacenters,`,
+            msg`use ${toLocalLevel(use.level)}, which waits only for local replicas.`,
           ),
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace), ...remote],

@@ -68,7 +68,8 @@ workloads:
           ...locateLevel(workload, use),
           message: joinSentences(
             msg`${capitalize(describeUse(keyspace, use))} may wait for replicas in ${remote}.`,
-            msg`Use ${toLocalLevel(use.level)} to wait only for replicas in the datacenter of the clients.`,
+            'If you do not need consistency across datacenters,',
+            msg`use ${toLocalLevel(use.level)}, which waits only for local replicas.`,
           ),
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace)],

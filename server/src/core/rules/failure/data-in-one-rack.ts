@@ -11,6 +11,11 @@ import { defineRule, type Effect, type Violation } from '../rule.ts'
 import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
 import { formatShare } from '../workload-messages.ts'
 
+const strategyAdvice = joinSentences(
+  'Use NetworkTopologyStrategy, which spreads replicas across racks.',
+  'After the change, reads can miss existing data until a full repair has finished.',
+)
+
 export default defineRule({
   id: 'failure/data-in-one-rack',
   scope: 'keyspace',
@@ -137,7 +142,7 @@ function* checkSimpleStrategy(
       joinSentences(
         msg`For ${portion} of the data in keyspace ${code(keyspace)}, all replicas are in one rack,`,
         msg`such as ${rackLabel}. If that rack is destroyed, its data will be lost.`,
-        'Use NetworkTopologyStrategy, which spreads replicas across racks.',
+        strategyAdvice,
       ),
       'breaks-later',
       topology.datacenters[rack.datacenter]!,
@@ -151,9 +156,10 @@ function* checkSimpleStrategy(
     keyspace,
     joinSentences(
       msg`For part of the data in keyspace ${code(keyspace)},`,
-      msg`all ${replicas} replicas may be in one rack,`,
+      `${replicas === 2 ? 'both' : `all ${replicas}`} replicas may be in one rack,`,
       msg`such as rack ${largeRack.rack.name} in datacenter ${largeRack.datacenter}.`,
-      'SimpleStrategy ignores racks. Use NetworkTopologyStrategy, which spreads replicas across racks.',
+      'SimpleStrategy ignores racks.',
+      strategyAdvice,
     ),
     'informs',
     largeRack.datacenter,

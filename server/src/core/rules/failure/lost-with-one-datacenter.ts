@@ -106,5 +106,8 @@ function formatAnyOf(names: readonly string[]): string {
 }
 
 function suggestLocalQuorum(level: string): string | false {
-  return ['QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) && 'Use LOCAL_QUORUM, which needs only local replicas.'
+  return (
+    ['QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) &&
+    'If you do not need consistency across datacenters, use LOCAL_QUORUM, which needs only local replicas.'
+  )
 }

@@ -2,7 +2,7 @@
 
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
 import { describeShortage } from '../../simulation/shortage-messages.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
@@ -121,9 +121,10 @@ function describeReplicasInRack(failure: SinglePointOfFailure): string {
   const shortage = describeShortage(short)
   const portion = share !== undefined && share < 0.9995 && ` for ${formatShare(share)} of the data`
   if (certainty === 'exact') return msg`Rack ${units[0]} in ${datacenter} holds ${replicas}${portion} (${shortage}).`
+  const rack = `${units.length === 1 ? `rack ${units[0]}` : 'one rack'} in ${datacenter}`
   return certainty === 'certain'
-    ? `One rack in ${datacenter} holds at least ${replicas} (${shortage}).`
-    : `Depending on the tokens, one rack in ${datacenter} may hold ${replicas} (${shortage}).`
+    ? `${capitalize(rack)} holds at least ${replicas} (${shortage}).`
+    : `Depending on the tokens, ${rack} may hold ${replicas} (${shortage}).`
 }
 
 function keepFirstPerDatacenter(failures: readonly SinglePointOfFailure[]): readonly SinglePointOfFailure[] {

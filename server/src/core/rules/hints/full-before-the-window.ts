@@ -77,8 +77,8 @@ workloads:
       message: joinSentences(
         `If datacenter ${forecast.failedDatacenter} goes down, hints will reach max_hints_size_per_host`,
         `after ${timeToCap}, although the hint window is ${formatDuration(window)}.`,
-        'Its nodes will miss all later writes until they are repaired.',
-        'Raise the limit, or run a repair after any outage that is longer than this.',
+        'The nodes in that datacenter will miss all later writes until they are repaired.',
+        `Raise the limit, or run a repair after any outage that is longer than ${timeToCap}.`,
       ),
       entities: [nodeSettingEntity(lowestCap.node, 'max_hints_size_per_host')],
       relatedEntities: [lowestCap.node],

@@ -51,8 +51,8 @@ hinted_handoff_disabled_datacenters: [dc2]
         message: joinSentences(
           msg`[Node|Nodes] ${disabledOn} [stores|store] no hints for datacenter ${name},`,
           'but the other coordinators do.',
-          `After an outage, ${name} will miss the writes that went through`,
-          `${disabledOn.length === 1 ? 'this node' : 'these nodes'} until it is repaired.`,
+          `After an outage, ${name} will need a repair to get the writes that went through`,
+          disabledOn.length === 1 ? 'this node.' : 'these nodes.',
           'Use the same hinted_handoff_disabled_datacenters on every node.',
         ),
         entities: [datacenterEntity(cluster, name)],

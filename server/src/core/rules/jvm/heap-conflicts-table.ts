@@ -82,7 +82,7 @@ function* checkScriptHeap(node: Node, flags: readonly JvmFlag[]): Generator<Heap
   if (heapSize && !newSize && !mayBeSet('HEAP_NEWSIZE'))
     yield {
       span: heapSize.span,
-      message: 'MAX_HEAP_SIZE is set without HEAP_NEWSIZE, which only G1 allows. Set both or neither.',
+      message: 'MAX_HEAP_SIZE is set without HEAP_NEWSIZE, and the garbage collector is not G1. Set both or neither.',
     }
   if (newSize && !heapSize && !mayBeSet('MAX_HEAP_SIZE'))
     yield { span: newSize.span, message: 'HEAP_NEWSIZE is set without MAX_HEAP_SIZE. Set both or neither.' }

@@ -75,7 +75,8 @@ function describeReplicationError(
       )
     case 'factor-option-in-network-topology':
       return joinSentences(
-        msg`${serverName} will reject 'replication_factor' with NetworkTopologyStrategy, which needs 4.0 or later.`,
+        msg`${serverName} will reject 'replication_factor' with NetworkTopologyStrategy.`,
+        'This combination needs Cassandra 4.0 or later.',
         'List each datacenter with its replication factor.',
       )
     case 'no-datacenter':
