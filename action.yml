@@ -1,45 +1,41 @@
 name: Foretell
-description: Judges the configuration of Cassandra clusters and WireGuard meshes, and says what a pull request does to the running cluster.
+description: Checks the configuration of Cassandra clusters and WireGuard meshes, and shows how a pull request affects running clusters.
 branding: { icon: activity, color: purple }
 
 inputs:
   path:
-    description: Folder of the configuration.
+    description: The folder to check.
     default: .
   fail-on:
-    description: The least severity that fails the job; error, warning, info, hint or never.
+    description: The lowest severity that fails the job (error, warning, info, hint or never).
     default: error
   version:
-    description: Version of the npm package.
-    default: latest
+    description: Has no effect.
+    deprecationMessage: The action builds Foretell from its own checkout. Select the version with the ref in `uses`.
   sarif:
-    description: Whether findings go to code scanning, beside the lines of a pull request. Needs the permission security-events, write.
+    description: Whether to upload the findings to code scanning. Needs write permission for security-events.
     default: "true"
   comment:
-    description: Whether a pull request gets one comment that says what it changes in the running cluster. Needs the permission pull-requests, write, and a checkout with fetch-depth 0.
+    description: Whether to comment on how a pull request affects running clusters. Needs write permission for pull-requests, and a checkout with fetch-depth 0.
     default: "true"
 
 outputs:
   status:
-    description: 0 nothing at or above fail-on, 1 findings, 2 nothing to judge or a path that cannot be opened.
+    description: The exit status of the check. 0 means no findings at or above fail-on, 1 means findings, and 2 means that the check could not run.
     value: ${{ steps.check.outputs.status }}
 
 runs:
   using: composite
   steps:
-    - name: Keep the package between runs
-      if: inputs.version != 'latest'
-      uses: actions/cache@v4
-      with:
-        path: ${{ runner.temp }}/foretell
-        key: foretell-${{ runner.os }}-${{ inputs.version }}
-    - name: Install
+    - name: Build
       shell: bash
-      env: { VERSION: "${{ inputs.version }}" }
       run: |
-        folder="$RUNNER_TEMP/foretell"
-        [ -x "$folder/node_modules/.bin/foretell" ] || npm install --prefix "$folder" --no-audit --no-fund --ignore-scripts "foretell@$VERSION"
-        echo "$folder/node_modules/.bin" >> "$GITHUB_PATH"
+        cd "$GITHUB_ACTION_PATH"
+        npm ci --include=dev --ignore-scripts --no-audit --no-fund
+        npm run build -- cli
+        mkdir -p "$RUNNER_TEMP/foretell"
+        ln -sf "$PWD/dist/cli.cjs" "$RUNNER_TEMP/foretell/foretell"
+        echo "$RUNNER_TEMP/foretell" >> "$GITHUB_PATH"
     - name: Check
       id: check
       shell: bash
@@ -53,11 +49,11 @@ runs:
         fi
         echo "status=$status" >> "$GITHUB_OUTPUT"
         foretell check --format markdown --fail-on never -- "$FOLDER" >> "$GITHUB_STEP_SUMMARY" || true
-    - name: Show findings beside the lines
+    - name: Upload to code scanning
       if: inputs.sarif == 'true'
-      uses: github/codeql-action/upload-sarif@v3
+      uses: github/codeql-action/upload-sarif@v4
       with: { sarif_file: foretell.sarif, category: foretell }
-    - name: Say what the pull request changes
+    - name: Comment on the pull request
       if: inputs.comment == 'true' && github.event_name == 'pull_request'
       shell: bash
       env:
@@ -72,12 +68,12 @@ runs:
         before=$(gh api --paginate "$COMMENTS" --jq ".[] | select(.body | startswith(\"$mark\")) | .id" | head -n 1)
         if [ -n "$before" ]; then
           gh api --method PATCH "$COMMENT/$before" --raw-field body="$mark
-        ${changes:-It changes nothing in the running cluster any more.}"
+        ${changes:-This pull request no longer changes the configuration of a cluster.}"
         elif [ -n "$changes" ]; then
           gh api --method POST "$COMMENTS" --raw-field body="$mark
         $changes"
         fi
-    - name: Fail where something is wrong
+    - name: Set the exit status
       shell: bash
       env: { STATUS: "${{ steps.check.outputs.status }}" }
       run: exit "$STATUS"

@@ -1,15 +1,6 @@
-/** Tests the GitHub Action by running its steps as a runner would, with a fake `gh` that logs its arguments. */
+/** Tests the GitHub Action by running its steps as a runner would, with a fake `gh` and `npm` that log calls. */
 import { spawnSync } from 'node:child_process'
-import {
-  chmodSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -27,7 +18,7 @@ interface Step {
 
 const root = join(import.meta.dirname, '../..')
 const action = parse(readFileSync(join(root, 'action.yml'), 'utf8')) as {
-  readonly inputs: Readonly<Record<string, { readonly default: string }>>
+  readonly inputs: Readonly<Record<string, { readonly default?: string }>>
   readonly runs: { readonly steps: readonly Step[] }
 }
 
@@ -53,12 +44,17 @@ beforeEach(() => {
   git('init', '--quiet')
   git('add', '.')
   git('commit', '--quiet', '--message', 'first')
-  // Simulate a package that is cached from an earlier run.
-  mkdirSync(toPath('temp/foretell/node_modules/.bin'), { recursive: true })
-  symlinkSync(join(root, 'dist/cli.cjs'), toPath('temp/foretell/node_modules/.bin/foretell'))
+  // The action's checkout. The fake npm "builds" it by linking the bundle that the tests already have.
+  mkdirSync(toPath('action/dist'), { recursive: true })
+  write(
+    'bin/npm',
+    `#!/bin/sh\necho "$PWD $*" >> "${toPath('npm-log')}"\n` +
+      `[ "$1" != run ] || ln -sf "${join(root, 'dist/cli.cjs')}" dist/cli.cjs\n`,
+  )
+  chmodSync(toPath('bin/npm'), 0o755)
   write(
     'bin/gh',
-    `#!/bin/sh\nprintf '%s\\n' "$@" >> "${toPath('asked')}"\ncat "${toPath('comments')}" 2>/dev/null || true\n`,
+    `#!/bin/sh\nprintf '%s\\n' "$@" >> "${toPath('gh-log')}"\ncat "${toPath('comments')}" 2>/dev/null || true\n`,
   )
   chmodSync(toPath('bin/gh'), 0o755)
 })
@@ -67,7 +63,9 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 /** Runs the named `run` steps. Every `${{ }}` expression in their environment must have a known value. */
 function runSteps(names: readonly string[], inputs: Readonly<Record<string, string>> = {}) {
   const expressions = new Map<string, string>([
-    ...Object.entries(action.inputs).map(([name, input]) => [`inputs.${name}`, inputs[name] ?? input.default] as const),
+    ...Object.entries(action.inputs).map(
+      ([name, input]) => [`inputs.${name}`, inputs[name] ?? input.default ?? ''] as const,
+    ),
     ['github.event.pull_request.base.sha', git('rev-parse', 'HEAD')],
     ['github.event.pull_request.number', '7'],
     ['github.repository', 'shop/configuration'],
@@ -82,6 +80,7 @@ function runSteps(names: readonly string[], inputs: Readonly<Record<string, stri
   const results = new Map<string, { status: number | null; stdout: string }>()
   for (const step of action.runs.steps.filter(({ name }) => names.includes(name))) {
     const files = {
+      GITHUB_ACTION_PATH: toPath('action'),
       GITHUB_OUTPUT: toPath('output'),
       GITHUB_PATH: toPath('path'),
       GITHUB_STEP_SUMMARY: toPath('summary'),
@@ -100,8 +99,16 @@ function runSteps(names: readonly string[], inputs: Readonly<Record<string, stri
   return results
 }
 
+test('builds from its own checkout and installs no package by name', () => {
+  expect(runSteps(['Build']).get('Build')).toMatchObject({ status: 0 })
+  expect(readFileSync(toPath('npm-log'), 'utf8').trim().split('\n')).toEqual([
+    `${toPath('action')} ci --include=dev --ignore-scripts --no-audit --no-fund`,
+    `${toPath('action')} run build -- cli`,
+  ])
+})
+
 test('passes for a healthy repository and writes a job summary', () => {
-  const results = runSteps(['Install', 'Check', 'Fail where something is wrong'])
+  const results = runSteps(['Build', 'Check', 'Set the exit status'])
   expect([...results.values()].map(({ status }) => status)).toEqual([0, 0, 0])
   expect(JSON.parse(readFileSync(toPath('repository/foretell.sarif'), 'utf8')).runs).toHaveLength(1)
   expect(readFileSync(toPath('summary'), 'utf8')).toContain('3 nodes')
@@ -109,27 +116,27 @@ test('passes for a healthy repository and writes a job summary', () => {
 
 test('reports a typo first and fails the job in the last step', () => {
   write('repository/dc1/db1/cassandra.yaml', 'cluster_name: shop\nnum_tokens: 16\nconcurrent_reeds: 32\n')
-  const results = runSteps(['Install', 'Check', 'Fail where something is wrong'], { sarif: 'false' })
+  const results = runSteps(['Build', 'Check', 'Set the exit status'], { sarif: 'false' })
   expect(results.get('Check')!.stdout).toMatch(/^::error file=.*concurrent_reeds/m)
   expect([...results.values()].map(({ status }) => status)).toEqual([0, 0, 1])
 })
 
-const commentSteps = ['Install', 'Say what the pull request changes']
+const commentSteps = ['Build', 'Comment on the pull request']
 
 test('posts the changes of a pull request as one comment and updates it after each push', () => {
   const [path] = [...healthyCluster(1, 3).keys()].filter(filePath => filePath.endsWith('cassandra.yaml'))
   const file = `repository/${path}`
   write(file, readFileSync(toPath(file), 'utf8').replace(/^cluster_name: .*$/m, 'cluster_name: another'))
   expect(runSteps(commentSteps).get(commentSteps[1]!)).toMatchObject({ status: 0 })
-  const ghLog = readFileSync(toPath('asked'), 'utf8')
+  const ghLog = readFileSync(toPath('gh-log'), 'utf8')
   expect(ghLog).toContain('POST\nrepos/shop/configuration/issues/7/comments')
   expect(ghLog).toMatch(/body=<!-- foretell diff -->\n[\s\S]*another/)
   writeFileSync(toPath('comments'), '42\n')
   runSteps(commentSteps)
-  expect(readFileSync(toPath('asked'), 'utf8')).toContain('PATCH\nrepos/shop/configuration/issues/comments/42')
+  expect(readFileSync(toPath('gh-log'), 'utf8')).toContain('PATCH\nrepos/shop/configuration/issues/comments/42')
 })
 
 test('posts no comment if a pull request does not change the cluster', () => {
   expect(runSteps(commentSteps).get(commentSteps[1]!)).toMatchObject({ status: 0 })
-  expect(readFileSync(toPath('asked'), 'utf8')).not.toContain('POST')
+  expect(readFileSync(toPath('gh-log'), 'utf8')).not.toContain('POST')
 })

@@ -1,10 +1,19 @@
-/** Tests the CI configurations in docs/ci.md by running their commands unchanged in a small repository. */
+/** Tests the CI configurations in docs/ci.md and templates/ by running their commands in a small repository. */
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import { parse } from 'yaml'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { parse, parseAllDocuments } from 'yaml'
 import { healthyCluster } from '../fixture.ts'
 
 const root = join(import.meta.dirname, '../..')
@@ -56,4 +65,52 @@ test('the GitLab job writes the report that it saves as an artifact', () => {
   const path = join(folder, artifacts.reports.codequality)
   expect(existsSync(path)).toBe(true)
   expect(JSON.parse(readFileSync(path, 'utf8'))[0]).toMatchObject({ fingerprint: expect.any(String) })
+})
+
+/** Creates a Git repository that stands in for the Foretell project, and an `npm` that builds by copying the bundle. */
+function createFakeProject(sandbox: string): void {
+  const commit = 'git -c user.name=test -c user.email=test@localhost commit --no-gpg-sign -qm first'
+  const script = `mkdir -p bin group/foretell.git && cd group/foretell.git && git init -q
+    touch package.json && git add . && ${commit} && git tag v1`
+  expect(spawnSync('sh', ['-ec', script], { cwd: sandbox }).status).toBe(0)
+  writeFileSync(
+    join(sandbox, 'bin/npm'),
+    `#!/bin/sh -e\ntest -f package.json\n[ "$1" = ci ] || { mkdir dist; cp "${join(root, 'dist/cli.cjs')}" dist; }\n`,
+  )
+  chmodSync(join(sandbox, 'bin/npm'), 0o755)
+}
+
+test('the GitLab component builds the requested version and writes its report', () => {
+  const sandbox = mkdtempSync(join(tmpdir(), 'foretell-component-'))
+  onTestFinished(() => rmSync(sandbox, { recursive: true, force: true }))
+  createFakeProject(sandbox)
+  const template = readFileSync(join(root, 'templates/foretell.yml'), 'utf8')
+  const [{ spec }, { foretell: job }] = parseAllDocuments(template).map(document => document.toJS())
+  const inputs: Readonly<Record<string, string>> = { project: 'group/foretell', version: 'v1' }
+  const interpolate = (text: string) =>
+    text.replace(/\$\[\[ inputs\.([\w-]+) \]\]/g, (_, name: string) => inputs[name] ?? spec.inputs[name].default)
+  const variables = Object.entries<string>(job.variables).map(([name, value]) => [name, interpolate(value)])
+  const reportPath = join(folder, job.artifacts.reports.codequality)
+  rmSync(reportPath, { force: true })
+
+  const { status } = spawnSync('bash', ['-eo', 'pipefail', '-c', job.script.join('\n')], {
+    cwd: folder,
+    env: {
+      ...process.env,
+      ...Object.fromEntries(variables),
+      PATH: `${join(sandbox, 'bin')}:${dirname(process.execPath)}:${process.env.PATH}`,
+      TMPDIR: sandbox,
+      CI_SERVER_PROTOCOL: 'https',
+      CI_SERVER_FQDN: 'gitlab.invalid',
+      CI_JOB_TOKEN: 'token',
+      // Git reads the local repository instead of the server, and may not use any other protocol.
+      GIT_ALLOW_PROTOCOL: 'file',
+      GIT_CONFIG_COUNT: '1',
+      GIT_CONFIG_KEY_0: `url.file://${sandbox}/.insteadOf`,
+      GIT_CONFIG_VALUE_0: 'https://gitlab-ci-token:token@gitlab.invalid/',
+    },
+  })
+
+  expect(status).toBe(1)
+  expect(readFileSync(reportPath, 'utf8')).toContain('concurrent_reeds')
 })
