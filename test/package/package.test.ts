@@ -60,7 +60,7 @@ test('the example in docs/library.md compiles in strict mode and prints the expe
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
   expect(stdout).toMatch(/^error settings\/unknown-key db1\/cassandra\.yaml:4 .*concurrent_reads/m)
   expect(stdout).toMatch(/^db1 east$/m)
-  expect(stdout).toMatch(/^read LOCAL_QUORUM stops$/m)
+  expect(stdout).toMatch(/^read LOCAL_QUORUM fails$/m)
 })
 
 test('contains only the files that package.json lists', () => {

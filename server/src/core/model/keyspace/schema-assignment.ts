@@ -1,4 +1,4 @@
-/** Assigns schemas to clusters, and records why a schema that was found applies to none. See docs/schemas.md. */
+/** Assigns schemas to clusters, and records why a schema that was found applies to none. See docs/inputs.md. */
 
 import { formatList } from '../../format/text-format.ts'
 import { redactKeysInName } from '../../source/redact-secrets.ts'

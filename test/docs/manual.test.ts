@@ -1,0 +1,77 @@
+/** Tests that the examples in the manual work, and that its reference pages cover every command, input and key. */
+import { describe, expect, test } from 'vitest'
+import { commands, commandTable } from '../../server/src/cli/command-table.ts'
+import { describeCalculations } from '../../server/src/core/calculator/run-calculation.ts'
+import { getForetellSchema } from '../../server/src/core/help/foretell-schema.ts'
+import { runCommand } from '../cli/run-command.ts'
+import { listSourceFiles, readSource } from '../source-files.ts'
+
+const samplePath = 'samples/two-datacenters'
+const sampleFiles = new Map(
+  listSourceFiles(samplePath, /./).map(path => [path.slice(samplePath.length + 1), readSource(path)]),
+)
+
+function listCodeBlocks(page: string, language: string): string[] {
+  const blocks = [...readSource(page).matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)]
+  return blocks.filter(block => block[1] === language).map(block => block[2]!)
+}
+
+/** These findings are about the sample: any failover can read stale data, and a suppression has nothing to hide. */
+const expectedRules = new Set(['consistency/stale-after-failover', 'suppressions/needless'])
+
+describe.each(['docs/configuration.md', 'docs/inputs.md', 'client/README.md'])('foretell.yaml in %s', page => {
+  const examples = listCodeBlocks(page, 'yaml').filter(block => block.startsWith('# foretell.yaml\n'))
+
+  test('has examples', () => expect(examples).not.toEqual([]))
+
+  test.each(examples.map((text, index) => [index + 1, text]))('example %i is valid', async (_, text) => {
+    const { output } = await runCommand(['check', '--format', 'json'], [...sampleFiles, ['foretell.yaml', text]])
+    const findings = JSON.parse(output).findings as readonly { file: string; rule: string }[]
+    const rules = findings.filter(({ file }) => file === 'foretell.yaml').map(({ rule }) => rule)
+    expect(rules.filter(rule => !expectedRules.has(rule))).toEqual([])
+  })
+})
+
+test.each(['docs/cli.md', 'docs/simulation.md'])('the commands in %s succeed on the sample', async page => {
+  const lines = listCodeBlocks(page, 'sh').flatMap(block => block.trimEnd().split('\n'))
+  expect(lines).not.toEqual([])
+  let files: ReadonlyMap<string, string> = sampleFiles
+  for (const line of lines) {
+    const [, standardInput = '', command] = /^(?:echo '(.*)' \| )?foretell ([^#]+)/.exec(line)!
+    const result = await runCommand(command!.trim().split(' '), files, { standardInput })
+    expect(result.status, `${line}\n${result.errorOutput}`).toBe(0)
+    files = result.files
+  }
+})
+
+describe('docs/cli.md', () => {
+  const page = readSource('docs/cli.md')
+  const findRow = (name: string) => page.split('\n').find(line => new RegExp(`^\\| \`${name}[ \`]`).test(line)) ?? ''
+
+  test('lists every command, and every option of check', () => {
+    expect(commands.filter(command => findRow(command) === '')).toEqual([])
+    expect(Object.keys(commandTable.check.options).filter(option => !page.includes(`\`--${option}`))).toEqual([])
+  })
+
+  test.each(describeCalculations())('lists the inputs of the calculation $name', ({ name, required, optional }) => {
+    const row = findRow(name).replace(/those of `latency`/gi, findRow('latency').replaceAll('|', ''))
+    const [, , , requiredCell, optionalCell] = row.split('|')
+    expect(required.filter(input => !requiredCell?.includes(`\`${input}\``))).toEqual([])
+    expect(optional.filter(input => !optionalCell?.includes(`\`${input}\``))).toEqual([])
+  })
+})
+
+/** Lists the property names at every depth of a JSON Schema. */
+function listPropertyNames(schema: unknown): string[] {
+  if (typeof schema !== 'object' || schema === null) return []
+  const { properties = {} } = schema as { properties?: object }
+  return [...Object.keys(properties), ...Object.values(schema).flatMap(listPropertyNames)]
+}
+
+test('docs/configuration.md describes every key of foretell.yaml', () => {
+  const codeSpans = readSource('docs/configuration.md').match(/`[\w.]+`/g) ?? []
+  const documented = new Set(codeSpans.flatMap(span => span.slice(1, -1).split('.')))
+  const keys = listPropertyNames(getForetellSchema())
+  expect(keys).toContain('meanWriteSize')
+  expect(keys.filter(key => !documented.has(key))).toEqual([])
+})
