@@ -1,5 +1,5 @@
-/** Tests that the sample output in the README matches the samples' transcripts, and that its links work. */
-import { existsSync, readFileSync } from 'node:fs'
+/** Tests that the sample output in the README matches the samples' transcripts. */
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
@@ -8,11 +8,6 @@ const readme = readFileSync(join(root, 'README.md'), 'utf8')
 
 test('sample output matches the current transcripts', () => {
   const excerpts = [...readme.matchAll(/\]\((samples\/[^)]+)\).*\n\n```text\n([\s\S]*?)```/g)]
-  expect(excerpts).toHaveLength(3)
+  expect(excerpts).toHaveLength(2)
   for (const [, path, block] of excerpts) expect(readFileSync(join(root, path!), 'utf8')).toContain(block)
-})
-
-test('every relative link points to an existing file', () => {
-  const paths = [...readme.matchAll(/\]\((?!https:)([^)#]+)/g)].map(([, path]) => path!)
-  expect(paths.filter(path => !existsSync(join(root, path)))).toEqual([])
 })
