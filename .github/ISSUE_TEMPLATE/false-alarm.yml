@@ -1,25 +1,24 @@
 name: False alarm
-description: Foretell says that something is wrong, and it is not.
+description: Foretell reports a problem in a configuration that is correct.
 labels: [false alarm]
 body:
   - type: markdown
     attributes:
       value: |
-        A false alarm on a real file outranks every other fault. Thank you for sending it.
-        Replace keys and passwords before you paste: a key of zeros shows the same.
+        Replace keys and passwords before you paste any file. Dummy values of the same length reproduce the finding.
   - type: input
     id: rule
     attributes:
       label: Rule
-      description: As the finding shows it.
+      description: The rule id that the finding shows.
       placeholder: seeds/too-few
     validations:
       required: true
   - type: textarea
     id: files
     attributes:
-      label: The smallest files that show it, with their paths
-      description: The path matters. Foretell takes names of folders for names of hosts and datacenters.
+      label: The smallest files that reproduce it, with their paths
+      description: Paths matter, because Foretell uses folder names to group files into nodes.
       placeholder: |
         hosts/db1/cassandra.yaml
         …
@@ -28,12 +27,12 @@ body:
   - type: textarea
     id: truth
     attributes:
-      label: What the real program does
-      description: What Cassandra, wg or Java say to these files, with the release. The real program is the judge.
+      label: Actual behavior
+      description: What Cassandra, wg or Java does with these files.
     validations:
       required: true
   - type: input
     id: version
     attributes:
       label: Versions
-      description: What `foretell --version` prints, and the release of Cassandra or wireguard-tools.
+      description: The output of `foretell --version`, and your version of Cassandra or wireguard-tools.

@@ -1,25 +1,25 @@
 name: Rule request
-description: A mistake that Foretell could see and does not.
+description: Suggest a configuration mistake that Foretell should detect.
 labels: [rule]
 body:
   - type: textarea
     id: mistake
     attributes:
-      label: The mistake, as files
-      description: What stands in which file, and what should stand there.
+      label: Example
+      description: The files with the mistake, and the corrected version.
     validations:
       required: true
   - type: textarea
     id: effect
     attributes:
-      label: What it does
-      description: Refused at the start, breaks when a node is lost, costs time … and to whom.
+      label: Effect
+      description: For example, the node will not start, or requests will fail while one node is down.
     validations:
       required: true
   - type: textarea
     id: source
     attributes:
       label: Source
-      description: A class of Cassandra, a page of its documentation, a measurement. There is no rule without one.
+      description: Every rule needs one, such as a class in Cassandra, a page of its documentation or a measurement.
     validations:
       required: true
