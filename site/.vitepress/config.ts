@@ -1,62 +1,53 @@
-/**
- * VitePress configuration for the documentation site. tasks/site.mjs stages the pages and runs every command they show.
- */
-import { defineConfig } from 'vitepress'
+/** VitePress configuration for the documentation site. tasks/site.mjs stages the pages at their repository paths. */
+import { defineConfig, type MarkdownRenderer } from 'vitepress'
+import navigation from '../navigation.json'
 
-const guideLinks = [
-  { text: 'Start', link: '/start' },
-  { text: 'What it reads', link: '/reads' },
-  { text: 'Simulating a failure', link: '/foretelling' },
-  { text: 'foretell.yaml and promises', link: '/promises' },
-  { text: 'What a change does', link: '/docs/changes' },
-  { text: 'Twelve lessons', link: '/samples/course/README' },
-  { text: 'How it knows', link: '/proven' },
-]
-const usageLinks = [
-  { text: 'Command line', link: '/commands' },
-  { text: 'Simulation reference', link: '/docs/simulation' },
-  { text: 'Editors', link: '/docs/editors' },
-  { text: 'Pipelines', link: '/docs/ci' },
-  { text: 'Agents', link: '/docs/agents' },
-  { text: 'Library', link: '/docs/library' },
-  { text: 'Rules', link: '/rules/' },
-]
-const backgroundLinks = [
-  { text: 'What real nodes taught', link: '/docs/taught' },
-  { text: 'Measured times', link: '/docs/measured-times' },
-  { text: 'Compared with others', link: '/docs/compared' },
-  { text: 'Language server', link: '/docs/features' },
-  { text: 'Benchmarks', link: '/docs/benchmarks' },
-  { text: 'The house', link: '/ARCHITECTURE' },
-  { text: 'Contributing', link: '/CONTRIBUTING' },
-  { text: 'Changes', link: '/CHANGELOG' },
-]
+// The site can be served from any URL, including a subdirectory.
+const base = process.env.FORETELL_SITE_BASE ?? '/'
+
+const sidebar = Object.entries(navigation).map(([section, pages]) => ({
+  text: section,
+  items: Object.entries(pages).map(([text, path]) => ({ text, link: `/${path.replace(/\.md$/, '')}` })),
+}))
+
+/** Creates the same anchors as GitHub, so that a link works both in the repository and on the site. */
+const slugify = (heading: string): string =>
+  heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-')
+
+/** Keeps Vue from evaluating `{{ … }}`, which the pages use to describe templates. */
+function escapeInterpolation(markdown: MarkdownRenderer): void {
+  for (const name of ['text', 'code_inline']) {
+    const render = markdown.renderer.rules[name]!
+    markdown.renderer.rules[name] = (...args) => render(...args).replaceAll('{{', '&#123;&#123;')
+  }
+}
 
 export default defineConfig({
   title: 'Foretell',
-  description:
-    'What the configuration of a Cassandra cluster foretells: what is refused, what breaks later, and what each keyspace survives.',
+  description: 'Check the configuration of Apache Cassandra clusters and simulate their failures.',
   lang: 'en',
   srcDir: '.staged',
   outDir: '../dist-site',
-  // The site can be served from any URL, including a subdirectory.
-  base: process.env.FORETELL_SITE_BASE ?? '/',
+  base,
   cleanUrls: true,
-  markdown: { theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' } },
-  head: [['link', { rel: 'icon', type: 'image/png', href: '/images/icon.png' }]],
+  markdown: {
+    theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
+    anchor: { slugify },
+    attrs: { disable: true },
+    config: escapeInterpolation,
+  },
+  head: [['link', { rel: 'icon', type: 'image/png', href: `${base}icon.png` }]],
   themeConfig: {
-    logo: '/images/icon.png',
+    logo: '/icon.png',
     search: { provider: 'local' },
     nav: [
-      { text: 'Start', link: '/start' },
-      { text: 'Rules', link: '/rules/' },
-      { text: 'Try it', link: '/playground' },
+      { text: 'Getting started', link: '/README' },
+      { text: 'Rules', link: '/docs/rules/README' },
+      { text: 'Playground', link: '/playground' },
     ],
-    sidebar: [
-      { text: 'Guide', items: guideLinks },
-      { text: 'Where it is used', items: usageLinks },
-      { text: 'Behind it', items: backgroundLinks },
-    ],
-    outline: { level: [2, 3] },
+    sidebar,
   },
 })

@@ -1,11 +1,11 @@
-/** Judges the files of the playground beside the page, so that typing is never held up. */
+/** Analyzes the playground's files in a worker, so that typing stays responsive. */
 import { analyse } from './foretell.js'
 
-self.onmessage = ({ data: { files, lose, sample } }) => {
+self.onmessage = ({ data: { files, target, sample } }) => {
   const { check, nodes, simulate } = analyse(files)
   const { clusters } = nodes()
-  const known = new Set(clusters.flatMap(cluster => cluster.nodes.map(({ name }) => `node:${name}`)))
-  for (const { datacenters } of clusters) for (const name of datacenters) known.add(`dc:${name}`)
-  const lost = lose && known.has(lose) ? simulate({ lose: [lose] }).clusters : []
-  postMessage({ sample, check, clusters, losable: [...known], lost })
+  const targets = new Set(clusters.flatMap(cluster => cluster.nodes.map(({ name }) => `node:${name}`)))
+  for (const { datacenters } of clusters) for (const name of datacenters) targets.add(`dc:${name}`)
+  const simulations = targets.has(target) ? simulate({ lose: [target] }).clusters : []
+  postMessage({ sample, check, targets: [...targets], simulations })
 }

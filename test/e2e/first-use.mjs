@@ -1,6 +1,6 @@
 /**
- * `npm run test:first-use`: a stranger's first minutes. In a fresh copy of the repository every shell line of the README
- * and of the site's first page is run as it is printed; then the installed package is asked under newer Nodes.
+ * `npm run test:first-use`: runs every shell line of the README in a fresh copy of the repository, then tests the
+ * installed package on newer Node.js versions.
  */
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -13,13 +13,13 @@ const clone = join(home, 'foretell')
 const prefix = join(home, 'global')
 const newerNodes = [22, 24]
 
-/** What a script of the shell prints; an error where a line of it fails. */
+/** Runs a shell script and returns its output. Throws if it fails. */
 function run(script, cwd, nodeFolder = dirname(process.execPath)) {
   const inherited = Object.entries(process.env).filter(
     ([name]) => !/^npm_(?:package|lifecycle|config_\w*prefix)/i.test(name),
   )
   const PATH = [nodeFolder, join(prefix, 'bin'), process.env.PATH].join(delimiter)
-  // The machine's own settings of npm lie below its prefix.
+  // npm looks for its global configuration below the prefix, so the original file is named explicitly.
   const env = {
     ...Object.fromEntries(inherited),
     PATH,
@@ -27,12 +27,12 @@ function run(script, cwd, nodeFolder = dirname(process.execPath)) {
     npm_config_globalconfig: globalConfig,
   }
   const { status, stdout, stderr } = spawnSync('bash', ['-c', script], { cwd, env, encoding: 'utf8', timeout: 300_000 })
-  if (status !== 0) throw new Error(`${script}\nended with ${status}:\n${stdout.slice(-2000)}${stderr.slice(-2000)}`)
+  if (status !== 0) throw new Error(`${script}\nexited with ${status}:\n${stdout.slice(-2000)}${stderr.slice(-2000)}`)
   return stdout
 }
 const globalConfig = spawnSync('npm', ['config', 'get', 'globalconfig'], { encoding: 'utf8' }).stdout.trim()
 
-/** Of the blocks marked `sh`. The tests themselves are run by whoever runs this. */
+/** Lists the commands in the `sh` blocks of a page, except `npm test`, which CI runs separately. */
 const linesOf = page =>
   [...readFileSync(join(root, page), 'utf8').matchAll(/^```sh\n([\s\S]*?)\n```/gm)]
     .flatMap(([, block]) => block.split('\n'))
@@ -44,7 +44,7 @@ const framed = message => {
   return `Content-Length: ${text.length}\r\n\r\n${text}`
 }
 
-/** What the command, the library and the language server of the package answer. */
+/** Returns the output of the installed command, library and language server. */
 function answersWith(nodeFolder) {
   const sample = join(clone, 'samples/single-seed')
   const library =
@@ -65,7 +65,7 @@ function answersWith(nodeFolder) {
   return asked
     .map(([script, word]) => {
       const answer = run(script, home, nodeFolder)
-      if (!answer.includes(word)) throw new Error(`${script} does not say ${word}: ${answer}`)
+      if (!answer.includes(word)) throw new Error(`${script} did not print ${word}: ${answer}`)
       return answer
     })
     .join('')
@@ -79,7 +79,7 @@ try {
     clone,
   )
   let folder = clone
-  for (const line of new Set([...linesOf('site/pages/start.md'), ...linesOf('README.md')])) {
+  for (const line of linesOf('README.md')) {
     folder = run(`${line} && echo && pwd`, folder).trimEnd().split('\n').at(-1)
     console.log(`  ${line}`)
   }
@@ -93,8 +93,8 @@ try {
     const nodeFolder = join(home, `node${major}/node_modules/node/bin`)
     const version = run('node --version', home, nodeFolder).trim()
     if (!version.startsWith(`v${major}.`)) throw new Error(`Node ${major} was not installed`)
-    if (answersWith(nodeFolder) !== expected) throw new Error(`Node ${version} gives other answers`)
-    console.log(`  the package answers under Node ${version} as under ${process.version}`)
+    if (answersWith(nodeFolder) !== expected) throw new Error(`Node ${version} gives different output`)
+    console.log(`  the package gives the same output on Node ${version} as on ${process.version}`)
   }
 } finally {
   rmSync(home, { recursive: true, force: true })

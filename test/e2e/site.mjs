@@ -1,10 +1,10 @@
 /**
- * `npm run test:site`: builds the site and looks at it in a real browser. Its pages have nothing serious for people who
- * see or hear otherwise, and the playground says of every sample what the command line says.
+ * `npm run test:site`: builds the site and tests it in a real browser. Its links must resolve, its pages must have no
+ * serious accessibility violations, and the playground must report the same findings as the command line.
  */
 
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { extname, join } from 'node:path'
 import { freePort, openBrowser } from './browser.mjs'
@@ -30,10 +30,22 @@ const types = {
   '.webp': 'image/webp',
   '.woff2': 'font/woff2',
 }
+/** Returns the built file that a URL refers to, if there is one. */
+function findFile(url) {
+  const path = join(folder, decodeURIComponent(url.pathname))
+  if (!path.startsWith(folder)) return undefined
+  return [path, `${path}.html`, join(path, 'index.html')].find(file => existsSync(file) && statSync(file).isFile())
+}
+
+function isLinkAlive(url) {
+  const file = findFile(url)
+  if (!file) return false
+  return url.hash === '' || readFileSync(file, 'utf8').includes(` id="${decodeURIComponent(url.hash.slice(1))}"`)
+}
+
 const server = createServer((request, response) => {
-  const path = join(folder, decodeURIComponent(new URL(request.url, 'http://localhost').pathname))
-  const file = [path, `${path}.html`, join(path, 'index.html')].find(one => existsSync(one) && statSync(one).isFile())
-  if (!path.startsWith(folder) || !file) return response.writeHead(404).end()
+  const file = findFile(new URL(request.url, 'http://localhost'))
+  if (!file) return response.writeHead(404).end()
   response.writeHead(200, { 'content-type': types[extname(file)] ?? 'application/octet-stream' })
   return response.end(readFileSync(file))
 })
@@ -59,8 +71,8 @@ async function step(what, act) {
   }
 }
 
-/** What axe calls serious or critical. */
-async function mistakes() {
+/** Lists the accessibility violations that axe rates as serious or critical. */
+async function listViolations() {
   await page.evaluate(readFileSync(join(tools.modules, 'axe-core/axe.min.js'), 'utf8'))
   const { violations } = await page.evaluate(() => globalThis.axe.run(document, { resultTypes: ['violations'] }))
   return violations
@@ -68,22 +80,34 @@ async function mistakes() {
     .map(({ id, nodes }) => `${id}: ${nodes.length} times, as in ${nodes[0].html.slice(0, 160)}`)
 }
 
-const further = ['/docs/changes', '/docs/taught', '/docs/compared', '/samples/course/05-hints/README']
-const looked = ['/', '/start', '/reads', '/foretelling', '/promises', '/proven', '/rules/', '/rules/seeds/too-few']
-for (const path of [...looked, ...further, '/docs/ci', '/commands', '/playground'])
+await step('every internal link and anchor resolves', () => {
+  const htmlFiles = readdirSync(folder, { recursive: true }).filter(path => path.endsWith('.html'))
+  const urls = htmlFiles.flatMap(path =>
+    [...readFileSync(join(folder, path), 'utf8').matchAll(/<a [^>]*?href="(?!https?:)([^"]+)"/g)].map(
+      ([, link]) => new URL(link, `http://localhost/${path}`).href,
+    ),
+  )
+  if (urls.length === 0) throw new Error('found no links')
+  const dead = [...new Set(urls)].filter(url => !isLinkAlive(new URL(url)))
+  if (dead.length > 0) throw new Error(dead.join('\n'))
+})
+
+const manualPages = ['cli', 'configuration', 'inputs', 'simulation', 'changes', 'ci', 'rules/seeds']
+const otherPages = ['/', '/README', '/samples/course/05-hints/README', '/playground']
+for (const path of [...otherPages, ...manualPages.map(name => `/docs/${name}`)])
   for (const colorScheme of ['light', 'dark'])
-    await step(`${path}, ${colorScheme}: nothing serious for people who see or hear otherwise`, async () => {
+    await step(`${path}, ${colorScheme}: no serious accessibility violations`, async () => {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
       await open(path)
       if (path === '/playground') await page.locator('section li').first().waitFor()
       await page.screenshot({
         path: join(pictures, `${path.replaceAll('/', '-').slice(1) || 'index'}-${colorScheme}.png`),
       })
-      const found = await mistakes()
+      const found = await listViolations()
       if (found.length > 0) throw new Error(found.join('\n'))
     })
 
-await step('the comments on three changes are pictured; UPDATE=1 keeps the pictures', async () => {
+await step('screenshots of the three pull request comments, which UPDATE=1 saves', async () => {
   await page.emulateMedia({ colorScheme: 'light' })
   await open('/docs/changes')
   await page.addStyleTag({ content: '.VPNav, .VPLocalNav { display: none }' })
@@ -103,7 +127,7 @@ const samples = JSON.parse(readFileSync(join(folder, 'samples.json'), 'utf8'))
 const sizeOf = ({ files }) => files.reduce((sum, { text }) => sum + text.length, 0)
 const largest = samples.reduce((a, b) => (sizeOf(b) > sizeOf(a) ? b : a)).name
 for (const { name } of samples)
-  await step(`the playground says of ${name} what the command line says`, async () => {
+  await step(`the playground and the command line agree on ${name}`, async () => {
     const words = [join(root, 'dist/cli.cjs'), 'check', '--format', 'json', '--fail-on', 'never']
     const { stdout } = spawnSync(process.execPath, words, { cwd: join(root, 'samples', name), encoding: 'utf8' })
     const expected = JSON.parse(stdout).findings.map(({ rule, range }) => `${range.start.line} ${rule}`)
@@ -126,7 +150,18 @@ for (const { name } of samples)
       )
   })
 
-await step('foretell report: a press is answered without anybody to ask, and nothing serious', async () => {
+await step('the playground simulates a failure and links each finding to its rule', async () => {
+  await open('/playground')
+  await page.getByLabel('Sample').selectOption('lost-quorum')
+  await page.locator('.playground section[data-sample="lost-quorum"]').waitFor()
+  await page.getByLabel('Simulate failure of').selectOption('node:db1')
+  await page.locator('.simulation .FAIL').first().waitFor()
+  await page.screenshot({ path: join(pictures, 'playground-simulation.png') })
+  const link = await page.locator('.playground section li a').first().getAttribute('href')
+  if (!isLinkAlive(new URL(link, page.url()))) throw new Error(`dead link: ${link}`)
+})
+
+await step('foretell report works offline and has no serious accessibility violations', async () => {
   const file = join(pictures, 'report.html')
   const asked = spawnSync(
     process.execPath,
@@ -144,13 +179,13 @@ await step('foretell report: a press is answered without anybody to ask, and not
     .click()
   await page.locator('.sentence', { hasText: 'Down: node db1' }).waitFor()
   await page.screenshot({ path: join(pictures, 'report.png'), fullPage: true })
-  const found = await mistakes()
+  const found = await listViolations()
   if (found.length > 0) throw new Error(found.join('\n'))
 })
 
 await browser.close()
 server.close()
-if (missing.length > 0) failed.push(`not there: ${[...new Set(missing)].join(', ')}`)
+if (missing.length > 0) failed.push(`not found: ${[...new Set(missing)].join(', ')}`)
 console.log(
   failed.length === 0 ? 'the site: everything passed' : `the site: ${failed.length} failed\n${failed.join('\n')}`,
 )

@@ -1,4 +1,4 @@
-<!-- Foretell in the reader's browser: samples, or files that are dropped here. They stay in the page. -->
+<!-- Runs Foretell in the browser on a sample or on the user's own files, which are never uploaded. -->
 <script setup lang="ts">
 import { withBase } from 'vitepress'
 import { computed, nextTick, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
@@ -13,47 +13,50 @@ interface Finding {
   message: string
   file: string
   id: string
+  docs: string
   range: { start: { line: number; column: number }; end: { line: number; column: number } }
 }
-interface Answer {
+interface Result {
   sample: string
   check: { findings: Finding[]; summary: { files: number; nodes: number; clusters: number } }
-  losable: string[]
-  lost: { cluster: string; says: { kind: string; status: string; says: string }[] }[]
+  targets: string[]
+  simulations: { cluster: string; says: { status: string; says: string }[] }[]
 }
 
 const samples = shallowRef<{ name: string; files: File[] }[]>([])
 const sample = ref('two-datacenters')
 const files = ref<File[]>([])
-const open = ref('')
-const lose = ref('')
-const answer = shallowRef<Answer>()
-const problem = ref('')
-const isOver = ref(false)
+const openPath = ref('')
+const target = ref('')
+const result = shallowRef<Result>()
+const errorMessage = ref('')
+const isDragging = ref(false)
 const editor = ref<HTMLTextAreaElement>()
-const current = computed(() => files.value.find(({ path }) => path === open.value))
-const countIn = computed(() => {
+const current = computed(() => files.value.find(({ path }) => path === openPath.value))
+const findingCounts = computed(() => {
   const counts = new Map<string, number>()
-  for (const { file } of answer.value?.check.findings ?? []) counts.set(file, (counts.get(file) ?? 0) + 1)
+  for (const { file } of result.value?.check.findings ?? []) counts.set(file, (counts.get(file) ?? 0) + 1)
   return counts
 })
-const count = (number: number, what: string) => `${number} ${what}${number === 1 ? '' : 's'}`
+const pluralize = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
+const formatTarget = (id: string) => id.replace(/^dc:/, 'datacenter:').replace(':', ' ')
+const getRuleLink = ({ docs }: Finding) => withBase(docs.slice(docs.lastIndexOf('docs/rules/')).replace(/^(.*)\.md/, '/$1'))
 let worker: Worker | undefined
 
-function judge() {
-  const given = files.value.map(({ path, text }) => ({ path, text }))
-  worker?.postMessage({ files: given, lose: lose.value, sample: sample.value })
+function analyze() {
+  const plainFiles = files.value.map(({ path, text }) => ({ path, text }))
+  worker?.postMessage({ files: plainFiles, target: target.value, sample: sample.value })
 }
 
-function take(given: readonly File[]) {
-  files.value = given.map(file => ({ ...file })).sort((a, b) => (a.path < b.path ? -1 : 1))
-  open.value = (files.value.find(({ path }) => path.endsWith('cassandra.yaml')) ?? files.value[0])?.path ?? ''
-  lose.value = ''
-  judge()
+function loadFiles(newFiles: readonly File[]) {
+  files.value = newFiles.map(file => ({ ...file })).sort((a, b) => (a.path < b.path ? -1 : 1))
+  openPath.value = (files.value.find(({ path }) => path.endsWith('cassandra.yaml')) ?? files.value[0])?.path ?? ''
+  target.value = ''
+  analyze()
 }
 
 async function goTo({ file, range }: Finding) {
-  open.value = file
+  openPath.value = file
   await nextTick()
   const lines = current.value?.text.split('\n') ?? []
   const offset = (line: number, column: number) =>
@@ -65,7 +68,7 @@ async function goTo({ file, range }: Finding) {
   element.scrollTop = (element.scrollHeight / Math.max(lines.length, 1)) * Math.max(range.start.line - 6, 0)
 }
 
-async function filesOf(entry: FileSystemEntry): Promise<File[]> {
+async function readEntry(entry: FileSystemEntry): Promise<File[]> {
   if (entry.isFile) {
     const file = await new Promise<globalThis.File>((done, failed) => (entry as FileSystemFileEntry).file(done, failed))
     return file.size > 2 ** 20 ? [] : [{ path: entry.fullPath.replace(/^\//, ''), text: await file.text() }]
@@ -74,27 +77,27 @@ async function filesOf(entry: FileSystemEntry): Promise<File[]> {
   const reader = (entry as FileSystemDirectoryEntry).createReader()
   const found: File[] = []
   for (;;) {
-    // A folder tells its files in portions.
+    // readEntries returns the entries in batches.
     const entries = await new Promise<FileSystemEntry[]>((done, failed) => reader.readEntries(done, failed))
     if (entries.length === 0) return found
-    for (const one of entries) found.push(...(await filesOf(one)))
+    for (const child of entries) found.push(...(await readEntry(child)))
   }
 }
 
 async function drop(event: DragEvent) {
-  isOver.value = false
+  isDragging.value = false
   const entries = [...(event.dataTransfer?.items ?? [])].flatMap(item => item.webkitGetAsEntry() ?? [])
-  const given = (await Promise.all(entries.map(filesOf))).flat()
-  if (given.length === 0) return
+  const newFiles = (await Promise.all(entries.map(readEntry))).flat()
+  if (newFiles.length === 0) return
   sample.value = ''
-  take(given)
+  loadFiles(newFiles)
 }
 
 async function choose(event: Event) {
   const chosen = [...((event.target as HTMLInputElement).files ?? [])]
   if (chosen.length === 0) return
   sample.value = ''
-  take(
+  loadFiles(
     await Promise.all(
       chosen.map(async file => ({ path: file.webkitRelativePath || file.name, text: await file.text() })),
     ),
@@ -103,49 +106,49 @@ async function choose(event: Event) {
 
 watch(sample, name => {
   const chosen = samples.value.find(each => each.name === name)
-  if (chosen) take(chosen.files)
+  if (chosen) loadFiles(chosen.files)
 })
-watch(lose, judge)
+watch(target, analyze)
 
 onMounted(async () => {
   worker = new Worker(withBase('/worker.js'), { type: 'module' })
-  worker.onmessage = ({ data }: MessageEvent<Answer>) => {
-    answer.value = data
+  worker.onmessage = ({ data }: MessageEvent<Result>) => {
+    result.value = data
   }
   worker.onerror = () => {
-    problem.value = 'Foretell could not be started in this browser: it needs module workers.'
+    errorMessage.value = 'The analysis failed, or this browser does not support module workers.'
   }
   samples.value = await (await fetch(withBase('/samples.json'))).json()
-  take(samples.value.find(({ name }) => name === sample.value)?.files ?? [])
+  loadFiles(samples.value.find(({ name }) => name === sample.value)?.files ?? [])
 })
 onUnmounted(() => worker?.terminate())
 </script>
 
 <template>
-  <div class="playground" :class="{ over: isOver }" @dragover.prevent="isOver = true" @dragleave="isOver = false" @drop.prevent="drop">
+  <div class="playground" :class="{ over: isDragging }" @dragover.prevent="isDragging = true" @dragleave="isDragging = false" @drop.prevent="drop">
     <header>
-      <h1>Try it</h1>
+      <h1>Playground</h1>
       <label>Sample
         <select v-model="sample">
-          <option v-if="sample === ''" value="">your own files</option>
+          <option v-if="sample === ''" value="">Your files</option>
           <option v-for="{ name } in samples" :key="name" :value="name">{{ name.replaceAll('-', ' ') }}</option>
         </select>
       </label>
       <label class="own">or drop a folder here, or <span>choose one</span>
         <input type="file" webkitdirectory multiple @change="choose" />
       </label>
-      <label>Without
-        <select v-model="lose">
-          <option value="">nothing lost</option>
-          <option v-for="thing in answer?.losable" :key="thing" :value="thing">{{ thing.replace(':', ' ').replace('dc ', 'datacenter ') }}</option>
+      <label>Simulate failure of
+        <select v-model="target">
+          <option value="">nothing</option>
+          <option v-for="id in result?.targets" :key="id" :value="id">{{ formatTarget(id) }}</option>
         </select>
       </label>
-      <p>Files stay in this page: nothing is sent anywhere.</p>
+      <p>Your files stay in the browser and are not uploaded.</p>
     </header>
-    <p v-if="problem" role="alert">{{ problem }}</p>
+    <p v-if="errorMessage" role="alert">{{ errorMessage }}</p>
     <nav aria-label="Files">
-      <button v-for="{ path } in files" :key="path" type="button" :aria-current="path === open ? 'true' : undefined" @click="open = path">
-        {{ path }}<span v-if="countIn.get(path)" class="count">{{ countIn.get(path) }}</span>
+      <button v-for="{ path } in files" :key="path" type="button" :aria-current="path === openPath ? 'true' : undefined" @click="openPath = path">
+        {{ path }}<span v-if="findingCounts.get(path)" class="count">{{ findingCounts.get(path) }}</span>
       </button>
     </nav>
     <textarea
@@ -155,27 +158,27 @@ onUnmounted(() => worker?.terminate())
       :aria-label="current.path"
       spellcheck="false"
       wrap="off"
-      @input="judge"
+      @input="analyze"
     />
-    <section aria-label="Findings" aria-live="polite" tabindex="0" :data-sample="answer?.sample">
-      <template v-if="answer">
-        <div v-for="{ cluster, says } in answer.lost" :key="cluster" class="lost">
-          <h2>{{ cluster }} without {{ lose.replace(/^\w+:/, '') }}</h2>
-          <p v-for="line in says" :key="line.says" :class="line.kind"><b>{{ line.status }}</b> {{ line.says }}</p>
+    <section aria-label="Findings" aria-live="polite" tabindex="0" :data-sample="result?.sample">
+      <template v-if="result">
+        <div v-for="{ cluster, says } in result.simulations" :key="cluster" class="simulation">
+          <h2>Cluster {{ cluster }}: {{ formatTarget(target) }} is down</h2>
+          <p v-for="line in says" :key="line.says" :class="line.status"><b>{{ line.status }}</b> {{ line.says }}</p>
         </div>
-        <h2>{{ answer.check.findings.length === 0 ? 'Nothing is wrong' : count(answer.check.findings.length, 'finding') }}</h2>
-        <p class="quiet">{{ count(answer.check.summary.files, 'file') }}, {{ count(answer.check.summary.nodes, 'node') }}, {{ count(answer.check.summary.clusters, 'cluster') }}</p>
+        <h2>{{ result.check.findings.length === 0 ? 'No problems found' : pluralize(result.check.findings.length, 'finding') }}</h2>
+        <p class="quiet">{{ pluralize(result.check.summary.files, 'file') }}, {{ pluralize(result.check.summary.nodes, 'node') }}, {{ pluralize(result.check.summary.clusters, 'cluster') }}</p>
         <ol>
-          <li v-for="finding in answer.check.findings" :key="finding.id" :class="finding.severity">
+          <li v-for="finding in result.check.findings" :key="finding.id" :class="finding.severity">
             <button type="button" @click="goTo(finding)">
               <strong>{{ finding.severity }}</strong> {{ finding.file }}:{{ finding.range.start.line }}
             </button>
-            <p>{{ finding.message }}</p>
-            <a :href="withBase(`/rules/${finding.rule}`)">{{ finding.rule }}</a>
+            <p><component :is="index % 2 ? 'code' : 'span'" v-for="(part, index) in finding.message.split('`')" :key="index">{{ part }}</component></p>
+            <a :href="getRuleLink(finding)">{{ finding.rule }}</a>
           </li>
         </ol>
       </template>
-      <p v-else class="quiet">Judging the files…</p>
+      <p v-else class="quiet">Checking the files…</p>
     </section>
   </div>
 </template>
@@ -208,7 +211,10 @@ li.error { border-color: var(--vp-c-danger-1); }
 li.warning { border-color: var(--vp-c-warning-1); }
 li button { font-size: 0.85rem; text-align: left; }
 li a { font-size: 0.8rem; color: var(--vp-c-brand-1); }
-.lost p { border-left: 3px solid var(--vp-c-text-3); padding-left: 0.7rem; margin: 0.4rem 0; font-size: 0.9rem; }
+.simulation p { border-left: 3px solid var(--vp-c-text-3); padding-left: 0.7rem; margin: 0.4rem 0; font-size: 0.9rem; }
+.simulation .FAIL { border-color: var(--vp-c-danger-1); }
+.simulation .WARN { border-color: var(--vp-c-warning-1); }
+.simulation .OK { border-color: var(--vp-c-success-1); }
 @media (max-width: 60rem) {
   .playground { grid-template: none / minmax(0, 1fr); height: auto; }
   textarea { height: 50vh; }
