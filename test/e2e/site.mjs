@@ -9,7 +9,6 @@ import { createServer } from 'node:http'
 import { extname, join } from 'node:path'
 import { freePort, openBrowser } from './browser.mjs'
 import { installTools } from './install-tools.mjs'
-import { writeSmallPicture } from './small-picture.mjs'
 
 const root = join(import.meta.dirname, '../..')
 const folder = join(root, 'dist-site')
@@ -106,22 +105,6 @@ for (const path of [...otherPages, ...manualPages.map(name => `/docs/${name}`)])
       const found = await listViolations()
       if (found.length > 0) throw new Error(found.join('\n'))
     })
-
-await step('screenshots of the three pull request comments, which UPDATE=1 saves', async () => {
-  await page.emulateMedia({ colorScheme: 'light' })
-  await open('/docs/changes')
-  await page.addStyleTag({ content: '.VPNav, .VPLocalNav { display: none }' })
-  await page.locator('blockquote details').evaluateAll(all => all.map(details => details.setAttribute('open', '')))
-  for (const number of [1, 2, 3]) {
-    const path = join(pictures, `comment-${number}.png`)
-    await page
-      .locator('.vp-doc blockquote')
-      .nth(number - 1)
-      .screenshot({ path })
-    if (process.env.UPDATE)
-      await writeSmallPicture(page.context(), path, join(root, `docs/images/comment-${number}.webp`))
-  }
-})
 
 const samples = JSON.parse(readFileSync(join(folder, 'samples.json'), 'utf8'))
 const sizeOf = ({ files }) => files.reduce((sum, { text }) => sum + text.length, 0)
