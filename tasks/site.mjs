@@ -1,6 +1,6 @@
 /**
  * `npm run site`: builds the documentation as a static site in dist-site/. Only the home page and the playground are
- * the site's own. The other pages are the repository's Markdown files. A dead link or a misspelled word fails the build.
+ * the site's own. The other pages are the repository's Markdown files. A dead link or a typo fails the build.
  */
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
