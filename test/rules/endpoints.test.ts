@@ -57,7 +57,7 @@ describe('mesh/endpoint-out-of-reach', () => {
         ['every remote host', { '1>4': endpoint(host), '2>4': endpoint(host) }],
       ])('is reported when %s dials it', (_, peers) => {
         expect(getProblems(mesh(peers))).toEqual([`warning ${rule}`])
-        expect(expectCleanFix(rule, mesh(peers))).toBe('Set Endpoint = 192.0.2.4:51820')
+        expect(expectCleanFix(rule, mesh(peers))).toBe('Set Endpoint to 192.0.2.4:51820')
       })
     },
   )

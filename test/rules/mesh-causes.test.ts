@@ -38,31 +38,34 @@ describe('host bits in AllowedIPs', () => {
       examplePeer(4, { AllowedIPs: '10.20.1.14/24' }),
     )
     expect(listFindings('wireguard', text)).toEqual(['error wireguard/stolen-prefix'])
-    expect(listFixTitles('wireguard/stolen-prefix', text)).toEqual(['Write one address for each peer'])
+    expect(listFixTitles('wireguard/stolen-prefix', text)).toEqual(['Allow only a single address for each peer'])
   })
 
   test('offers the host address first, and no safe fix, for a host in the tunnel network', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { AllowedIPs: '10.20.1.12/24' }), examplePeer(3))
-    expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Write 10.20.1.12/32', 'Write 10.20.1.0/24'])
+    expect(listFixTitles('wireguard/misread-value', text)).toEqual([
+      'Replace with 10.20.1.12/32',
+      'Replace with 10.20.1.0/24',
+    ])
   })
 
   test('offers only the network for a sole peer, because it is a hub for the other hosts', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { AllowedIPs: '10.20.1.12/24' }))
-    expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Write 10.20.1.0/24'])
+    expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Replace with 10.20.1.0/24'])
   })
 
   test('offers the network as a safe fix outside the tunnel network, because WireGuard reads it that way', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { AllowedIPs: '192.168.5.7/24' }))
     expect(listFixTitles('wireguard/misread-value', text)).toEqual([
-      'safe: Write 192.168.5.0/24',
-      'Write 192.168.5.7/32',
+      'safe: Replace with 192.168.5.0/24',
+      'Replace with 192.168.5.7/32',
     ])
   })
 })
 
 test('offers the decimal address first for an address that is read as octal', () => {
   const text = exampleFile(exampleInterface(1), examplePeer(2, { Endpoint: '192.000.002.010:51820' }))
-  expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Write 192.0.2.10', 'Write 192.0.2.8'])
+  expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Replace with 192.0.2.10', 'Replace with 192.0.2.8'])
 })
 
 describe('unfilled values', () => {
@@ -78,7 +81,7 @@ describe('unfilled values', () => {
   test('offers a hook for a private key that was left out of the file', () => {
     const text = exampleFile(exampleInterface(1, { PrivateKey: '' }), examplePeer(2))
     expect(listFindings('wireguard', text)).toEqual(['error wireguard/unfilled-values'])
-    expect(listFixTitles('wireguard/unfilled-values', text)).toEqual(['Let a hook set the key'])
+    expect(listFixTitles('wireguard/unfilled-values', text)).toEqual(['Set the key with a PostUp hook'])
   })
 
   test('reports a mistyped value with a different rule', () => {
@@ -121,7 +124,7 @@ describe('endpoints', () => {
   test("reports an address in another datacenter's private network as unreachable", () => {
     const text = acrossDatacenters({ 1: { peers: { 4: { Endpoint: '172.19.0.1:51822' } } } })
     expect(listFindings('mesh', text)).toEqual(['warning mesh/endpoint-out-of-reach'])
-    expect(listFixTitles('mesh/endpoint-out-of-reach', text)).toEqual(['Set Endpoint = 192.0.2.4:51820'])
+    expect(listFixTitles('mesh/endpoint-out-of-reach', text)).toEqual(['Set Endpoint to 192.0.2.4:51820'])
   })
 
   test('reports a container bridge address, even if several hosts use it', () => {
@@ -139,7 +142,7 @@ describe('endpoints', () => {
 test('reports a duplicate tunnel address once, on the host whose cassandra.yaml has another address', () => {
   const text = exampleMesh(3, { 2: { interface: { Address: '10.20.1.13/24' } } }, true)
   expect(listProblemRules(text)).toEqual(['mesh/duplicate-address'])
-  expect(listFixTitles('mesh/duplicate-address', text)).toEqual(['Write 10.20.1.12/24'])
+  expect(listFixTitles('mesh/duplicate-address', text)).toEqual(['Change the address to 10.20.1.12/24'])
   expect(getFindings('mesh/duplicate-address', text)[0]!.span.file.path).toBe('dc1/db2/wg0.conf')
 })
 

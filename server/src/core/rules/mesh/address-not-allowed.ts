@@ -3,7 +3,7 @@
  * address.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
 import type { InterfaceAddress, Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
@@ -19,15 +19,21 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard address that the other side does not allow',
-  rationale: joinSentences(
-    'AllowedIPs decide in both directions: packets for an address that no block lists are not sent,',
-    'and packets from it are dropped. The handshake works and `wg show` looks healthy.',
+  title: "WireGuard address that is missing from the peer's AllowedIPs",
+  description: joinSentences(
+    'Reports an interface address of a host that is not covered by the AllowedIPs in the [Peer] section for that host',
+    'at the other end of the tunnel.',
   ),
-  remedy: 'List the address of the other host in its block.',
+  rationale: joinSentences(
+    'AllowedIPs applies in both directions.',
+    'WireGuard does not send packets to an address that no [Peer] section lists,',
+    'and it drops packets from that address. The handshake still succeeds, so `wg show` looks healthy.',
+  ),
+  remedy: 'Add the address of the other host to AllowedIPs in the [Peer] section for that host.',
+  errorMessages: ['IPv4 packet with disallowed source address'],
   sources: [
     'wireguard-go: device/receive.go',
-    'Measured with three nodes: a block with another AllowedIPs, handshake fine, all data dropped both ways',
+    'Measured with three nodes: with wrong AllowedIPs, the handshake succeeds and all data is dropped both ways',
   ],
   supersededBy: [
     ...prefixConflictRules,
@@ -64,7 +70,7 @@ MTU = 1420
 [Peer]
 PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
 AllowedIPs = 10.20.1.12/32
-#            ^^^^^^^^^^^^^ 💡 warning[mesh/address-not-allowed]: addresses say
+#            ^^^^^^^^^^^^^ 💡 warning[mesh/address-not-allowed]: matched by address
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 #- dc1/db2/wg0.conf
@@ -109,15 +115,16 @@ function createViolation({ iface, section, remote }: MeshPeer, { address, span }
   return {
     span: setting.valueSpan,
     message: joinSentences(
-      msg`${localName} does not allow ${remoteName}’s address ${addressText}:`,
-      msg`the tunnel comes up, but no traffic of ${addressText} passes. Add ${hostPrefix}.`,
+      msg`Host ${localName} does not list ${addressText}, an address of host ${remoteName}, in AllowedIPs.`,
+      msg`The tunnel will come up, but traffic to and from ${addressText} will be dropped.`,
+      msg`Add ${code(hostPrefix)} to AllowedIPs.`,
     ),
-    related: [{ span, message: msg`the address of ${remoteName}` }],
+    related: [{ span, message: msg`the address of host ${remoteName}` }],
     entities: [interfaceTunnelEntity(iface, remote!)],
     relatedEntities: [hostEntity(remote!), peerEntity(iface.file, section)],
     fixes: () => [
       {
-        title: msg`Add ${hostPrefix}`,
+        title: msg`Add ${hostPrefix} to AllowedIPs`,
         safe: false,
         edits: [insertBelow(setting.lineSpan, `AllowedIPs = ${hostPrefix}`)],
       },

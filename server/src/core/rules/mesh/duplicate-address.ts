@@ -1,6 +1,6 @@
 /** Reports a WireGuard interface address that two hosts use. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import {
   formatIpAddress,
   getPrefixKey,
@@ -23,14 +23,16 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard address on two hosts',
+  title: 'same WireGuard address on two hosts',
+  description:
+    'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',
   rationale: joinSentences(
-    'In each peer’s file an address belongs to one key.',
-    'Packets of the other host with the same address are dropped, and answers go to the wrong one.',
-    'Usually a file was copied and this line forgotten.',
+    'Each peer maps an address to one public key.',
+    'Packets from the second host with that address are dropped, and responses go to the wrong host.',
+    'The usual cause is a copied file in which Address was not changed.',
   ),
-  remedy: 'Give every host an address of its own.',
-  sources: ['Measured with three nodes: two nodes with one Address, the second one’s packets are dropped'],
+  remedy: 'Give each host a unique Address.',
+  sources: ['Measured with three nodes: if two nodes have the same Address, packets from the second are dropped'],
   supersededBy: unmatchedPeerRules,
   invalid: `
 #- db1/wg0.conf
@@ -112,12 +114,13 @@ function createViolation(mesh: Mesh, first: AddressOwner, second: AddressOwner):
   return {
     span: offender.assigned.span,
     message: joinSentences(
-      msg`${remoteName} has the address ${addressText}, too: the other hosts send its packets to one of the two only.`,
+      msg`Host ${remoteName} also has the address ${addressText}.`,
+      'The other hosts will send packets for this address to only one of the two hosts.',
       intended
-        ? msg`Write ${formatIpAddress(intended)}, as in the cassandra.yaml of ${localName}.`
-        : msg`Give ${localName} another one.`,
+        ? msg`Change the address to ${code(formatIpAddress(intended))}, which the cassandra.yaml of ${localName} uses.`
+        : msg`Give host ${localName} a different address.`,
     ),
-    related: [{ span: other.assigned.span, message: msg`the address of ${remoteName}` }],
+    related: [{ span: other.assigned.span, message: msg`the address of host ${remoteName}` }],
     entities: [interfaceTunnelEntity(other.iface, offender.iface)],
     relatedEntities: [
       hostEntity(offender.iface),
@@ -155,5 +158,5 @@ function listPeersWithAddress({ iface, assigned }: AddressOwner) {
 
 function createAddressFix({ assigned }: AddressOwner, intended: IpAddress): Fix {
   const text = `${formatIpAddress(intended)}/${assigned.network.length}`
-  return { title: msg`Write ${text}`, safe: false, edits: [replaceSpan(assigned.span, text)] }
+  return { title: msg`Change the address to ${text}`, safe: false, edits: [replaceSpan(assigned.span, text)] }
 }

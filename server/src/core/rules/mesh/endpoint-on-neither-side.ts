@@ -17,18 +17,22 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard tunnel without any endpoint',
+  title: 'WireGuard tunnel with no Endpoint on either side',
+  description:
+    'Reports two hosts that list each other as peers when neither [Peer] section has an Endpoint and no hook sets one.',
   rationale: joinSentences(
     'A host learns the address of a peer from Endpoint or from the first packet that the peer sends.',
     'If neither side has an Endpoint, neither can send the first packet. A keepalive does not help.',
   ),
   remedy: joinSentences(
-    'Add Endpoint and PersistentKeepalive = 25 on the side that can reach the other.',
-    'If a gateway should carry the traffic, delete both [Peer] sections, because they override the route to the gateway.',
+    'Add an Endpoint and `PersistentKeepalive = 25` on the side that can reach the other.',
+    'If a gateway should carry the traffic, delete both [Peer] sections,',
+    'because they override the route to the gateway.',
   ),
+  errorMessages: ['Destination address required'],
   sources: [
     'Linux: drivers/net/wireguard/device.c, EDESTADDRREQ',
-    'Measured with two nodes: no Endpoint on either side, nothing is ever sent',
+    'Measured with two nodes: with no Endpoint on either side, no packet is sent',
   ],
   supersededBy: unmatchedPeerRules,
   invalid: `
@@ -68,7 +72,7 @@ MTU = 1420
 
 [Peer]
 PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/endpoint-on-neither-side]: addresses say
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/endpoint-on-neither-side]: matched by address
 AllowedIPs = 10.20.1.12/32
 PersistentKeepalive = 25
 #- dc1/db2/wg0.conf
@@ -106,12 +110,12 @@ PersistentKeepalive = 25
       const violation = {
         span: a.section.publicKeySpan ?? a.section.header,
         message: joinSentences(
-          msg`The tunnel between ${localName} and ${remoteName} will never come up`,
-          'because neither has an Endpoint for the other.',
-          'Add Endpoint and PersistentKeepalive = 25 on the side that can reach the other.',
+          msg`The tunnel between hosts ${localName} and ${remoteName} will never come up`,
+          'because neither host has an Endpoint for the other.',
+          'Add an Endpoint and `PersistentKeepalive = 25` on the side that can reach the other.',
           gateway && msg`To send the traffic through ${gateway} instead, delete both [Peer] sections.`,
         ),
-        related: [{ span: b.section.header, message: msg`the [Peer] section for ${localName}` }],
+        related: [{ span: b.section.header, message: msg`the [Peer] section for host ${localName}` }],
         entities: [interfaceTunnelEntity(a.iface, b.iface)],
         fixes: () => [...createEndpointFixes(mesh, a), ...createEndpointFixes(mesh, b)].slice(0, 1),
       }

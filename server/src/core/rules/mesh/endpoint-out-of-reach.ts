@@ -1,6 +1,6 @@
 /** Reports a private or container bridge endpoint that the connecting host cannot reach. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
@@ -18,6 +18,10 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'WireGuard endpoint in the private network of another datacenter',
+  description: joinSentences(
+    'Reports an Endpoint that is a container bridge address or a private address in another datacenter,',
+    'when another host of the mesh uses a public address for the same peer.',
+  ),
   rationale: joinSentences(
     'A private address or a container bridge address reaches its host only from within the same network.',
     'From another datacenter, the handshake is dropped or reaches a different host with the same address.',
@@ -75,13 +79,13 @@ PersistentKeepalive = 25
           span: endpoint.hostSpan,
           message: joinSentences(
             isContainerBridge(endpoint.address!)
-              ? msg`${address} is usually a container bridge, so ${local} will reach itself instead of ${remote}.`
-              : msg`${address} is in the private network of ${remote}, which ${local} cannot reach.`,
+              ? msg`${address} is usually a container bridge, so host ${local} will reach itself, not host ${remote}.`
+              : msg`Host ${local} cannot reach ${address}, which is in the private network of host ${remote}.`,
             msg`Set Endpoint to the public address of ${remote}.`,
-            msg`Host ${otherHost} uses ${getSpanText(alternative.endpoint!.span)}.`,
+            msg`Host ${otherHost} uses ${code(getSpanText(alternative.endpoint!.span))}.`,
           ),
           related: [
-            { span: alternative.endpoint!.span, message: msg`the Endpoint that ${otherHost} uses for ${remote}` },
+            { span: alternative.endpoint!.span, message: msg`the Endpoint that host ${otherHost} uses for ${remote}` },
           ],
           entities: [interfaceTunnelEntity(iface, remoteIface)],
           // One wrong address is one finding, however many files repeat it.
@@ -91,7 +95,7 @@ PersistentKeepalive = 25
             return suggestion
               ? [
                   {
-                    title: `Set Endpoint = ${suggestion}`,
+                    title: `Set Endpoint to ${suggestion}`,
                     safe: false,
                     edits: [replaceSpan(endpoint.span, suggestion)],
                   },

@@ -15,13 +15,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'Cassandra address that AllowedIPs list and no route leads to',
-  rationale: joinSentences(
-    'With Table = off wg-quick makes no routes.',
-    'An address that lies outside the interface’s own network is then sent by the default route,',
-    'past the tunnel and unencrypted, although a peer’s AllowedIPs list it.',
+  title: 'Cassandra address in AllowedIPs with no route into the tunnel',
+  description: joinSentences(
+    'Reports `Table = off` when AllowedIPs lists the address of another Cassandra node,',
+    'but no route sends that address into the tunnel.',
   ),
-  remedy: 'Add a route with a hook, `PostUp = ip route add PREFIX dev %i`, or leave Table out.',
+  rationale: joinSentences(
+    'With `Table = off`, wg-quick creates no routes.',
+    'Traffic for an address outside the network of the interface then takes the default route.',
+    'It bypasses the tunnel and is not encrypted, even though the AllowedIPs of a peer lists the address.',
+  ),
+  remedy: 'Add a route with a hook, such as `PostUp = ip route add PREFIX dev %i`, or remove `Table = off`.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured with wireguard-tools 1.0.20210914: ip route get shows the default gateway',
@@ -100,14 +104,14 @@ PersistentKeepalive = 25
       yield {
         span: setting.lineSpan,
         message: joinSentences(
-          msg`With \`Table = off\` nothing routes ${addresses} into the tunnel:`,
-          msg`${formatInterfaceName(iface)} sends traffic for ${leaking} unencrypted by the default route.`,
-          'Add a route with a hook, or delete `Table`.',
+          msg`Host ${formatInterfaceName(iface)} will send traffic for [node|nodes] ${leaking} outside the tunnel,`,
+          msg`unencrypted. With \`Table = off\`, no route sends ${addresses} into the tunnel.`,
+          'Add a route with a PostUp hook, or remove `Table = off`.',
         ),
         entities: [hostEntity(iface)],
         fixes: () => [
           {
-            title: 'Route the addresses with hooks',
+            title: 'Add PostUp hooks that route the addresses',
             safe: false,
             edits: [
               insertBelow(

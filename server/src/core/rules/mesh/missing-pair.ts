@@ -23,11 +23,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'pair of Cassandra nodes without a tunnel',
-  rationale: joinSentences(
-    'Every node of a cluster talks to every other: gossip, writes to replicas, streaming.',
-    'Two nodes whose files do not list each other, and whose addresses no third peer carries, never meet.',
+  description: joinSentences(
+    'Reports two nodes of the same cluster and tunnel network that do not list each other as peers,',
+    'when the AllowedIPs of no other peer covers their addresses.',
   ),
-  remedy: 'Add a [Peer] block on both sides, or let a gateway carry the address.',
+  rationale: joinSentences(
+    'Every node in a cluster connects to every other node for gossip, writes to replicas and streaming.',
+    'Two nodes cannot communicate through the mesh if they do not list each other as peers and no',
+    'gateway forwards their traffic.',
+  ),
+  remedy: 'Add a [Peer] section on both sides, or route the addresses through a gateway.',
   sources: [
     'Measured with three nodes: a peer that is not listed',
     'Cassandra: OutboundConnections, one set of connections to every peer',
@@ -154,13 +159,13 @@ PersistentKeepalive = 25
       yield {
         span: iface.addresses[0]?.span ?? iface.span,
         message: joinSentences(
-          msg`Node ${formatInterfaceName(iface)} has no tunnel to ${missing.map(formatInterfaceName)},`,
-          'and no other peer carries the traffic.',
+          msg`Node ${formatInterfaceName(iface)} has no tunnel to [node|nodes] ${missing.map(formatInterfaceName)},`,
+          'and no other peer forwards the traffic.',
           'Add a [Peer] section on both sides.',
         ),
         related: missing.slice(0, 20).map(other => ({
           span: other.span,
-          message: msg`no [Peer] section for ${formatInterfaceName(iface)} here either`,
+          message: msg`this file has no [Peer] section for node ${formatInterfaceName(iface)}`,
         })),
         entities: [hostEntity(iface)],
         relatedEntities:

@@ -14,13 +14,18 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard prefix inside another peer’s wider one',
-  rationale: joinSentences(
-    'The longest prefix wins, in both directions: the narrower network goes to its own peer only,',
-    'and packets from it that come through the peer with the wider prefix are dropped.',
-    'That is fine as long as nobody counts on the wider peer as a second way.',
+  title: 'WireGuard prefix inside a wider prefix of another peer',
+  description: joinSentences(
+    'Reports an AllowedIPs prefix that lies inside a wider prefix of another peer.',
+    'The single address of the peer itself and prefixes inside a default route are not reported.',
   ),
-  remedy: 'Nothing, if it is meant so; else give each peer prefixes that do not overlap.',
+  rationale: joinSentences(
+    'The longest matching prefix wins in both directions.',
+    'Traffic for the narrower prefix goes only to its own peer,',
+    'and packets from that prefix are dropped if they arrive through the other peer.',
+    'This is harmless unless you rely on the peer with the wider prefix for failover.',
+  ),
+  remedy: 'No change is needed if the overlap is intended. Otherwise, give the peers prefixes that do not overlap.',
   sources: [
     'Linux: drivers/net/wireguard/allowedips.c',
     'Measured with three nodes: /24 on one peer and /32 on another',
@@ -86,8 +91,10 @@ function createViolation({ peer, allowed }: PeerRoute, wider: PeerRoute): Violat
   return {
     span: allowed.entry.span,
     message: joinSentences(
-      msg`${inner} (${innerPeer}) is part of ${outer} (${outerPeer}). Its traffic goes to ${innerPeer} only:`,
-      msg`while ${innerPeer} is down, ${outerPeer} does not take over. Fine if that is meant.`,
+      msg`Prefix ${inner} of ${innerPeer} lies inside prefix ${outer} of ${outerPeer}.`,
+      msg`Traffic for ${inner} goes only to ${innerPeer}, and will not fail over to`,
+      msg`${outerPeer} if ${innerPeer} is down.`,
+      'No change is needed if this is intended.',
     ),
     related: [{ span: wider.allowed.entry.span, message: 'the wider prefix' }],
     entities: [prefixEntity(peer.iface.file, inner)],

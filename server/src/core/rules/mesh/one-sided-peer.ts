@@ -14,13 +14,15 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard peer that is listed on one side only',
+  title: 'WireGuard peer that is listed on only one side',
+  description: 'Reports a [Peer] section for a host whose own file has no [Peer] section in return.',
   rationale: joinSentences(
-    'A host ignores handshakes of keys that its own file does not list.',
-    'The other side sees bytes sent and none received, and no error anywhere.',
+    'A host ignores handshakes from public keys that its own file does not list.',
+    'On the other side, `wg show` reports bytes sent and none received. Neither side shows an error.',
   ),
-  remedy: 'Add the missing [Peer] block, or delete the one that stands alone.',
-  sources: ['Measured with three nodes: A lists B, B does not list A; no handshake, no message'],
+  remedy: 'Add the missing [Peer] section on the other host, or delete the one-sided section.',
+  errorMessages: ['Received invalid initiation message'],
+  sources: ['Measured with three nodes: if A lists B but B does not list A, there is no handshake and no error'],
   supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
   invalid: `
 #- db1/wg0.conf
@@ -32,7 +34,7 @@ MTU = 1420
 
 [Peer]
 PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[mesh/one-sided-peer]: db2 does not list db1
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[mesh/one-sided-peer]: does not list host db1
 AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
@@ -56,7 +58,7 @@ MTU = 1420
 
 [Peer]
 PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[mesh/one-sided-peer]: addresses say
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[mesh/one-sided-peer]: matched by address
 AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
@@ -119,15 +121,18 @@ function createViolation(mesh: Mesh, meshPeer: MeshPeer, remote: MeshInterface):
   return {
     span: section.publicKeySpan ?? section.header,
     message: joinSentences(
-      msg`Host ${remoteName} does not list ${localName} as a peer and ignores its handshakes, so the tunnel will never come up.`,
+      msg`Host ${remoteName} does not list host ${localName} as a peer and will ignore its handshakes,`,
+      'so the tunnel will never come up.',
       msg`Add a [Peer] section for ${localName} to ${path}.`,
     ),
-    related: [{ span: remote.span, message: msg`no [Peer] section for ${localName} in this file` }],
+    related: [{ span: remote.span, message: msg`this file has no [Peer] section for host ${localName}` }],
     entities: [interfaceTunnelEntity(iface, remote)],
     relatedEntities: [hostEntity(iface), hostEntity(remote)],
     fixes: () => {
       const edits = addReversePeer(mesh, meshPeer)
-      return edits.length > 0 ? [{ title: msg`Add ${localName} to ${path}`, safe: false, edits }] : []
+      return edits.length > 0
+        ? [{ title: msg`Add a [Peer] section for ${localName} to ${path}`, safe: false, edits }]
+        : []
     },
   }
 }

@@ -19,13 +19,17 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard side that can only wait',
+  title: 'WireGuard tunnel with an Endpoint on one side and no keepalive',
+  description:
+    'Reports a tunnel in which only one side has an Endpoint for the other, and that side sends no keepalives.',
   rationale: joinSentences(
-    'A host without an Endpoint for its peer knows where the peer is only after the peer has sent something.',
-    'After a restart it cannot reach the peer until then, unless the peer keeps the tunnel alive.',
+    'A host with no Endpoint for a peer learns the address of the peer only when a packet arrives from it.',
+    'After a restart, the host cannot reach the peer until that happens. A keepalive from the peer ends the wait.',
   ),
-  remedy: 'Write PersistentKeepalive = 25 on the side that has the Endpoint, or an Endpoint on both.',
-  sources: ['Measured with two nodes: Endpoint on one side only, 0 of 3 packets; with keepalive a restart costs 0.0 s'],
+  remedy: 'Set `PersistentKeepalive = 25` on the side that has the Endpoint, or set an Endpoint on both sides.',
+  sources: [
+    'Measured with two nodes: with one Endpoint, 0 of 3 packets arrive; with a keepalive, a restart costs 0.0 s',
+  ],
   supersededBy: unmatchedPeerRules,
   invalid: `
 #- cluster: 1x2
@@ -104,10 +108,11 @@ PersistentKeepalive = 25
         span: initiator.endpoint!.span,
         effect: initiator.iface.node || passive.iface.node ? 'breaks-later' : 'informs',
         message: joinSentences(
-          msg`${passiveName} has no Endpoint for ${initiatorName}: once restarted, it waits until ${initiatorName} sends something.`,
-          'Write PersistentKeepalive = 25 here.',
+          msg`Host ${passiveName} has no Endpoint for host ${initiatorName}.`,
+          msg`After a restart, ${passiveName} cannot reach ${initiatorName} until ${initiatorName} sends a packet.`,
+          'Set `PersistentKeepalive = 25` in this [Peer] section.',
         ),
-        related: [{ span: passive.section.header, message: msg`no Endpoint for ${initiatorName} here` }],
+        related: [{ span: passive.section.header, message: msg`no Endpoint for host ${initiatorName} here` }],
         entities: [interfaceTunnelEntity(initiator.iface, passive.iface)],
         fixes: () => [createKeepaliveFix(initiator)],
       }
@@ -127,5 +132,5 @@ function hasNoKeepalive({ section }: MeshPeer): boolean {
 function createKeepaliveFix({ section, endpoint }: MeshPeer): Fix {
   const setting = section.settings.findLast(({ key }) => key === 'PersistentKeepalive')
   const edit = setting ? replaceSpan(setting.valueSpan, '25') : insertBelow(endpoint!.span, 'PersistentKeepalive = 25')
-  return { title: 'Write PersistentKeepalive = 25', safe: false, edits: [edit] }
+  return { title: 'Set PersistentKeepalive to 25', safe: false, edits: [edit] }
 }

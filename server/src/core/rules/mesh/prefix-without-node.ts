@@ -12,12 +12,15 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'WireGuard prefix in which no node lives',
+  title: 'WireGuard prefix that contains no node',
+  description:
+    'Reports an AllowedIPs prefix on a Cassandra node that contains no address of any node or host in the mesh.',
   rationale: joinSentences(
-    'What AllowedIPs list is routed into the tunnel and accepted from the peer.',
-    'A prefix without a node of this mesh opens it to other machines, or is left over from one that is gone.',
+    'WireGuard routes every prefix in AllowedIPs into the tunnel and accepts packets from it.',
+    'A prefix that contains no node of the mesh either opens the mesh to other machines or is left',
+    'over from a removed node.',
   ),
-  remedy: 'Take the prefix away, or declare what lives there.',
+  remedy: 'Remove the prefix, or add the configuration of the hosts in that prefix to the workspace.',
   sources: [
     'Linux: drivers/net/wireguard/allowedips.c',
     'digitalis.io: Meshing with Cassandra, advertise only the Cassandra subnets',
@@ -79,8 +82,9 @@ PersistentKeepalive = 25
           yield {
             span: entry.span,
             message: joinSentences(
-              msg`No node of this mesh is in ${formatIpPrefix(prefix)}: through it other machines reach ${formatInterfaceName(iface)}.`,
-              'Delete it if nothing needs it.',
+              msg`Prefix ${formatIpPrefix(prefix)} contains no node of this mesh,`,
+              msg`and lets other machines reach node ${formatInterfaceName(iface)}.`,
+              'Remove the prefix from AllowedIPs if it is not needed.',
             ),
             entities: [prefixEntity(iface.file, formatIpPrefix(prefix))],
             relatedEntities: [hostEntity(iface)],

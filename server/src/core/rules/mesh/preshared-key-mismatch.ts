@@ -16,14 +16,17 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard preshared keys that differ',
+  title: 'mismatched WireGuard preshared keys',
+  description:
+    'Reports a tunnel that has different preshared keys on its two sides, or a preshared key on only one side.',
   rationale: joinSentences(
-    'A preshared key is mixed into the handshake on both sides.',
-    'With it on one side only, or with two different ones, no handshake completes and neither side says why.',
+    'Both sides mix the preshared key into the handshake.',
+    'If the keys differ, or only one side has a key, the handshake never completes. Neither side reports the reason.',
   ),
-  remedy: 'Write the same PresharedKey on both sides, or none.',
+  remedy: 'Set the same PresharedKey on both sides, or remove it from both.',
+  errorMessages: ['Received invalid response message'],
   sources: [
-    'Measured with two nodes: a preshared key on one side, "Received invalid response message" in the debug log alone',
+    'Measured with two nodes: a preshared key on one side, "Received invalid response message" only in the debug log',
   ],
   supersededBy: unmatchedPeerRules,
   invalid: `
@@ -59,7 +62,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 PresharedKey = foretellExampleKeyOfDb4///////////////////A=
-#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/preshared-key-mismatch]: addresses say
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/preshared-key-mismatch]: matched by address
 #- dc1/db2/wg0.conf
 [Interface]
 Address = 10.20.1.12/24
@@ -84,14 +87,17 @@ PersistentKeepalive = 25
         {
           span: findPresharedKeySpan(offender) ?? offender.section.header,
           message: joinSentences(
-            msg`The tunnel between ${localName} and ${remoteName} never comes up:`,
+            msg`The tunnel between hosts ${localName} and ${remoteName} will never come up`,
             findPresharedKeySpan(other)
-              ? 'their preshared keys differ.'
-              : msg`only ${localName} has a PresharedKey for it.`,
-            'Write the same on both sides.',
+              ? 'because their preshared keys differ.'
+              : msg`because only ${localName} has a PresharedKey for it.`,
+            'Set the same PresharedKey on both sides.',
           ),
           related: [
-            { span: findPresharedKeySpan(other) ?? other.section.header, message: msg`the block of ${remoteName}` },
+            {
+              span: findPresharedKeySpan(other) ?? other.section.header,
+              message: msg`the [Peer] section on host ${remoteName}`,
+            },
           ],
           entities: [interfaceTunnelEntity(a.iface, b.iface)],
         },

@@ -15,13 +15,15 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard peers with one endpoint',
+  title: 'WireGuard peers with the same endpoint',
+  description:
+    'Reports two peers of one interface that have different public keys but the same Endpoint address and port.',
   rationale: joinSentences(
     'A UDP port leads to one interface, and an interface has one key.',
-    'Of two peers with the same address and port only one can answer; handshakes for the other are dropped.',
-    'Two hosts behind one router need a forwarded port each.',
+    'If two peers have the same address and port, only one can respond, and handshakes for the other are dropped.',
+    'Two hosts behind the same router each need their own forwarded port.',
   ),
-  remedy: 'Forward a port of its own to each host, and write it in the Endpoint.',
+  remedy: 'Forward a separate port to each host, and use that port in the Endpoint for the host.',
   sources: ['wireguard-go: device/receive.go (a handshake for another key is dropped)', 'udp(7): bind, EADDRINUSE'],
   supersededBy: unmatchedPeerRules,
   invalid: `
@@ -88,8 +90,9 @@ function* checkInterface(iface: MeshInterface): Generator<Violation> {
     yield {
       span: peer.endpoint!.span,
       message: joinSentences(
-        msg`${peerName} and ${otherName} have the same endpoint ${endpointKey}: a port leads to one host, so only one can answer.`,
-        'Forward a port of its own to each.',
+        msg`The [Peer] sections for ${peerName} and ${otherName} have the same endpoint, ${endpointKey}.`,
+        'A port leads to one host, so only one of the two peers can respond.',
+        'Forward a separate port to each host.',
       ),
       related: [{ span: other.endpoint!.span, message: msg`the endpoint of ${otherName}` }],
       entities: [peerEntity(iface.file, peer.section)],

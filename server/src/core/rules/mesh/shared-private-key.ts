@@ -15,12 +15,13 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard private key on two hosts',
+  title: 'same WireGuard private key on two hosts',
+  description: 'Reports two different hosts that have the same PrivateKey.',
   rationale: joinSentences(
-    'Peers know a host by its key. With one key on two hosts they send to whichever of the two spoke last:',
-    'each takes the tunnel away from the other.',
+    'Peers identify a host by its key. If two hosts share a key, the peers send to the host that they heard from last,',
+    'so the two hosts keep taking the tunnel from each other.',
   ),
-  remedy: 'Make a new key for one of the two and tell its peers.',
+  remedy: 'Generate a new key for one of the two hosts, and update its PublicKey on all of its peers.',
   sources: ['Measured with three nodes: a cloned private key, 0 of 6 packets reach the real node'],
   supersededBy: unmatchedPeerRules,
   invalid: `
@@ -60,10 +61,13 @@ PersistentKeepalive = 25
         yield {
           span: findFactSpan(iface.file.interface.privateKey) ?? iface.span,
           message: joinSentences(
-            msg`${localName} has the PrivateKey of ${firstName}: the other hosts send to whichever of the two spoke last.`,
-            msg`Make a new key for ${localName}.`,
+            msg`Host ${localName} has the same PrivateKey as host ${firstName}.`,
+            'The other hosts will send the traffic for both to the one that they heard from last.',
+            msg`Generate a new key for ${localName}.`,
           ),
-          related: [{ span: findFactSpan(first!.file.interface.privateKey) ?? first!.span, message: 'the same key' }],
+          related: [
+            { span: findFactSpan(first!.file.interface.privateKey) ?? first!.span, message: 'the same private key' },
+          ],
           entities: [interfaceTunnelEntity(first!, iface)],
           relatedEntities: [hostEntity(iface)],
         }

@@ -15,17 +15,22 @@ export default defineRule({
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard keepalive above 25 seconds',
-  rationale: joinSentences(
-    'A router that translates addresses forgets an idle UDP connection after 30 s,',
-    'or after 120 s if packets have gone both ways for a while (Linux).',
-    'A peer without an Endpoint for this host then reaches it no more until this side sends something.',
-    'Between database nodes a keepalive also makes a restarted node call at once: without it peers wait up to 16 s.',
+  title: 'missing or slow WireGuard keepalive',
+  description: joinSentences(
+    'Reports a PersistentKeepalive above 25 seconds when the peer has no Endpoint for this host.',
+    'Also reports a missing keepalive between two Cassandra nodes.',
   ),
-  remedy: 'Write PersistentKeepalive = 25.',
+  rationale: joinSentences(
+    'A Linux NAT router forgets an idle UDP connection after 30 s,',
+    'or after 120 s if packets have gone both ways for a while.',
+    'A peer with no Endpoint for this host then cannot reach it until this host sends a packet.',
+    'Between Cassandra nodes, a keepalive also makes a restarted node reconnect immediately.',
+    'Without one, its peers wait for up to 16 s.',
+  ),
+  remedy: 'Set `PersistentKeepalive = 25`.',
   sources: [
     'Linux: nf_conntrack_udp_timeout, 30 s, and nf_conntrack_udp_timeout_stream, 120 s',
-    'Measured with two nodes behind address translation: keepalive 60 loses 3 of 3 packets, keepalive 25 none',
+    'Measured with two nodes behind NAT: keepalive 60 loses 3 of 3 packets, keepalive 25 none',
     'Measured with two nodes: a restart costs 16.1 s without keepalive, 0.0 s with it',
   ],
   supersededBy: [...unmatchedPeerRules, { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' }],
@@ -100,14 +105,16 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
     span: setting.valueSpan,
     effect: 'breaks-later',
     message: joinSentences(
-      msg`${remoteName} has no Endpoint for ${localName} and depends on this keepalive.`,
-      'Routers forget an idle connection after 30 s, some after 120 s:',
-      msg`with ${String(interval)} s ${remoteName} can lose ${localName}.`,
-      'Write 25.',
+      msg`Host ${remoteName} has no Endpoint for host ${localName} and depends on this keepalive.`,
+      'NAT routers forget an idle connection after 30 s (some after 120 s),',
+      msg`so with an interval of ${String(interval)} s, ${remoteName} may be unable to reach ${localName}.`,
+      'Set PersistentKeepalive to `25`.',
     ),
     related: [{ span: reverse.section.header, message: 'no Endpoint here' }],
     entities: [interfaceTunnelEntity(iface, remote)],
-    fixes: () => [{ title: 'Write 25', safe: true, edits: [replaceSpan(setting.valueSpan, '25')] }],
+    fixes: () => [
+      { title: 'Set PersistentKeepalive to 25', safe: true, edits: [replaceSpan(setting.valueSpan, '25')] },
+    ],
   }
 }
 
@@ -126,10 +133,12 @@ function reportMissingKeepalives(iface: MeshInterface, silentPeers: readonly Mes
     span: first!.section.header,
     effect: 'tidies',
     message: joinSentences(
-      msg`After a restart of ${formatInterfaceName(iface)} its tunnels may take 16 s to come up.`,
-      'With PersistentKeepalive = 25 it calls the others at once.',
+      msg`After node ${formatInterfaceName(iface)} restarts, its tunnels may take 16 s to come up.`,
+      'Set `PersistentKeepalive = 25` so that the node reconnects immediately.',
     ),
-    related: rest.slice(0, 20).map(({ section }) => ({ span: section.header, message: 'no keepalive here either' })),
+    related: rest
+      .slice(0, 20)
+      .map(({ section }) => ({ span: section.header, message: 'this peer also has no keepalive' })),
     entities: [hostEntity(iface)],
     fixes: () => {
       const edits = silentPeers.map(peer => {
@@ -138,7 +147,7 @@ function reportMissingKeepalives(iface: MeshInterface, silentPeers: readonly Mes
           ? replaceSpan(setting.valueSpan, '25')
           : insertBelow(peer.endpoint!.span, 'PersistentKeepalive = 25')
       })
-      return [{ title: 'Write PersistentKeepalive = 25', safe: false, edits }]
+      return [{ title: 'Set PersistentKeepalive to 25', safe: false, edits }]
     },
   }
 }

@@ -16,13 +16,18 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard interfaces of one host with the same route',
-  rationale: joinSentences(
-    'wg-quick makes a route for every prefix in AllowedIPs that lies outside of Address.',
-    'If another interface has that route already, `ip route add` answers "File exists"',
-    'and wg-quick removes the interface again. At boot the order decides which of the two is missing.',
+  title: 'same route on two WireGuard interfaces of a host',
+  description: joinSentences(
+    'Reports two WireGuard interfaces of one Cassandra node that need a route for the same prefix,',
+    'from Address or from AllowedIPs.',
   ),
-  remedy: 'Give each interface networks of its own, or set `Table = off` on one and route by hand.',
+  rationale: joinSentences(
+    'wg-quick adds a route for every prefix in AllowedIPs that lies outside the network in Address.',
+    'If another interface already has that route, `ip route add` fails and wg-quick removes the interface.',
+    'At boot, the start order decides which of the two interfaces is missing.',
+  ),
+  remedy: 'Give each interface its own networks, or set `Table = off` on one interface and add its routes yourself.',
+  errorMessages: ['RTNETLINK answers: File exists'],
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured in a network namespace: "RTNETLINK answers: File exists"',
@@ -113,13 +118,13 @@ function* checkHost(host: MeshHost): Generator<Violation> {
       yield {
         span: offender.span,
         message: joinSentences(
-          msg`${other.iface.interfaceName} of ${host} has the route ${prefix}, too.`,
+          msg`Interface ${other.iface.interfaceName} on host ${host} also has a route for ${prefix}.`,
           failsToStart
-            ? 'Whichever interface comes up second fails with "File exists", and wg-quick removes it.'
-            : 'All packets for it go to one of the two interfaces.',
-          'Give each interface networks of its own.',
+            ? 'The interface that starts second will fail with "File exists", and wg-quick will remove it.'
+            : 'All packets for this prefix will go to only one of the two interfaces.',
+          'Give each interface its own networks.',
         ),
-        related: [{ span: other.span, message: msg`the same route for ${other.iface.interfaceName}` }],
+        related: [{ span: other.span, message: msg`the same route on interface ${other.iface.interfaceName}` }],
         entities: [prefixEntity(offender.iface.file, prefix)],
         relatedEntities: [hostEntity(offender.iface)],
       }

@@ -18,6 +18,6 @@ export function downgradeIfUncertain(violation: Violation, ...peers: readonly (M
     ...violation,
     effect: 'breaks-later',
     certainty: 'advice',
-    message: joinSentences(violation.message, '(The keys are not in the files: addresses say which host is which.)'),
+    message: joinSentences(violation.message, '(The keys are not in the files, so the hosts were matched by address.)'),
   }
 }

@@ -23,14 +23,15 @@ export default defineRule({
   effects: ['tidies'],
   certainty: 'advice',
   versions: 'all',
-  title: 'list of WireGuard prefixes that one prefix says',
+  title: 'WireGuard prefixes that one prefix can replace',
+  description: 'Reports 8 or more AllowedIPs prefixes of one peer that together equal a single wider prefix.',
   rationale: joinSentences(
-    'wg-quick makes a route for every prefix, and every file of the mesh repeats the list:',
-    'one summary per datacenter is one route, and stays true when a node is added.',
+    'wg-quick adds a route for every prefix, and every file in the mesh repeats the list.',
+    'One summary prefix per datacenter needs only one route, and stays correct when you add a node.',
   ),
-  remedy: 'Write the summary.',
+  remedy: 'Replace the prefixes with the summary prefix.',
   sources: [
-    'digitalis.io: Meshing with Cassandra, summarised prefixes on gateways',
+    'digitalis.io: Meshing with Cassandra, summarized prefixes on gateways',
     'Measured with wireguard-tools 1.0.20210914: one ip route for each prefix',
   ],
   invalid: `
@@ -82,13 +83,16 @@ PersistentKeepalive = 25
           const settings = peer.section.settings.filter(({ key }) => key === 'AllowedIPs')
           yield {
             span: settings[0]!.valueSpan,
-            message: msg`Together ${count} prefixes of this peer are ${formatIpPrefix(summary)}. Write that one instead.`,
+            message: joinSentences(
+              msg`AllowedIPs of this peer lists ${count} prefixes that together equal ${formatIpPrefix(summary)}.`,
+              'Replace them with that one prefix.',
+            ),
             entities: [prefixEntity(iface.file, formatIpPrefix(summary))],
             fixes: () => {
               const rest = prefixes.filter(prefix => !prefixContains(summary, prefix)).map(formatIpPrefix)
               return [
                 {
-                  title: `Write ${formatIpPrefix(summary)}`,
+                  title: `Replace the prefixes with ${formatIpPrefix(summary)}`,
                   safe: false,
                   edits: [
                     replaceSpan(settings[0]!.valueSpan, [...rest, formatIpPrefix(summary)].join(', ')),

@@ -24,12 +24,17 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard endpoint that cannot be reached',
-  rationale: joinSentences(
-    'wg takes any address as an endpoint. Packets to an unspecified, loopback, multicast or own address reach no peer.',
-    'An endpoint inside the tunnel’s own networks sends the encrypted packets into the tunnel again.',
+  title: 'unreachable WireGuard endpoint',
+  description: joinSentences(
+    'Reports an Endpoint that is an unspecified, multicast or broadcast address, an address of the host itself,',
+    'or an address inside the tunnel.',
   ),
-  remedy: 'Write the address of the peer outside the tunnel.',
+  rationale: joinSentences(
+    'wg accepts any address as an endpoint.',
+    'Packets to an unspecified, loopback or multicast address, or to an address of the host itself, reach no peer.',
+    'If the endpoint is inside a network of the tunnel, the encrypted packets are routed back into the tunnel.',
+  ),
+  remedy: 'Set Endpoint to the address that the peer has outside the tunnel.',
   sources: [
     'Measured with wireguard-tools 1.0.20210914: 0.0.0.0, 127.0.0.1, 224.0.0.1 and own addresses as endpoints',
     'Measured with wireguard-tools 1.0.20210914: an endpoint inside AllowedIPs',
@@ -60,8 +65,9 @@ PersistentKeepalive = 25
         yield {
           span: peer.endpoint!.hostSpan,
           message: joinSentences(
-            msg`${formatIpAddress(peer.endpoint!.address!)} ${problem}.`,
-            msg`Write the address of ${peer.remote ? formatInterfaceName(peer.remote) : 'the peer'} outside the tunnel.`,
+            msg`Endpoint ${formatIpAddress(peer.endpoint!.address!)} ${problem}.`,
+            'Use the address that',
+            msg`${peer.remote ? formatInterfaceName(peer.remote) : 'the peer'} has outside the tunnel.`,
           ),
           entities: [peerEntity(iface.file, peer.section)],
           relatedEntities: [hostEntity(iface), ...(peer.remote ? [interfaceTunnelEntity(iface, peer.remote)] : [])],
@@ -78,16 +84,16 @@ function describeEndpointProblem(peer: MeshPeer): string | undefined {
   if (!address) return undefined
   switch (classifyIpAddress(address)) {
     case 'unspecified':
-      return 'is no address that can be called'
+      return 'is the unspecified address, which reaches no peer'
     case 'multicast':
     case 'broadcast':
-      return 'is the address of a group, not of a host'
+      return 'is a multicast or broadcast address, not the address of a host'
     case 'loopback':
       // A local forwarder may relay the packets. Report only if the remote host is known and the file mentions no
       // forwarder.
-      return remote && !forwarderPattern.test(iface.file.file.text) ? 'is this host itself' : undefined
+      return remote && !forwarderPattern.test(iface.file.file.text) ? 'points to this host, not to the peer' : undefined
     default:
-      return isLocalAddress(peer, address) ? 'is this host itself' : describeRoutingLoop(peer, address)
+      return isLocalAddress(peer, address) ? 'points to this host, not to the peer' : describeRoutingLoop(peer, address)
   }
 }
 
@@ -105,6 +111,6 @@ function describeRoutingLoop({ iface }: MeshPeer, address: IpAddress): string | 
   const tunnelPrefix = assigned?.network ?? allowed?.prefix
   return (
     tunnelPrefix &&
-    msg`is inside the tunnel (${formatIpPrefix(tunnelPrefix)}): the encrypted packets would go into it again`
+    msg`is inside the tunnel (${formatIpPrefix(tunnelPrefix)}), so encrypted packets will loop back into the tunnel`
   )
 }

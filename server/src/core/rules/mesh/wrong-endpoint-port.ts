@@ -1,6 +1,6 @@
 /** Reports an endpoint port on which the peer does not listen. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { findEndpointHost, formatInterfaceName, indexPeersByEndpointHost } from '../../model/mesh/mesh-queries.ts'
@@ -15,15 +15,20 @@ export default defineRule({
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard endpoint with a port that the peer does not listen on',
-  rationale: joinSentences(
-    'Packets to another port reach nobody. The tunnel works all the same once the peer has called from its side,',
-    'so that the mistake shows after the next restart.',
-    'A peer without ListenPort takes a new random port at every start.',
+  title: 'WireGuard endpoint port that the peer does not listen on',
+  description: joinSentences(
+    'Reports an Endpoint whose port differs from the ListenPort of the peer, or whose peer has no fixed ListenPort.',
+    'The rule applies only if the address is known to belong to the peer, so that port forwarding is unlikely.',
   ),
-  remedy: 'Write the peer’s ListenPort.',
+  rationale: joinSentences(
+    'Packets to the wrong port do not reach the peer.',
+    'The tunnel still works once the peer has connected from its side,',
+    'so the mistake only shows after the next restart.',
+    'A peer without ListenPort picks a new random port at every start.',
+  ),
+  remedy: 'Use the ListenPort of the peer in Endpoint. If the peer has no ListenPort, set one.',
   sources: [
-    'Measured with two nodes: a wrong port on one side heals when the right side calls',
+    'Measured with two nodes: with a wrong port on one side, the tunnel comes up when the other side connects',
     'wg(8): ListenPort, chosen randomly if not given',
   ],
   supersededBy: [...unmatchedPeerRules, { rule: 'mesh/endpoint-out-of-reach', sharing: 'tunnel' }],
@@ -69,7 +74,7 @@ MTU = 1420
 PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
 AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51821
-#                    ^^^^^ 💡 error[mesh/wrong-endpoint-port]: cannot call back
+#                    ^^^^^ 💡 error[mesh/wrong-endpoint-port]: will never come up
 PersistentKeepalive = 25
 
 [Peer]
@@ -137,23 +142,26 @@ function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPe
     span: portSpan,
     effect: isRemotePassive ? 'never-works' : 'breaks-later',
     message: joinSentences(
+      msg`Host ${localName} connects to port ${portText},`,
       port === 0
-        ? msg`${localName} dials port ${portText}, but ${remoteName} listens on another port at every start.`
-        : msg`${localName} dials port ${portText}, but ${remoteName} listens on ${String(port)}.`,
+        ? msg`but host ${remoteName} picks a random port at every start.`
+        : msg`but host ${remoteName} listens on port ${String(port)}.`,
       isRemotePassive
-        ? msg`${remoteName} cannot call back: it has no Endpoint.`
-        : msg`The tunnel waits until ${remoteName} calls.`,
-      port === 0 ? msg`Write ListenPort = ${portText} on ${remoteName}.` : msg`Write ${String(port)}.`,
+        ? msg`The tunnel will never come up, because ${remoteName} has no Endpoint to connect from its side.`
+        : msg`The tunnel will stay down until ${remoteName} connects from its side.`,
+      port === 0 ? msg`Set \`ListenPort = ${portText}\` on ${remoteName}.` : msg`Change the port to ${code(port)}.`,
     ),
     related: [
       {
         span: findFactSpan(remote!.file.interface.listenPort) ?? remote!.span,
-        message: port === 0 ? 'no fixed ListenPort' : msg`${remoteName} listens here`,
+        message: port === 0 ? 'no fixed ListenPort' : msg`the ListenPort of host ${remoteName}`,
       },
     ],
     entities: [interfaceTunnelEntity(iface, remote!)],
     fixes: () =>
-      port === 0 ? [] : [{ title: `Write port ${port}`, safe: false, edits: [replaceSpan(portSpan, String(port))] }],
+      port === 0
+        ? []
+        : [{ title: `Change the port to ${port}`, safe: false, edits: [replaceSpan(portSpan, String(port))] }],
   }
 }
 

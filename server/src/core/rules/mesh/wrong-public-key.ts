@@ -12,16 +12,18 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard block with the wrong key',
+  title: 'WireGuard peer with the wrong public key',
+  description:
+    'Reports a [Peer] section that is meant for a known host, but whose PublicKey is not the public key of that host.',
   rationale: joinSentences(
-    'A handshake is encrypted for the key in the block;',
-    'the host at the other end cannot read it and drops it without a word.',
-    'It happens when keys are renewed on one side,',
-    'or when the private half is pasted in the place of the public one.',
+    'A handshake is encrypted for the key in the [Peer] section.',
+    'If that key is wrong, the other host cannot read the handshake and silently drops it.',
+    'This happens when a key is rotated on only one side, or when the private key is pasted instead of the public key.',
   ),
-  remedy: 'Write the public half of the other host’s PrivateKey.',
+  remedy: 'Set PublicKey to the public key that belongs to the PrivateKey of the other host.',
+  errorMessages: ['Received packet with invalid mac1'],
   sources: [
-    'Measured with three nodes: a wrong PublicKey, "Received packet with invalid mac1" in the debug log alone',
+    'Measured with three nodes: a wrong PublicKey, "Received packet with invalid mac1" only in the debug log',
     'Measured: a private key as PublicKey is accepted',
   ],
   invalid: `
@@ -49,11 +51,12 @@ PersistentKeepalive = 25
         span,
         message: joinSentences(
           reason === 'private-key'
-            ? msg`This block has the private key of ${remoteName} in the place of the public one.`
-            : msg`This block of ${localName} is for ${remoteName}, but has another key.`,
-          msg`${remoteName} ignores the handshakes. Write the public key of ${remoteName}.`,
+            ? msg`This [Peer] section has the private key of host ${remoteName} instead of its public key.`
+            : msg`This [Peer] section on host ${localName} is for host ${remoteName}, but has a different public key.`,
+          msg`Host ${remoteName} will ignore the handshakes.`,
+          msg`Set PublicKey to the public key of ${remoteName}.`,
         ),
-        related: [{ span: intended.span, message: msg`the file of ${remoteName}` }],
+        related: [{ span: intended.span, message: msg`the WireGuard file of host ${remoteName}` }],
         entities: [interfaceTunnelEntity(peer.iface, intended)],
         relatedEntities: [hostEntity(intended)],
         fixes: () =>
@@ -61,7 +64,7 @@ PersistentKeepalive = 25
             ? []
             : [
                 {
-                  title: `Write the public key of ${remoteName}`,
+                  title: `Use the public key of ${remoteName}`,
                   safe: true,
                   edits: [replaceSpan(span, intended.publicKey)],
                 },

@@ -13,15 +13,21 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard MTU above what the network carries',
+  title: 'WireGuard MTU that is too large for the network',
+  description: joinSentences(
+    'Reports a tunnel MTU whose encrypted packets are larger than the MTU of the underlying network.',
+    'The network MTU comes from foretell.yaml, or is 1500 bytes for the internet.',
+  ),
   rationale: joinSentences(
-    'WireGuard adds 60 bytes to a packet (80 over IPv6). Where that does not fit, packets are fragmented or lost.',
-    'Gossip is small and passes, so every node looks up,',
-    'while big reads, repair and streaming hang until their sockets time out.',
+    'WireGuard adds 60 bytes to each packet, or 80 bytes over IPv6.',
+    'Packets that no longer fit the network are fragmented or dropped.',
+    'Gossip messages are small and get through, so every node appears to be up.',
+    'Large reads, repair and streaming hang until their sockets time out.',
   ),
   remedy: joinSentences(
-    'Find the MTU of the path, for example with `tracepath`, and set MTU to 60 less (80 with IPv6 endpoints).',
-    'The internet carries at most 1500 bytes; PPPoE, DS-Lite, VXLAN and cloud networks carry less.',
+    'Find the path MTU, for example with `tracepath`.',
+    'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+    'The internet carries at most 1500 bytes, and PPPoE, DS-Lite, VXLAN and cloud networks carry less.',
   ),
   sources: [
     'wireguard list, 2016-December/000787: overhead of 60 and 80 bytes',
@@ -65,24 +71,24 @@ network:
       yield {
         span: setting.valueSpan,
         message: joinSentences(
-          msg`Outside the tunnel full packets of ${formatInterfaceName(iface)} are ${packetLength} bytes long.`,
+          msg`Full-size packets from host ${formatInterfaceName(iface)} are ${packetLength} bytes after encryption,`,
           isConfigured
-            ? msg`The network carries ${String(underlayMtu)}:`
-            : msg`The internet carries ${String(underlayMtu)} at most:`,
-          'the nodes seem to be up, but big reads, repair and streaming hang.',
+            ? msg`but the network MTU is ${String(underlayMtu)}.`
+            : msg`but the internet carries at most ${String(underlayMtu)} bytes.`,
+          'Nodes will appear to be up, but large reads, repair and streaming will hang.',
           isConfigured
-            ? msg`Set MTU = ${String(maxMtu)}.`
-            : msg`Find the MTU of the path, and set MTU to ${String(underlayMtu - maxMtu)} less.`,
+            ? msg`Set \`MTU = ${String(maxMtu)}\`.`
+            : msg`Find the path MTU, and set MTU to the path MTU minus ${String(underlayMtu - maxMtu)}.`,
         ),
         related:
           isConfigured && mesh.config.underlayMtu
-            ? [{ span: mesh.config.underlayMtu.span, message: 'the network as declared' }]
+            ? [{ span: mesh.config.underlayMtu.span, message: 'the network MTU in foretell.yaml' }]
             : [],
         entities: [settingEntity(iface.file, 'MTU')],
         relatedEntities: [hostEntity(iface)],
         fixes: () =>
           isConfigured
-            ? [{ title: `Set MTU = ${maxMtu}`, safe: false, edits: [replaceSpan(setting.valueSpan, String(maxMtu))] }]
+            ? [{ title: `Set MTU to ${maxMtu}`, safe: false, edits: [replaceSpan(setting.valueSpan, String(maxMtu))] }]
             : [],
       }
     }

@@ -1,6 +1,6 @@
 /** Reports a TCP MSS clamp that leaves no room for WireGuard's padding. */
 import { computeSafeSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { findExplicitMtu, findTightestMtuBudget, type MtuBudget } from '../../model/mesh/mesh-mtu.ts'
@@ -15,12 +15,20 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'TCP segment clamp that leaves no room for padding',
-  rationale: joinSentences(
-    'Where the tunnel’s MTU is too large for the path, a clamp of the segment size can help.',
-    'But WireGuard pads packets to 16 bytes: without room for that, full segments still do not fit.',
+  title: 'TCP MSS clamp that is too large for the network',
+  description: joinSentences(
+    'Reports an iptables `--set-mss` value in a hook that is too large for the network,',
+    'on an interface whose MTU is also too large.',
   ),
-  remedy: 'Set the MTU right; else clamp to the path less the overhead, rounded down to 16, less 40 (IPv6: 60).',
+  rationale: joinSentences(
+    'If the tunnel MTU is too large for the path, clamping the TCP maximum segment size (MSS) can help.',
+    'However, WireGuard pads packets to a multiple of 16 bytes.',
+    'If the clamp leaves no room for that padding, full-size segments still do not fit.',
+  ),
+  remedy: joinSentences(
+    'Set the correct MTU. Otherwise, subtract the WireGuard overhead from the path MTU and round down to a multiple of',
+    '16. Then subtract 40 (60 for IPv6), and clamp the MSS to the result.',
+  ),
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',
     'Measured: 90 of 90 packet lengths; a clamp of 1280 on a path of 1400 bytes works',
@@ -96,16 +104,19 @@ function* checkClamps(
       yield {
         span,
         message: joinSentences(
-          msg`Segments of ${size} bytes make packets of ${formatInterfaceName(iface)} larger than ${String(underlayMtu)} bytes,`,
-          'since WireGuard fills them up to 16.',
+          msg`With a TCP MSS of ${size}, encrypted packets from host ${formatInterfaceName(iface)} will be larger than`,
+          msg`the network MTU of ${String(underlayMtu)}.`,
+          'WireGuard pads packets to a multiple of 16 bytes.',
           isConfigured
-            ? msg`Clamp to ${String(maxMss)}, or set MTU = ${String(maxMtu)}.`
-            : 'Set the MTU by the path instead.',
+            ? msg`Clamp the MSS to ${code(maxMss)}, or set \`MTU = ${String(maxMtu)}\`.`
+            : 'Lower MTU to fit the path instead.',
         ),
         entities: [settingEntity(iface.file, 'MTU')],
         relatedEntities: [hostEntity(iface)],
         fixes: () =>
-          isConfigured ? [{ title: `Clamp to ${maxMss}`, safe: true, edits: [replaceSpan(span, String(maxMss))] }] : [],
+          isConfigured
+            ? [{ title: `Clamp the MSS to ${maxMss}`, safe: true, edits: [replaceSpan(span, String(maxMss))] }]
+            : [],
       }
     }
 }

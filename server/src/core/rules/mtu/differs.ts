@@ -15,15 +15,20 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard ends with different MTUs',
-  rationale: joinSentences(
-    'TCP agrees on the smaller of two MTUs, but WireGuard fills every packet up to 16 bytes within the sender’s MTU.',
-    'On a narrow path the packets of the side with the larger MTU are then a little too long, and get lost.',
+  title: 'WireGuard tunnel with a different MTU at each end',
+  description: joinSentences(
+    'Reports a tunnel whose two interfaces set different MTUs,',
+    'when foretell.yaml does not give the MTU of the network between them.',
   ),
-  remedy: 'Set the smallest MTU on all hosts of the mesh, or declare the network’s MTU in foretell.yaml.',
+  rationale: joinSentences(
+    'TCP uses the smaller of the two MTUs, but WireGuard pads each packet to a multiple of 16 bytes,',
+    'up to the MTU of the sender. On a path with a small MTU,',
+    'packets from the side with the larger MTU are then slightly too long and are dropped.',
+  ),
+  remedy: 'Use the smallest MTU on all hosts of the mesh, or set `network.underlayMtu` in foretell.yaml.',
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',
-    'Measured: 1420 against 1340 on a path of 1400 bytes, one direction stalls; 1420 against 1380 on 1500 is harmless',
+    'Measured: MTUs 1420 and 1340 on a 1400-byte path stall one direction; 1420 and 1380 on a 1500-byte path work',
   ],
   supersededBy: [
     { rule: 'mtu/above-underlay', sharing: 'node' },
@@ -94,19 +99,20 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
   return {
     span: getMtuSpan(iface),
     message: joinSentences(
-      msg`${formatInterfaceName(iface)} has MTU ${String(localMtu)}, ${formatInterfaceName(remotes[0]!)} ${String(remoteMtu)}.`,
-      msg`If the path between them carries less than ${String(pathMtu)} bytes, big packets get lost in one direction.`,
-      msg`Use ${String(smaller)} on all hosts.`,
+      msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
+      msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
+      msg`If the path MTU between them is below ${String(pathMtu)}, large packets will be dropped in one direction.`,
+      msg`Set \`MTU = ${String(smaller)}\` on all hosts.`,
     ),
     related: remotes
       .slice(0, 20)
-      .map(remote => ({ span: getMtuSpan(remote), message: msg`MTU of ${formatInterfaceName(remote)}` })),
+      .map(remote => ({ span: getMtuSpan(remote), message: msg`the MTU of host ${formatInterfaceName(remote)}` })),
     entities: [settingEntity(iface.file, 'MTU')],
     relatedEntities: [hostEntity(iface), ...remotes.slice(0, 50).map(remote => interfaceTunnelEntity(iface, remote))],
     fixes: () => {
       const oversized = [iface, ...remotes].filter(candidate => findExplicitMtu(candidate)! > smaller)
       const edits = oversized.map(candidate => replaceSpan(getMtuSpan(candidate), String(smaller)))
-      return [{ title: `Set MTU = ${smaller} everywhere`, safe: false, edits }]
+      return [{ title: `Lower the larger MTUs to ${smaller}`, safe: false, edits }]
     },
   }
 }

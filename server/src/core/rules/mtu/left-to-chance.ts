@@ -16,15 +16,17 @@ export default defineRule({
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard interface of a Cassandra node without MTU',
+  title: 'WireGuard interface without an MTU on a Cassandra node',
+  description: 'Reports a WireGuard interface of a Cassandra node whose MTU is set neither in the file nor by a hook.',
   rationale: joinSentences(
-    'Without MTU wg-quick takes that of a local network card, less 80, and knows nothing of the way behind it:',
-    '8921 on a jumbo card whose traffic crosses the internet.',
-    'Which of several cards it takes changed in 2026.',
+    'If MTU is not set, wg-quick uses the MTU of a local network card minus 80, and ignores the rest of the path.',
+    'On a card with jumbo frames, the result can be 8921 even if the traffic crosses the internet.',
+    'If there are several cards, versions of wg-quick from 2026 choose a different card than older versions.',
   ),
   remedy: joinSentences(
-    'Find the MTU of the path, for example with `tracepath`, and set MTU to 60 less (80 with IPv6 endpoints).',
-    '1420 does not fit PPPoE with IPv6, DS-Lite, VXLAN and some cloud networks.',
+    'Find the path MTU, for example with `tracepath`.',
+    'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+    'An MTU of 1420 is too large for PPPoE with IPv6, DS-Lite, VXLAN and some cloud networks.',
   ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, set_mtu_up',
@@ -91,17 +93,18 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
     span,
     effect: underlayMtus.size > 1 || [...underlayMtus].some(mtu => mtu > 1500) ? 'breaks-later' : 'informs',
     message: joinSentences(
-      msg`${formatInterfaceName(iface)} sets no MTU: wg-quick takes that of a local network card less 80,`,
-      msg`probably ${String(computeInterfaceAutoMtu(mesh, iface))}, and knows nothing of smaller links on the way.`,
+      msg`MTU is not set on node ${formatInterfaceName(iface)},`,
+      msg`so wg-quick will probably use ${String(computeInterfaceAutoMtu(mesh, iface))}.`,
+      'That is the MTU of a local network card minus 80, regardless of any smaller links on the path.',
       safeMtu === undefined
-        ? 'Find the MTU of the path, and set MTU to 60 less (80 with IPv6 endpoints).'
-        : msg`Set MTU = ${String(safeMtu)}.`,
+        ? 'Find the path MTU, and set MTU to the path MTU minus 60 (minus 80 with IPv6 endpoints).'
+        : msg`Set \`MTU = ${String(safeMtu)}\`.`,
     ),
     entities: [settingEntity(iface.file, 'MTU')],
     relatedEntities: [hostEntity(iface)],
     fixes: () =>
       safeMtu === undefined
         ? []
-        : [{ title: `Set MTU = ${safeMtu}`, safe: false, edits: [insertBelow(span, `MTU = ${safeMtu}`)] }],
+        : [{ title: `Set MTU to ${safeMtu}`, safe: false, edits: [insertBelow(span, `MTU = ${safeMtu}`)] }],
   }
 }

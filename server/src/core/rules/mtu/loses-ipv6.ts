@@ -1,7 +1,7 @@
 /** Reports an MTU so small that the kernel removes IPv6 from the interface. */
 
 import { computeAutomaticMtu, minIpv6Mtu } from '../../analysis/network/tunnel-mtu.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { replaceSpan } from '../line-edits.ts'
@@ -14,11 +14,17 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard MTU below 1280 with an IPv6 address',
-  rationale: joinSentences(
-    'IPv6 needs an MTU of 1280. Below that the kernel removes IPv6 from the interface: wg-quick up succeeds,',
-    'and the address is gone; with an IPv6 route it fails.',
+  description: joinSentences(
+    'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280.',
+    'The MTU is either set in the file or derived by wg-quick from the network MTU in foretell.yaml.',
   ),
-  remedy: 'Set MTU to 1280 or more, or leave IPv6 out of the tunnel.',
+  rationale: joinSentences(
+    'IPv6 needs an MTU of at least 1280. Below that, the kernel removes IPv6 from the interface.',
+    '`wg-quick up` succeeds, but the IPv6 address is missing.',
+    'If the interface also needs an IPv6 route, `wg-quick up` fails.',
+  ),
+  remedy: 'Set MTU to 1280 or more, or do not use IPv6 in the tunnel.',
+  errorMessages: ['RTNETLINK answers: No such device'],
   sources: [
     'RFC 8200, section 5',
     'Measured with wireguard-tools 1.0.20210914: fd00::1/64 with MTU 1279, exit status 0, no address',
@@ -51,14 +57,15 @@ MTU = 1280
       yield {
         span: setting.valueSpan,
         message: joinSentences(
-          msg`The interface comes up without ${ipv6Address.text}: IPv6 needs an MTU of ${String(minIpv6Mtu)}.`,
-          msg`Set MTU = ${String(minIpv6Mtu)} or more, or delete the IPv6 address.`,
+          msg`The interface will come up without the address ${ipv6Address.text},`,
+          msg`because IPv6 needs an MTU of at least ${String(minIpv6Mtu)}.`,
+          msg`Set MTU to ${code(minIpv6Mtu)} or more, or remove the IPv6 address.`,
         ),
-        related: [{ span: ipv6Address.span, message: 'this address is lost' }],
+        related: [{ span: ipv6Address.span, message: 'the IPv6 address that will be missing' }],
         entities: [settingEntity(parsed, 'MTU')],
         fixes: () => [
           {
-            title: `Set MTU = ${minIpv6Mtu}`,
+            title: `Set MTU to ${minIpv6Mtu}`,
             safe: false,
             edits: [replaceSpan(setting.valueSpan, String(minIpv6Mtu))],
           },
@@ -71,11 +78,12 @@ MTU = 1280
     yield {
       span: ipv6Address.span,
       message: joinSentences(
-        msg`The interface comes up without ${ipv6Address.text}: on a network of ${String(underlayMtu)} bytes`,
-        msg`wg-quick sets an MTU of ${String(autoMtu)}, and IPv6 needs ${String(minIpv6Mtu)}.`,
-        'Delete the IPv6 address.',
+        msg`The interface will come up without the address ${ipv6Address.text}.`,
+        msg`With a network MTU of ${String(underlayMtu)}, wg-quick will set the tunnel MTU to ${String(autoMtu)},`,
+        msg`but IPv6 needs at least ${String(minIpv6Mtu)}.`,
+        'Remove the IPv6 address.',
       ),
-      related: headers.slice(0, 1).map(span => ({ span, message: 'no MTU here' })),
+      related: headers.slice(0, 1).map(span => ({ span, message: 'MTU is not set in this section' })),
       entities: [settingEntity(parsed, 'MTU')],
     }
   },

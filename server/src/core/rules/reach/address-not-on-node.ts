@@ -1,6 +1,6 @@
 /** Reports a node that is configured to listen on a tunnel address that it does not have. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeInterfaces, isSameAddress } from '../../model/mesh/mesh-queries.ts'
@@ -15,13 +15,21 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'listen address that is not on the node',
-  rationale: joinSentences(
-    'A process can bind only addresses of its own host.',
-    'An address of the tunnel network that this node’s WireGuard file does not carry is another host’s or nobody’s:',
-    'Cassandra stops at the bind.',
+  title: 'listen address that the node does not have',
+  description: joinSentences(
+    'Reports a listen_address or rpc_address that is in the tunnel network,',
+    'but is not an Address of any WireGuard interface of the node.',
   ),
-  remedy: 'Write the node’s own Address, or give the interface that address.',
+  rationale: joinSentences(
+    'A process can only bind to addresses of its own host.',
+    'If an address in the tunnel network is not in the WireGuard file of the node,',
+    'it belongs to another host or to no host. Cassandra cannot bind to it and will not start.',
+  ),
+  remedy: 'Use the Address from the WireGuard file of the node, or add the address to the interface.',
+  errorMessages: [
+    'Unable to bind to address …. Set listen_address in cassandra.yaml to an interface you can bind to',
+    'Failed to bind port … on …',
+  ],
   sources: ['POSIX: bind, EADDRNOTAVAIL', 'Cassandra: InboundSockets'],
   supersededBy: [loopbackRule, { rule: 'mesh/duplicate-address', sharing: 'node' }],
   invalid: `
@@ -48,19 +56,26 @@ rpc_address: 10.20.1.12
         yield {
           span: span ?? node.span,
           message: joinSentences(
-            msg`${node} does not have the address ${formatIpAddress(address)}: Cassandra cannot listen there and stops.`,
-            owner && msg`It is the address of ${owner.host}.`,
-            ownAddress && msg`Write ${formatIpAddress(ownAddress.address)}.`,
+            msg`Node ${node} will not start because it does not have the address ${formatIpAddress(address)}`,
+            'and cannot listen on it.',
+            owner && msg`That address belongs to host ${owner.host}.`,
+            ownAddress && msg`Use ${code(formatIpAddress(ownAddress.address))} instead.`,
           ),
           related: iface!.addresses
             .slice(0, 3)
-            .map(assigned => ({ span: assigned.span, message: msg`an address of ${node}` })),
+            .map(assigned => ({ span: assigned.span, message: msg`an address of node ${node}` })),
           entities: [nodeSettingEntity(node, setting)],
           relatedEntities: [node],
           fixes: () => {
             const replacement = ownAddress && formatIpAddress(ownAddress.address)
             return replacement && span
-              ? [{ title: msg`Write ${replacement}`, safe: false, edits: [replaceSpan(span, replacement)] }]
+              ? [
+                  {
+                    title: msg`Change the address to ${replacement}`,
+                    safe: false,
+                    edits: [replaceSpan(span, replacement)],
+                  },
+                ]
               : []
           },
         }

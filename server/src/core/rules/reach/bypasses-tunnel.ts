@@ -1,6 +1,6 @@
 /** Reports a node in a WireGuard mesh whose broadcast address sends internode traffic outside the tunnel. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { classifyIpAddress, formatIpAddress, type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { InterfaceAddress, Mesh } from '../../model/mesh/mesh.ts'
@@ -18,14 +18,18 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'node of a mesh that is dialled at its public address',
-  rationale: joinSentences(
-    'The other nodes send to the broadcast address.',
-    'When that is a public address or the very endpoint of the tunnel,',
-    'traffic between datacenters runs beside the tunnel: unencrypted unless Cassandra’s own encryption is on,',
-    'and stopped by the first firewall that expects only the tunnel.',
+  title: 'broadcast address that bypasses the WireGuard tunnel',
+  description: joinSentences(
+    'Reports a node in a mesh with several datacenters whose broadcast address is outside the tunnel,',
+    'and is either a public address or the WireGuard endpoint of the node.',
   ),
-  remedy: 'Set broadcast_address to the node’s address in the mesh.',
+  rationale: joinSentences(
+    'Other nodes connect to the broadcast address of a node.',
+    'If that is a public address or the endpoint of the tunnel, traffic between datacenters bypasses the tunnel.',
+    'The traffic is unencrypted unless internode encryption is enabled,',
+    'and any firewall that allows only the tunnel will block it.',
+  ),
+  remedy: 'Set broadcast_address to the tunnel address of the node.',
   sources: [
     'cassandra.yaml: broadcast_address',
     'Measured with three nodes: an address outside AllowedIPs leaves by the default route',
@@ -93,10 +97,10 @@ function createViolation(node: Node, address: IpAddress, tunnelAddress: Interfac
   return {
     span: span ?? node.span,
     message: joinSentences(
-      msg`The other nodes dial ${node} at ${formatIpAddress(address)}, past the WireGuard tunnel.`,
-      replacement === undefined ? 'Announce its address in the mesh.' : msg`Set broadcast_address to ${replacement}.`,
+      msg`Other nodes will connect to node ${node} at ${formatIpAddress(address)}, bypassing the WireGuard tunnel.`,
+      msg`Set broadcast_address to ${replacement === undefined ? 'its tunnel address' : code(replacement)}.`,
     ),
-    related: tunnelAddress ? [{ span: tunnelAddress.span, message: msg`the address of ${node} in the mesh` }] : [],
+    related: tunnelAddress ? [{ span: tunnelAddress.span, message: msg`the tunnel address of node ${node}` }] : [],
     entities: [nodeSettingEntity(node, 'broadcast_address')],
     relatedEntities: [node],
     fixes: () => {
@@ -105,7 +109,13 @@ function createViolation(node: Node, address: IpAddress, tunnelAddress: Interfac
       const listensOnBroadcast =
         node.addresses.broadcast.kind === 'absent' || knownValue(node.addresses.listen) === replacement
       const edits = listensOnBroadcast ? [] : [insertBelow(span, 'listen_on_broadcast_address: true')]
-      return [{ title: msg`Write ${replacement}`, safe: false, edits: [replaceSpan(span, replacement), ...edits] }]
+      return [
+        {
+          title: msg`Change the address to ${replacement}`,
+          safe: false,
+          edits: [replaceSpan(span, replacement), ...edits],
+        },
+      ]
     },
   }
 }

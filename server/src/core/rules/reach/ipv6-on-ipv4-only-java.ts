@@ -14,12 +14,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   versions: 'all',
-  title: 'IPv6 address under preferIPv4Stack',
-  rationale: joinSentences(
-    'With -Djava.net.preferIPv4Stack=true, which every shipped options file sets, Java opens IPv4 sockets only:',
-    'it does not bind or dial an IPv6 address.',
+  title: 'IPv6 address on a JVM with preferIPv4Stack',
+  description: joinSentences(
+    'Reports an IPv6 listen_address or broadcast_address on a node whose JVM runs with',
+    '`-Djava.net.preferIPv4Stack=true`.',
   ),
-  remedy: 'Take the flag out of the options, or use IPv4 addresses.',
+  rationale: joinSentences(
+    'With `-Djava.net.preferIPv4Stack=true`, Java opens only IPv4 sockets.',
+    'It cannot listen on an IPv6 address or connect to one.',
+    'The default JVM options of every Cassandra version set this flag.',
+  ),
+  remedy: 'Remove the flag from the JVM options, or use IPv4 addresses.',
   sources: [
     'Java: Networking Properties, java.net.preferIPv4Stack',
     'jvm-server.options of Cassandra: -Djava.net.preferIPv4Stack=true',
@@ -60,14 +65,17 @@ seed_provider:
       yield {
         span: fact.span ?? node.span,
         message: joinSentences(
-          msg`With -Djava.net.preferIPv4Stack=true ${node} uses IPv4 only and cannot listen on ${fact.value}.`,
-          msg`Delete the flag from ${flag.file.path}.`,
+          msg`Node ${node} cannot use the IPv6 address ${fact.value},`,
+          'because `-Djava.net.preferIPv4Stack=true` limits Java to IPv4.',
+          msg`Remove the flag from ${flag.file.path}.`,
         ),
-        related: [{ span: flag.span, message: 'the flag' }],
+        related: [{ span: flag.span, message: 'the flag that limits Java to IPv4' }],
         entities: [nodeSettingEntity(node, setting)],
         relatedEntities: [node],
         fixes: () =>
-          flag.fromScript ? [] : [{ title: 'Take the flag out', safe: false, edits: [deleteLines(flag.span)] }],
+          flag.fromScript
+            ? []
+            : [{ title: 'Remove the preferIPv4Stack flag', safe: false, edits: [deleteLines(flag.span)] }],
       }
     }
   },

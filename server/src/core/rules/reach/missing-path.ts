@@ -19,13 +19,18 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'Cassandra node without a tunnel to another',
-  rationale: joinSentences(
-    'A node dials the others at their broadcast address.',
-    'Where that lies in the tunnel network and no peer’s AllowedIPs hold it, packets are dropped before they leave:',
-    'to each other the two nodes are down, however healthy the rest is.',
+  title: 'Cassandra node that cannot reach another node through the tunnel',
+  description: joinSentences(
+    'Reports a node whose WireGuard peers do not have the broadcast address of another node of the cluster in',
+    'AllowedIPs, although that address is in the tunnel network.',
   ),
-  remedy: 'Add the address to the AllowedIPs of the other node’s block, or add the block.',
+  rationale: joinSentences(
+    'A node connects to the other nodes at their broadcast addresses.',
+    'If such an address is in the tunnel network but in the AllowedIPs of no peer,',
+    'the packets are dropped before they leave the host.',
+    'The two nodes see each other as down, even if the rest of the cluster is healthy.',
+  ),
+  remedy: 'Add the address to AllowedIPs in the [Peer] section for the other node, or add that section.',
   sources: ['Linux: drivers/net/wireguard/device.c, ENOKEY', 'Measured with three nodes: a peer without the prefix'],
   supersededBy: [
     loopbackRule,
@@ -80,20 +85,20 @@ PersistentKeepalive = 25
         span: iface.addresses[0]?.span ?? iface.span,
         message: isUnknown
           ? joinSentences(
-              msg`No WireGuard peer of ${otherNodes} has ${formatIpAddress(address)} in AllowedIPs,`,
-              msg`so ${otherNodes.length > 1 ? 'they' : 'it'} cannot reach ${node}.`,
+              msg`[Node|Nodes] ${otherNodes} cannot reach node ${node}, because none of [its|their] WireGuard peers`,
+              msg`has ${formatIpAddress(address)} in AllowedIPs.`,
               msg`Add the address to the [Peer] sections for ${node}, or add those sections.`,
             )
           : joinSentences(
-              msg`No WireGuard peer of ${node} has ${group.others.map(other => formatIpAddress(other.address))}`,
-              msg`in AllowedIPs, so ${node} cannot reach ${otherNodes}.`,
+              msg`Node ${node} cannot reach [node|nodes] ${otherNodes}, because none of its WireGuard peers`,
+              msg`has ${group.others.map(other => formatIpAddress(other.address))} in AllowedIPs.`,
               'Add the address to the AllowedIPs of a peer, or add a [Peer] section for the node.',
             ),
         related: group.others.slice(0, 20).map(other => ({
           span: isUnknown ? (other.interfaces[0]!.addresses[0]?.span ?? other.interfaces[0]!.span) : other.node.span,
           message: isUnknown
-            ? msg`no tunnel for ${node} here`
-            : msg`${other.node} is dialed at ${formatIpAddress(other.address)}`,
+            ? msg`this file has no tunnel to node ${node}`
+            : msg`node ${other.node} broadcasts ${formatIpAddress(other.address)}`,
         })),
         entities: [node],
         // Two nodes that do not list each other share one cause.

@@ -14,13 +14,17 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'broadcast address in the tunnel at which Cassandra does not listen',
-  rationale: joinSentences(
-    'Cassandra listens on listen_address alone, unless listen_on_broadcast_address is true.',
-    'The other nodes dial the broadcast address. Where that is the host’s own address in the WireGuard tunnel,',
-    'no router in front translates it, and every connection is refused.',
+  title: 'tunnel broadcast address that Cassandra does not listen on',
+  description: joinSentences(
+    'Reports nodes whose broadcast_address is their own WireGuard address,',
+    'while Cassandra listens only on a different listen_address.',
   ),
-  remedy: 'Write listen_on_broadcast_address: true, or set listen_address to the address in the tunnel.',
+  rationale: joinSentences(
+    'Cassandra listens only on listen_address, unless listen_on_broadcast_address is true.',
+    'Other nodes connect to the broadcast address.',
+    'If that is the tunnel address of the host itself, no NAT router translates it, and every connection is refused.',
+  ),
+  remedy: 'Set `listen_on_broadcast_address: true`, or set listen_address to the tunnel address.',
   sources: [
     'Cassandra: InboundSockets.withDefaultBindAddresses',
     'Cassandra: DatabaseDescriptor.shouldListenOnBroadcastAddress',
@@ -51,21 +55,24 @@ listen_on_broadcast_address: true
     yield {
       span: findFactSpan(first.addresses.broadcast) ?? first.span,
       message: joinSentences(
-        msg`The other nodes dial ${first} at ${broadcastAddress},`,
-        msg`but it listens on ${knownValue(first.addresses.listen)} only: to them it is down.`,
-        rest.length > 0 && msg`The same holds for ${rest}.`,
+        msg`Other nodes will see node ${first} as down.`,
+        msg`They connect to it at ${broadcastAddress}, but it listens only on ${knownValue(first.addresses.listen)}.`,
+        rest.length > 0 && msg`[Node|Nodes] ${rest} [has|have] the same problem.`,
         'Add `listen_on_broadcast_address: true`.',
       ),
       related: rest
         .slice(0, 20)
-        .map(node => ({ span: findFactSpan(node.addresses.broadcast) ?? node.span, message: msg`${node} too` })),
+        .map(node => ({
+          span: findFactSpan(node.addresses.broadcast) ?? node.span,
+          message: msg`node ${node} has the same problem`,
+        })),
       entities: [cluster],
       relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_on_broadcast_address')]),
       fixes: () => {
         const spans = nodes.map(node => findFactSpan(node.addresses.broadcast))
         const edits = spans.flatMap(span => (span ? [insertBelow(span, 'listen_on_broadcast_address: true')] : []))
         return edits.length === nodes.length
-          ? [{ title: 'Listen on the broadcast address, too', safe: false, edits }]
+          ? [{ title: 'Enable listen_on_broadcast_address', safe: false, edits }]
           : []
       },
     }

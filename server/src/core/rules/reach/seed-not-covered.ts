@@ -20,14 +20,19 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'seed that no tunnel of the node leads to',
-  rationale: joinSentences(
-    'A node asks its seeds when it starts.',
-    'A seed address in the tunnel network that no peer’s AllowedIPs hold is never reached:',
-    'with other seeds the node starts, without them it does not.',
+  title: 'seed that is unreachable through the tunnel',
+  description: joinSentences(
+    'Reports a seed address in the tunnel network that is in the AllowedIPs of none of the peers of the node.',
+    'Seeds that are the address of a known node are left to reach/missing-path.',
   ),
-  remedy: 'Add the address to the AllowedIPs of a peer, or take the seed off the list.',
-  sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address that no AllowedIPs hold'],
+  rationale: joinSentences(
+    'A node contacts its seeds when it starts.',
+    'It can never reach a seed in the tunnel network that is in the AllowedIPs of no peer.',
+    'The node starts if it can reach another seed, and fails to start otherwise.',
+  ),
+  remedy: 'Add the address to the AllowedIPs of a peer, or remove it from the seed list.',
+  errorMessages: ['Unable to gossip with any peers'],
+  sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address outside all AllowedIPs'],
   supersededBy: [loopbackRule, { rule: 'reach/missing-path', sharing: 'tunnel' }],
   invalid: `
 #- cluster: 1x2
@@ -66,10 +71,11 @@ seed_provider:
         yield {
           span,
           message: joinSentences(
-            msg`${node} cannot reach the seed ${formatIpAddress(address)}: no WireGuard peer carries that address.`,
-            'Add it to the AllowedIPs of a peer, or delete it from the seed list.',
+            msg`Node ${node} cannot reach seed ${formatIpAddress(address)},`,
+            'because no WireGuard peer has that address in AllowedIPs.',
+            'Add the address to the AllowedIPs of a peer, or remove it from the seed list.',
           ),
-          related: [{ span: interfaces[0]!.span, message: `the tunnel of ${node.name}` }],
+          related: [{ span: interfaces[0]!.span, message: `the WireGuard interface of node ${node.name}` }],
           entities: [nodeSettingEntity(node, 'seeds')],
           relatedEntities: [node],
         }

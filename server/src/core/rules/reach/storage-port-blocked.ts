@@ -13,12 +13,17 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'firewall command in a hook that closes the storage port',
-  rationale: joinSentences(
-    'Gossip, writes and streaming all come in on the storage port.',
-    'A hook that drops it on the tunnel’s interface leaves the node alone, while the tunnel itself looks healthy.',
+  title: 'firewall rule in a WireGuard hook that blocks the storage port',
+  description: joinSentences(
+    'Reports a firewall command in a WireGuard hook that drops incoming traffic to the storage port of the',
+    'node on the tunnel interface.',
   ),
-  remedy: 'Accept the port on the interface before the command that drops the rest.',
+  rationale: joinSentences(
+    'Gossip, writes and streaming all arrive on the storage port.',
+    'A hook that blocks this port on the tunnel interface isolates the node, while the tunnel itself looks healthy.',
+  ),
+  remedy:
+    'Add a firewall rule that accepts the storage port on the interface, before the rule that drops other traffic.',
   sources: ['cassandra.yaml: storage_port, ssl_storage_port', 'iptables(8): the first rule that matches decides'],
   supersededBy: [loopbackRule],
   invalid: `
@@ -67,14 +72,15 @@ PersistentKeepalive = 25
       yield {
         span: hook.setting.valueSpan,
         message: joinSentences(
-          msg`This hook drops TCP port ${String(port)} on ${iface.interfaceName}: to the other nodes ${node} is down.`,
-          port === 7000 && opensLegacyTlsPort(iface) && 'Since 4.0 TLS uses this port, too, and no longer 7001.',
-          'Accept the port before it.',
+          msg`This hook blocks TCP port ${String(port)} on interface ${iface.interfaceName},`,
+          msg`so other nodes will see node ${node} as down.`,
+          port === 7000 && opensLegacyTlsPort(iface) && 'Since Cassandra 4.0, TLS also uses this port instead of 7001.',
+          'Add a firewall rule that accepts the port first.',
         ),
         entities: [node],
         fixes: () => [
           {
-            title: `Accept TCP ${port} first`,
+            title: `Accept TCP port ${port} first`,
             safe: false,
             edits: [
               insertBelow(hook.setting.lineSpan, `PostUp = iptables -I INPUT 1 -i %i -p tcp --dport ${port} -j ACCEPT`),

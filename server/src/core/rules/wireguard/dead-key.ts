@@ -12,12 +12,14 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard key of zeros',
+  title: 'all-zero WireGuard key',
+  description: 'Reports a PrivateKey, PublicKey or PresharedKey that consists only of zero bytes.',
   rationale: joinSentences(
-    'wg takes a key of zeros for none: an interface or a peer with it never completes a handshake,',
-    'and a preshared key of zeros protects nothing.',
+    'wg treats an all-zero key as no key.',
+    'An interface or a peer with such a key never completes a handshake,',
+    'and an all-zero preshared key adds no protection.',
   ),
-  remedy: 'Make a key with `wg genkey` or `wg genpsk`.',
+  remedy: 'Generate a key with `wg genkey` or `wg genpsk`. For PublicKey, use the public key of the peer.',
   sources: ['Measured with wireguard-tools 1.0.20210914: all-zero PrivateKey, PublicKey and PresharedKey'],
   invalid: `
 #- wg0.conf
@@ -49,7 +51,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 PresharedKey = AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=
-#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[wireguard/dead-key]: means none
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[wireguard/dead-key]: treats as no key
 `,
   ],
   valid: `
@@ -73,7 +75,10 @@ PersistentKeepalive = 25
       yield {
         span: privateKey.value.span,
         effect: 'never-works',
-        message: 'A PrivateKey of zeros means none: no handshake ever completes. Make one with `wg genkey`.',
+        message: joinSentences(
+          'This PrivateKey is all zeros, which wg treats as no key. No handshake will complete.',
+          'Generate a key with `wg genkey`.',
+        ),
         entities: [settingEntity(parsed, 'PrivateKey')],
       }
     for (const { publicKey, publicKeySpan, presharedKey } of parsed.peers) {
@@ -81,14 +86,20 @@ PersistentKeepalive = 25
         yield {
           span: publicKeySpan,
           effect: 'never-works',
-          message: 'A PublicKey of zeros is nobody’s: no handshake ever completes. Write the key of the peer.',
+          message: joinSentences(
+            'This PublicKey is all zeros and belongs to no host. No handshake will complete.',
+            'Use the public key of the peer.',
+          ),
           entities: [settingEntity(parsed, 'PublicKey')],
         }
       if (presharedKey.kind === 'known' && presharedKey.value.isZero)
         yield {
           span: presharedKey.value.span,
           effect: 'breaks-later',
-          message: 'A PresharedKey of zeros means none. Make one with `wg genpsk`, or delete the line.',
+          message: joinSentences(
+            'This PresharedKey is all zeros, which wg treats as no key.',
+            'Generate a key with `wg genpsk`, or delete the line.',
+          ),
           entities: [settingEntity(parsed, 'PresharedKey')],
         }
     }

@@ -16,12 +16,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard default route on a Cassandra node',
-  rationale: joinSentences(
-    'With 0.0.0.0/0 wg-quick sends all traffic of the host into the tunnel.',
-    'The two halves 0.0.0.0/1 and 128.0.0.0/1 also take the packets to the endpoints themselves.',
-    'While that one peer is down, backups, package mirrors and monitoring of the database node fail, too.',
+  description: joinSentences(
+    'Reports a default route in the AllowedIPs of a Cassandra node: 0.0.0.0/0, ::/0, or both /1 halves of either.',
+    'Files with `Table = off` are not reported.',
   ),
-  remedy: 'List the networks of the mesh, or set `Table = off` and route by hand.',
+  rationale: joinSentences(
+    'With 0.0.0.0/0, wg-quick sends all traffic of the host into the tunnel.',
+    'The pair 0.0.0.0/1 and 128.0.0.0/1 also captures the encrypted packets to the endpoints.',
+    'While that one peer is down, the node also loses access to backups, package mirrors and monitoring.',
+  ),
+  remedy: 'List only the networks of the mesh in AllowedIPs, or set `Table = off` and add the routes yourself.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_default',
     'Measured with wireguard-tools 1.0.20210914: /0 and both halves',
@@ -57,8 +61,8 @@ PersistentKeepalive = 25
         yield {
           span,
           message: joinSentences(
-            msg`All traffic of this node goes through this one peer: ${text} is a default route.`,
-            'Write the networks of the mesh instead.',
+            msg`All traffic from this node will go through this peer, because ${text} is a default route.`,
+            'List only the networks of the mesh in AllowedIPs.',
           ),
           entities: [prefixEntity(parsed, text)],
         }
@@ -68,11 +72,11 @@ PersistentKeepalive = 25
         yield {
           span: lower.span,
           message: joinSentences(
-            msg`${pair} together are a default route: all traffic of this node goes into the tunnel,`,
-            'and the encrypted packets, too.',
-            'Write the networks of the mesh instead.',
+            msg`Together, ${pair} form a default route.`,
+            'All traffic from this node will go into the tunnel, including the encrypted packets themselves.',
+            'List only the networks of the mesh in AllowedIPs.',
           ),
-          related: [{ span: upper.span, message: 'the other half' }],
+          related: [{ span: upper.span, message: 'the other half of the default route' }],
           entities: [prefixEntity(parsed, pair[0]!)],
         }
     }

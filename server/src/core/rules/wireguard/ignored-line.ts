@@ -14,12 +14,16 @@ export default defineRule({
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard line without effect',
-  rationale: joinSentences(
-    'wg-quick takes an empty value of its own keys for none and goes on:',
-    'the interface comes up without the address, MTU or table that somebody meant to write.',
+  title: 'WireGuard line that has no effect',
+  description: joinSentences(
+    'Reports an empty Address, MTU, Table, DNS or hook, and a DNS setting that has search',
+    'domains but no server address.',
   ),
-  remedy: 'Write the value, or delete the line.',
+  rationale: joinSentences(
+    'wg-quick silently ignores its own settings when they are empty.',
+    'The interface comes up without the intended address, MTU or routing table.',
+  ),
+  remedy: 'Add the value, or delete the line.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, parse_options and set_dns',
     'Measured with wireguard-tools 1.0.20210914: empty Address, MTU, Table, DNS',
@@ -42,7 +46,7 @@ Address = 10.20.1.11/24
 ListenPort = 51820
 MTU = 1420
 PostUp = 
-#^^^^^^^ 💡 hint[wireguard/ignored-line]: runs nothing
+#^^^^^^^ 💡 hint[wireguard/ignored-line]: no command
 `,
   ],
   valid: `
@@ -61,7 +65,7 @@ MTU = 1420
         yield {
           span: setting.lineSpan,
           effect: 'breaks-later',
-          message: msg`wg-quick skips \`${setting.key} =\`, which has no value. Write the value, or delete the line.`,
+          message: msg`wg-quick ignores ${setting.key} because it has no value. Add a value, or delete the line.`,
           entities: [settingEntity(parsed, setting.key)],
           fixes,
         }
@@ -69,7 +73,7 @@ MTU = 1420
         yield {
           span: setting.lineSpan,
           effect: 'tidies',
-          message: msg`\`${setting.key} =\` runs nothing. Delete the line.`,
+          message: msg`This ${setting.key} hook has no command. Delete the line.`,
           entities: [settingEntity(parsed, setting.key)],
           fixes,
         }
@@ -81,8 +85,8 @@ MTU = 1420
         span: setting.valueSpan,
         effect: 'breaks-later',
         message: joinSentences(
-          msg`wg-quick skips \`DNS = ${setting.value}\`: search domains count only beside the address of a server.`,
-          'Add a server, or delete the line.',
+          msg`wg-quick ignores \`DNS = ${setting.value}\` because it has only search domains and no server address.`,
+          'Add the address of a DNS server, or delete the line.',
         ),
         entities: [settingEntity(parsed, 'DNS')],
         fixes: () => [{ title: 'Delete the line', safe: false, edits: [deleteLines(setting.lineSpan)] }],

@@ -1,6 +1,6 @@
 /** Reports values that WireGuard accepts but interprets differently from how they look. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, formatIpPrefix, getAddressWidth, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
 import { prefixEntity, settingEntity } from '../../model/entity.ts'
 import type { FileSubject } from '../../model/file-subject.ts'
@@ -20,12 +20,18 @@ export default defineRule({
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard value that is read as something else',
-  rationale: joinSentences(
-    'Short, octal and hexadecimal addresses, addresses with host bits, service names as ports',
-    'and addresses without a mask are all accepted, each as something that the file does not show.',
+  title: 'WireGuard value that does not mean what it appears to',
+  description: joinSentences(
+    'Reports an address, prefix or port that wg or wg-quick accepts,',
+    'but interprets in a way that the text does not show.',
   ),
-  remedy: 'Write what was meant.',
+  rationale: joinSentences(
+    'WireGuard accepts shortened, octal and hexadecimal addresses, prefixes with host bits,',
+    'addresses without a prefix length, and service names as ports.',
+    'In each case, the value that takes effect is not the one that the file shows.',
+  ),
+  remedy: 'Replace the value with the full, explicit form of the value that you intend.',
+  errorMessages: ['Warning: AllowedIP has nonzero host part: …'],
   sources: [
     'wireguard-tools: src/config.c, validate_netmask',
     'glibc: getaddrinfo and inet_aton',
@@ -116,14 +122,14 @@ interface MisreadValue {
 function createViolation(parsed: ParsedWireGuard, key: WireGuardKey, misread: MisreadValue): Violation {
   const { span, value, interpretation, equivalent, intended, isCosmetic } = misread
   const createFix = (text: string, safe: boolean): Fix => ({
-    title: `Write ${text}`,
+    title: `Replace with ${text}`,
     safe,
     edits: [replaceSpan(span, text)],
   })
   return {
     span,
     effect: isCosmetic ? 'tidies' : 'breaks-later',
-    message: msg`\`${value}\` is read as ${interpretation}. Write what is meant.`,
+    message: msg`${code(value)} is interpreted as ${interpretation}. Specify the intended value explicitly.`,
     entities: [settingEntity(parsed, key)],
     fixes: () => [
       ...(intended === undefined ? [] : [createFix(intended, false)]),
@@ -143,7 +149,7 @@ function reportHostBits(parsed: ParsedWireGuard, prefix: WireGuardPrefix): Viola
     prefixContains(toIpPrefix(address, address.length), prefix),
   )
   const createFix = (text: string, safe: boolean): Fix => ({
-    title: `Write ${text}`,
+    title: `Replace with ${text}`,
     safe,
     edits: [replaceSpan(prefix.span, text)],
   })
@@ -152,8 +158,8 @@ function reportHostBits(parsed: ParsedWireGuard, prefix: WireGuardPrefix): Viola
     span: prefix.span,
     effect: 'breaks-later',
     message: joinSentences(
-      msg`\`${prefix.text}\` is read as the whole network ${network}, which all goes to this peer.`,
-      msg`Write ${hostPrefix} for the one address, ${network} for the network.`,
+      msg`wg interprets ${code(prefix.text)} as the whole network ${network} and routes that network to this peer.`,
+      msg`Use ${code(hostPrefix)} for the single address, or ${code(network)} for the network.`,
     ),
     entities: [settingEntity(parsed, 'AllowedIPs')],
     cause: 'host bits',
@@ -175,7 +181,7 @@ function* checkMissingMasks(parsed: ParsedWireGuard): Generator<Violation> {
       yield createViolation(parsed, 'AllowedIPs', {
         span: prefix.span,
         value: prefix.text,
-        interpretation: isZeroAddress ? `${cidr}, this one address and no default route` : cidr,
+        interpretation: isZeroAddress ? `${cidr}, which is a single address and not a default route` : cidr,
         equivalent: cidr,
         ...(isZeroAddress ? { intended: prefix.family === 4 ? '0.0.0.0/0' : '::/0' } : { isCosmetic: true }),
       })
@@ -205,7 +211,7 @@ function findMisreadAddress(
       ? {
           span,
           value,
-          interpretation: `${interpretation}, with no network around it`,
+          interpretation: `${interpretation}, which is a single address without a subnet`,
           equivalent: interpretation,
           isCosmetic: true,
         }
@@ -213,10 +219,14 @@ function findMisreadAddress(
   if (family !== 4 || length === 0 || length >= 31) return undefined
   const hostBits = BigInt.asUintN(32 - length, address.bits)
   if (hostBits === 0n)
-    return { span, value, interpretation: `${formatIpAddress(address)}, the name of the network, not of a host` }
+    return {
+      span,
+      value,
+      interpretation: `${formatIpAddress(address)}, which is the network address and not a host address`,
+    }
   const isBroadcast = hostBits === (1n << BigInt(32 - length)) - 1n
   return isBroadcast
-    ? { span, value, interpretation: `${formatIpAddress(address)}, the broadcast address of the network` }
+    ? { span, value, interpretation: `${formatIpAddress(address)}, which is the broadcast address of the network` }
     : undefined
 }
 
@@ -232,10 +242,15 @@ function* findEndpointMisreads(endpoint: WireGuardEndpoint): Generator<MisreadVa
       equivalent,
     }
   }
-  if (form === 'any') yield { span: hostSpan, value: host, interpretation: 'this host itself' }
+  if (form === 'any') yield { span: hostSpan, value: host, interpretation: 'the local host' }
   if (form === 'bare-ipv6') {
     const equivalent = `[${host}]:${portText}`
-    yield { span, value: `${host}:${portText}`, interpretation: `${equivalent}, as the last colon divides`, equivalent }
+    yield {
+      span,
+      value: `${host}:${portText}`,
+      interpretation: `${equivalent}, because the port follows the last colon`,
+      equivalent,
+    }
   }
   if (portKind === 'service')
     yield { span: portSpan, value: portText, interpretation: `port ${port}`, equivalent: String(port) }

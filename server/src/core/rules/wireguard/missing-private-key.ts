@@ -14,11 +14,12 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard interface without a private key',
+  description: 'Reports a WireGuard file that has no PrivateKey and no hook that could set one.',
   rationale: joinSentences(
-    'wg accepts a file without PrivateKey: the interface comes up, with address and routes,',
-    'and never completes a handshake.',
+    'wg accepts a file without a PrivateKey.',
+    'The interface comes up with its address and routes, but never completes a handshake.',
   ),
-  remedy: 'Write PrivateKey, or keep it out of the file with `PostUp = wg set %i private-key FILE`.',
+  remedy: 'Add a PrivateKey. To keep the key out of the file, use the hook `PostUp = wg set %i private-key FILE`.',
   sources: ['Measured with wireguard-tools 1.0.20210914: no [Interface], no PrivateKey, key by hook'],
   invalid: `
 #- wg0.conf
@@ -73,15 +74,15 @@ PersistentKeepalive = 25
     yield {
       span: header ?? parsed.peers[0]?.header ?? createSpan(parsed.file, 0, 0),
       message: joinSentences(
-        header ? 'This interface has no PrivateKey:' : 'There is no [Interface] with a PrivateKey:',
-        'it comes up, but no tunnel ever does. Add the key, or a hook that sets it.',
+        header ? 'This interface has no PrivateKey.' : 'This file has no [Interface] section with a PrivateKey.',
+        'The interface will come up, but none of its tunnels will. Add the key, or a hook that sets it.',
       ),
       entities: [settingEntity(parsed, 'PrivateKey')],
       fixes: () =>
         header
           ? [
               {
-                title: 'Let a hook set the key',
+                title: 'Add a PostUp hook that sets the key',
                 safe: false,
                 edits: [insertBelow(header, 'PostUp = wg set %i private-key /etc/wireguard/%i.key')],
               },

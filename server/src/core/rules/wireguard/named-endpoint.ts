@@ -11,13 +11,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard endpoint by host name',
+  title: 'WireGuard endpoint that is a host name',
+  description:
+    'Reports an Endpoint that is a host name instead of an IP address, in the WireGuard file of a Cassandra node.',
   rationale: joinSentences(
-    'wg resolves the name once, when the file is loaded. If no resolver answers then, wg tries for 72 seconds',
-    'and gives up on the whole interface, all other peers included.',
-    'A name that leads to another address later is not resolved again.',
+    'wg resolves the name once, when it loads the file.',
+    'If no DNS server responds at that time, wg retries for 72 seconds.',
+    'Then the whole interface fails, including all other peers.',
+    'If the address changes later, wg does not resolve the name again.',
   ),
-  remedy: 'Write the address of the endpoint.',
+  remedy: 'Use the IP address of the peer in Endpoint.',
+  errorMessages: ['Temporary failure in name resolution: …', 'Name or service not known: …'],
   sources: [
     'wireguard-tools: src/config.c, parse_endpoint',
     'Measured with wireguard-tools 1.0.20210914: one name without an answer, 72.0 s, no peer configured',
@@ -56,10 +60,13 @@ PersistentKeepalive = 25
     yield {
       span: first.hostSpan,
       message: joinSentences(
-        msg`wg looks up ${namedEndpoints.map(({ host }) => host)} once, when the interface starts.`,
-        'If no name server answers then, the whole interface fails after 72 s. Write the address.',
+        msg`wg resolves ${namedEndpoints.map(({ host }) => host)} only once, when the interface starts.`,
+        'If no DNS server responds at that time, the whole interface will fail after 72 s.',
+        'Use an IP address instead.',
       ),
-      related: rest.slice(0, 20).map(({ hostSpan }) => ({ span: hostSpan, message: 'another name' })),
+      related: rest
+        .slice(0, 20)
+        .map(({ hostSpan }) => ({ span: hostSpan, message: 'another endpoint with a host name' })),
       entities: [settingEntity(parsed, 'Endpoint')],
     }
   },

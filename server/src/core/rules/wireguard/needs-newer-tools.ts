@@ -12,12 +12,21 @@ export default defineRule({
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard line that older tools do not understand',
-  rationale: joinSentences(
-    'Debian 12 and OpenWrt 24.10 ship wireguard-tools of 2021. They refuse `+` and `-` before a prefix,',
-    'cut a hook at a `#` even inside quotes, and run PreUp before there is an interface to set a key on.',
+  title: 'WireGuard line that needs newer wireguard-tools',
+  description: joinSentences(
+    'Reports a `+` or `-` before a prefix, a quoted `#` in a hook, and a PreUp hook that sets the private key.',
+    'They are not reported if foretell.yaml gives a version of wireguard-tools that supports them.',
   ),
-  remedy: 'Write it in the old way, or declare `wireguardTools` in foretell.yaml when every host has the newer ones.',
+  rationale: joinSentences(
+    'Debian 12 and OpenWrt 24.10 include wireguard-tools from 2021.',
+    'That version rejects `+` and `-` before a prefix, and cuts off a hook at a `#` even inside quotes.',
+    'It also runs PreUp before the interface exists, so PreUp cannot set a key.',
+  ),
+  remedy: joinSentences(
+    'Use the syntax that older versions support.',
+    'If every host has a newer version, set `wireguardTools` in foretell.yaml.',
+  ),
+  errorMessages: ['Unable to parse IP address: …', 'unexpected EOF while looking for matching …'],
   sources: [
     'wireguard-tools: commits e6888dd, 0788f90, 90deacd and 0b7d982',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223',
@@ -64,9 +73,9 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           span: error.span,
           effect: 'refuses',
           message: joinSentences(
-            msg`wireguard-tools before ${error.acceptedFrom} refuse \`${error.value}\`:`,
-            'the interface is not configured.',
-            'Leave the sign before the prefix out.',
+            msg`Versions of wireguard-tools before ${error.acceptedFrom} reject \`${error.value}\`,`,
+            'so the interface will not be configured.',
+            'Remove the `+` or `-` sign before the prefix.',
           ),
           entities: [settingEntity(parsed, 'AllowedIPs')],
         }
@@ -77,10 +86,10 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           span: setting.valueSpan,
           effect: 'breaks-later',
           message: joinSentences(
-            'Before wireguard-tools 1.0.20260223 this command is cut at the `#` inside its quotes:',
-            'the shell fails.',
-            key.endsWith('Up') && 'wg-quick then removes the interface.',
-            'Put the command into a script.',
+            'Versions of wireguard-tools before 1.0.20260223 cut off this command at the quoted `#`,',
+            'so the command will fail.',
+            key.endsWith('Up') && 'wg-quick will then remove the interface.',
+            'Move the command into a script.',
           ),
           entities: [settingEntity(parsed, key)],
         }
@@ -98,11 +107,13 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           span: setting.keySpan,
           effect: 'breaks-later',
           message: joinSentences(
-            'Before wireguard-tools 1.0.20260223 the key that PreUp sets is lost:',
-            'there is no interface yet, or loading the file takes the key away again. Write PostUp.',
+            'With wireguard-tools before 1.0.20260223, a key that is set in PreUp is lost.',
+            'Either the interface does not exist yet, or loading the file clears the key. Use PostUp instead.',
           ),
           entities: [settingEntity(parsed, 'PreUp')],
-          fixes: () => [{ title: 'Write PostUp', safe: true, edits: [replaceSpan(setting.keySpan, 'PostUp')] }],
+          fixes: () => [
+            { title: 'Replace PreUp with PostUp', safe: true, edits: [replaceSpan(setting.keySpan, 'PostUp')] },
+          ],
         }
     }
   },

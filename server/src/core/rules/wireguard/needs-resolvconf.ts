@@ -12,12 +12,14 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'DNS server in the WireGuard file of a Cassandra node',
+  description: 'Reports a DNS setting with a server address in the WireGuard file of a Cassandra node.',
   rationale: joinSentences(
-    'wg-quick hands DNS to resolvconf and fails without it: the interface is removed again,',
-    'and the node stays out of the mesh. Where resolvconf is there,',
-    'all names of the host are asked through the tunnel.',
+    'wg-quick passes the DNS setting to resolvconf.',
+    'If resolvconf is not installed, wg-quick fails and removes the interface, so the node stays out of the mesh.',
+    'If resolvconf is installed, all DNS queries of the host go through the tunnel.',
   ),
-  remedy: 'Delete the line; a mesh of database nodes needs no resolver of its own.',
+  remedy: 'Delete the DNS line. A mesh of Cassandra nodes does not need its own DNS server.',
+  errorMessages: ['resolvconf: command not found'],
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, set_dns',
     'Measured with wireguard-tools 1.0.20210914: DNS without resolvconf, exit status 127, interface removed',
@@ -51,8 +53,8 @@ PersistentKeepalive = 25
     yield {
       span: setting.lineSpan,
       message: joinSentences(
-        'Without resolvconf on this host wg-quick fails at DNS and removes the interface again.',
-        'Delete the line: database nodes are found by address.',
+        'If resolvconf is not installed on this host, wg-quick will fail at the DNS setting and remove the interface.',
+        'Delete the line, because Cassandra nodes find each other by IP address.',
       ),
       entities: [settingEntity(parsed, 'DNS')],
       fixes: () => [{ title: 'Delete the line', safe: false, edits: [deleteLines(setting.lineSpan)] }],

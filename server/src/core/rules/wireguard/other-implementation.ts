@@ -10,12 +10,16 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'file for AmneziaWG',
+  title: 'AmneziaWG settings in a WireGuard file',
+  description: 'Reports a file with settings that only AmneziaWG supports, such as Jc, S1 and H1.',
   rationale: joinSentences(
-    'AmneziaWG is a variant of WireGuard that hides its packets. Its tools, awg and awg-quick, read the same files.',
-    'Keys such as Jc, S1 and H1 are known to them only: wg stops at the first one.',
+    'AmneziaWG is a variant of WireGuard that obfuscates its packets.',
+    'Its tools, awg and awg-quick, use the same file format with additional settings such as Jc, S1 and H1.',
+    'wg rejects the file at the first of these settings.',
   ),
-  remedy: 'Start the interface with awg-quick, on both sides of every tunnel. For plain WireGuard delete these lines.',
+  remedy:
+    'Start the interface with awg-quick on both sides of every tunnel. To use standard WireGuard, delete these lines.',
+  errorMessages: ['Line unrecognized: …'],
   sources: ['amneziawg-tools: src/config.c, process_line', 'wireguard-tools: src/config.c, process_line'],
   invalid: `
 #- wg0.conf
@@ -45,10 +49,10 @@ MTU = 1420
     yield {
       span: { ...first.span, end: first.span.start + first.value.length },
       message: joinSentences(
-        msg`${keys} [is a key|are keys] of AmneziaWG.`,
-        'Start this interface with awg-quick: wg-quick refuses the file.',
+        msg`wg-quick will reject this file because ${keys} [is an AmneziaWG setting|are AmneziaWG settings].`,
+        'Start this interface with awg-quick.',
       ),
-      related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'likewise' })),
+      related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'another AmneziaWG setting' })),
       entities: [fileEntity(parsed.file)],
     }
   },

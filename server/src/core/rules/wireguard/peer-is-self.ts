@@ -14,12 +14,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peer that is the host itself',
-  rationale: joinSentences(
-    'A block whose key is the public half of the file’s own PrivateKey is dropped without a word.',
-    'An own address in AllowedIPs is dead, too: it is delivered here,',
-    'and shows that a block was copied and not finished.',
+  description: joinSentences(
+    'Reports a [Peer] section that has the public key of the host itself,',
+    'or an address of the host itself as a single address in AllowedIPs.',
   ),
-  remedy: 'Delete the block, or write the other host’s key and address.',
+  rationale: joinSentences(
+    'wg silently ignores a [Peer] section whose public key belongs to the PrivateKey of the same file.',
+    'An address of the host itself has no effect in AllowedIPs, because its traffic is delivered locally.',
+    'It usually means that a section was copied and not fully edited.',
+  ),
+  remedy: 'Delete the [Peer] section, or use the public key and address of the other host.',
   sources: [
     'wireguard-go: device/uapi.go',
     'Measured with wireguard-tools 1.0.20210914: own public key as a peer, own address as AllowedIPs',
@@ -53,7 +57,7 @@ MTU = 1420
 [Peer]
 PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
 AllowedIPs = 10.20.1.11/32
-#            ^^^^^^^^^^^^^ warning[wireguard/peer-is-self]: this host itself
+#            ^^^^^^^^^^^^^ warning[wireguard/peer-is-self]: Address of this host
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
@@ -82,11 +86,11 @@ PersistentKeepalive = 25
           span: peer.header,
           effect: 'never-works',
           message: joinSentences(
-            'wg ignores this peer: it has the key of this host itself.',
-            'Write the public key of the other host, or delete the block.',
+            'wg will ignore this peer because it has the public key of this host.',
+            'Use the public key of the other host, or delete the [Peer] section.',
           ),
           entities: [settingEntity(parsed, 'PublicKey')],
-          fixes: () => [{ title: 'Delete the block', safe: false, edits: [deleteLines(peer.block)] }],
+          fixes: () => [{ title: 'Delete the [Peer] section', safe: false, edits: [deleteLines(peer.block)] }],
         }
         continue
       }
@@ -99,7 +103,10 @@ PersistentKeepalive = 25
           yield {
             span: prefix.span,
             effect: 'breaks-later',
-            message: msg`${formatIpAddress(prefix)} is the Address of this host itself. Write the address of the peer.`,
+            message: joinSentences(
+              msg`${formatIpAddress(prefix)} is the Address of this host, not of the peer.`,
+              'Use the address of the peer in AllowedIPs.',
+            ),
             entities: [settingEntity(parsed, 'AllowedIPs')],
             relatedEntities: [peerEntity(parsed, peer)],
           }

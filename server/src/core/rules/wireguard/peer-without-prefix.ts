@@ -11,11 +11,12 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peer without AllowedIPs',
+  description: 'Reports a [Peer] section that has no AllowedIPs.',
   rationale: joinSentences(
-    'AllowedIPs say which addresses go to a peer and which it may send from.',
-    'A peer without any completes its handshake, looks healthy in `wg show`, and passes nothing.',
+    'AllowedIPs lists the addresses that are routed to a peer and that the peer may send from.',
+    'A peer without AllowedIPs completes its handshake and looks healthy in `wg show`, but carries no traffic.',
   ),
-  remedy: 'Write the addresses of the peer: its own as /32 (IPv6: /128), and what lies behind it.',
+  remedy: 'Set AllowedIPs to the address of the peer with /32 (/128 for IPv6), and add any networks behind the peer.',
   sources: ['Measured with three nodes: a peer without AllowedIPs'],
   invalid: `
 #- wg0.conf
@@ -61,8 +62,8 @@ PersistentKeepalive = 25
       yield {
         span: peer.header,
         message: joinSentences(
-          'This peer has no AllowedIPs: the tunnel comes up, but no traffic passes.',
-          'Write the address of the peer with /32, and the networks behind it.',
+          'This peer has no AllowedIPs. The tunnel will come up but carry no traffic.',
+          'Set AllowedIPs to the address of the peer with `/32`, and add any networks behind the peer.',
         ),
         entities: [settingEntity(parsed, 'AllowedIPs')],
       }

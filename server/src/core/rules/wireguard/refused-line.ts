@@ -15,16 +15,21 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard line that wg refuses',
+  title: 'WireGuard line that wg rejects',
+  description: joinSentences(
+    'Reports a line that wg does not recognize, such as an unknown or misplaced setting,',
+    'an unknown section or a setting without a value. Also reports a [Peer] section without a PublicKey.',
+  ),
   rationale: joinSentences(
-    'wg-quick hands every line that it does not know to wg.',
-    'wg stops at the first one that it does not know either:',
-    'the interface has no keys and no peers, and the node is not in the mesh.',
+    'wg-quick passes every line that it does not handle itself to wg,',
+    'and wg stops at the first line that it does not recognize.',
+    'The interface gets no keys and no peers, so the node is not in the mesh.',
   ),
   remedy: joinSentences(
-    'Use the keys of wg(8) and wg-quick(8) in their own sections, and `#` for comments.',
-    'Give every key a value, or delete the line.',
+    'Use only the settings in wg(8) and wg-quick(8), each in the right section, and start comments with `#`.',
+    'Give every setting a value, or delete its line.',
   ),
+  errorMessages: ['Line unrecognized: …', 'Configuration parsing error', 'A peer is missing a public key'],
   sources: [
     'wireguard-tools: src/config.c, process_line',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223 on 353 inputs',
@@ -101,7 +106,7 @@ function buildFixes(error: WireGuardError, parsed: ParsedWireGuard): readonly Fi
       return buildSpellingFix(error, parsed)
     case 'spaced-section': {
       const header = parsed.headers.findLast(candidate => candidate.span.start < span.start)
-      return header ? buildReplaceFix('Write [Interface]', '[Interface]', true, header.span) : []
+      return header ? buildReplaceFix('Replace with [Interface]', '[Interface]', true, header.span) : []
     }
     case 'unknown-section':
       return buildSectionFix(error)
@@ -128,13 +133,13 @@ function buildSpellingFix(error: WireGuardError, parsed: ParsedWireGuard): reado
   const suggestion = suggestWireGuardKey(word)
   if (!suggestion) return []
   const isSet = parsed.settings.some(setting => setting.key === suggestion && setting.lineSpan.start !== span.start)
-  return buildReplaceFix(`Write ${suggestion}`, suggestion, kind === 'spaced-key' || !isSet, getErrorSpan(error))
+  return buildReplaceFix(`Replace with ${suggestion}`, suggestion, kind === 'spaced-key' || !isSet, getErrorSpan(error))
 }
 
 function buildSectionFix({ span }: WireGuardError): readonly Fix[] {
-  if (/^\[\s*peers?\b/i.test(getSpanText(span))) return buildReplaceFix('Write [Peer]', '[Peer]', false, span)
+  if (/^\[\s*peers?\b/i.test(getSpanText(span))) return buildReplaceFix('Replace with [Peer]', '[Peer]', false, span)
   return /^\[\s*interface?s?\b/i.test(getSpanText(span))
-    ? buildReplaceFix('Write [Interface]', '[Interface]', false, span)
+    ? buildReplaceFix('Replace with [Interface]', '[Interface]', false, span)
     : []
 }
 
@@ -147,5 +152,5 @@ function stripInvisible(text: string): string {
 function buildColonFix({ word, span }: WireGuardError): readonly Fix[] {
   const text = getSpanText(span)
   if (!suggestWireGuardKey(word) || !/^\S+\s*:\s*\S/.test(text)) return []
-  return buildReplaceFix('Write = for :', text.replace(/^(\S+?)\s*:\s*/, '$1 = '), true, span)
+  return buildReplaceFix('Replace the colon with =', text.replace(/^(\S+?)\s*:\s*/, '$1 = '), true, span)
 }

@@ -1,6 +1,6 @@
 /** Reports values that wg, wg-quick or ip(8) reject. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
@@ -12,17 +12,17 @@ import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 
 const formatHints: Partial<Record<WireGuardErrorKind, string>> = {
-  'key-format': 'A key is 43 characters of base64 and `=`, as `wg genkey` or `wg pubkey` prints it.',
-  'listen-port': 'A port is a decimal number from 0 to 65535.',
-  fwmark: 'A mark is `off`, a decimal number or `0x…` up to 0xffffffff.',
-  keepalive: 'An interval is `off` or whole seconds from 0 to 65535, without a unit.',
-  'endpoint-without-port': 'An endpoint is `address:port`.',
-  'endpoint-without-bracket': 'An IPv6 endpoint is `[address]:port`.',
-  'endpoint-host': 'An endpoint is one address or host name, a colon and a port; IPv6 stands in brackets.',
-  'endpoint-port': 'The port of an endpoint is a decimal number from 1 to 65535.',
-  'allowed-address': 'AllowedIPs are full addresses, each with its own mask and separated by commas.',
-  'allowed-length': 'A mask is a number of bits, at most 32 (IPv4) or 128 (IPv6).',
-  'save-config': 'SaveConfig is `true` or `false`.',
+  'key-format': 'A key must be 43 base64 characters followed by `=`, as printed by `wg genkey` or `wg pubkey`.',
+  'listen-port': 'The port must be a decimal number from 0 to 65535.',
+  fwmark: 'FwMark must be `off`, or a decimal or hexadecimal (`0x…`) number up to 0xffffffff.',
+  keepalive: 'The interval must be `off` or a number of seconds from 0 to 65535, as an integer without a unit.',
+  'endpoint-without-port': 'The endpoint must have the form `address:port`.',
+  'endpoint-without-bracket': 'An IPv6 endpoint must have the form `[address]:port`.',
+  'endpoint-host': 'The endpoint must be one address or host name, a colon and a port. Put IPv6 addresses in brackets.',
+  'endpoint-port': 'The port of the endpoint must be a decimal number from 1 to 65535.',
+  'allowed-address': 'AllowedIPs must be a comma-separated list of full IP addresses, each with its prefix length.',
+  'allowed-length': 'The prefix length must be a number of bits, at most 32 for IPv4 or 128 for IPv6.',
+  'save-config': 'SaveConfig must be `true` or `false`.',
 }
 
 export default defineRule({
@@ -31,12 +31,36 @@ export default defineRule({
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard value that is refused',
-  rationale: joinSentences(
-    'wg checks its own values when the file is loaded and gives up on the whole interface.',
-    'Address, MTU and Table are checked by ip(8) when the interface comes up, and wg-quick then removes it again.',
+  title: 'invalid WireGuard value',
+  description: joinSentences(
+    'Reports a value that wg, wg-quick or ip(8) rejects, and a file name in /etc/wireguard that is',
+    'not a valid interface name.',
   ),
-  remedy: 'Write the value as the message says.',
+  rationale: joinSentences(
+    'wg validates its values when it loads the file, and one invalid value makes the whole interface fail.',
+    'ip(8) validates Address, MTU and Table when the interface comes up.',
+    'If one of them is invalid, wg-quick removes the interface.',
+  ),
+  remedy: 'Correct the value. The finding describes the expected format.',
+  errorMessages: [
+    'Key is not the correct length or format: …',
+    'Unable to parse IP address: …',
+    'AllowedIP is not in the correct format: …',
+    'Unable to find port of endpoint: …',
+    'Unable to find matching brace of endpoint: …',
+    'Servname not supported for ai_socktype: …',
+    'Name or service not known: …',
+    'Persistent keepalive interval is neither 0/off nor 1-65535: …',
+    'Fwmark is neither 0/off nor 0-0xffffffff: …',
+    'wg-quick: … is neither true nor false',
+    'wg-quick: The config file must be a valid interface name, followed by .conf',
+    'Error: inet prefix is expected rather than …',
+    'Error: ipv4: Address already assigned.',
+    'Error: mtu less than device minimum.',
+    'Error: mtu greater than device maximum.',
+    'Error: argument … is wrong: Invalid "mtu" value',
+    'Error: argument … is wrong: "table" value is invalid',
+  ],
   sources: [
     'wireguard-tools: src/config.c and src/encoding.c',
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
@@ -90,7 +114,7 @@ PersistentKeepalive = 25
       yield {
         span: error.span.end > error.span.start ? error.span : extendToLineStart(error),
         message: joinSentences(
-          `${error.tool} refuses ${describeValue(error)}, and the interface is not configured.`,
+          `${error.tool} will reject ${describeValue(error)} and leave the interface unconfigured.`,
           hint,
         ),
         entities: [settingEntity(parsed, error.word)],
@@ -114,7 +138,7 @@ function describeValue({ word, value }: WireGuardError): string {
 
 function buildFixes({ kind, value = '', span }: WireGuardError): readonly Fix[] {
   const replaceWith = (text: string | undefined, safe = true): readonly Fix[] =>
-    text === undefined ? [] : [{ title: `Write ${text}`, safe, edits: [replaceSpan(span, text)] }]
+    text === undefined ? [] : [{ title: `Replace with ${text}`, safe, edits: [replaceSpan(span, text)] }]
   switch (kind) {
     case 'keepalive':
       return replaceWith(/^(\d+)(?:s|sec|secs|seconds?)$/i.exec(value)?.[1])
@@ -147,7 +171,7 @@ function* checkIpValues(parsed: ParsedWireGuard): Generator<Violation> {
       entities: [settingEntity(parsed, keysByKind[kind])],
       fixes: () =>
         kind === 'table'
-          ? [{ title: `Write ${table}`, safe: suggestion !== undefined, edits: [replaceSpan(span, table)] }]
+          ? [{ title: `Set Table to ${table}`, safe: suggestion !== undefined, edits: [replaceSpan(span, table)] }]
           : [],
     }
   }
@@ -158,15 +182,22 @@ const keysByKind = { mtu: 'MTU', table: 'Table', address: 'Address', 'repeated-a
 function describeUpError({ kind, value, suggestion }: WgQuickUpError): string {
   switch (kind) {
     case 'address':
-      return msg`\`${value}\` is no address: wg-quick removes the interface again. Write address/bits.`
+      return joinSentences(
+        msg`${code(value)} is not a valid address, so wg-quick will remove the interface.`,
+        'Use an IP address and a prefix length, in the form `address/length`.',
+      )
     case 'repeated-address':
-      return msg`${value} stands twice: ip(8) refuses the second, and wg-quick removes the interface. Delete one.`
+      return joinSentences(
+        msg`Address ${value} is listed twice.`,
+        'ip(8) will reject the duplicate, and wg-quick will remove the interface. Delete the duplicate.',
+      )
     case 'mtu':
-      return msg`ip(8) refuses \`MTU = ${value}\` when the interface comes up. Write a whole number from 68 to 65535.`
+      return msg`ip(8) will reject \`MTU = ${value}\` when the interface comes up. Use an integer from 68 to 65535.`
     case 'table':
       return joinSentences(
-        msg`There is no routing table \`${value}\`: the first route fails and wg-quick removes the interface.`,
-        suggestion ? msg`Write \`${suggestion}\`.` : 'Write `off`, `auto`, a number or the name of a table.',
+        msg`Routing table ${code(value)} does not exist.`,
+        'Adding the first route will fail, and wg-quick will remove the interface.',
+        suggestion ? msg`Did you mean ${code(suggestion)}?` : 'Use `off`, `auto`, a number or the name of a table.',
       )
   }
 }
@@ -185,8 +216,8 @@ function* checkFileName(parsed: ParsedWireGuard): Generator<Violation> {
   yield {
     span: header?.span ?? createSpan(parsed.file, 0, 0),
     message: joinSentences(
-      msg`wg-quick refuses the file name \`${baseName(path)}\`, which is the name of the interface.`,
-      'Use at most 15 of the characters A-Z a-z 0-9 _ = + . - before `.conf`.',
+      msg`wg-quick will reject the file name ${code(baseName(path))} because it is not a valid interface name.`,
+      'Before `.conf`, use at most 15 characters from `A-Z a-z 0-9 _ = + . -`.',
     ),
     entities: [fileEntity(parsed.file)],
   }

@@ -1,5 +1,6 @@
 /** Messages for lines that wg does not recognize, with spelling suggestions. */
 
+import { code } from '../../format/message-template.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
 import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/syntax-tree.ts'
 
@@ -43,46 +44,49 @@ const quoteOr = (word: string, fallback: string) => (word === '' ? fallback : `\
 /** For each error kind, the problem and its fix. */
 const formattersByKind: { readonly [K in WireGuardErrorKind]?: LineErrorFormatter } = {
   'unknown-section': word => [
-    `There is no section ${quoteOr(word, 'of this name')}`,
-    'wg knows [Interface] and [Peer].',
+    word === '' ? 'Unknown section' : `Unknown section ${code(word)}`,
+    'Use `[Interface]` or `[Peer]`.',
   ],
   'no-section': word => [
-    `${quoteOr(word, 'This line')} stands before any section`,
-    `Move it below ${word === '' ? '[Interface] or [Peer]' : getKeySection(word)}.`,
+    `${quoteOr(word, 'This line')} comes before the first section`,
+    `Move the line below ${word === '' ? '[Interface] or [Peer]' : getKeySection(word)}.`,
   ],
   'unknown-key': word => {
     const suggestion = suggestWireGuardKey(word)
     return [
-      `There is no key ${quoteOr(word, 'of this name')}`,
+      word === '' ? 'Unknown setting' : `Unknown setting ${code(word)}`,
       suggestion ? `Did you mean \`${suggestion}\`?` : 'Delete the line, or turn it into a comment with `#`.',
     ]
   },
-  'other-section': word => [`\`${word}\` stands in the wrong section`, `Move it to ${getKeySection(word)}.`],
+  'other-section': word => [`\`${word}\` is in the wrong section`, `Move the line to ${getKeySection(word)}.`],
   'spaced-section': word => [
-    `wg-quick does not know [Interface] with blanks inside, nor \`${word}\` below it`,
-    'Write `[Interface]`.',
+    `wg-quick does not recognize an [Interface] header that contains spaces, so ${code(word)} below it is invalid`,
+    'Change the header to `[Interface]`.',
   ],
-  'spaced-key': word => [`wg-quick does not know \`${word}\` with blanks inside its name`, `Write \`${word}\`.`],
+  'spaced-key': word => [`wg-quick does not recognize ${code(word)} with spaces in its name`, 'Remove the spaces.'],
   'no-equals': word => {
     const suggestion = suggestWireGuardKey(word)
     return [
       word === '' ? 'This line has no `=`' : `The line that begins with \`${word}\` has no \`=\``,
-      suggestion ? `Write \`${suggestion} = …\`.` : 'Write `key = value`, or turn it into a comment with `#`.',
+      suggestion ? `Use \`${suggestion} = …\`.` : 'Use `key = value`, or turn the line into a comment with `#`.',
     ]
   },
-  'empty-value': word => [`\`${word}\` has no value`, 'Write one, or delete the line.'],
-  'wrong-comment': () => ['Only `#` starts a comment', 'Write `#`.'],
+  'empty-value': word => [`\`${word}\` has no value`, 'Add a value, or delete the line.'],
+  'wrong-comment': () => ['Only `#` starts a comment', 'Start the comment with `#`.'],
   'invisible-character': (_, parsed) => [
     parsed.file.text.charCodeAt(0) === 0xfeff
-      ? 'A byte order mark or another invisible character stands in this line'
-      : 'A no-break space or another invisible character stands in this line',
-    'Delete it.',
+      ? 'This line contains a byte order mark or another invisible character'
+      : 'This line contains a no-break space or another invisible character',
+    'Delete the character.',
   ],
-  'peer-without-public-key': () => ['This [Peer] has no PublicKey', 'Add the key of the peer, or delete the block.'],
+  'peer-without-public-key': () => [
+    'This [Peer] section has no PublicKey',
+    'Add the public key of the peer, or delete the section.',
+  ],
 }
 
 /** Describes a line that wg rejects. Returns undefined for errors in a value. */
 export function describeRejectedLine({ kind, word }: WireGuardError, parsed: ParsedWireGuard): string | undefined {
   const parts = formattersByKind[kind]?.(word, parsed)
-  return parts && `${parts[0]}: wg stops here and the interface is not configured. ${parts[1]}`
+  return parts && `${parts[0]}. wg will reject the file and leave the interface unconfigured. ${parts[1]}`
 }

@@ -28,12 +28,14 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard key that is set twice',
+  title: 'WireGuard setting that is set twice',
+  description:
+    'Reports a single-valued setting that appears more than once in a section, and a second [Interface] section.',
   rationale: joinSentences(
-    'Of a key that takes one value the last line counts, without a word;',
-    'several [Interface] sections are read as one. Whoever edits the first line changes nothing.',
+    'If a single-valued setting appears twice, the last line silently wins.',
+    'Several [Interface] sections are read as one. Editing the earlier line has no effect.',
   ),
-  remedy: 'Keep one line.',
+  remedy: 'Keep one line for each setting, and one [Interface] section.',
   sources: [
     'wireguard-tools: src/config.c, process_line',
     'Measured with wireguard-tools 1.0.20210914: ListenPort, PrivateKey, PublicKey, Endpoint, keepalive and MTU twice',
@@ -65,10 +67,10 @@ MTU = 1420
       yield {
         span: second,
         message: joinSentences(
-          msg`This is a second [Interface]; the first is on line ${String(getLineNumber(first))}.`,
-          'wg reads both as one, and of equal keys the last one counts. Join them.',
+          msg`This is a second [Interface] section. The first is on line ${String(getLineNumber(first))}.`,
+          'wg reads both as one section, and uses the last value of a repeated setting. Merge the sections.',
         ),
-        related: [{ span: first, message: 'the first [Interface]' }],
+        related: [{ span: first, message: 'the first [Interface] section' }],
       }
   },
 })
@@ -85,12 +87,13 @@ function* checkDuplicateKeys(parsed: ParsedWireGuard, settings: readonly WireGua
     yield {
       span: earlier.lineSpan,
       message: joinSentences(
-        msg`\`${setting.key}\` is set again on line ${String(getLineNumber(later.lineSpan))}, and the last one counts.`,
-        'Delete one of the two.',
+        msg`This line has no effect because ${setting.key} is set again on line`,
+        msg`${String(getLineNumber(later.lineSpan))}.`,
+        'Delete one of the two lines.',
       ),
-      related: [{ span: later.keySpan, message: 'this one counts' }],
+      related: [{ span: later.keySpan, message: 'this line overrides the earlier one' }],
       entities: [settingEntity(parsed, setting.key)],
-      fixes: () => [{ title: 'Delete the line without effect', safe: false, edits: [deleteLines(earlier.lineSpan)] }],
+      fixes: () => [{ title: 'Delete the overridden line', safe: false, edits: [deleteLines(earlier.lineSpan)] }],
     }
   }
 }

@@ -14,12 +14,15 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard peer with two blocks',
+  title: 'WireGuard peer with two [Peer] sections',
+  description: 'Reports two [Peer] sections in one file that have the same PublicKey.',
   rationale: joinSentences(
-    'Two blocks with one PublicKey are one peer, and the later block replaces its AllowedIPs and Endpoint:',
-    'the prefixes of the first are carried by nobody. A later block without AllowedIPs takes them all away.',
+    'Two [Peer] sections with the same PublicKey describe one peer,',
+    'and the later section replaces the AllowedIPs and Endpoint of the earlier one.',
+    'No peer then carries the prefixes of the earlier section.',
+    'If the later section has no AllowedIPs, the peer loses all of its prefixes.',
   ),
-  remedy: 'Join the blocks.',
+  remedy: 'Merge the two [Peer] sections.',
   sources: ['Measured with wireguard-tools 1.0.20210914: the same PublicKey in two [Peer] sections'],
   invalid: `
 #- wg0.conf
@@ -68,10 +71,11 @@ PersistentKeepalive = 25
       yield {
         span: peer.header,
         message: joinSentences(
-          msg`The block on line ${String(getLineNumber(earlier.header))} has the same key, ${formatPublicKey(key)}.`,
-          'This one replaces its AllowedIPs and Endpoint. Join the two.',
+          msg`The [Peer] section on line ${String(getLineNumber(earlier.header))} has the same public key,`,
+          msg`${formatPublicKey(key)}. This section replaces the AllowedIPs and Endpoint of the earlier one.`,
+          'Merge the two sections.',
         ),
-        related: [{ span: earlier.header, message: 'the first block of this key' }],
+        related: [{ span: earlier.header, message: 'the earlier [Peer] section with this key' }],
         entities: [peerEntity(parsed, peer)],
         fixes: () => buildMergeFix(earlier, peer),
       }
@@ -87,5 +91,5 @@ function buildMergeFix(earlier: WireGuardPeer, later: WireGuardPeer) {
   const anchor = later.settings.at(-1)?.lineSpan ?? later.header
   const added =
     missing.length > 0 ? [insertBelow(anchor, `AllowedIPs = ${missing.map(prefix => prefix.text).join(', ')}`)] : []
-  return [{ title: 'Join the blocks', safe: false, edits: [deleteLines(earlier.block), ...added] }]
+  return [{ title: 'Merge the [Peer] sections', safe: false, edits: [deleteLines(earlier.block), ...added] }]
 }

@@ -11,13 +11,15 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard file that wg-quick rewrites',
+  title: 'WireGuard file that wg-quick overwrites',
+  description: 'Reports `SaveConfig = true` in a WireGuard file.',
   rationale: joinSentences(
-    'With SaveConfig = true wg-quick writes the state of the interface over the file whenever it goes down:',
-    'comments and names of peers are lost, endpoints that were learned on the way become configuration,',
-    'and a change that was made meanwhile is undone.',
+    'With `SaveConfig = true`, wg-quick overwrites the file with the current state of the interface whenever the',
+    'interface goes down. Comments and peer names are lost,',
+    'and endpoints that were learned at runtime become part of the configuration.',
+    'Edits made while the interface was up are undone.',
   ),
-  remedy: 'Delete the line; keep the file in the repository as the only truth.',
+  remedy: 'Delete the SaveConfig line, and keep the file in the repository as the single source of truth.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, save_config',
     'Measured with wireguard-tools 1.0.20210914: SaveConfig = true',
@@ -30,7 +32,7 @@ Address = 10.20.1.11/24
 ListenPort = 51820
 MTU = 1420
 SaveConfig = true
-#^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: rewrites
+#^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: will overwrite
 `,
   valid: `
 #- wg0.conf
@@ -52,8 +54,8 @@ SaveConfig = false
     yield {
       span: lines.at(-1)!,
       message: joinSentences(
-        'wg-quick rewrites this file when the interface goes down:',
-        'comments and edits made meanwhile are lost. Delete the line.',
+        'wg-quick will overwrite this file when the interface goes down.',
+        'Comments, and edits made while the interface was up, will be lost. Delete this line.',
       ),
       entities: [settingEntity(parsed, 'SaveConfig')],
       // Delete every SaveConfig line, or an earlier one would take effect.

@@ -19,12 +19,16 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard line of thousands of characters',
-  rationale: joinSentences(
-    'wg-quick trims lines with shell patterns, and the time for that grows with the square of their length:',
-    'one line with a thousand prefixes costs seven seconds at every start, twice that with the tools of 2026.',
+  title: 'very long line in a WireGuard file',
+  description: joinSentences(
+    'Reports a line with thousands of characters, which wg-quick is slow to parse.',
+    'Lines other than AllowedIPs are reported only for wireguard-tools 1.0.20260223 and later.',
   ),
-  remedy: 'Split AllowedIPs over several lines: they add up.',
+  rationale: joinSentences(
+    'wg-quick trims each line with shell patterns, and the time for that grows with the square of the line length.',
+    'One line with 1,000 prefixes adds 7 seconds to every start, and twice that with wireguard-tools from 2026.',
+  ),
+  remedy: 'Split AllowedIPs into several lines. WireGuard combines the prefixes from all of them.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
     'Measured: 100, 500 and 1000 prefixes on one line take 0.07, 1.7 and 6.9 s',
@@ -62,8 +66,8 @@ MTU = 1420
       yield {
         span,
         message: joinSentences(
-          msg`wg-quick needs about ${seconds.toFixed(1)} s to read this line of ${length} characters.`,
-          key === 'AllowedIPs' ? 'Split it into several AllowedIPs lines.' : 'Split it.',
+          msg`wg-quick will take about ${seconds.toFixed(1)} s to read this line of ${length} characters.`,
+          key === 'AllowedIPs' ? 'Split it into several AllowedIPs lines.' : 'Split the line.',
         ),
         fixes: () => {
           const peer = parsed.peers.find(({ settings }) =>
@@ -80,7 +84,9 @@ MTU = 1420
                 .map(({ text }) => text)
                 .join(', ')}`,
             )
-          return [{ title: 'Split AllowedIPs over lines', safe: true, edits: [replaceSpan(span, lines.join('\n'))] }]
+          return [
+            { title: 'Split AllowedIPs into several lines', safe: true, edits: [replaceSpan(span, lines.join('\n'))] },
+          ]
         },
       }
     }

@@ -1,6 +1,6 @@
 /** Reports a prefix that several peers list, of which only the last one gets it. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import {
   formatIpAddress,
   formatIpPrefix,
@@ -21,15 +21,17 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard prefix on several peers',
+  title: 'same WireGuard prefix on several peers',
+  description: 'Reports a prefix that is in the AllowedIPs of more than one peer in the same file, ignoring host bits.',
   rationale: joinSentences(
-    'wg gives a prefix to one peer: the last of the file that lists it.',
-    'Nothing is sent to the others for it, and what they send from it is dropped.',
-    'Prefixes are compared after the host bits are cut off: 10.0.0.2/24 and 10.0.0.3/24 are the same.',
+    'wg assigns a prefix to only one peer, the last one in the file that lists it.',
+    'The other peers get no traffic for the prefix, and their packets from it are dropped.',
+    'wg ignores host bits, so 10.0.0.2/24 and 10.0.0.3/24 are the same prefix.',
   ),
   remedy: joinSentences(
-    'Give each peer prefixes of its own: for a single host its address with /32 (IPv6: /128).',
-    'Two gateways cannot stand in for each other this way; use a routing protocol over two interfaces.',
+    'Give each peer its own prefixes. For a single host, use its address with /32 (/128 for IPv6).',
+    'Listing a prefix for two gateways does not provide failover.',
+    'For failover, run a routing protocol over two interfaces.',
   ),
   sources: [
     'Linux: drivers/net/wireguard/allowedips.c',
@@ -116,11 +118,12 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
     span,
     message: joinSentences(
       hostClaims.length > 0
-        ? msg`${hostClaims.map(claim => `\`${claim.prefix.text}\``)} [means|mean] the whole network ${prefix} to wg.`
-        : msg`${prefix} is listed for ${listNames(claims)}.`,
-      msg`It goes to the last peer alone, ${formatPeerName(winner.peer)}: ${listNames(losers)} [gets|get] no traffic for it.`,
+        ? msg`wg interprets ${hostClaims.map(claim => code(claim.prefix.text))} as the whole network ${prefix}.`
+        : msg`Prefix ${prefix} is in the AllowedIPs of peers ${listNames(claims)}.`,
+      msg`wg assigns the prefix only to the last peer, ${formatPeerName(winner.peer)},`,
+      msg`so ${listNames(losers)} will get no traffic for it.`,
       hostClaims.length > 0
-        ? msg`For one host write /${getAddressWidth(first.prefix.family)}.`
+        ? msg`For a single host, use \`/${getAddressWidth(first.prefix.family)}\`.`
         : 'Give each peer its own prefixes.',
     ),
     related: claims
@@ -128,7 +131,7 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
       .slice(0, 20)
       .map(claim => ({
         span: claim.prefix.span,
-        message: claim === winner ? 'this peer takes the prefix' : 'the same prefix',
+        message: claim === winner ? 'this peer gets the prefix' : 'the same prefix',
       })),
     entities: [prefixEntity(parsed, prefix)],
     ...(hostClaims.length > 0 ? { cause: 'host bits' } : {}),
@@ -143,7 +146,7 @@ function formatPeerName({ name, publicKey }: WireGuardPeer): string {
 
 function buildSingleAddressFix(hostClaims: readonly PrefixClaim[]): Fix {
   return {
-    title: hostClaims.length === 1 ? 'Write the one address' : 'Write one address for each peer',
+    title: hostClaims.length === 1 ? 'Allow only the single address' : 'Allow only a single address for each peer',
     safe: false,
     edits: hostClaims.map(({ prefix }) =>
       replaceSpan(prefix.span, `${formatIpAddress(prefix)}/${getAddressWidth(prefix.family)}`),

@@ -11,13 +11,13 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard port that is cut to 16 bits',
+  title: 'WireGuard port that is out of range',
+  description: 'Reports a ListenPort or Endpoint port that does not fit in 16 bits, and an Endpoint with port 0.',
   rationale: joinSentences(
-    'wg reads a port through the resolver, which cuts the number to 16 bits:',
-    '70000 becomes 4464 and 65536 becomes 0,',
-    'which for ListenPort means a random port and for an Endpoint none at all.',
+    'wg parses a port with the system resolver, which truncates the number to 16 bits.',
+    'Port 70000 becomes 4464, and 65536 becomes 0. Port 0 means a random port in ListenPort, and no port in Endpoint.',
   ),
-  remedy: 'Write a port from 1 to 65535.',
+  remedy: 'Use a port from 1 to 65535.',
   sources: [
     'wireguard-tools: src/config.c, parse_port and parse_endpoint',
     'Measured with wireguard-tools 1.0.20210914: 65536, 70000 and 4294967297',
@@ -54,8 +54,9 @@ PersistentKeepalive = 25
         yield {
           span: setting.valueSpan,
           message: joinSentences(
-            msg`wg turns ListenPort ${setting.value} into ${truncatePort(setting.value) || 'a random port'}.`,
-            'Write a port from 1 to 65535.',
+            msg`ListenPort ${setting.value} is out of range,`,
+            msg`so wg will use ${truncatePort(setting.value) || 'a random port'} instead.`,
+            'Use a port from 1 to 65535.',
           ),
           entities: [settingEntity(parsed, 'ListenPort')],
         }
@@ -66,8 +67,10 @@ PersistentKeepalive = 25
       yield {
         span: portSpan,
         message: joinSentences(
-          portText === '0' ? 'No host can be called on port 0.' : msg`wg turns port ${portText} into ${String(port)}.`,
-          'Write the ListenPort of the peer, from 1 to 65535.',
+          portText === '0'
+            ? 'A peer cannot be reached on port 0.'
+            : msg`Port ${portText} is out of range, so wg will use ${String(port)} instead.`,
+          'Use the ListenPort of the peer, from 1 to 65535.',
         ),
         entities: [settingEntity(parsed, 'Endpoint')],
       }

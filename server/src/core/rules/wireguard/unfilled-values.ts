@@ -13,15 +13,20 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard file with values still to be filled in',
-  rationale: joinSentences(
-    'wg refuses an empty key and a word in the place of a key, an address or a port,',
-    'and gives up on the whole interface.',
+  title: 'WireGuard file with values that are not filled in',
+  description: joinSentences(
+    'Reports an empty key, or placeholder text instead of a key, address or port,',
+    'in a WireGuard file that is not a template.',
   ),
-  remedy: joinSentences(
-    'Fill the values in.',
-    'A private key that shall not be in the file can be set by a hook: `PostUp = wg set %i private-key FILE`.',
-  ),
+  rationale:
+    'wg rejects an empty key, and placeholder text instead of a key, address or port. The whole interface then fails.',
+  remedy:
+    'Fill in the values. To keep the private key out of the file, use the hook `PostUp = wg set %i private-key FILE`.',
+  errorMessages: [
+    'Line unrecognized: …',
+    'Key is not the correct length or format: …',
+    'Unable to parse IP address: …',
+  ],
   sources: [
     'wireguard-tools: src/config.c, parse_key, parse_endpoint and parse_allowedips',
     'Measured with wireguard-tools 1.0.20210914: empty keys, words as keys, addresses and ports',
@@ -61,17 +66,16 @@ PersistentKeepalive = 25
     const values = findUnfilledValues(parsed)
     const [first, ...rest] = values
     if (!first) return
-    const keys = [...new Set(values.map(({ key }) => `\`${key}\``))]
+    const keys = [...new Set(values.map(({ key }) => key))]
     yield {
       span: first.span,
       message: joinSentences(
         values.length === keys.length
-          ? msg`${keys} [is|are] still to be filled in.`
-          : msg`${values.length} values are still to be filled in: ${keys}.`,
-        'Until then wg refuses the file.',
-        lacksOnlyPrivateKey(values) && 'If the key was left out on purpose, let a hook set it.',
+          ? msg`${keys} [is|are] not filled in, so wg will reject this file.`
+          : msg`${values.length} values (${keys}) are not filled in, so wg will reject this file.`,
+        lacksOnlyPrivateKey(values) && 'If you left out the key on purpose, set it with a PostUp hook.',
       ),
-      related: rest.slice(0, 20).map(({ span, key }) => ({ span, message: msg`\`${key}\`, too` })),
+      related: rest.slice(0, 20).map(({ span, key }) => ({ span, message: msg`${key} is also not filled in` })),
       entities: [fileEntity(parsed.file)],
       fixes: () => (lacksOnlyPrivateKey(values) ? [buildKeyHookFix(parsed, first)] : []),
     }
@@ -88,5 +92,5 @@ function lacksOnlyPrivateKey(values: readonly UnfilledValue[]): boolean {
 function buildKeyHookFix(parsed: ParsedWireGuard, { span }: UnfilledValue): Fix {
   const setting = parsed.interface.settings.findLast(({ key }) => key === 'PrivateKey')
   const hook = 'PostUp = wg set %i private-key /etc/wireguard/%i.key'
-  return { title: 'Let a hook set the key', safe: false, edits: [replaceSpan(setting?.lineSpan ?? span, hook)] }
+  return { title: 'Set the key with a PostUp hook', safe: false, edits: [replaceSpan(setting?.lineSpan ?? span, hook)] }
 }

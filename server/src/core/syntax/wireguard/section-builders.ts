@@ -31,8 +31,8 @@ import {
   parseServicePort,
 } from './value-parsers.ts'
 
-const placeholderReason = 'the value is still to be filled in'
-const rejectedReason = 'wg refuses the value'
+const placeholderReason = 'the value is a placeholder'
+const rejectedReason = 'wg rejects the value'
 
 export interface InterfaceBuilder {
   readonly kind: 'interface'
