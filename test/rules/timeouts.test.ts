@@ -26,10 +26,10 @@ test('local levels wait for no other datacenter', () => {
 
 test('a round trip of half the timeout is a warning, and of the whole timeout an error', () => {
   expect(listMessages('read: QUORUM, clients: [dc1]', { read_request_timeout: '500ms' })).toEqual([
-    'warning QUORUM on shop waits for dc2, a round trip of 300 ms from dc1. On db1 requests time out after 500 ms (read_request_timeout): that leaves less than another round trip. Raise it to several round trips.',
+    'warning QUORUM on keyspace `shop` waits for datacenter dc2, a round trip of 300 ms from datacenter dc1. On node db1, read_request_timeout is only 500 ms, so a short delay will make requests time out. Raise the timeout to several times the round trip.',
   ])
   expect(listMessages('read: QUORUM, clients: [dc1]', { read_request_timeout: '300ms' })).toEqual([
-    expect.stringMatching(/^error .* always too early/),
+    expect.stringMatching(/^error .* will always time out/),
   ])
   expect(listMessages('read: QUORUM, clients: [dc1]', { read_request_timeout: '601ms' })).toEqual([])
 })
@@ -37,8 +37,12 @@ test('a round trip of half the timeout is a warning, and of the whole timeout an
 test('checks default timeouts too', () => {
   const messages = listMessages('write: EACH_QUORUM, clients: [dc1]', {}, '{ between: [dc1, dc2], roundTrip: 1200ms }')
   expect(messages).toHaveLength(2)
-  expect(messages.join()).toContain('On every node of dc1 requests time out after 2 s (write_request_timeout)')
-  expect(messages.join()).toContain('connections there give up after 2 s (internode_tcp_connect_timeout)')
+  expect(messages.join()).toContain(
+    'On every node in dc1, write_request_timeout is only 2 s, so a short delay will make requests time out',
+  )
+  expect(messages.join()).toContain(
+    'internode_tcp_connect_timeout is only 2 s, so a short delay will make connection attempts time out',
+  )
 })
 
 test('with three datacenters, QUORUM waits for the nearest remote one', () => {

@@ -12,7 +12,7 @@ import {
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { tableEntity } from '../../model/entity.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -27,11 +27,20 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'repairs that come round too late, for they take so long',
-  rationale:
-    'A deletion that is written just after its range was validated is carried by the next repair of that range: after the interval and the time that a whole repair takes. Beyond gc_grace_seconds the tombstone is gone by then, and the deleted row returns.',
-  remedy:
-    'Repair more often or in smaller parts, or raise gc_grace_seconds above the interval and the length of a repair together.',
+  title: 'repair cycle that exceeds gc_grace_seconds',
+  description: joinSentences(
+    'Reports tables whose gc_grace_seconds is shorter than the repair interval in foretell.yaml plus the estimated',
+    'minimum duration of a repair.',
+  ),
+  rationale: joinSentences(
+    'A deletion that is written just after its token range was validated must wait for the next repair of that range.',
+    'That wait is the repair interval plus the duration of a whole repair.',
+    'If it exceeds gc_grace_seconds, the tombstone is purged first and the deleted row can come back.',
+  ),
+  remedy: joinSentences(
+    'Repair more often or in smaller parts, or raise gc_grace_seconds above the repair interval',
+    'plus the repair duration.',
+  ),
   sources: ['Cassandra: TableParams.gcGraceSeconds', 'Apache Cassandra documentation: Repair, and Tombstones'],
   supersededBy: [{ rule: 'repair/interval-beyond-gc-grace', sharing: 'keyspace' }],
   invalid: `
@@ -73,16 +82,18 @@ repair: { interval: 7d, throughput: 100MB/s }
     const [first] = tablesAtRisk.sort((a, b) => a.grace - b.grace)
     if (!first) return
     const { table, grace: graceSeconds, longestSeconds } = first
+    const tableNames = tablesAtRisk.map(entry => code(`${keyspace.name}.${entry.table.name.value}`))
     const formatLowerBound = (value: number) => formatEstimate({ value, unit: 's', relation: 'atLeast' })
     yield {
       span: (table.gcGraceSeconds.kind === 'known' && table.gcGraceSeconds.span) || table.name.span,
       message: joinSentences(
-        msg`A deletion in ${tablesAtRisk.map(entry => `${keyspace.name}.${entry.table.name.value}`)} may wait`,
-        `${formatLowerBound(longestSeconds)} for its repair:`,
-        `${formatDuration(interval.value)} between repairs, and ${formatLowerBound(repairSeconds)} for one.`,
-        `It is forgotten after ${formatDuration(graceSeconds * 1000)} (gc_grace_seconds): repair more often, or raise that.`,
+        msg`Deleted rows can come back in [table|tables] ${tableNames}.`,
+        msg`A tombstone may wait ${formatLowerBound(longestSeconds)} to be repaired`,
+        msg`(${formatDuration(interval.value)} between repairs, plus ${formatLowerBound(repairSeconds)} per repair),`,
+        msg`but gc_grace_seconds is ${formatDuration(graceSeconds * 1000)}.`,
+        'Repair more often, or raise gc_grace_seconds.',
       ),
-      related: [{ span: interval.span, message: 'the interval' }],
+      related: [{ span: interval.span, message: 'the repair interval' }],
       entities: [keyspace],
       relatedEntities: tablesAtRisk.map(entry => tableEntity(keyspace, entry.table)),
     }

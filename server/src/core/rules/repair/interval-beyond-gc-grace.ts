@@ -2,7 +2,7 @@
 
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { tableEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -14,10 +14,17 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'repairs further apart than tombstones live',
-  rationale:
-    'A deletion leaves a tombstone for gc_grace_seconds. A replica that missed it and is not repaired in that time brings the deleted row back to all others.',
-  remedy: 'Repair every table well within its gc_grace_seconds, or raise that.',
+  title: 'repair interval that is not shorter than gc_grace_seconds',
+  description: joinSentences(
+    'Reports tables whose gc_grace_seconds is not longer than the repair interval in foretell.yaml.',
+    'For a keyspace with no known tables, the default of 10 days is assumed.',
+  ),
+  rationale: joinSentences(
+    'A deletion leaves a tombstone, which is kept for gc_grace_seconds.',
+    'If a replica missed the deletion and is not repaired in that time,',
+    'it brings the deleted row back on all other replicas.',
+  ),
+  remedy: 'Repair every table well within its gc_grace_seconds, or raise gc_grace_seconds.',
   sources: ['Apache Cassandra documentation: Repair, and Tombstones', 'Cassandra: TableParams.gcGraceSeconds'],
   invalid: `
 #- cluster: 1x3
@@ -47,10 +54,11 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       yield {
         span: keyspace.nameSpan,
         message: joinSentences(
-          `${keyspace.name} is repaired every ${formatDuration(interval.value)} only,`,
-          'and forgets deletions after 10 d. Deleted rows may return: repair more often.',
+          msg`Deleted rows can come back in keyspace ${code(keyspace)}.`,
+          msg`Repair runs only every ${formatDuration(interval.value)}, but the default gc_grace_seconds is 10 d.`,
+          'Repair more often.',
         ),
-        related: [{ span: interval.span, message: 'the interval' }],
+        related: [{ span: interval.span, message: 'the repair interval' }],
         entities: [keyspace],
       }
       return
@@ -58,15 +66,16 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     const worstTable = tablesAtRisk.reduce((a, b) =>
       knownValue(b.gcGraceSeconds)! < knownValue(a.gcGraceSeconds)! ? b : a,
     )
+    const tableNames = tablesAtRisk.map(table => code(`${keyspace.name}.${table.name.value}`))
     yield {
       span: (worstTable.gcGraceSeconds.kind === 'known' && worstTable.gcGraceSeconds.span) || worstTable.name.span,
       message: joinSentences(
-        msg`${tablesAtRisk.map(table => `${keyspace.name}.${table.name.value}`)} [is|are] repaired`,
-        `every ${formatDuration(interval.value)} only, and deletions are forgotten`,
-        `after ${formatDuration(knownValue(worstTable.gcGraceSeconds)! * 1000)} (gc_grace_seconds).`,
-        'Deleted rows may return: repair more often, or raise it.',
+        msg`Deleted rows can come back in [table|tables] ${tableNames}.`,
+        msg`Repair runs only every ${formatDuration(interval.value)},`,
+        msg`but gc_grace_seconds is ${formatDuration(knownValue(worstTable.gcGraceSeconds)! * 1000)}.`,
+        'Repair more often, or raise gc_grace_seconds.',
       ),
-      related: [{ span: interval.span, message: 'the interval' }],
+      related: [{ span: interval.span, message: 'the repair interval' }],
       entities: [keyspace],
       relatedEntities: tablesAtRisk.map(table => tableEntity(keyspace, table)),
     }

@@ -7,6 +7,7 @@ import {
   nonCassandraTableOptions,
 } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { createSpan } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
@@ -24,14 +25,35 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'table option that the release refuses',
-  rationale:
-    'Cassandra refuses a table statement with an option or a value that it does not know, also inside of compaction, compression and caching. The table is then missing, or keeps its options. Releases differ: 4.0 removed read_repair_chance and dclocal_read_repair_chance, 5.0 the old names in compression.',
-  remedy:
-    'Write what the release takes, or remove the option. Nothing takes the place of the chances: repair regularly.',
+  title: 'table option that Cassandra rejects',
+  description: joinSentences(
+    'Reports a table or materialized view statement with an option or value that the Cassandra version rejects.',
+    'Also reports an invalid primary key, clustering order, static column or table name.',
+  ),
+  rationale: joinSentences(
+    'Cassandra rejects a table statement with an unknown option or an invalid value,',
+    'including those inside compaction, compression and caching.',
+    'The table is then not created, or keeps its old options. The valid options depend on the version.',
+    'Cassandra 4.0 removed read_repair_chance and dclocal_read_repair_chance,',
+    'and 5.0 removed the old option names in compression.',
+  ),
+  remedy: joinSentences(
+    'Use an option and value that your version accepts, or remove the option.',
+    'The read repair chance options have no replacement, so run repair regularly.',
+  ),
+  errorMessages: [
+    "Unknown property '…'",
+    'Unknown compression options …',
+    'Properties specified … are not understood by …',
+    'Invalid caching sub-options …',
+    'No PRIMARY KEY specifed',
+    "Unknown column '…' referenced in PRIMARY KEY for table '…'",
+    'Only clustering key columns can be defined in CLUSTERING ORDER directive',
+    'Static columns are only useful (and thus allowed) if the table has at least one clustering column',
+  ],
   sources: [
     'CASSANDRA-13910',
-    'Answers of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
     'Cassandra: TableAttributes, TableParams, CompactionParams, CompressionParams, CachingParams',
   ],
   invalid: `
@@ -88,10 +110,10 @@ function buildFixes(error: TableError, { properties, span }: CqlTableStatement, 
   const { kind, option, property, span: errorSpan, keySpan } = error
   const key = suggestMapOption(error)
   if (key && keySpan && !acceptsTableOption(error.key!, series))
-    return [{ title: `Write '${key}'`, safe: false, edits: [{ span: keySpan, newText: `'${key}'` }] }]
+    return [{ title: `Replace with '${key}'`, safe: false, edits: [{ span: keySpan, newText: `'${key}'` }] }]
   if (kind === 'unknown-option') {
     const name = findClosestName(option, listTableOptionNames(series))
-    if (name) return [{ title: `Write ${name}`, safe: false, edits: [{ span: errorSpan, newText: name }] }]
+    if (name) return [{ title: `Replace with ${name}`, safe: false, edits: [{ span: errorSpan, newText: name }] }]
   }
   if (!property || kind === 'bad-value' || kind === 'unknown-map-option') return []
   const { text } = span.file

@@ -1,7 +1,7 @@
 /** Messages for the errors with which Cassandra rejects a table statement. */
 import { acceptsTableOption } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import { describeExpectedOption } from '../../validation/cql/table-messages.ts'
@@ -17,38 +17,40 @@ export function describeTableError(
   switch (kind) {
     case 'removed-option':
       return joinSentences(
-        `${serverName} rejects \`${option}\`: it was removed in 4.0. Remove it`,
-        replacement === 'read_repair' ? 'and repair regularly.' : 'here, too.',
+        `${serverName} will reject the table option ${code(option)}, which was removed in 4.0.`,
+        replacement === 'read_repair' ? 'Remove the option, and run repair regularly.' : 'Remove the option.',
       )
     case 'option-from-another-release':
-      return `${serverName} rejects \`${option}\`: a later release knows this option. Remove it.`
+      return `${serverName} will reject the table option ${code(option)}, which needs a later version. Remove it.`
     case 'unknown-option':
-      return `Cassandra rejects \`${option}\`: tables have no such option.`
+      return `Cassandra will reject the unknown table option ${code(option)}.`
     case 'bad-value': {
       const assignment = key === undefined ? `\`${option} = ${value}\`` : `\`'${key}': '${value}'\` in \`${option}\``
-      return `${serverName} rejects ${assignment}: expected ${expected && describeExpectedOption(expected)}.`
+      return `${serverName} will reject ${assignment}. Expected ${expected && describeExpectedOption(expected)}.`
     }
     case 'unknown-map-option':
       return joinSentences(
-        `${serverName} rejects \`'${key}'\` in \`${option}\`:`,
-        `${error.knownOptions?.owner ?? 'it'} has no such option.`,
+        `${serverName} will reject \`'${key}'\` in ${code(option)},`,
+        `because ${error.knownOptions?.owner ?? 'it'} has no such option.`,
         acceptsTableOption(key!, series)
-          ? `Write \`${key} = ${value}\` beside \`${option}\`.`
-          : suggestMapOption(error) && `Write \`'${suggestMapOption(error)}'\`.`,
+          ? `Set \`${key} = ${value}\` as a table option, outside ${code(option)}.`
+          : suggestMapOption(error) && `Did you mean \`'${suggestMapOption(error)}'\`?`,
       )
     case 'no-primary-key':
-      return `Cassandra rejects table ${name?.text ?? option}: it has no PRIMARY KEY.`
+      return `Cassandra will reject table ${code(name?.text ?? option)} because it has no PRIMARY KEY.`
     case 'unknown-key-column':
-      return `Cassandra rejects this table: its PRIMARY KEY names \`${option}\`, which is no column of it.`
+      return `Cassandra will reject this table because its PRIMARY KEY names the unknown column ${code(option)}.`
     case 'clustering-order':
       return joinSentences(
-        'Cassandra rejects this table: CLUSTERING ORDER BY must name the clustering columns in their order,',
-        replacement === undefined ? `and \`${option}\` is none.` : `\`${replacement}\` before \`${option}\`.`,
+        'Cassandra will reject this table because CLUSTERING ORDER BY must list the clustering columns in order.',
+        replacement === undefined
+          ? `Remove ${code(option)}, which comes after the last clustering column.`
+          : `Expected ${code(replacement)} at the position of ${code(option)}.`,
       )
     case 'static-without-clustering':
-      return `Cassandra rejects this table: \`${option}\` is static, yet the table has no clustering column.`
+      return `Cassandra will reject this table because it has a static column (${code(option)}) but no clustering key.`
     case 'long-name':
-      return `${serverName} rejects the table name ${option}: more than 48 characters.`
+      return `${serverName} will reject the table name ${code(option)} because it is longer than 48 characters.`
   }
 }
 

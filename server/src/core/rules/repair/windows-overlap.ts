@@ -21,10 +21,14 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'repair windows of two datacenters that overlap',
-  rationale:
-    'A repair compares and streams data between all replicas, over the link between datacenters too. Two at once share it, and each validates what the other is changing.',
-  remedy: 'Let the windows of datacenters follow each other.',
+  title: 'overlapping repair windows of two datacenters',
+  description: 'Reports two datacenters whose repair windows in foretell.yaml overlap.',
+  rationale: joinSentences(
+    'A repair compares and streams data between all replicas, including those in other datacenters.',
+    'Two repairs at the same time share the link between the datacenters,',
+    'and each validates data that the other is changing.',
+  ),
+  remedy: 'Schedule the repair windows of the datacenters one after another.',
   sources: ['Cassandra: StreamManager.StreamRateLimiter', 'Apache Cassandra documentation: Repair, best practices'],
   invalid: `
 #- cluster: 2x3
@@ -61,10 +65,11 @@ repair:
           yield {
             span: window.span,
             message: joinSentences(
-              `${lastToEnd.name} and ${window.name} repair at the same time from ${formatMinuteOfWeek(window.from)} on,`,
-              'and both stream over the link between them. Move one of the windows.',
+              `The repair windows of datacenters ${lastToEnd.name} and ${window.name} overlap,`,
+              `starting ${formatMinuteOfWeek(window.from)}.`,
+              'Both repairs will stream over the link between the datacenters. Move one of the windows.',
             ),
-            related: [{ span: lastToEnd.span, message: lastToEnd.name }],
+            related: [{ span: lastToEnd.span, message: `the repair window of datacenter ${lastToEnd.name}` }],
             entities: [datacenterEntity(cluster, lastToEnd.name), datacenterEntity(cluster, window.name)],
           }
         }

@@ -3,6 +3,7 @@
  * applies first.
  */
 
+import { joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
@@ -15,10 +16,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'production',
-  title: 'limit for streams between datacenters above the overall limit',
-  rationale:
-    'Streams to another datacenter pass both limits, the overall one first. A larger limit between datacenters never acts.',
-  remedy: 'Set the limit between datacenters below the overall one, or leave it out.',
+  title: 'cross-datacenter streaming limit that has no effect',
+  description: joinSentences(
+    'Reports an inter_dc_stream_throughput_outbound that is not lower than stream_throughput_outbound,',
+    'when both are set.',
+  ),
+  rationale: joinSentences(
+    'Streams to another datacenter are throttled by both limits, and the overall limit applies first.',
+    'A cross-datacenter limit that is not lower than the overall limit has no effect.',
+  ),
+  remedy: 'Set inter_dc_stream_throughput_outbound below stream_throughput_outbound, or remove it.',
   sources: ['Cassandra: StreamManager.StreamRateLimiter'],
   invalid: `
 #- cluster: 1x1
@@ -40,8 +47,11 @@ inter_dc_stream_throughput_outbound: 24MiB/s
     if (overall.value <= 0 || interDc.value < overall.value) return
     yield {
       span: interDc.span,
-      message: `The overall limit of ${formatBytes(overall.value)}/s applies first: this one never acts.`,
-      related: [{ span: overall.span, message: 'the overall limit' }],
+      message: joinSentences(
+        'This cross-datacenter streaming limit has no effect,',
+        `because the overall streaming limit of ${formatBytes(overall.value)}/s applies first.`,
+      ),
+      related: [{ span: overall.span, message: 'the overall streaming limit' }],
       entities: [nodeSettingEntity(node, 'inter_dc_stream_throughput_outbound')],
       relatedEntities: [node],
     }

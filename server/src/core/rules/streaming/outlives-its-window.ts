@@ -19,11 +19,21 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'rebuild or replacement that does not fit into its window',
-  rationale:
-    'Each node sends streams with stream_throughput_outbound at the most, whatever the network carries, and only nodes that share data with the new one send. A replacement that lasts longer than hints are kept needs a repair, and a datacenter must not serve clients before its rebuild is over.',
-  remedy:
-    'Raise the limits of streams while the work lasts (nodetool setstreamthroughput, setinterdcstreamthroughput), or plan a longer window.',
+  title: 'rebuild or node replacement that takes longer than its window',
+  description: joinSentences(
+    'Reports a rebuild or replacement window in foretell.yaml that is shorter than the minimum time',
+    'needed to stream the data.',
+  ),
+  rationale: joinSentences(
+    'Each node streams at no more than stream_throughput_outbound, however fast the network is.',
+    'Only nodes that share data with the new node send to it.',
+    'A replacement that takes longer than the hint window needs a repair afterward.',
+    'A datacenter must not serve clients before its rebuild has finished.',
+  ),
+  remedy: joinSentences(
+    'Raise the streaming limits during the operation with `nodetool setstreamthroughput` and',
+    '`nodetool setinterdcstreamthroughput`, or plan a longer window.',
+  ),
   sources: [
     'Cassandra: StreamManager.StreamRateLimiter',
     'cassandra.yaml: stream_throughput_outbound, inter_dc_stream_throughput_outbound',
@@ -49,13 +59,13 @@ datacenters: { dc2: { load: 2TB, windows: { rebuild: 1d, replace: 1d } } }
       const replacement = replaceMillis && forecastReplacement(cluster, datacenter)
       if (rebuild)
         yield* checkWindow(datacenter, {
-          description: `Rebuilding ${datacenter.name}`,
+          description: `Rebuilding datacenter ${datacenter.name}`,
           window: rebuildMillis,
           forecast: rebuild,
         })
       if (replacement)
         yield* checkWindow(datacenter, {
-          description: `Replacing a node of ${datacenter.name}`,
+          description: `Replacing a node in datacenter ${datacenter.name}`,
           window: replaceMillis,
           forecast: replacement,
         })
@@ -70,9 +80,9 @@ interface PlannedStreaming {
 }
 
 const bottleneckMessages = {
-  throttle: 'the limits of streams allow no more',
-  link: 'the link carries no more',
-  interface: 'its network carries no more',
+  throttle: 'The streaming limits are the bottleneck. Raise them during the operation, or plan a longer window.',
+  link: 'The link between the datacenters is the bottleneck. Plan a longer window.',
+  interface: 'The network interface of the receiving node is the bottleneck. Plan a longer window.',
   'nothing known': '',
 }
 
@@ -86,10 +96,9 @@ function* checkWindow(
   yield {
     span: window.span,
     message: joinSentences(
-      `${description} takes ${duration}, longer than the ${formatDuration(window.value)} that are planned:`,
-      `${size} come from ${pluralize(forecast.senders, 'node')} of ${forecast.from} at the most,`,
-      `and ${bottleneckMessages[forecast.limitedBy]}.`,
-      'Raise the limits while it lasts, or plan for longer.',
+      `${description} will take ${duration}, but the planned window is ${formatDuration(window.value)}.`,
+      `It streams ${size} from at most ${pluralize(forecast.senders, 'node')} in datacenter ${forecast.from}.`,
+      bottleneckMessages[forecast.limitedBy],
     ),
     entities: [datacenter],
   }

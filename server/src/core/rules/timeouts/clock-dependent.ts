@@ -1,5 +1,7 @@
 /** Reports `cross_node_timeout: true`, which depends on synchronized clocks. */
+
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -13,10 +15,16 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesBefore('4.0'),
   appliesTo: 'production',
-  title: 'requests dropped by the sender’s clock',
-  rationale:
-    'With cross_node_timeout a replica drops a request by the time at which the sender says it was sent. When the clocks differ by more than the timeout, every request is dropped, or none ever.',
-  remedy: 'Run NTP or chrony on every node, and watch the offset.',
+  title: 'request timeouts that depend on synchronized clocks',
+  description: 'Reports `cross_node_timeout: true` in Cassandra versions before 4.0.',
+  rationale: joinSentences(
+    'With cross_node_timeout, a replica measures the age of a request from the timestamp of the sender.',
+    'If the clock of the sender is behind by more than the timeout, the replica drops every request from it.',
+    'If the clock of the sender is ahead, the replica ignores the timestamp and measures from',
+    'the arrival of the request.',
+  ),
+  remedy: 'Run NTP or chrony on every node, and monitor the clock offset.',
+  errorMessages: ['… messages were dropped in last … ms: … internal and … cross node'],
   sources: ['cassandra.yaml: cross_node_timeout', 'Cassandra: MessageIn.readConstructionTime'],
   invalid: `
 #- cluster: 1x1
@@ -35,7 +43,10 @@ cross_node_timeout: true
     if (knownValue(setting) !== true || setting.kind !== 'known' || !setting.span) return
     yield {
       span: setting.span,
-      message: `${describeNode(node)} drops requests by the sender's clock: run NTP or chrony on every node.`,
+      message: joinSentences(
+        `With cross_node_timeout, ${describeNode(node)} uses the clock of the sender to drop expired requests,`,
+        'so clock skew can cause timeouts. Run NTP or chrony on every node.',
+      ),
       entities: [nodeSettingEntity(node, 'cross_node_timeout')],
       relatedEntities: [node],
     }

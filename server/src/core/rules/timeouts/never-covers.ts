@@ -2,7 +2,7 @@
 import { getMillisWithinTimeout } from '../../analysis/estimates/minimum-latency.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, nodeSettingEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
@@ -20,11 +20,23 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'conditional updates that cannot end before their timeout',
-  rationale:
-    'A conditional update at SERIAL takes four round trips with paxos v1 and three with v2, one after another. The clock starts once: v1 has to be through within write_request_timeout, v2 must have prepared and proposed within cas_contention_timeout. A client that is told of a timeout does not know whether the update was made.',
-  remedy:
-    'Raise the timeout to several times the round trips, or use LOCAL_SERIAL where one datacenter makes all updates.',
+  title: 'lightweight transactions that always time out',
+  description: joinSentences(
+    'Reports a workload in foretell.yaml whose lightweight transactions need more time for their cross-datacenter',
+    'round trips than the timeout on a coordinator allows.',
+  ),
+  rationale: joinSentences(
+    'A lightweight transaction (LWT) at SERIAL takes four consecutive round trips with Paxos v1,',
+    'and three with Paxos v2. The timeout does not restart between round trips.',
+    'With v1, the whole transaction must finish within write_request_timeout.',
+    'With v2, the prepare and propose phases must finish within cas_contention_timeout.',
+    'After a timeout, the client does not know whether the update was applied.',
+  ),
+  remedy: joinSentences(
+    'Raise the timeout to several times the total of the round trips.',
+    'If a single datacenter makes all updates, you can use LOCAL_SERIAL instead.',
+  ),
+  errorMessages: ['WriteTimeoutException', 'CAS operation timed out'],
   sources: [
     'Cassandra: AbstractPaxosCallback.await',
     'Cassandra: StorageProxy.doPaxos',
@@ -69,7 +81,10 @@ workloads:
         const millis = getMillisWithinTimeout(minLatency.time, timed)
         const shortest = findShortestTimeout(cluster, request.client, setting)
         if (!shortest || millis < shortest.millis) continue
-        const description = `conditional updates of ${keyspace.name} at ${request.level} from ${request.client}`
+        const description = joinSentences(
+          `Lightweight transactions at ${request.level} on keyspace ${code(keyspace)}`,
+          `from datacenter ${request.client}`,
+        )
         yield {
           ...createViolation(shortest.node, { description, setting, millis }),
           relatedEntities: [shortest.node, datacenterEntity(cluster, request.client), workloadEntity(keyspace)],
@@ -102,9 +117,9 @@ function createViolation(node: Node, { description, setting, millis }: TimeoutOv
   return {
     span: timeout?.span ?? node.span,
     message: joinSentences(
-      `On ${node.name} ${description} always time out: the round trips take ${needed},`,
-      `and ${getNodeSettingName(node, setting)} is ${formatDuration(timeout?.value ?? 0)}.`,
-      'Raise it to several times that, or use LOCAL_SERIAL.',
+      `${description} will always time out on node ${node.name}. Their round trips take ${needed},`,
+      `but ${getNodeSettingName(node, setting)} is ${formatDuration(timeout?.value ?? 0)}.`,
+      'Raise the timeout to several times the total of the round trips, or use LOCAL_SERIAL.',
     ),
     entities: [nodeSettingEntity(node, setting)],
   }

@@ -4,8 +4,7 @@ import { computeQuorum, getLevelClauses } from '../../analysis/requests/consiste
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type WorkloadOperation } from '../../model/keyspace/workload.ts'
@@ -35,11 +34,23 @@ export default defineRule({
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'timeout that a round trip between datacenters uses up',
-  rationale:
-    'A level that waits for another datacenter spends the round trip before any work is done there. When that is half of a timeout or more, a pause of the link or of the node is enough to lose the request; when it is all of it, every request times out.',
-  remedy:
-    'Raise the timeout to several round trips on the nodes that clients talk to, or use a level that stays in the datacenter.',
+  title: 'timeout that is too short for the cross-datacenter round trip',
+  description: joinSentences(
+    'Reports a request or connection timeout that is at most twice the round trip to a datacenter that a workload must',
+    'wait for. The workloads and round trips come from foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'If a consistency level needs replicas in another datacenter,',
+    'each request spends a round trip on the network in addition to the work on the replicas.',
+    'If the round trip takes half of the timeout or more,',
+    'a pause on the link or on a node is enough to time out the request.',
+    'If it takes the whole timeout, every request times out.',
+  ),
+  remedy: joinSentences(
+    'On the nodes that clients connect to, raise the timeout to several times the round trip.',
+    'Alternatively, use a consistency level that stays in the local datacenter.',
+  ),
+  errorMessages: ['ReadTimeoutException', 'WriteTimeoutException', 'Operation timed out - received only … responses.'],
   sources: [
     'Cassandra: DatabaseDescriptor.getReadRpcTimeout',
     'cassandra.yaml: read_request_timeout, write_request_timeout',
@@ -61,7 +72,7 @@ workloads:
 #- cluster: 2x3
 #- dc1/db1/cassandra.yaml (patch)
 write_request_timeout: 150ms
-#                      ^^^^^ error[timeouts/shorter-than-round-trip]: always too early
+#                      ^^^^^ error[timeouts/shorter-than-round-trip]: will always time out
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
@@ -100,7 +111,7 @@ workloads:
 
 /** A workload's request, with the remote datacenter that it waits for. */
 interface WorkloadWait extends RemoteWait {
-  /** Such as `EACH_QUORUM on shop`. */
+  /** The consistency level and the keyspace, as a noun phrase. */
   readonly description: string
   readonly levelSpan: Span | undefined
   readonly settings: readonly string[]
@@ -115,7 +126,8 @@ function* listWorkloadWaits(cluster: Cluster): Generator<WorkloadWait> {
         for (const client of clients) {
           const wait = findRemoteWait(cluster, replication!, client, getLevelClauses(level, replication!, client))
           const settings = [...kinds.flatMap(kind => timeoutsByOperation[kind]), connectTimeout]
-          if (wait) yield { ...wait, description: `${level} on ${keyspace.name}`, levelSpan: span, settings }
+          const description = `${level} on keyspace ${code(keyspace)}`
+          if (wait) yield { ...wait, description, levelSpan: span, settings }
         }
   }
 }
@@ -174,21 +186,22 @@ function checkTimeout(cluster: Cluster, setting: string, wait: WorkloadWait): Vi
   const alwaysTimesOut = wait.millis >= first.millis
   const nodesText =
     tooShort.length === nodes.length
-      ? `every node of ${wait.client}`
-      : formatList(tooShort.map(({ node }) => node.name))
-  const timeoutText = setting === connectTimeout ? 'connections there give up after' : 'requests time out after'
+      ? `every node in ${wait.client}`
+      : msg`[node|nodes] ${tooShort.map(({ node }) => node)}`
+  const attempts = setting === connectTimeout ? 'connection attempts' : 'requests'
   return {
     span: first.span ?? link.span,
     effect: alwaysTimesOut ? 'never-works' : 'breaks-later',
     message: joinSentences(
-      `${description} waits for ${wait.remote}, a round trip of ${formatDuration(wait.millis)} from ${wait.client}.`,
-      `On ${nodesText} ${timeoutText} ${formatDuration(first.millis)} (${setting}):`,
-      alwaysTimesOut ? 'that is always too early.' : 'that leaves less than another round trip.',
-      'Raise it to several round trips.',
+      `${description} waits for datacenter ${wait.remote},`,
+      `a round trip of ${formatDuration(wait.millis)} from datacenter ${wait.client}.`,
+      `On ${nodesText}, ${setting} is only ${formatDuration(first.millis)},`,
+      alwaysTimesOut ? `so ${attempts} will always time out.` : `so a short delay will make ${attempts} time out.`,
+      'Raise the timeout to several times the round trip.',
     ),
     related: [
-      ...(first.span ? [{ span: link.span, message: `round trip of ${formatDuration(wait.millis)}` }] : []),
-      ...(levelSpan ? [{ span: levelSpan, message: `${description} waits for it` }] : []),
+      ...(first.span ? [{ span: link.span, message: `the round trip of ${formatDuration(wait.millis)}` }] : []),
+      ...(levelSpan ? [{ span: levelSpan, message: 'the consistency level that needs the round trip' }] : []),
     ],
     entities: [nodeSettingEntity(first.node, setting)],
     relatedEntities: [first.node, datacenterEntity(cluster, wait.client), datacenterEntity(cluster, wait.remote)],

@@ -21,15 +21,23 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
-  title: 'new nodes that must join in an order of their racks',
-  rationale: joinSentences(
-    'With allocate_tokens_for_local_replication_factor: 3 a node cannot join while two racks are in the ring',
-    'and its own is one of them. The first node of a rack can always join.',
+  title: 'new nodes whose join order matters for token allocation',
+  description: joinSentences(
+    'Reports a datacenter with new nodes for which token allocation fails if they join before enough racks are in the',
+    'ring. The state of nodes and datacenters comes from foretell.yaml.',
   ),
-  remedy: 'Start one node of each new rack first, one after another, then the others.',
+  rationale: joinSentences(
+    'With `allocate_tokens_for_local_replication_factor: 3`,',
+    'a node cannot join while exactly two racks are in the ring and the node is in one of them.',
+    'The first node of a rack can always join.',
+  ),
+  remedy: 'First start one node in each new rack, one at a time. Then start the other nodes.',
+  errorMessages: [
+    'Token allocation failed: the number of racks … in datacenter … is lower than its replication factor …',
+  ],
   sources: [
     "Cassandra: TokenAllocation.createStrategy (if topology hasn't been setup yet for this dc+rack then treat it as a separate unit)",
-    'Measured on 4.0.19, 4.1.10 and 5.0.9: with two racks and factor 3 the next node is refused until a third is there',
+    'Measured on 4.0.19, 4.1.10 and 5.0.9: with two racks and RF 3, the next node is rejected until a third rack joins',
   ],
   supersededBy: [...locationNameRules, outOfRangeRule],
   invalid: `
@@ -77,15 +85,13 @@ nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
     const rf = findTokenAllocationRf(first)!
     const rfSetting = getNumberSetting(first, tokenAllocationRfSetting)
     const rackRange = rf === 3 ? '2 racks' : `2 to ${rf - 1} racks`
+    const firstNodes = pickFirstNodesOfNewRacks(datacenter).map(node => node.name)
     yield {
       span: (rfSetting.kind === 'known' && rfSetting.span) || first.span,
       message: joinSentences(
-        msg`While ${rackRange} of ${datacenter.name} are in the ring, Cassandra refuses another node in them:`,
-        msg`token allocation for ${rf} copies needs ${rf} racks.`,
-        `Start ${formatList(
-          pickFirstNodesOfNewRacks(datacenter).map(node => node.name),
-          maxListedNodes,
-        )} first, one after another, then the others.`,
+        msg`While only ${rackRange} of datacenter ${datacenter.name} are in the ring,`,
+        msg`further nodes in those racks will fail to join, because token allocation for RF ${rf} needs ${rf} racks.`,
+        msg`Start ${formatList(firstNodes, maxListedNodes)} first, one at a time, and then the other nodes.`,
       ),
       entities: [datacenter],
       relatedEntities: nodesAtRisk

@@ -5,7 +5,7 @@
  */
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -24,9 +24,22 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
   title: 'token allocation for more replicas than there are racks',
-  rationale:
-    'With allocate_tokens_for_local_replication_factor Cassandra spreads tokens rack by rack. With two racks and a factor of three it gives up: the next node that joins is refused.',
-  remedy: 'Set the factor to the number of racks where the keyspaces allow it, or add a rack.',
+  description: joinSentences(
+    'Reports a datacenter that has at least two racks, but fewer racks than',
+    'allocate_tokens_for_local_replication_factor.',
+  ),
+  rationale: joinSentences(
+    'With allocate_tokens_for_local_replication_factor, Cassandra allocates tokens rack by rack.',
+    'With two racks and a replication factor of 3, allocation fails,',
+    'and the next node in one of those racks cannot join.',
+  ),
+  remedy: joinSentences(
+    'Set allocate_tokens_for_local_replication_factor to the number of racks if no keyspace has a higher replication',
+    'factor in the datacenter. Otherwise, add a rack.',
+  ),
+  errorMessages: [
+    'Token allocation failed: the number of racks … in datacenter … is lower than its replication factor …',
+  ],
   sources: ['Cassandra: TokenAllocation (the number of racks … is lower than its replication factor)'],
   supersededBy: [...locationNameRules, outOfRangeRule],
   invalid: `
@@ -49,7 +62,7 @@ rack=r2
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
 allocate_tokens_for_local_replication_factor: 3
-#                                             ^ 💡 error[tokens/allocation-refused]: for db3, and it does not join
+#                                             ^ 💡 error[tokens/allocation-refused]: Node db3 will fail to join
 #- dc1/db3/cassandra-rackdc.properties
 dc=dc1
 rack=r2
@@ -81,9 +94,10 @@ allocate_tokens_for_local_replication_factor: 3
       span: (rfSetting.kind === 'known' && rfSetting.span) || first.span,
       effect: rejected ? 'never-works' : 'breaks-later',
       message: joinSentences(
-        msg`${name} has ${racks.length} racks, fewer than ${rf}: no tokens are found for`,
-        msg`${rejected ?? 'the next node in one of them'}, and it does not join.`,
-        msg`Set ${tokenAllocationRfSetting} to ${racks.length}, if no keyspace has more copies there, or add a rack.`,
+        describeJoinFailure(rejected, nodes),
+        msg`Token allocation for RF ${rf} needs ${rf} racks, but datacenter ${name} has ${racks.length} racks.`,
+        msg`Add a rack, or set ${tokenAllocationRfSetting} to ${code(racks.length)} if no`,
+        'keyspace has a higher RF there.',
       ),
       related: racks.slice(0, 5).flatMap(rack => {
         const rackFact = rack.nodes[0]!.location.rack
@@ -101,7 +115,7 @@ allocate_tokens_for_local_replication_factor: 3
         )
         return [
           {
-            title: `Write ${racks.length}`,
+            title: `Set ${tokenAllocationRfSetting} to ${racks.length}`,
             safe: false,
             edits: groups.map(group => ({ span: group.span, newText: String(racks.length) })),
           },
@@ -110,6 +124,13 @@ allocate_tokens_for_local_replication_factor: 3
     }
   },
 })
+
+function describeJoinFailure(rejected: readonly Node[] | undefined, nodes: readonly Node[]): string {
+  if (!rejected) return 'The next node that is added to an existing rack will fail to join.'
+  // If all nodes are new, the first ones can join, and the join order decides which ones cannot.
+  if (rejected.length === nodes.length) return msg`At least one of the new nodes (${rejected}) will fail to join.`
+  return msg`[Node|Nodes] ${rejected} will fail to join.`
+}
 
 /** Finds the new nodes that are rejected whatever the join order. Returns undefined if only a future node will be. */
 function findRejectedNodes(nodes: readonly Node[], racks: readonly (readonly Node[])[]): readonly Node[] | undefined {

@@ -14,10 +14,15 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'nodes of one datacenter with different num_tokens',
-  rationale:
-    'Each token is a share of the data. A node with four times the tokens gets about four times the data and the requests.',
-  remedy:
-    'Use one number for equal machines before they join. A node that has joined keeps its tokens for life: to change them, decommission it and let it join anew.',
+  description: 'Reports a node whose num_tokens differs from the most common value in its datacenter.',
+  rationale: joinSentences(
+    'The share of the data that a node owns depends on its number of tokens.',
+    'A node with four times as many tokens gets about four times as much data and four times as many requests.',
+  ),
+  remedy: joinSentences(
+    'Set the same num_tokens on equal machines before they join. A node cannot change num_tokens after it has joined.',
+    'To change it, decommission the node and bootstrap it again.',
+  ),
   sources: ['Apache Cassandra documentation: cassandra.yaml, num_tokens', 'Cassandra: BootStrapper.getBootstrapTokens'],
   supersededBy: [outOfRangeRule, { rule: 'settings/startup-conflict', sharing: 'setting' }],
   invalid: `
@@ -38,12 +43,14 @@ num_tokens: 64
         yield {
           span: span ?? node.span,
           message: joinSentences(
-            msg`${node.name} has ${minority.value} tokens, ${majority.nodes.map(member => member.node)} [has|have] ${majority.value}:`,
-            msg`it gets ${formatDecimal(ratio)} times the data. Use one number.`,
-            'A node that has joined must leave and join again to change it.',
+            msg`Node ${node.name} has ${minority.value} [token|tokens],`,
+            msg`but ${majority.nodes.map(member => member.node)} [has|have] ${majority.value},`,
+            msg`so ${node.name} gets about ${formatDecimal(ratio)} times as much data.`,
+            'Use the same num_tokens on all nodes of the datacenter.',
+            'To change it on a node that has joined, decommission the node and bootstrap it again.',
           ),
           related: reference.span
-            ? [{ span: reference.span, message: `${majority.value} on ${reference.node.name}` }]
+            ? [{ span: reference.span, message: `num_tokens is ${majority.value} on node ${reference.node.name}` }]
             : [],
           entities: [nodeSettingEntity(node, 'num_tokens')],
           relatedEntities: [node, datacenter],

@@ -13,10 +13,17 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'initial token that its partitioner does not have',
-  rationale:
-    'A token of Murmur3Partitioner is a whole number of 64 bits; one of RandomPartitioner lies between 0 and 2 to the power of 127. With anything else Cassandra does not start.',
-  remedy: 'Write a token of the partitioner, or take initial_token out and let the node choose.',
+  title: 'initial_token that is invalid for the partitioner',
+  description: 'Reports a value in initial_token that is not a valid token for the configured partitioner.',
+  rationale: joinSentences(
+    'A Murmur3Partitioner token is a signed 64-bit integer. A RandomPartitioner token is an integer from 0 to 2^127.',
+    'Cassandra will not start with any other value.',
+  ),
+  remedy: 'Use a valid token for the partitioner, or remove initial_token so that the node chooses its own tokens.',
+  errorMessages: [
+    'Invalid token for Murmur3Partitioner. Got … but expected a long value',
+    'Token must be >= 0 and <= 2**127',
+  ],
   sources: ['Cassandra: Murmur3Partitioner.validate, RandomPartitioner.validate'],
   supersededBy: [outOfRangeRule],
   invalid: `
@@ -42,8 +49,8 @@ seed_provider:
       yield {
         span: error.span,
         message: joinSentences(
-          msg`\`${error.actual}\` is no token of ${error.expected && describeExpectedSetting(error.expected)}.`,
-          msg`Cassandra refuses to start.${error.suffix}`,
+          msg`Cassandra will not start because \`${error.actual}\` is not a valid token`,
+          msg`for ${error.expected && describeExpectedSetting(error.expected)}.${error.suffix}`,
         ),
         entities: [nodeSettingEntity(node, 'initial_token')],
       }

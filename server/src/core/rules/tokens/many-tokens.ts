@@ -2,7 +2,6 @@
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
@@ -16,11 +15,18 @@ export default defineRule({
   effects: ['costs'],
   certainty: 'advice',
   versions: listSeriesSince('4.0'),
-  title: 'many tokens on each node',
-  rationale:
-    'Each token makes a node share ranges with its neighbours on the ring. With 256 of them it shares with every node of the other racks, so that two lost nodes of different racks lose a quorum of something; repairs and streams are cut into many pieces too.',
-  remedy:
-    'Use 16 with allocation, or 4, in a new datacenter. A datacenter that holds data keeps its number: add one beside it and move over.',
+  title: 'high num_tokens',
+  description: 'Reports nodes with more than 32 tokens in a cluster that runs Cassandra 4.0 or later.',
+  rationale: joinSentences(
+    'Each token makes a node share token ranges with its neighbors on the ring.',
+    'With 256 tokens, a node shares ranges with every node in the other racks.',
+    'Any two nodes down in different racks then leave some data without a quorum.',
+    'Repair and streaming are also split into many small ranges.',
+  ),
+  remedy: joinSentences(
+    'In a new datacenter, use 16 tokens with token allocation, or 4 tokens.',
+    'A datacenter that already has data cannot change num_tokens, so add a new datacenter and migrate to it.',
+  ),
   sources: [
     'cassandra.yaml: num_tokens',
     'Lynch and Snyder: Cassandra Availability with Virtual Nodes',
@@ -47,13 +53,13 @@ cassandra: "4.1"
     yield {
       span: first.span,
       message: joinSentences(
-        msg`With ${tokens} tokens a node shares data with up to ${maxNeighbors} others.`,
-        'When it and one of them are down, part of the data has lost two copies.',
-        'Only a new datacenter can have another number.',
+        msg`With ${tokens} tokens, a node shares token ranges with up to ${maxNeighbors} other nodes.`,
+        'If the node and any one of those nodes are down, some data has two replicas down.',
+        'You can change num_tokens only by migrating to a new datacenter.',
       ),
       related: rest
         .slice(0, 20)
-        .map(group => ({ span: group.span, message: `and ${formatList(group.nodes.map(node => node.name))}` })),
+        .map(group => ({ span: group.span, message: msg`also on [node|nodes] ${group.nodes}` })),
       entities: [cluster],
       relatedEntities: affectedNodes.flatMap(node => [node, nodeSettingEntity(node, 'num_tokens')]),
     }

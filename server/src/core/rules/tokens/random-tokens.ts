@@ -4,7 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { acceptsSetting } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList, pluralize } from '../../format/text-format.ts'
+import { pluralize } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
@@ -19,11 +19,20 @@ export default defineRule({
   effects: ['breaks-later', 'costs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'few tokens without allocation',
-  rationale:
-    'Without initial_token and without allocation a node draws its tokens at random. With 256 draws the shares even out, with one or sixteen they do not: some node gets several times the data of another.',
-  remedy:
-    'Set allocate_tokens_for_local_replication_factor (4.0) or allocate_tokens_for_keyspace before nodes join, or give each node its initial_token.',
+  title: 'few tokens without token allocation',
+  description: joinSentences(
+    'Reports nodes with 32 or fewer tokens that use neither initial_token nor token allocation,',
+    'unless their actual tokens are known.',
+  ),
+  rationale: joinSentences(
+    'Without initial_token or token allocation, a node picks its tokens at random.',
+    'With 256 random tokens per node, ownership evens out.',
+    'With 1 or 16 it does not, and one node can get several times as much data as another.',
+  ),
+  remedy: joinSentences(
+    'Before nodes join, set allocate_tokens_for_local_replication_factor (Cassandra 4.0 and later) or',
+    'allocate_tokens_for_keyspace. Alternatively, set initial_token on each node.',
+  ),
   sources: [
     'Cassandra: BootStrapper.getBootstrapTokens',
     'cassandra.yaml: num_tokens, allocate_tokens_for_local_replication_factor',
@@ -68,13 +77,14 @@ allocate_tokens_for_local_replication_factor: 3
         effect,
         ...(effect === 'costs' ? { certainty: 'advice' as const } : {}),
         message: joinSentences(
-          msg`${nodes} [draws|draw] tokens at random:`,
-          msg`with ${pluralize(tokens, 'token')} each, some nodes get ${effect === 'costs' ? 'more' : 'much more'} data than others.`,
-          `Before nodes join, set ${getAllocationSetting(cluster.version.series)} or initial_token.`,
+          msg`[Node|Nodes] ${nodes} [picks|pick] tokens at random.`,
+          msg`With only ${pluralize(tokens, 'token')} per node,`,
+          msg`some nodes will get ${effect === 'costs' ? 'more' : 'much more'} data than others.`,
+          msg`Before nodes join, set ${getAllocationSetting(cluster.version.series)} or initial_token.`,
         ),
         related: rest
           .slice(0, 20)
-          .map(group => ({ span: group.span, message: `and ${formatList(group.nodes.map(node => node.name))}` })),
+          .map(group => ({ span: group.span, message: msg`also on [node|nodes] ${group.nodes}` })),
         entities: [cluster],
         relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'num_tokens')]),
       }

@@ -12,10 +12,14 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'one initial_token on two nodes',
-  rationale:
-    'Tokens are unique in the whole cluster, over all datacenters. The second node that claims one is refused when it bootstraps.',
-  remedy: 'Give each node tokens of its own; in a further datacenter shift them by a little.',
+  title: 'same token on two nodes',
+  description: 'Reports a token that two nodes of a cluster both have, even if they are in different datacenters.',
+  rationale: joinSentences(
+    'Tokens must be unique in the whole cluster, across all datacenters.',
+    'The second node that claims a token fails to bootstrap.',
+  ),
+  remedy: 'Give each node unique tokens. In an additional datacenter, offset the tokens by a small amount.',
+  errorMessages: ['Bootstrapping to existing token … is not allowed (decommission/removenode the old node first).'],
   sources: ['Cassandra: BootStrapper (Bootstrapping to existing token … is not allowed)'],
   supersededBy: [outOfRangeRule],
   invalid: `
@@ -46,12 +50,13 @@ initial_token: 1
       yield {
         span: (node.tokens.kind === 'known' && node.tokens.span) || node.span,
         message: joinSentences(
-          msg`${node} and ${owner} both have the token ${String(token)}${count > 1 && ` and ${count - 1} more`}.`,
-          'The second one that starts is refused. Give each node tokens of its own, over all datacenters.',
+          msg`Nodes ${node} and ${owner} both have token ${String(token)}${count > 1 && ` and ${count - 1} more`}.`,
+          'The node that starts second will fail to join.',
+          'Give each node tokens that are unique across all datacenters.',
         ),
         related:
           owner.tokens.kind === 'known' && owner.tokens.span
-            ? [{ span: owner.tokens.span, message: `the tokens of ${owner.name}` }]
+            ? [{ span: owner.tokens.span, message: `the tokens of node ${owner.name}` }]
             : [],
         entities: [node, owner],
         relatedEntities: [nodeSettingEntity(node, 'initial_token')],

@@ -15,11 +15,20 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   versions: 'all',
-  title: 'tokens that give one node much more than its share',
-  rationale:
-    'A node owns the range up to each of its tokens. With uneven distances one node holds and serves more than the others and is the first to fill.',
-  remedy:
-    'Space the tokens evenly over the ring before the nodes join: foretell tokens plans them. Nodes that have joined move with nodetool move (one token only).',
+  title: 'uneven token ownership',
+  description: joinSentences(
+    'Reports a datacenter in which one node owns more than 1.2 times the average share of the token ring.',
+    'The rule needs Murmur3Partitioner and the tokens of every node in the datacenter.',
+  ),
+  rationale: joinSentences(
+    'A node owns the token range that ends at each of its tokens.',
+    'If the tokens are unevenly spaced, one node stores more data and serves more requests than the others,',
+    'and its disk fills up first.',
+  ),
+  remedy: joinSentences(
+    'Space the tokens evenly before the nodes join. `foretell tokens` calculates such tokens.',
+    'A node that has already joined can be moved with `nodetool move`, but only if it has a single token.',
+  ),
   sources: [
     'Apache Cassandra documentation: Dynamo, consistent hashing',
     'Cassandra: Murmur3Partitioner.describeOwnership',
@@ -69,8 +78,9 @@ initial_token: -9223372036854775808
     yield {
       span: (largest.tokens.kind === 'known' && largest.tokens.span) || largest.span,
       message: joinSentences(
-        msg`${largest.name} owns ${formatDecimal(share)} % of ${datacenter.name}, the mean is ${formatDecimal(mean)} %.`,
-        'If the nodes are new, space the tokens evenly.',
+        msg`Node ${largest.name} owns ${formatDecimal(share)} % of the token ring in datacenter ${datacenter.name},`,
+        msg`but the average is ${formatDecimal(mean)} %.`,
+        'If the nodes have not joined yet, space the tokens evenly.',
       ),
       entities: [datacenter],
       relatedEntities: [largest, nodeSettingEntity(largest, 'initial_token')],

@@ -17,14 +17,18 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'datacenters with the same copies and different shapes',
+  title: 'datacenters with the same replication factor but different topologies',
+  description: joinSentences(
+    'Reports two operational datacenters that have the same replication factor for a keyspace,',
+    'when their numbers of racks differ or one has more than twice as many nodes.',
+  ),
   rationale: joinSentences(
-    'When one datacenter has to carry the other’s clients, it should bear the same failures.',
-    'With another number of racks, or less than half the nodes, it does not.',
+    'A datacenter that takes over the clients of another should tolerate the same failures.',
+    'It does not if it has a different number of racks, or fewer than half as many nodes.',
   ),
   remedy: joinSentences(
-    'Give operational datacenters the same racks and about the same number of nodes;',
-    'declare analytics datacenters with their role in foretell.yaml.',
+    'Give operational datacenters the same number of racks and about the same number of nodes.',
+    'For an analytics datacenter, set `role: analytics` in foretell.yaml.',
   ),
   sources: ['Cassandra: NetworkTopologyStrategy'],
   supersededBy: locationNameRules,
@@ -59,10 +63,11 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       yield {
         span: other.span,
         message: joinSentences(
-          msg`${first} has ${describeTopology(first)}, ${other} ${describeTopology(other)}, and both keep the same copies.`,
-          'A failed rack or a failover then hits them differently. Give them the same shape.',
+          msg`Datacenters ${first} (${describeTopology(first)}) and ${other} (${describeTopology(other)})`,
+          'have the same replication factor, but a rack failure or a failover will affect them differently.',
+          'Give them the same number of racks and about the same number of nodes.',
         ),
-        related: [{ span: first.span, message: describeTopology(first) }],
+        related: [{ span: first.span, message: msg`datacenter ${first} has ${describeTopology(first)}` }],
         entities: [first, other],
       }
     }

@@ -13,11 +13,14 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'availability zones used as datacenters',
+  description:
+    'Reports datacenters whose names look like availability zones of one region, such as us-east-1a and us-east-1b.',
   rationale: joinSentences(
-    'As datacenters each zone needs a quorum of its own, and LOCAL_QUORUM stops with the zone.',
-    'As racks of one datacenter three zones hold one copy each, and LOCAL_QUORUM survives the loss of one.',
+    'If each zone is a datacenter, each zone needs its own quorum, and LOCAL_QUORUM fails when the zone is down.',
+    'If three zones are racks of one datacenter, each zone holds one replica,',
+    'and LOCAL_QUORUM tolerates one zone down.',
   ),
-  remedy: 'Name the region as datacenter and the zone as rack, for a cluster that is still empty.',
+  remedy: 'Use the region as the datacenter and the zone as the rack. Do this only in a cluster that has no data yet.',
   sources: ['Cassandra: Ec2Snitch', 'Apache Cassandra documentation: Snitch classes'],
   invalid: `
 #- cluster: 2x1
@@ -41,11 +44,11 @@ rack=r1
       yield {
         span: zones[0]!.span,
         message: joinSentences(
-          msg`${zones} are zones of one region, named as datacenters.`,
-          'With the region as datacenter and the zones as racks, LOCAL_QUORUM survives the loss of a zone.',
-          'Change that for new clusters only.',
+          msg`Datacenters ${zones} are availability zones of one region.`,
+          'With the region as the datacenter and the zones as racks, LOCAL_QUORUM can tolerate one zone down.',
+          'Use that layout only for new clusters.',
         ),
-        related: zones.slice(1, 10).map(zone => ({ span: zone.span, message: `zone ${zone.name}` })),
+        related: zones.slice(1, 10).map(zone => ({ span: zone.span, message: `availability zone ${zone.name}` })),
         entities: zones,
       }
     }

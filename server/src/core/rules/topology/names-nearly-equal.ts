@@ -17,15 +17,20 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'two spellings of one datacenter or rack',
+  title: 'two spellings of one datacenter or rack name',
+  description: joinSentences(
+    'Reports datacenter names, or rack names within a datacenter, that differ only in case, spaces,',
+    'hyphens or underscores.',
+  ),
   rationale: joinSentences(
-    'Names are compared exactly. A node that spells its datacenter differently stands in a datacenter of its own:',
-    'it holds no replicas, and LOCAL_QUORUM there finds nobody.',
+    'Cassandra compares names exactly. A node that spells its datacenter differently is in a separate datacenter.',
+    'That datacenter has no replicas, so LOCAL_QUORUM requests there fail.',
   ),
   remedy: joinSentences(
-    'Use one spelling. A node that already holds data cannot change its datacenter or rack:',
-    'decommission it and let it join anew.',
+    'Use one spelling on all nodes. A node that already has data cannot change its datacenter or rack.',
+    'Decommission the node and bootstrap it again.',
   ),
+  errorMessages: ['UnavailableException'],
   sources: ['Cassandra: TokenMetadata.Topology', 'Java: String.equals'],
   supersededBy: [
     { rule: 'syntax/properties-trailing-comment', sharing: 'datacenter' },
@@ -101,10 +106,11 @@ function reportVariant(
   return {
     span: span ?? node.span,
     message: joinSentences(
-      msg`${node} is in ${kind} "${name}", others are in "${expected}": to Cassandra these are two ${kind}s.`,
-      'Use one spelling.',
+      msg`Node ${node} is in ${kind} "${name}", but other nodes are in "${expected}".`,
+      msg`Cassandra treats these as two different ${kind}s.`,
+      'Use one spelling, but decommission the node first if it already has data.',
     ),
-    related: referenceSpan ? [{ span: referenceSpan, message: msg`"${expected}" here` }] : [],
+    related: referenceSpan ? [{ span: referenceSpan, message: msg`spelled "${expected}" here` }] : [],
     entities: [node],
     relatedEntities: [
       ...entities.filter(entity => entity.name === name || entity.name === expected),
@@ -114,7 +120,7 @@ function reportVariant(
       span && isInRackdc
         ? [
             {
-              title: msg`Write ${expected} (only if ${node} is new)`,
+              title: msg`Replace with ${expected} (only if node ${node} has no data yet)`,
               safe: false,
               edits: [{ span, newText: expected }],
             },

@@ -1,6 +1,6 @@
 /** Reports a datacenter with fewer racks than replicas, so that one rack holds several replicas of the same data. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -14,12 +14,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'fewer racks than replicas in a datacenter',
+  description:
+    'Reports a datacenter that has at least two racks, but fewer racks than the replication factor of a user keyspace.',
   rationale: joinSentences(
-    'NetworkTopologyStrategy gives every rack a copy before any gets a second one.',
-    'With two racks and three copies one rack holds two of them: losing that rack loses the quorum of that data.',
+    'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',
+    'With two racks and RF 3, one rack holds two of the three replicas. If that rack is down, the data has no quorum.',
   ),
-  remedy:
-    'Use as many racks as copies, each with the same number of nodes; or one rack only, where racks mean nothing.',
+  remedy: joinSentences(
+    'Use as many racks as the replication factor, each with the same number of nodes.',
+    'If the racks do not represent real failure domains, use a single rack.',
+  ),
   sources: ['Cassandra: NetworkTopologyStrategy'],
   supersededBy: [
     ...locationNameRules,
@@ -57,8 +61,9 @@ CREATE KEYSPACE shop WITH replication =
       yield {
         span: span ?? keyspace.statement,
         message: joinSentences(
-          msg`${keyspace} keeps ${String(rf)} copies in the ${String(rackCount)} racks of ${datacenter}:`,
-          msg`one rack has at least ${String(Math.ceil(rf / rackCount))} of them, and they fail together.`,
+          msg`Keyspace ${code(keyspace)} has RF ${String(rf)} in datacenter ${datacenter},`,
+          msg`which has only ${String(rackCount)} racks.`,
+          msg`One rack failure will take down at least ${String(Math.ceil(rf / rackCount))} replicas of some data.`,
           msg`Use ${String(rf)} racks.`,
         ),
         related: datacenter.racks.slice(0, 5).flatMap(rack => {
@@ -67,7 +72,7 @@ CREATE KEYSPACE shop WITH replication =
             ? [
                 {
                   span: rackFact.span,
-                  message: msg`rack ${rack}: ${pluralize(rack.nodes.length, 'node')}`,
+                  message: msg`rack ${rack} has ${pluralize(rack.nodes.length, 'node')}`,
                 },
               ]
             : []

@@ -12,14 +12,19 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'datacenter with one rack',
+  title: 'datacenter with a single rack',
+  description: joinSentences(
+    'Reports a datacenter with three or more nodes that are all in one rack,',
+    'when a keyspace has a replication factor of 2 or more there. Datacenters that use SimpleSnitch are not reported.',
+  ),
   rationale: joinSentences(
-    'Cassandra spreads copies over racks, so that a power strip, a switch or a zone may fail.',
-    'With one rack it cannot: copies land on any nodes.',
+    'Cassandra spreads replicas across racks to tolerate the failure of a power supply,',
+    'a switch or an availability zone. With a single rack, the replicas can be on any nodes,',
+    'including nodes that fail together.',
   ),
   remedy: joinSentences(
-    'When the nodes stand in several racks or zones, name these before nodes hold data;',
-    'a rack cannot be changed later.',
+    'If the nodes are in several physical racks or zones, configure those as racks before the nodes have data.',
+    'The rack of a node cannot be changed later.',
   ),
   sources: [
     'Cassandra: NetworkTopologyStrategy',
@@ -50,8 +55,9 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     yield {
       span: (rackFact.kind === 'known' && rackFact.span) || datacenter.span,
       message: joinSentences(
-        msg`All ${nodes.length} nodes of ${name} are in rack ${racks[0]!}:`,
-        msg`Cassandra cannot spread the ${String(maxRf)} copies over racks, and a failed rack may take all of them.`,
+        msg`All ${nodes.length} nodes of datacenter ${name} are in rack ${racks[0]!}.`,
+        msg`Cassandra cannot spread the ${String(maxRf)} replicas across racks,`,
+        'so one rack failure may take down all of them.',
       ),
       entities: [datacenter],
     }

@@ -14,9 +14,14 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'racks with different numbers of nodes',
+  description: joinSentences(
+    'Reports a datacenter whose racks have different numbers of nodes,',
+    'when the replication factor of a keyspace is at least the number of racks and less than the number of nodes.',
+  ),
   rationale: joinSentences(
-    'NetworkTopologyStrategy puts a copy into every rack before any gets a second one,',
-    'so a rack with half the nodes carries the same data on half the disks: they fill first and serve most.',
+    'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',
+    'A rack with half as many nodes therefore stores the same data on half as many disks.',
+    'Its nodes fill up first and serve the most requests.',
   ),
   remedy: 'Give all racks of a datacenter the same number of nodes.',
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: TokenMetadata.Topology'],
@@ -72,9 +77,10 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       span: (rackFact.kind === 'known' && rackFact.span) || datacenter.span,
       effect: ratio >= 2 ? 'breaks-later' : 'costs',
       message: joinSentences(
-        msg`In ${name} rack ${smallest} has ${pluralize(smallest.nodes.length, 'node')},`,
-        msg`rack ${largest} ${String(largest.nodes.length)}.`,
-        msg`Each rack keeps a copy, so nodes of ${smallest} hold up to ${formatDecimal(ratio)} times the data.`,
+        msg`In datacenter ${name}, rack ${smallest} has ${pluralize(smallest.nodes.length, 'node')},`,
+        msg`but rack ${largest} has ${String(largest.nodes.length)}.`,
+        'Each rack stores a replica of all data,',
+        msg`so a node in rack ${smallest} holds up to ${formatDecimal(ratio)} times as much data.`,
       ),
       entities: [datacenter],
     }

@@ -12,13 +12,21 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'datacenter or rack name with quotes, separators or letters outside ASCII',
-  rationale: joinSentences(
-    'A properties file has no quotes: they become part of the name. It is read as ISO-8859-1,',
-    'so that an umlaut in UTF-8 becomes two letters.',
-    'Colons and commas separate names in topology files and in tools. No keyspace would name such a datacenter.',
+  title: 'datacenter or rack name with quotes, separators or non-ASCII characters',
+  description: joinSentences(
+    'Reports a datacenter or rack name that is empty, or that contains quotes, a colon,',
+    'a comma or a character outside printable ASCII.',
   ),
-  remedy: 'Write plain ASCII letters, digits, - and _ without quotes. A node that holds data has to keep its name.',
+  rationale: joinSentences(
+    'In a properties file, quotes become part of the name.',
+    'Java reads the file as ISO-8859-1, so a UTF-8 character such as an umlaut becomes two characters.',
+    'Colons and commas separate names in topology files and in tools.',
+    'The replication settings of a keyspace are unlikely to match such a datacenter name.',
+  ),
+  remedy: joinSentences(
+    'Use only ASCII letters, digits, `-` and `_`, without quotes.',
+    'A node that already has data must keep its current datacenter and rack names.',
+  ),
   sources: ['Java: java.util.Properties', 'Cassandra: PropertyFileSnitch'],
   supersededBy: [
     { rule: 'syntax/properties-trailing-comment', sharing: 'datacenter' },
@@ -43,14 +51,17 @@ rack="r3"
       const unquoted = fact.value.replace(/["']/g, '').trim()
       yield {
         span,
-        message: msg`The ${kind} of ${node} is ${quoteName(fact.value)}: ${problem}. Write plain letters and digits.`,
+        message: joinSentences(
+          msg`The ${kind} name of node ${node} is ${quoteName(fact.value)}. ${problem}`,
+          'Use only ASCII letters and digits, unless the node already has data and must keep the name.',
+        ),
         entities: [node],
         relatedEntities: [kind === 'datacenter' ? datacenterLocationEntity(node) : rackLocationEntity(node)],
         fixes: () =>
           isFromRackdc(node) && /["']/.test(fact.value) && unquoted !== '' && fact.span
             ? [
                 {
-                  title: `Write ${unquoted} (only if ${node.name} is new)`,
+                  title: `Replace with ${unquoted} (only if node ${node.name} has no data yet)`,
                   safe: false,
                   edits: [{ span: fact.span, newText: unquoted }],
                 },
@@ -67,10 +78,11 @@ function isFromRackdc(node: Node): boolean {
 
 function describeNameProblem(fact: Fact<string>): string | undefined {
   if (fact.kind !== 'known') return undefined
-  if (fact.value === '') return 'the name is empty'
-  if (/["']/.test(fact.value)) return 'the quotes are part of it'
-  if (/[:,]/.test(fact.value)) return 'a colon or comma ends a name elsewhere'
-  if (/[^\x20-\x7e]/.test(fact.value)) return 'Java reads the file as ISO-8859-1'
+  if (fact.value === '') return 'The name is empty.'
+  if (/["']/.test(fact.value)) return 'The quotes are part of the name.'
+  if (/[:,]/.test(fact.value)) return 'Topology files and tools treat a colon or comma as a separator.'
+  if (/[^\x20-\x7e]/.test(fact.value))
+    return 'Java reads the file as ISO-8859-1, which can garble non-ASCII characters.'
   return undefined
 }
 
