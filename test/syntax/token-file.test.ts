@@ -43,7 +43,7 @@ describe('token lists', () => {
     const result = parse('1\n2 hunter2\n')
     expect(result).toMatchObject({ kind: 'unreadable', invalidLine: { value: 2 } })
     expect(result.kind === 'unreadable' && result.reason).not.toContain('hunter2')
-    expect(parse('# nothing yet\n')).toMatchObject({ kind: 'unreadable', reason: 'holds no tokens' })
+    expect(parse('# nothing yet\n')).toMatchObject({ kind: 'unreadable', reason: 'contains no tokens' })
     expect(parse('')).toMatchObject({ kind: 'unreadable' })
   })
 })

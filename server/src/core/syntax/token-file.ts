@@ -72,7 +72,7 @@ function parseInfoTokens(file: SourceFile, lines: readonly Line[]): TokenFile {
   for (const { text, start } of lines) {
     const word = text.slice(text.indexOf(':') + 1).trim()
     if (!tokenPattern.test(word))
-      return { kind: 'unreadable', reason: 'is the output of nodetool info without -T, which prints no tokens' }
+      return { kind: 'unreadable', reason: 'contains no tokens because `nodetool info` was run without `-T`' }
     const tokenStart = start + text.trimEnd().length - word.length
     tokens.push(located(toBigInt(word), createSpan(file, tokenStart, tokenStart + word.length)))
   }
@@ -92,13 +92,13 @@ function parseTokenList(file: SourceFile, lines: readonly Line[]): TokenFile {
     for (const { 0: word, index: column } of content.matchAll(/[^\s,'"]+/g)) {
       const span = createSpan(file, start + prefixLength + column, start + prefixLength + column + word.length)
       if (!tokenPattern.test(word)) {
-        const reason = `holds something on line ${index + 1} that is neither a token nor the output of nodetool ring`
+        const reason = `has text on line ${index + 1} that is neither a token nor output of \`nodetool ring\``
         return { kind: 'unreadable', reason, invalidLine: located(index + 1, span) }
       }
       tokens.push(located(toBigInt(word), span))
     }
   }
-  return tokens.length > 0 ? { kind: 'tokens', tokens } : { kind: 'unreadable', reason: 'holds no tokens' }
+  return tokens.length > 0 ? { kind: 'tokens', tokens } : { kind: 'unreadable', reason: 'contains no tokens' }
 }
 
 function toBigInt(text: string): bigint {

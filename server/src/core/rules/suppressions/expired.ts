@@ -3,6 +3,7 @@
  *
  * The check runs where suppressions are applied (findings/suppressions.ts), with the date that the host provides.
  */
+import { joinSentences } from '../../format/message-template.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -12,15 +13,19 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'suppression whose date is past',
-  rationale: 'Somebody promised that the reason would be gone by then. What it hid shows again.',
-  remedy: 'Mend what it hid and delete the suppression, or agree on a new date.',
+  title: 'expired suppression',
+  description: 'Reports a suppression whose `until` date has passed.',
+  rationale: joinSentences(
+    'The problem was expected to be resolved by that date.',
+    'The suppression no longer applies, so the findings that it hid are reported again.',
+  ),
+  remedy: 'Fix the findings and delete the suppression, or set a new date.',
   sources: ['Foretell: suppressions'],
   invalid: `
 #- today: 2027-02-01
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January
-#^^^^^^^^^^^^^^^^^... warning[suppressions/expired]: Expired on 2027-01-31
+#^^^^^^^^^^^^^^^^^... warning[suppressions/expired]: expired on 2027-01-31
 dc=dc1 # the first
 rack=r1
 `,
@@ -36,7 +41,8 @@ rack=r1
 
 /** Reports an expired suppression. `findingCount` is the number of findings that are no longer hidden. */
 export function reportExpiredSuppression(span: Span, until: string, findingCount: number): Violation {
-  if (findingCount === 0) return { span, message: `Expired on ${until}; and nothing is left to suppress: delete it.` }
-  const consequence = findingCount === 1 ? '1 finding shows again' : `${findingCount} findings show again`
-  return { span, message: `Expired on ${until}; ${consequence}.` }
+  if (findingCount === 0)
+    return { span, message: `This suppression expired on ${until} and matches no findings. Delete it.` }
+  const consequence = findingCount === 1 ? '1 finding is reported again' : `${findingCount} findings are reported again`
+  return { span, message: `This suppression expired on ${until}, so ${consequence}.` }
 }

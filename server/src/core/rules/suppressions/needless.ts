@@ -4,6 +4,7 @@
  * The check runs where suppressions are applied (findings/suppressions.ts).
  */
 
+import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -14,10 +15,13 @@ export default defineRule({
   effects: ['tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'suppression that hides nothing',
-  rationale:
-    'What it hid is gone. Left behind, it will hide the next finding of the same rule here, which nobody has judged.',
-  remedy: 'Delete the suppression.',
+  title: 'unused suppression',
+  description: 'Reports a suppression that matches no finding, or whose entity name is ambiguous.',
+  rationale: joinSentences(
+    'The finding that the suppression was written for is gone.',
+    'If the suppression stays, it will hide the next finding of the same rule here before anyone has reviewed it.',
+  ),
+  remedy: 'Delete the suppression. If its entity name is ambiguous, use one of the names that the finding lists.',
   sources: ['Foretell: suppressions'],
   invalid: `
 #- db1/cassandra-rackdc.properties
@@ -37,14 +41,20 @@ rack=r1
 
 /** Reports a suppression whose entity name matches several entities. */
 export function reportAmbiguousSuppression(span: Span, names: readonly string[]): Violation {
-  return { span, message: `Nothing is suppressed: the entity may be ${formatList(names, 4)}. Write one of them.` }
+  return {
+    span,
+    message: joinSentences(
+      'This suppression has no effect because its entity name is ambiguous.',
+      `It matches ${formatList(names, 4)}. Use one of these names.`,
+    ),
+  }
 }
 
 /** Reports an unused suppression. `removal` is the span to delete to remove it, if known. */
 export function reportUnusedSuppression(span: Span, ruleId: string, removal: Span | undefined): Violation {
   return {
     span,
-    message: `Nothing to suppress: there is no finding of ${ruleId} here.`,
+    message: `This suppression is unused because rule ${ruleId} reports nothing here.`,
     ...(removal
       ? { fixes: () => [{ title: 'Delete the suppression', safe: true, edits: [{ span: removal, newText: '' }] }] }
       : {}),

@@ -3,6 +3,7 @@
  *
  * The check runs where suppressions are applied (findings/suppressions.ts).
  */
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -12,10 +13,16 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'suppression of a rule that does not exist',
-  rationale:
-    'It hides nothing, so what was to be hidden shows. A pattern that hides errors of rules nobody named is not accepted either.',
-  remedy: 'Write the id of the rule as the finding shows it.',
+  title: 'suppression of an unknown rule',
+  description: joinSentences(
+    'Reports a suppression or severity override for a rule id that does not exist.',
+    'Also reports a suppression that tries to hide an error with a pattern instead of the exact rule id.',
+  ),
+  rationale: joinSentences(
+    'A suppression with an unknown rule id hides nothing, so the finding is still reported.',
+    'A pattern cannot hide errors, because it would also hide errors from rules that nobody named.',
+  ),
+  remedy: 'Use the exact rule id that the finding shows.',
   sources: ['Foretell: suppressions'],
   invalid: `
 #- db1/cassandra-rackdc.properties
@@ -42,9 +49,16 @@ export function reportUnknownRule(
 ): Violation {
   return {
     span,
-    message: `${id} is no rule, so nothing is suppressed.${suggestion ? ` ${suggestion} is meant?` : ''}`,
+    message: joinSentences(
+      `Unknown rule ${code(id)}, so this entry has no effect.`,
+      suggestion && `Did you mean ${code(suggestion)}?`,
+    ),
     ...(suggestion && idSpan
-      ? { fixes: () => [{ title: `Write ${suggestion}`, safe: false, edits: [{ span: idSpan, newText: suggestion }] }] }
+      ? {
+          fixes: () => [
+            { title: `Replace with ${suggestion}`, safe: false, edits: [{ span: idSpan, newText: suggestion }] },
+          ],
+        }
       : {}),
   }
 }
@@ -53,6 +67,9 @@ export function reportUnknownRule(
 export function reportPatternMatchingError(span: Span, pattern: string, ruleId: string): Violation {
   return {
     span,
-    message: `${pattern} does not hide errors: name the rule, ${ruleId}, so that no other error vanishes with it.`,
+    message: joinSentences(
+      `The pattern ${code(pattern)} cannot suppress errors, because it could hide other errors too.`,
+      `Use the exact rule id ${code(ruleId)}.`,
+    ),
   }
 }

@@ -12,9 +12,9 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'suppression without a reason',
-  rationale:
-    'A finding that is switched off without a word cannot be judged again: nobody knows whether the reason still holds.',
-  remedy: 'Write the reason after the rule, or after the date.',
+  description: 'Reports a suppression, in a comment or in foretell.yaml, that gives no reason or names no rule.',
+  rationale: 'Without a reason, nobody can review the suppression later or tell whether it is still needed.',
+  remedy: 'In a comment, add the reason after the rule id or after the date. In foretell.yaml, set `reason`.',
   sources: ['Foretell: suppressions'],
   invalid: `
 #- db1/cassandra-rackdc.properties
@@ -37,8 +37,8 @@ rack=r1
           span: comment.span,
           message:
             comment.rule === ''
-              ? 'This names no rule: write the rule that is off here, and why.'
-              : `Say why ${comment.rule} is off here: without a reason nobody can tell when it may go.`,
+              ? 'This suppression names no rule. Add the id of the rule to suppress, and a reason.'
+              : describeMissingReason(comment.rule),
           entities: [fileEntity(parsed.file)],
         }
     if (parsed.kind !== 'foretell-yaml') return
@@ -46,7 +46,11 @@ rack=r1
       if (!suppression.reason?.trim())
         yield {
           span: suppression.span,
-          message: `Say why ${suppression.rule} is off here: without a reason nobody can tell when it may go.`,
+          message: describeMissingReason(suppression.rule),
         }
   },
 })
+
+function describeMissingReason(ruleId: string): string {
+  return `This suppression of rule ${ruleId} has no reason. Add one, so that others can tell when to remove it.`
+}

@@ -12,10 +12,14 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'consistency clause in a CQL statement',
-  rationale:
-    'CQL 3 has no consistency clause: USING takes TIMESTAMP and TTL only, and the server refuses the whole statement. The level belongs to the request, not to its text.',
-  remedy: 'Set the level in the driver, or with CONSISTENCY on a line of its own in cqlsh.',
-  sources: ['asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2'],
+  description: 'Reports a CQL statement that sets a consistency level in a clause such as `USING CONSISTENCY`.',
+  rationale: joinSentences(
+    'CQL 3 has no consistency clause. USING accepts only TIMESTAMP and TTL, so Cassandra rejects the whole statement.',
+    'The consistency level is a property of the request, not part of the statement.',
+  ),
+  remedy: 'Set the consistency level in the driver. In cqlsh, use the `CONSISTENCY` command on its own line.',
+  errorMessages: ["no viable alternative at input 'CONSISTENCY'"],
+  sources: ['Measured with the CQL parsers of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2'],
   invalid: `
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
@@ -42,11 +46,11 @@ INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;
     if (extents.length === 0 || !needsClauseSearch(file.text, extents)) return
     for (const [start, end] of extents.sort((a, b) => a[0] - b[0])) {
       for (const clause of findConsistencyClauses(file.text, start, end)) {
-        const level = clause.level || 'the level'
+        const level = clause.level || 'the consistency level'
         yield {
           span: createSpan(file, clause.start, clause.end),
           message: joinSentences(
-            'CQL has no consistency clause, and Cassandra refuses this statement.',
+            'Cassandra will reject this statement because CQL has no consistency clause.',
             `Set ${level} in the driver, or with \`CONSISTENCY ${clause.level || 'LOCAL_QUORUM'}\` in cqlsh.`,
           ),
           fixes: () => {

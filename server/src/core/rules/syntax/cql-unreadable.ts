@@ -1,5 +1,6 @@
 /** Reports keyspace and table statements that Cassandra's CQL parser rejects. */
 
+import { joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -16,13 +17,20 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'CQL statement that the parser refuses',
-  rationale:
-    'The server answers with a syntax error and changes nothing. In a schema script everything after it is missing too, or runs against a keyspace that is not there.',
-  remedy:
-    'Write the statement by the grammar: map keys and texts in single quotes, a comma between entries and none after the last, WITH before the first property, AND before the next.',
+  title: 'CQL syntax error',
+  description: 'Reports a keyspace or table statement that the CQL parser of the Cassandra version rejects.',
+  rationale: joinSentences(
+    'Cassandra responds with a syntax error and changes nothing.',
+    'In a schema script, the later statements either do not run or run against a keyspace that does not exist.',
+  ),
+  remedy: joinSentences(
+    'Correct the syntax. Put map keys and strings in single quotes,',
+    'and put a comma between map entries but not after the last one.',
+    'Put WITH before the first property, and AND before each further property.',
+  ),
+  errorMessages: ['SyntaxException', 'no viable alternative at input …', 'mismatched input … expecting …'],
   sources: [
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the CQL parsers of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
     'Apache Cassandra documentation: CQL, data definition',
   ],
   invalid: `
@@ -55,7 +63,10 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       const versionSuffix = version.candidates.length === 1 ? ` ${version.series}` : ''
       yield {
         span,
-        message: `Cassandra${versionSuffix} rejects this statement at ${tokenText}: expected ${result.expected}.`,
+        message: joinSentences(
+          `Cassandra${versionSuffix} will reject this statement because of a syntax error at ${tokenText}.`,
+          `Expected ${result.expected}.`,
+        ),
         entities: [statementEntity(parsed, getStatementName(statement))],
         fixes: () => buildFixes(statement, result, span),
       }
@@ -91,14 +102,14 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
   if (/in single quotes, '/.test(error.expected)) {
     if (!/^\s*[:,}]/.test(text.slice(span.end, span.end + 50))) return []
     const newText = toSingleQuoted(token)
-    return [buildWholeMapFix(statement, `Write ${newText}`, { span, newText })]
+    return [buildWholeMapFix(statement, `Replace with ${newText}`, { span, newText })]
   }
   if (error.expected.startsWith('no comma'))
     return [{ title: 'Remove the comma', safe: true, edits: [{ span, newText: '' }] }]
   if (token.startsWith('#'))
     return [
       {
-        title: 'Write --',
+        title: 'Start the comment with --',
         safe: true,
         edits: [{ span: createSpan(span.file, span.start, span.start + 1), newText: '--' }],
       },
@@ -107,11 +118,15 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
   if (error.expected === '`WITH`' && !isAtEnd && /^\w/.test(token))
     return [{ title: 'Insert WITH', safe: false, edits: [{ span: insertionPoint, newText: 'WITH ' }] }]
   if (error.expected.startsWith('`:`') && token === '=')
-    return [buildWholeMapFix(statement, 'Write a colon', { span, newText: ':' })]
+    return [buildWholeMapFix(statement, 'Replace = with a colon', { span, newText: ':' })]
   if (error.expected === '`,` or `}`') return buildMapFixes(statement, error, span)
   if (/reserved word/.test(error.expected) && /^\w+$/.test(token))
     return [
-      { title: `Write "${token.toLowerCase()}"`, safe: false, edits: [{ span, newText: `"${token.toLowerCase()}"` }] },
+      {
+        title: `Replace with "${token.toLowerCase()}"`,
+        safe: false,
+        edits: [{ span, newText: `"${token.toLowerCase()}"` }],
+      },
     ]
   if (error.expected === '`KEYSPACE`' && /^(?:create|alter|drop)$/i.test(token)) {
     const object = /^\w+\s+(\w+)/.exec(text.slice(span.start, statement.span.end))
@@ -119,7 +134,7 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
     const end = span.start + object[0].length
     return [
       {
-        title: 'Write KEYSPACE',
+        title: 'Replace with KEYSPACE',
         safe: true,
         edits: [{ span: createSpan(span.file, end - object[1]!.length, end), newText: 'KEYSPACE' }],
       },
@@ -169,7 +184,7 @@ function buildWholeMapFix(statement: CqlStatement, title: string, first: TextEdi
     if (colon.text !== ':') edits.push({ span: createSpan(file, colon.start, colon.end), newText: ':' })
     valueIndex = keyIndex + 2
   }
-  return { title: edits.length === 1 ? title : `${title}, and mend the entries behind`, safe: true, edits }
+  return { title: edits.length === 1 ? title : `${title} and fix the following entries`, safe: true, edits }
 }
 
 const toSingleQuoted = (token: string) => `'${token.replace(/^"|"$/g, '').replaceAll('""', '"').replaceAll("'", "''")}'`

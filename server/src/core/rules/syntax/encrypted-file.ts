@@ -9,8 +9,8 @@ import { defineRule } from '../rule.ts'
 const encryptionMessages: Readonly<Record<Encryption, readonly [description: string, instructions: string]>> = {
   'ansible-vault': ['encrypted with Ansible Vault', 'decrypt it with `ansible-vault decrypt`'],
   'git-crypt': ['encrypted with git-crypt', 'unlock the repository with `git-crypt unlock`'],
-  'git-lfs': ['a pointer of Git LFS', 'fetch its content with `git lfs pull`'],
-  'git-annex': ['a pointer of git-annex', 'fetch its content with `git annex get`'],
+  'git-lfs': ['a Git LFS pointer', 'fetch its content with `git lfs pull`'],
+  'git-annex': ['a git-annex pointer', 'fetch its content with `git annex get`'],
   sops: ['encrypted with SOPS', 'decrypt it with `sops decrypt`'],
   pgp: ['encrypted with PGP', 'decrypt it with `gpg --decrypt`'],
   age: ['encrypted with age', 'decrypt it with `age --decrypt`'],
@@ -23,10 +23,16 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'encrypted file, or a pointer in place of a file',
-  rationale:
-    'What the file will hold when it is used cannot be read here. Its node or host counts, and everything that the file may say is unknown.',
-  remedy: 'Nothing. To have the file judged, run Foretell where it is decrypted.',
+  title: 'encrypted file or pointer file',
+  description: joinSentences(
+    'Reports a configuration file that Foretell cannot check because it is encrypted,',
+    'or is a Git LFS or git-annex pointer.',
+  ),
+  rationale: joinSentences(
+    'Foretell cannot read the real content of the file.',
+    'It still counts the node or host, but treats every setting that the file could contain as unknown.',
+  ),
+  remedy: 'No change is needed. To check the file, run Foretell where the file is decrypted or fetched.',
   sources: [
     'Foretell: encrypted files and pointers of public repositories (test/cases)',
     'Ansible documentation: Format of files encrypted with Ansible Vault',
@@ -49,8 +55,8 @@ $ANSIBLE_VAULT;1.1;AES256
     yield {
       span: { file, start, end: Math.min(end < 0 ? file.text.length : end, start + 80) },
       message: joinSentences(
-        msg`This file is ${description}: it is not judged, and what it says counts as unknown.`,
-        msg`To have it judged, ${instructions}.`,
+        msg`This file is ${description}, so Foretell cannot check it and treats its settings as unknown.`,
+        msg`To check the file, ${instructions}.`,
       ),
       entities: [fileEntity(file)],
     }

@@ -25,10 +25,17 @@ export default defineRule({
   effects: ['breaks-promise'],
   certainty: 'proven',
   versions: 'all',
-  title: 'foretell.yaml with something that is not understood',
-  rationale:
-    'What is not understood is left out: a promise that stands there is not checked, a suppression does not count.',
-  remedy: 'Write it as the message says; `foretell schema foretell.yaml` prints what is accepted.',
+  title: 'invalid content in foretell.yaml',
+  description: joinSentences(
+    'Reports a YAML syntax error, an unknown key, an invalid value or an invalid assertion in foretell.yaml.',
+    'Also reports a file that foretell.yaml refers to and that cannot be read.',
+  ),
+  rationale: joinSentences(
+    'Foretell ignores the parts of foretell.yaml that it cannot understand.',
+    'An invalid assertion is not checked, and an invalid suppression does not apply.',
+  ),
+  remedy:
+    'Correct the entry as the finding describes. `foretell schema foretell.yaml` prints the accepted keys and values.',
   sources: ['Foretell: JSON Schema of foretell.yaml'],
   invalid: `
 #- foretell.yaml
@@ -36,7 +43,7 @@ cassandra: "5.0"
 longestOutage: soon
 #              ^^^^ error[syntax/foretell-unreadable]: a duration such as 80ms, 6h or 7d
 asertions:
-#^^^^^^^^ 💡 error[syntax/foretell-unreadable]: assertions is meant
+#^^^^^^^^ 💡 error[syntax/foretell-unreadable]: assertions
   - shop survives any 1 datacenter
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUMS }
@@ -62,8 +69,8 @@ network:
       yield {
         span,
         message: joinSentences(
-          msg`${getSpanText(span)} is not read: ${reason}.`,
-          'Name a file below the folder of this foretell.yaml.',
+          msg`Cannot read the file ${getSpanText(span)}: ${reason}.`,
+          'Use the path of a file in the folder of this foretell.yaml, or in a subfolder.',
         ),
         entities: [settingEntity(parsed, purpose === 'tokens' ? 'nodes.tokens' : purpose)],
       }
@@ -73,14 +80,18 @@ network:
       const suggestion = findSuggestion(problem)
       yield {
         span: problem.span,
-        message: `${'detail' in problem ? problem.detail : describeYamlProblem(problem)}.`,
+        message: 'detail' in problem ? `${problem.detail}.` : `Invalid YAML. ${describeYamlProblem(problem)}`,
         ...('setting' in problem && problem.setting !== undefined
           ? { entities: [settingEntity(parsed, problem.setting)] }
           : {}),
         ...(suggestion
           ? {
               fixes: () => [
-                { title: `Write ${suggestion}`, safe: false, edits: [{ span: problem.span, newText: suggestion }] },
+                {
+                  title: `Replace with ${suggestion}`,
+                  safe: false,
+                  edits: [{ span: problem.span, newText: suggestion }],
+                },
               ],
             }
           : {}),

@@ -1,5 +1,6 @@
 /** Reports unresolved merge conflict markers. */
 
+import { joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 
@@ -9,10 +10,14 @@ export default defineRule({
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'merge conflict that nobody resolved',
-  rationale:
-    'The file holds two versions of itself and the marks between them. Cassandra does not start with such a cassandra.yaml, and no program reads the other files as either version.',
-  remedy: 'Keep one side, take the marks out.',
+  title: 'unresolved merge conflict',
+  description: 'Reports merge conflict markers in a configuration file.',
+  rationale: joinSentences(
+    'The file contains two versions of the same lines, with conflict markers between them.',
+    'Cassandra will not start with such a cassandra.yaml. No program reads the other kinds of files as either version.',
+  ),
+  remedy: 'Resolve the conflict, and remove the conflict markers.',
+  errorMessages: ['Invalid yaml: …'],
   sources: ['SnakeYAML: ScannerImpl (while scanning a simple key)', 'git merge: how conflicts are presented'],
   invalid: `
 #- cassandra.yaml
@@ -29,7 +34,7 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
     `
 #- cassandra-rackdc.properties
 <<<<<<< HEAD
-#^^^^^^^^^^^ error[syntax/merge-conflict]: Two versions
+#^^^^^^^^^^^ error[syntax/merge-conflict]: merge conflict
 dc=dc1
 =======
 dc=dc2
@@ -44,8 +49,10 @@ rack=r1
         yield {
           span: problem.span,
           effect: parsed.kind === 'cassandra-yaml' ? 'refuses' : 'never-works',
-          message:
-            'Two versions of this file stand here in one, with the marks of a merge conflict between them. Keep one side; nothing else in the file is judged until then.',
+          message: joinSentences(
+            'This file has an unresolved merge conflict. Keep one side and remove the conflict markers.',
+            'Foretell does not check the rest of the file until then.',
+          ),
           entities: [fileEntity(parsed.file)],
         }
   },

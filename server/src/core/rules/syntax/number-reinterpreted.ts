@@ -1,6 +1,7 @@
 /** Reports an integer that YAML 1.1 may read as a different number because of a leading zero, `_` or `:`. */
 
 import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { parseYamlInteger } from '../../syntax/yaml/snake-yaml.ts'
 import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
@@ -15,10 +16,13 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   versions: 'all',
-  title: 'number that YAML reads as another one',
-  rationale:
-    'In YAML 1.1 a leading zero makes a number octal and a colon makes it base 60: 07000 is 3584, 1:30 is 90. Cassandra takes what YAML gives it.',
-  remedy: 'Write the decimal number.',
+  title: 'number that YAML may read as a different value',
+  description: 'Reports an integer setting in cassandra.yaml whose value has a leading zero, an underscore or a colon.',
+  rationale: joinSentences(
+    'In YAML 1.1, a leading zero makes a number octal, and a colon makes it base 60.',
+    'For example, `07000` is 3584 and `1:30` is 90. Cassandra uses the value that the YAML parser returns.',
+  ),
+  remedy: 'Use a plain decimal number.',
   sources: ['YAML 1.1, integer language-independent type', 'SnakeYAML: SafeConstructor.ConstructYamlInt'],
   invalid: `
 #- cassandra.yaml
@@ -44,9 +48,11 @@ seed_provider:
       if (number === undefined) continue
       yield {
         span: value.span,
-        message: `\`${value.text}\` is read as ${number}; write the number that is meant.`,
+        message: `YAML reads ${code(value.text)} as ${number}. Use a plain decimal number for the intended value.`,
         entities: [settingEntity(parsed, key.text)],
-        fixes: () => [{ title: `Write ${number}`, safe: true, edits: [replaceSpan(value.span, String(number))] }],
+        fixes: () => [
+          { title: `Replace with ${number}`, safe: true, edits: [replaceSpan(value.span, String(number))] },
+        ],
       }
     }
   },

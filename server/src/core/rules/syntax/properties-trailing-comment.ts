@@ -1,6 +1,6 @@
 /** Reports a trailing comment in a properties file, which Java reads as part of the value. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import {
   datacenterLocationEntity,
   type FileEntity,
@@ -17,11 +17,18 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'comment behind a value in a properties file',
-  rationale:
-    'In a properties file # and ! begin a comment only at the start of a line. Behind a value they belong to it: the datacenter is then called "dc1 # Berlin", and no keyspace names it so.',
-  remedy:
-    'Put the comment on a line of its own. On a node that holds data this changes the name of its datacenter or rack, which it refuses.',
+  title: 'comment after a value in a properties file',
+  description:
+    'Reports a `#` or `!` comment after a value in cassandra-rackdc.properties or cassandra-topology.properties.',
+  rationale: joinSentences(
+    'In a properties file, `#` and `!` start a comment only at the start of a line.',
+    'After a value, they are part of the value.',
+    'The datacenter is then named `dc1 # Berlin`, which matches the replication settings of no keyspace.',
+  ),
+  remedy: joinSentences(
+    'Move the comment to its own line. If that changes the name of its datacenter or rack,',
+    'a node that already has data will not start afterward.',
+  ),
   sources: ['Java: java.util.Properties.load'],
   invalid: `
 #- cluster: 1x3
@@ -43,15 +50,18 @@ rack=r3
       const trailing = entry.placeholder ? undefined : findTrailingComment(entry.value)
       if (!trailing) continue
       const label =
-        parsed.kind === 'topology' ? `place of ${entry.key}` : (keyLabels[entry.key] ?? `value of ${entry.key}`)
+        parsed.kind === 'topology' ? `location of ${entry.key}` : (keyLabels[entry.key] ?? `value of ${entry.key}`)
+      const setsLocation = parsed.kind === 'topology' || entry.key === 'dc' || entry.key === 'rack'
       const file = parsed.file
       const sourceText = file.text.slice(entry.valueSpan.start, entry.valueSpan.end)
       const inSource = findTrailingComment(sourceText)
       yield {
         span: entry.valueSpan,
         message: joinSentences(
-          `${trailing.marker} starts a comment only at the start of a line:`,
-          `here the ${label} is "${truncate(entry.value.trimEnd())}". Put the comment on its own line.`,
+          `The ${label} is "${truncate(entry.value.trimEnd())}",`,
+          `because ${code(trailing.marker)} starts a comment only at the start of a line.`,
+          'Move the comment to its own line.',
+          setsLocation && 'If the node already has data, it will not start with the changed name.',
         ),
         entities: [settingEntity(parsed, entry.key)],
         relatedEntities: getLocationEntities(fileEntity(file), entry.key),

@@ -1,58 +1,59 @@
-/** Messages for YAML syntax errors, worded to complete a sentence. */
+/** Messages for YAML syntax errors. */
+import { code } from '../../format/message-template.ts'
 import type { SimpleYamlProblemKind, YamlErrorDetail } from '../../syntax/yaml/yaml-problem.ts'
 
 const simpleMessages: Readonly<Record<SimpleYamlProblemKind, string>> = {
-  'tab-as-blank': 'a tab where only blanks may stand',
-  'byte-not-utf8': 'a byte that is not UTF-8, not even allowed in a comment; save the file as UTF-8',
-  'unknown-directive': 'a directive that YAML 1.1 does not know',
-  'brackets-too-deep': 'brackets nested too deeply',
-  'misplaced-list-entry': 'a list entry that is not allowed here',
-  'misplaced-key': 'a key that is not allowed here',
-  'second-colon': 'a second colon on the line; quote the value',
-  'character-in-name': 'a character that a name cannot hold',
-  'unreadable-tag': 'a tag that cannot be read',
-  'key-without-colon': 'a key without a colon, or without the blank that must follow it',
-  'block-text-indented-by-zero': 'a block text indented by 0',
-  'block-text-header': 'something after the sign of a block text',
-  'quote-not-closed': 'a quote that is never closed',
-  'quote-open-at-document-end': 'a quote that is not closed before the document ends',
-  'blocks-too-deep': 'blocks nested too deeply',
-  'value-expected': 'something else where a value should be',
-  'tag-on-collection': 'a tag before a list or a block',
-  'collection-tag-on-text': 'a tag of lists or blocks before a plain value; take the tag out',
-  'undefined-tag-handle': 'a tag whose handle is not defined; quote a value that begins with `!`',
-  'unknown-tag': 'a tag that Cassandra does not know; quote a value that begins with `!`',
-  'undefined-alias': 'nothing is named what follows the `*`; quote a value that begins with `*`',
-  'recursive-alias': 'an alias inside of what it names',
-  'merge-without-block': '`<<` takes the keys of another block, and this is none',
-  'list-entry-expected': 'something that is no list entry inside a list; check the indentation',
-  'key-expected-in-block': 'something that is no key inside a block; check the indentation',
-  'key-expected': 'something that is no key; check the indentation',
-  'key-not-scalar': 'a key that is a list or a block',
-  'bracket-list-not-closed': 'a list in brackets without its comma or its `]`',
-  'brace-block-not-closed': 'a block in braces without its comma or its `}`',
-  'several-documents': 'a second document',
-  'text-after-document': 'something after the end of the document; check the indentation',
-  'not-a-mapping': 'no `key: value` at the top',
+  'tab-as-blank': 'A tab is not allowed here. Use spaces.',
+  'byte-not-utf8': 'This byte is not valid UTF-8, which is an error even in a comment. Save the file as UTF-8.',
+  'unknown-directive': 'YAML 1.1 does not have this directive.',
+  'brackets-too-deep': 'Brackets are nested too deeply.',
+  'misplaced-list-entry': 'A list entry is not allowed here.',
+  'misplaced-key': 'A key is not allowed here.',
+  'second-colon': 'This line has a second colon. Quote the value.',
+  'character-in-name': 'This character is not allowed in the name of an anchor or alias.',
+  'unreadable-tag': 'This tag is malformed.',
+  'key-without-colon': 'This key needs a colon followed by a space.',
+  'block-text-indented-by-zero': 'The indentation indicator of a block scalar cannot be 0.',
+  'block-text-header': 'Unexpected text follows the `|` or `>` that starts a block scalar.',
+  'quote-not-closed': 'This quote is never closed.',
+  'quote-open-at-document-end': 'This quote is not closed before the end of the document.',
+  'blocks-too-deep': 'Blocks are nested too deeply.',
+  'value-expected': 'A value is expected here.',
+  'tag-on-collection': 'This tag is not allowed on a list or mapping.',
+  'collection-tag-on-text': 'This tag is for a list or mapping, but the value is a scalar. Remove the tag.',
+  'undefined-tag-handle': 'The handle of this tag is not defined. Quote a value that starts with `!`.',
+  'unknown-tag': 'This tag is unknown. Quote a value that starts with `!`.',
+  'undefined-alias': 'This alias refers to an undefined anchor. Quote a value that starts with `*`.',
+  'recursive-alias': 'This alias is inside the value that it refers to.',
+  'merge-without-block': 'The merge key `<<` needs a mapping, but this value is not one.',
+  'list-entry-expected': 'A list entry is expected here. Check the indentation.',
+  'key-expected-in-block': 'A key of the enclosing mapping is expected here. Check the indentation.',
+  'key-expected': 'A key is expected here. Check the indentation.',
+  'key-not-scalar': 'A key cannot be a list or a mapping.',
+  'bracket-list-not-closed': 'This list is missing a comma or its closing `]`.',
+  'brace-block-not-closed': 'This mapping is missing a comma or its closing `}`.',
+  'several-documents': 'A second YAML document is not allowed.',
+  'text-after-document': 'Unexpected text follows the end of the document. Check the indentation.',
+  'not-a-mapping': 'The top level must be a mapping of `key: value` pairs.',
 }
 
-/** Describes a YAML error as the end of the sentence "Cassandra cannot read this file: …". */
+/** Describes a YAML error in complete sentences. */
 export function describeYamlProblem(detail: YamlErrorDetail): string {
   switch (detail.kind) {
     case 'cannot-start-value':
-      return `\`${detail.character}\` cannot start a value; quote it`
+      return `A value cannot start with ${code(detail.character)}. Quote the value.`
     case 'bracket-not-opened':
-      return `\`${detail.character}\` without its opening bracket`
+      return `This ${code(detail.character)} has no opening bracket.`
     case 'name-missing':
-      return `\`${detail.character}\` without a name; quote the value`
+      return `The name after ${code(detail.character)} is missing. Quote the value.`
     case 'unknown-escape':
-      return `\`\\${detail.character}\` means nothing between double quotes; use single quotes`
+      return `\`\\${detail.character}\` is not a valid escape sequence in double quotes. Use single quotes.`
     case 'escape-without-digits':
-      return `\`\\${detail.letter}\` needs ${detail.digits} hexadecimal digits`
+      return `The escape sequence \`\\${detail.letter}\` needs ${detail.digits} hexadecimal digits.`
     case 'control-character':
-      return `the character ${formatCodePoint(detail.character)}, which YAML does not allow`
+      return `YAML does not allow the character ${formatCodePoint(detail.character)}.`
     case 'too-many-aliases':
-      return `more than ${detail.limit} aliases of lists and blocks`
+      return `The file has more than ${detail.limit} aliases of lists and mappings.`
     default:
       return simpleMessages[detail.kind]
   }

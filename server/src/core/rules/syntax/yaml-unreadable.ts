@@ -1,5 +1,6 @@
 /** Reports YAML that SnakeYAML cannot parse. Cassandra will not start, and the rest of the file cannot be checked. */
 
+import { joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 import { describeYamlProblem } from './yaml-problem-messages.ts'
@@ -13,18 +14,24 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'YAML that Cassandra cannot read',
-  rationale:
-    'Cassandra reads the file with SnakeYAML, which is strict about tabs, colons, quotes and indentation. At the first thing it cannot read, the node does not start.',
-  remedy:
-    'Correct the place; most often a blank is missing after a colon, a tab stands for blanks, or a value wants quotes.',
+  title: 'YAML syntax error in cassandra.yaml',
+  description: 'Reports a syntax error that stops the YAML parser of Cassandra from loading cassandra.yaml.',
+  rationale: joinSentences(
+    'Cassandra parses the file with SnakeYAML, which is strict about tabs, colons, quotes and indentation.',
+    'A single syntax error stops the node from starting.',
+  ),
+  remedy: joinSentences(
+    'Correct the syntax. The most common causes are a missing space after a colon, a tab instead of spaces,',
+    'and a value that needs quotes.',
+  ),
+  errorMessages: ['Invalid yaml: …'],
   sources: ['YAML 1.1', 'SnakeYAML 1.26, 2.1 and 2.4', 'Cassandra: YamlConfigurationLoader'],
   invalid: `
 #- cassandra.yaml
 cluster_name: prod
 num_tokens: 16
 listen_address: *eth0
-#               ^^^^^ error[syntax/yaml-unreadable]: quote
+#               ^^^^^ error[syntax/yaml-unreadable]: Quote a value
 commitlog_sync: periodic
 partitioner: a: b
 #             ^ error[syntax/yaml-unreadable]: second colon
@@ -36,7 +43,7 @@ partitioner: a: b
       if (problem.kind === 'merge-conflict') continue
       yield {
         span: problem.span,
-        message: `Cassandra cannot read this file: ${describeYamlProblem(problem)}.`,
+        message: `Cassandra will not start because it cannot parse this file. ${describeYamlProblem(problem)}`,
         entities: [fileEntity(parsed.file)],
       }
     }
