@@ -65,21 +65,25 @@ rpc_address: 10.20.1.12
     const { mesh } = cluster
     if (!mesh) return
     const meshNodes = cluster.nodes
-      .map(node => ({ node, ends: getNodeInterfaces(mesh, node), datacenter: knownValue(node.location.datacenter) }))
-      .filter(({ ends }) => ends.length > 0)
+      .map(node => ({
+        node,
+        interfaces: getNodeInterfaces(mesh, node),
+        datacenter: knownValue(node.location.datacenter),
+      }))
+      .filter(({ interfaces }) => interfaces.length > 0)
     const endpoints = new Map(
       mesh.interfaces.flatMap(iface =>
         iface.peers.flatMap(peer => (peer.remote ? [[findEndpointHost(peer), peer.remote] as const] : [])),
       ),
     )
-    for (const { node, ends, datacenter } of meshNodes) {
+    for (const { node, interfaces, datacenter } of meshNodes) {
       const address = findBroadcastOutsideTunnel(mesh, node)
       if (!address || datacenter === undefined) continue
       if (!meshNodes.some(other => other.datacenter !== undefined && other.datacenter !== datacenter)) continue
       const isEndpoint = endpoints.get(formatIpAddress(address))?.node === node
       if (!isEndpoint && classifyIpAddress(address) !== 'public') continue
-      if (meshNodes.some(other => other.node !== node && coversAddress(other.ends, address))) continue
-      const tunnelAddress = ends[0]!.addresses.find(assigned => assigned.address.family === address.family)
+      if (meshNodes.some(other => other.node !== node && coversAddress(other.interfaces, address))) continue
+      const tunnelAddress = interfaces[0]!.addresses.find(assigned => assigned.address.family === address.family)
       yield createViolation(node, address, tunnelAddress)
     }
   },

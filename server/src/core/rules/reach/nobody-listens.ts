@@ -60,12 +60,10 @@ listen_on_broadcast_address: true
         rest.length > 0 && msg`[Node|Nodes] ${rest} [has|have] the same problem.`,
         'Add `listen_on_broadcast_address: true`.',
       ),
-      related: rest
-        .slice(0, 20)
-        .map(node => ({
-          span: findFactSpan(node.addresses.broadcast) ?? node.span,
-          message: msg`node ${node} has the same problem`,
-        })),
+      related: rest.slice(0, 20).map(node => ({
+        span: findFactSpan(node.addresses.broadcast) ?? node.span,
+        message: msg`node ${node} has the same problem`,
+      })),
       entities: [cluster],
       relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_on_broadcast_address')]),
       fixes: () => {

@@ -190,7 +190,7 @@ function* checkMissingMasks(parsed: ParsedWireGuard): Generator<Violation> {
 
 function findMisreadAddress(
   address: WireGuardPrefix,
-  isCassandraNodes: FileSubject['belongsToNode'],
+  belongsToNode: FileSubject['belongsToNode'],
 ): MisreadValue | undefined {
   const { family, text: value, span, length } = address
   const interpretation = `${formatIpAddress(address)}/${length}`
@@ -207,7 +207,7 @@ function findMisreadAddress(
   }
   // Generators of client configurations omit the mask, which is harmless there.
   if (!address.hasLength)
-    return isCassandraNodes
+    return belongsToNode
       ? {
           span,
           value,
