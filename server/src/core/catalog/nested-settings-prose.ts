@@ -78,7 +78,9 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
     excluded_users: 'The users that are not audited.',
   },
   FullQueryLoggerOptions: {
-    log_dir: 'The directory for the full query log. `nodetool resetfullquerylog` deletes the log files in it.',
+    log_dir:
+      'The directory for the full query log. ' +
+      'Keep nothing else in it, because `nodetool resetfullquerylog` deletes all of its contents.',
   },
   /** The audit log and the full query log share this implementation. */
   BinLogOptions: {
