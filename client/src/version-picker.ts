@@ -86,7 +86,7 @@ async function promptForAction({
 }: MigrateResponse): Promise<string | undefined> {
   const summary =
     findings === 0
-      ? `Your settings need no changes for Cassandra ${version}.`
+      ? `Foretell found no settings to change for Cassandra ${version}.`
       : `Your settings have ${pluralize(findings, 'problem')} on Cassandra ${version}.`
   const fixableText = edit ? `Foretell can fix ${fixableCount} by editing ${pluralize(files, 'file')}. ` : ''
   const remainingText =

@@ -72,7 +72,9 @@ describe('replicas command', () => {
   test('explains why a placement is unknown', async () => {
     const customSchema = formatCreateKeyspace('own', "'class': 'com.example.Own'")
     expect((await runReplicas(customSchema)).output).toBe(
-      'Keyspace own in cluster prod\n  Unknown   placement of own: the strategy com.example.Own is not supported\n',
+      'Keyspace own in cluster prod\n' +
+        '  Unknown   placement of own: Foretell does not support the strategy\n' +
+        '            com.example.Own\n',
     )
     const files = new Map([...healthyCluster(2, 4), ['schema.cql', rf2Schema] as const])
     const { output } = await runCommand(['replicas'], files)

@@ -38,7 +38,7 @@ describe('hover', () => {
     expect(markdown).toContain('**db2** · dc1/r2 · 10.20.1.12')
     expect(markdown).toContain('the preshared keys differ')
     expect(markdown).toContain('The MTU is 1420 on this host and 1380 on the peer.')
-    expect(markdown).toContain('Up to 1440 fits (assumed path MTU 1500, minus 60 bytes of overhead)')
+    expect(markdown).toContain('The path allows up to 1440 (assumed path MTU 1500, minus 60 bytes of overhead)')
   })
   test('on a key documents the key', () => {
     expect(getHover(snapshot, path, findOffset('ListenPort'))!.markdown).toContain('UDP port')

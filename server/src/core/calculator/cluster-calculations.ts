@@ -213,7 +213,7 @@ export const repairCalculation = defineCalculation(
     steps.push({
       label: 'gc_grace_seconds',
       text: {
-        holds: `long enough only if a repair cycle takes at most ${gcGraceS - intervalS} s. The minimum above fits`,
+        holds: `long enough only if a repair cycle takes at most ${gcGraceS - intervalS} s`,
         fails: 'too short. It ends before the next repair finishes, so deleted data can come back',
         'within margin': `long enough only if a repair cycle takes at most ${marginSeconds} s`,
       }[verdict],

@@ -85,7 +85,9 @@ function toTimedRequest({ operation, level, serial, paxos, clientDatacenter }: R
 
 const unavailableStep: CalculationStep = {
   label: 'Minimum latency',
-  text: 'none. The request will fail because too few replicas are reachable',
+  text:
+    'not applicable. The request will fail because too few replicas are reachable. ' +
+    'A remote datacenter without an entry in links counts as unreachable',
 }
 
 const noDelayText = 'no network delay with the given round-trip times'

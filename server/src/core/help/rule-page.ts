@@ -42,10 +42,8 @@ export const certaintyLabels: { readonly [C in Certainty]: string } = {
 
 const exemptionNotes = {
   all: [],
-  'multi-node': ['Only errors are reported for a single-node cluster.'],
-  production: [
-    'Only errors are reported for a development cluster (one node in a container or on a loopback address).',
-  ],
+  'multi-node': ['This rule skips single-node clusters.'],
+  production: ['This rule normally skips development clusters (one node in a container or on a loopback address).'],
 } as const
 
 export interface RulePage {

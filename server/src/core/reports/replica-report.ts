@@ -121,7 +121,7 @@ function findKeyspaceReplicas(
     )
   if (replication.kind === 'local') return undefined
   if (replication.kind === 'unrecognised')
-    return createUnknownResult(`placement of ${keyspace}`, `the strategy ${replication.name} is not supported`)
+    return createUnknownResult(`placement of ${keyspace}`, `Foretell does not support the strategy ${replication.name}`)
   const { ring, partitioner } = projection.simulated
   const canResolveKey = token !== undefined && partitioner === 'murmur3' && isClusterComplete(cluster)
   const fixedReplicas = canResolveKey && !ring ? findReplicasOfAllRanges(projection, replication) : undefined

@@ -77,7 +77,7 @@ export function* simulateFailureTask(
       ? [
           {
             fact: `placement of ${name}`,
-            why: `the strategy ${replication.name} is not supported`,
+            why: `Foretell does not support the strategy ${replication.name}`,
           },
         ]
       : [],

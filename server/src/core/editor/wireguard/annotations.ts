@@ -24,7 +24,7 @@ export function getWireGuardInlayHints(snapshot: Snapshot, path: string): readon
         text: `${formatInterfaceName(remote)}${matchedBy === 'likely' ? '?' : ''}`,
         tooltip:
           matchedBy === 'likely'
-            ? 'Probably this host. It was matched by address, endpoint or comment, not by key.'
+            ? 'Probable match. The peer was identified by address, endpoint or comment, not by key.'
             : `The PublicKey matches the PrivateKey in ${remote.file.file.path}.`,
       },
     ]

@@ -90,7 +90,7 @@ function describeTunnelMtu(mesh: Mesh, peer: MeshPeer, remote: MeshInterface): s
   const pathMtu = configured === undefined ? `assumed path MTU ${underlay}` : `path MTU ${underlay} from foretell.yaml`
   return joinSentences(
     `The MTU is ${mtuText}.`,
-    `Up to ${underlay - overhead} fits (${pathMtu}, minus ${overhead} bytes of overhead).`,
+    `The path allows up to ${underlay - overhead} (${pathMtu}, minus ${overhead} bytes of overhead).`,
   )
 }
 
