@@ -90,10 +90,7 @@ function printNotes(finding: Finding, explain: boolean, report: PrettyReport, la
     addNote('Solution', rule.remedy)
   }
   for (const { span, message } of finding.related.slice(0, maxListedLocations))
-    addNote(
-      message.startsWith('and ') ? 'Also at' : 'Related',
-      `${formatLocation(span, report)} ${message.replace(/^and /, '')}`,
-    )
+    addNote('Related', `${formatLocation(span, report)} ${message}`)
   if (finding.related.length > maxListedLocations)
     addNote('', `… and ${pluralize(finding.related.length - maxListedLocations, 'more location')}`)
   if (finding.occurrences.length > 1) addNote('Also at', formatLocations(finding.occurrences.slice(1), report))
