@@ -147,7 +147,7 @@ function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPe
         ? msg`but host ${remoteName} picks a random port at every start.`
         : msg`but host ${remoteName} listens on port ${String(port)}.`,
       isRemotePassive
-        ? msg`The tunnel will never come up, because ${remoteName} has no Endpoint to connect from its side.`
+        ? msg`The tunnel will never come up, because ${remoteName} has no Endpoint for ${localName}.`
         : msg`The tunnel will stay down until ${remoteName} connects from its side.`,
       port === 0 ? msg`Set \`ListenPort = ${portText}\` on ${remoteName}.` : msg`Change the port to ${code(port)}.`,
     ),

@@ -44,7 +44,7 @@ export function describeTableError(
       return joinSentences(
         'Cassandra will reject this table because CLUSTERING ORDER BY must list the clustering columns in order.',
         replacement === undefined
-          ? `Remove ${code(option)}, which comes after the last clustering column.`
+          ? `The PRIMARY KEY has no clustering column at the position of ${code(option)}.`
           : `Expected ${code(replacement)} at the position of ${code(option)}.`,
       )
     case 'static-without-clustering':

@@ -25,7 +25,11 @@ export default defineRule({
     'Streams to another datacenter are throttled by both limits, and the overall limit applies first.',
     'A cross-datacenter limit that is not lower than the overall limit has no effect.',
   ),
-  remedy: 'Set inter_dc_stream_throughput_outbound below stream_throughput_outbound, or remove it.',
+  remedy: joinSentences(
+    'To throttle cross-datacenter streams further, set inter_dc_stream_throughput_outbound below',
+    'stream_throughput_outbound. If you remove the setting, its default of about 24 MiB/s applies,',
+    'which can slow down rebuilds and repairs.',
+  ),
   sources: ['Cassandra: StreamManager.StreamRateLimiter'],
   invalid: `
 #- cluster: 1x1
@@ -48,7 +52,7 @@ inter_dc_stream_throughput_outbound: 24MiB/s
     yield {
       span: interDc.span,
       message: joinSentences(
-        'This cross-datacenter streaming limit has no effect,',
+        'This cross-datacenter streaming limit never slows a stream,',
         `because the overall streaming limit of ${formatBytes(overall.value)}/s applies first.`,
       ),
       related: [{ span: overall.span, message: 'the overall streaming limit' }],

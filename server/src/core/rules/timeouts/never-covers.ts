@@ -119,7 +119,8 @@ function createViolation(node: Node, { description, setting, millis }: TimeoutOv
     message: joinSentences(
       `${description} will always time out on node ${node.name}. Their round trips take ${needed},`,
       `but ${getNodeSettingName(node, setting)} is ${formatDuration(timeout?.value ?? 0)}.`,
-      'Raise the timeout to several times the total of the round trips, or use LOCAL_SERIAL.',
+      'Raise the timeout to several times the total of the round trips,',
+      'or use LOCAL_SERIAL if a single datacenter makes all updates.',
     ),
     entities: [nodeSettingEntity(node, setting)],
   }

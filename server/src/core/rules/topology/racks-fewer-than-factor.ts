@@ -63,7 +63,7 @@ CREATE KEYSPACE shop WITH replication =
         message: joinSentences(
           msg`Keyspace ${code(keyspace)} has RF ${String(rf)} in datacenter ${datacenter},`,
           msg`which has only ${String(rackCount)} racks.`,
-          msg`One rack failure will take down at least ${String(Math.ceil(rf / rackCount))} replicas of some data.`,
+          msg`At least ${String(Math.ceil(rf / rackCount))} replicas of each row share a rack and will fail together.`,
           msg`Use ${String(rf)} racks.`,
         ),
         related: datacenter.racks.slice(0, 5).flatMap(rack => {
