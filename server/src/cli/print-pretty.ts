@@ -136,7 +136,7 @@ function printSummary(report: PrettyReport, paint: Painter): string[] {
   )
   const scope = `in ${describeCheckScope(report)}`
   const lines: string[] = []
-  if (report.files === 0) lines.push('No Cassandra or WireGuard configuration was found.')
+  if (report.requestedFiles === 0) lines.push('No Cassandra or WireGuard configuration was found.')
   else
     lines.push(totals.length === 0 ? `${paint.green('No problems found')} ${scope}.` : `${totals.join(', ')} ${scope}.`)
   if (report.fixCount > 0) lines.push(`${pluralize(report.fixCount, 'fix', 'fixes')} applied.`)

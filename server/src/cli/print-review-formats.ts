@@ -45,6 +45,8 @@ export function printMarkdown(
   formatPath: (path: string) => string,
 ): string {
   const scope = describeCheckScope(summary)
+  if (findings.length === 0 && summary.requestedFiles === 0)
+    return '### Foretell\n\nNo Cassandra or WireGuard configuration was found.\n'
   if (findings.length === 0) return `### Foretell\n\nNo problems found in ${scope}.\n`
   const severities: readonly Severity[] = ['error', 'warning', 'info', 'hint']
   const counts = severities.map(

@@ -102,7 +102,7 @@ export function describeSuppression(ruleId: string): string {
 
 function describeCheck({ description, title, scope, appliesTo, errorMessages = [] }: AnyRule): readonly PageBlock[] {
   const sentences = [
-    description ?? `${capitalize(title)}.`,
+    description,
     ...(scope === 'change' ? ['This rule runs only when two revisions are compared, as in `foretell diff`.'] : []),
     ...exemptionNotes[appliesTo ?? 'all'],
   ]

@@ -165,7 +165,7 @@ export interface Rule<S extends RuleScope> {
   /** A noun phrase that reads well after "allow", such as `datacenter with a single seed`. */
   readonly title: string
   /** States what the rule reports, in a sentence that starts with "Reports". */
-  readonly description?: string
+  readonly description: string
   /** Explains why the problem matters. */
   readonly rationale: string
   /** Explains how to fix the problem. */
