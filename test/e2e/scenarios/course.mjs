@@ -1,11 +1,11 @@
-/** A lesson of the course is opened from an empty folder, as the walkthrough's button does it. */
+/** Opens a lesson from an empty folder, as the button in the walkthrough does. */
 
 /** @param {import('../stage.mjs').Stage} stage */
 export async function course({ editor, folder, step, picture }) {
   const { page, runCommand, quickInput, pickFolder } = editor
-  await step('a lesson is copied, opened in a new window, and judged there', async () => {
+  await step('a lesson is copied, opened in a new window, and analyzed there', async () => {
     await runCommand('Foretell: Open a Lesson…')
-    const lesson = quickInput.locator('.monaco-list-row', { hasText: 'One seed' })
+    const lesson = quickInput.locator('.monaco-list-row', { hasText: 'A single seed' })
     await lesson.waitFor()
     await picture('lessons')
     await lesson.click()
