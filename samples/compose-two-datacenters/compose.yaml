@@ -1,4 +1,4 @@
-# Two datacenters of three nodes on one machine, for trying things out.
+# A test cluster on one machine: two datacenters with three nodes each.
 x-cassandra: &cassandra
   image: cassandra:5.0
   networks: [ring]

@@ -1,4 +1,4 @@
-# Clients are in us-east, and turn to us-west when it is lost.
+# Clients use datacenter us-east and fail over to us-west when us-east is down.
 cassandra: "5.0"
 workloads:
   - { keyspace: orders, read: TWO, write: TWO, clients: [us-east], failover: [us-west] }

@@ -1,5 +1,5 @@
--- Two copies in us-west are enough to go on there at TWO.
+-- RF 2 in us-west is enough for consistency level TWO after a failover.
 CREATE KEYSPACE orders WITH replication = {'class': 'NetworkTopologyStrategy', 'us-east': 3, 'us-west': 2};
 
--- One copy is not: a failover that nobody tried.
+-- RF 1 in us-west is not enough for TWO. This failover was never tested.
 CREATE KEYSPACE sessions WITH replication = {'class': 'NetworkTopologyStrategy', 'us-east': 3, 'us-west': 1};

@@ -1,7 +1,7 @@
--- Logins are read at LOCAL_ONE, or at QUORUM for the user cassandra: a copy on each of three nodes per datacenter.
+-- RF 3 per datacenter, because logins read roles at LOCAL_QUORUM since 4.1 (QUORUM for the superuser cassandra).
 ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'east': 3, 'west': 3};
 
--- Two copies were thought to be one more than needed. A quorum of two is two.
+-- RF 2 looks like one spare replica, but LOCAL_QUORUM needs both replicas.
 CREATE KEYSPACE carts WITH replication = {'class': 'NetworkTopologyStrategy', 'east': 2, 'west': 2};
 
 CREATE TABLE carts.orders (

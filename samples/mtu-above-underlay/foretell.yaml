@@ -1,5 +1,5 @@
 cassandra: "5.0"
 network:
-  underlayMtu: 1492        # the line of the plant is PPPoE
+  underlayMtu: 1492        # datacenter plant connects over PPPoE
 suppress:
   - { rule: security/committed-key, reason: the keys of this sample guard nothing }

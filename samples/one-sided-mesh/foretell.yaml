@@ -1,4 +1,4 @@
-# One tunnel was forgotten on one side, and one peer was given a network that holds another's address.
+# One tunnel is configured on one side only, and one peer's AllowedIPs include another peer's address.
 cassandra: "5.0"
 suppress:
   - { rule: security/committed-key, reason: the keys of this sample guard nothing }

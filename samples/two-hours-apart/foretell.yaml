@@ -1,4 +1,4 @@
-# Two datacenters, 80 ms apart. Clients are in virginia; ireland is lost for two hours.
+# Two datacenters with an 80 ms round trip. Clients use virginia, and ireland is down for two hours.
 cassandra: "5.0"
 network:
   links:

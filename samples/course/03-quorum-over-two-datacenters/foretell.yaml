@@ -1,5 +1,5 @@
 cassandra: "5.0"
 workloads:
   - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [east] }
-# The network of this lesson is taken to be encrypted.
+# This lesson assumes that the network is already encrypted.
 rules: { security/internode-plaintext: "off", security/client-plaintext: "off" }

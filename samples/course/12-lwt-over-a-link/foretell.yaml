@@ -4,5 +4,5 @@ workloads:
 network:
   links:
     - { between: [east, west], roundTrip: 350ms }
-# The network of this lesson is taken to be encrypted.
+# This lesson assumes that the network is already encrypted.
 rules: { security/internode-plaintext: "off", security/client-plaintext: "off" }

@@ -30,5 +30,5 @@ phi_convict_threshold: 12
 server_encryption_options:
   internode_encryption: all
   keystore: conf/internode.keystore
-  keystore_password: ${KEYSTORE_PASSWORD}   # filled in when the file is rolled out
+  keystore_password: ${KEYSTORE_PASSWORD}   # substituted at deployment
   truststore: conf/internode.truststore
