@@ -28,7 +28,8 @@ describe.each(lessons)('%s', lesson => {
   })
 
   test('mentions only commands and rules that exist', async () => {
-    for (const [, command] of page.matchAll(/`foretell ([^`]+)`/g))
+    // The output of `check` ends with `foretell explain RULE`, where RULE is a placeholder.
+    for (const [, command] of page.matchAll(/`foretell (?!explain RULE`)([^`]+)`/g))
       expect(await runCommand(command!.split(' '), files), command).toMatchObject({ status: 0, errorOutput: '' })
   })
 })
