@@ -102,6 +102,12 @@ describe('workspace of a path', () => {
     expect(JSON.parse(emptyRun.output).findings).toEqual([])
     expect(await runCli(root, ['check', '--allow-empty'])).toMatchObject({ status: 0, errorOutput: '' })
   })
+  test.each(['pretty', 'markdown'])('%s gives no all-clear for a path that has nothing to check', async format => {
+    writeFiles({ 'README.md': 'nothing', 'foretell.yaml': 'longestOutage: 2h\n' })
+    const { status, output } = await runCli(root, ['check', '--format', format, 'README.md'])
+    expect(status).toBe(2)
+    expect(output).toContain('No Cassandra or WireGuard configuration was found.')
+  })
   test('checks the other paths when one cannot be opened', async () => {
     writeFiles({ 'foretell.yaml': 'longestOutage: soon\n' })
     const result = await runCli(root, ['check', '--format', 'concise', 'nowhere', 'foretell.yaml'])

@@ -186,3 +186,12 @@ seed_provider:
   const withRf2 = `#- cluster: 1x2\n${nodeWithUnknownSeed}${schema("'dc1': 2")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`
   expect(listMessages(withRf2).map(text => text.split(' ')[0])).toEqual(['warning[failure/lost-with-one-node]'])
 })
+
+test('offers no local consistency level to a workload that requires strong consistency', () => {
+  const listFixTitles = (options: string) =>
+    getFindings(`#- cluster: 2x3\n${twoDatacenterSchema}${workload(`read: LOCAL_QUORUM, write: EACH_QUORUM${options}`)}`)
+      .filter(({ rule }) => rule === 'failure/lost-with-one-datacenter')
+      .map(finding => finding.fixes().map(({ title }) => title))
+  expect(listFixTitles('')).toEqual([['Use LOCAL_QUORUM']])
+  expect(listFixTitles(', strong: true')).toEqual([[]])
+})

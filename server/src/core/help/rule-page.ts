@@ -100,7 +100,7 @@ export function describeSuppression(ruleId: string): string {
   )
 }
 
-function describeCheck({ description, title, scope, appliesTo, errorMessages = [] }: AnyRule): readonly PageBlock[] {
+function describeCheck({ description, scope, appliesTo, errorMessages = [] }: AnyRule): readonly PageBlock[] {
   const sentences = [
     description,
     ...(scope === 'change' ? ['This rule runs only when two revisions are compared, as in `foretell diff`.'] : []),

@@ -202,7 +202,7 @@ function describeReason({ outcome, hasNoCoordinator, client }: WorkloadResult, c
   if (hasNoCoordinator)
     return context.scenario.cluster.datacenters.length > 1 ? `. No node is up in ${client}.` : '. No node is up.'
   const { needed, alive, joining, datacenter } = findTightestRequirement(outcome.required)
-  if (joining) return `. Datacenter ${datacenter} is joining and has no data yet.`
+  if (joining) return `. Datacenter ${datacenter} is joining, so reads there return empty results without an error.`
   const isShort = alive < needed && (outcome.verdict === 'fails' || isLikelyPartial(outcome))
   if (isShort) return ` (${describeCounts(outcome, context)}).`
   if (outcome.ring.basis === 'bounds') return `, because ${outcome.because}.`

@@ -87,7 +87,8 @@ workloads:
         ),
         // The clients' datacenters are left out of the related entities because they are not the ones that fail.
         ...getFailureEntities(keyspace, [], failures),
-        fixes: () => createLevelFixes(first, toLocalLevel(use.level)),
+        // A local level would give up the strong consistency that the workload requires.
+        fixes: () => (workload.config?.strong ? [] : createLevelFixes(first, toLocalLevel(use.level))),
       }
     }
   },
