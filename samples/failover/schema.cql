@@ -1,5 +1,5 @@
--- Two copies in us-west are enough to go on there at TWO.
+-- Two replicas in us-west are enough for requests there at consistency level TWO.
 CREATE KEYSPACE orders WITH replication = {'class': 'NetworkTopologyStrategy', 'us-east': 3, 'us-west': 2};
 
--- One copy is not: a failover that nobody tried.
+-- One replica is not enough, and this failover was never tested.
 CREATE KEYSPACE sessions WITH replication = {'class': 'NetworkTopologyStrategy', 'us-east': 3, 'us-west': 1};

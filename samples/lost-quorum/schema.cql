@@ -1,7 +1,7 @@
--- Logins are read at LOCAL_ONE, or at QUORUM for the user cassandra: a copy on each of three nodes per datacenter.
+-- Logins read system_auth at LOCAL_QUORUM (QUORUM for the role cassandra), so each datacenter has three replicas.
 ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'east': 3, 'west': 3};
 
--- Two copies were thought to be one more than needed. A quorum of two is two.
+-- RF 2 looks as if it had a spare replica, but a quorum of two replicas needs both.
 CREATE KEYSPACE carts WITH replication = {'class': 'NetworkTopologyStrategy', 'east': 2, 'west': 2};
 
 CREATE TABLE carts.orders (
