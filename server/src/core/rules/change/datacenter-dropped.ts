@@ -25,7 +25,8 @@ export default defineRule({
     'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',
   remedy:
     'First move the clients to another datacenter, and run `nodetool repair --full` so that their last writes reach ' +
-    'it. Then alter the keyspace, and run `nodetool decommission` on each node.',
+    'it. Then alter the keyspace. If you are removing the datacenter, run `nodetool decommission` on each of its ' +
+    'nodes last.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
   invalid: `
@@ -80,8 +81,9 @@ CREATE KEYSPACE shop WITH replication =
             level === undefined
               ? joinSentences(
                   `Keyspace ${code(pair.after)} will have no replicas in datacenter ${datacenter},`,
-                  'but that datacenter still has nodes. Move its clients away before this change,',
-                  'and decommission its nodes one at a time afterward.',
+                  'but that datacenter still has nodes.',
+                  'Before this change, move its clients away and run a full repair.',
+                  'If you are removing the datacenter, decommission its nodes one at a time afterward.',
                 )
               : joinSentences(
                   `All ${level} requests to keyspace ${code(pair.after)} from datacenter ${datacenter} will fail,`,

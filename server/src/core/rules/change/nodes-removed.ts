@@ -77,10 +77,15 @@ function describeManualRemoval(change: ChangedCluster): string {
     affectedKeyspace !== undefined &&
       `If you only shut ${removed.length > 1 ? 'them' : 'it'} down, ` +
         `keyspace ${code(affectedKeyspace)} may lose quorum.`,
-    removed.length > 1 ? 'Run `nodetool decommission` on one node at a time.' : 'Run `nodetool decommission` on it.',
-    removedDatacenters.length > 0 &&
-      msg`Before that, remove [datacenter|datacenters] ${removedDatacenters} from the replication of every keyspace.`,
     removesAllSeeds && 'No seed will be left, so add other nodes to every seed list first.',
+    removedDatacenters.length > 0 &&
+      joinSentences(
+        'Before you decommission, run a full repair',
+        msg`and remove [datacenter|datacenters] ${removedDatacenters} from the replication of your keyspaces.`,
+      ),
+    removed.length > 1
+      ? 'Run `nodetool decommission` on one node at a time.'
+      : msg`Run ${code('nodetool decommission')} on ${removed}.`,
   )
 }
 

@@ -20,7 +20,8 @@ export default defineRule({
     'With a lower replication factor, the keyspace immediately tolerates fewer node failures. Nodes that are no ' +
     'longer replicas keep the data on disk until a cleanup.',
   remedy:
-    'Lower the replication factor only if the remaining replicas are enough. Then run `nodetool cleanup` for the ' +
+    'Lower the replication factor only if the remaining replicas are enough. Run a full repair first, because some ' +
+    'writes may exist only on the replicas that are dropped. After the change, run `nodetool cleanup` for the ' +
     'keyspace on each node of the datacenter.',
   sources: ['Cassandra: AlterKeyspaceStatement', 'Cassandra: NetworkTopologyStrategy'],
   invalid: `
@@ -57,7 +58,8 @@ CREATE KEYSPACE shop WITH replication =
             getTolerance(newRf) < getTolerance(oldRf) &&
               `A quorum there will tolerate ${pluralize(getTolerance(newRf), 'replica')} down ` +
                 `instead of ${getTolerance(oldRf)}.`,
-            `Run ${code(`nodetool cleanup ${pair.after.name}`)} on each node there to free disk space.`,
+            'Run a full repair before this change, so that the remaining replicas have every write.',
+            `Afterward, run ${code(`nodetool cleanup ${pair.after.name}`)} on each node there to free disk space.`,
           ),
           entities: [pair.after],
           cause: `${pair.after.name} ${oldRf} ${newRf}`,

@@ -25,7 +25,7 @@ export default defineRule({
     'if the list contains neither the node itself nor any other known node.',
   rationale:
     'A node that is not in its own seed list contacts its seeds at every start, even if it already has data. If no ' +
-    'seed responds, the node will not start. In 4.0 and later, it also tries the peers that it has saved.',
+    'seed responds, it tries the peers that it has saved. If no peer responds either, the node will not start.',
   remedy:
     'First add the new seeds to every seed list, and restart the nodes or run `nodetool reloadseeds` (4.0 and ' +
     'later). Then remove the old seeds.',
@@ -78,7 +78,7 @@ seed_provider:
         message:
           effect === 'refuses'
             ? joinSentences(
-                `${describeNodeCapitalized(pair.after)} will not start,`,
+                `${describeNodeCapitalized(pair.after)} will not start unless a peer that it has saved responds,`,
                 'because its seed list contains neither itself nor any other known node.',
                 'Add a running node to the seed list.',
               )

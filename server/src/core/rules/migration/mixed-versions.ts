@@ -25,7 +25,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Finish the upgrade. Until then, keep 5.0 nodes in the compatibility mode `CASSANDRA_4`. Do not switch back a',
-    'node that has already run with `NONE`, because it would not start.',
+    'node that has already run with `UPGRADING` or `NONE`, because it would not start.',
   ),
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: StorageCompatibilityMode'],
   invalid: `
@@ -78,7 +78,7 @@ storage_compatibility_mode: NONE
           ? joinSentences(
               `Node ${incompatible.name} runs Cassandra ${incompatible.version.series} with`,
               '`storage_compatibility_mode: NONE`, so older nodes cannot read the data that it streams.',
-              'If the node has not run with `NONE` yet, set `CASSANDRA_4` until all nodes are upgraded.',
+              'If the node has not run with `UPGRADING` or `NONE` yet, set `CASSANDRA_4` until all nodes are upgraded.',
               'Otherwise, finish the upgrade, because the node will not start if you switch back.',
             )
           : joinSentences(

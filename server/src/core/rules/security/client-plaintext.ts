@@ -118,10 +118,13 @@ function describeExposure(isOpen: boolean, isOutsideMesh: boolean): string {
 
 function describeRemedy(node: Node): string {
   if (hasSeparateTlsPort(node))
-    return 'native_transport_port_ssl encrypts only its own port. Remove it to use TLS on the regular port.'
+    return joinSentences(
+      'native_transport_port_ssl encrypts only its own port. Remove it to use TLS on the regular port,',
+      'and set `optional: true` until all clients use TLS on that port.',
+    )
   return knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true
     ? 'When all clients use TLS, set `optional: false` in client_encryption_options.'
-    : 'Set `enabled: true` in client_encryption_options.'
+    : 'Set `enabled: true` in client_encryption_options, with `optional: true` until all clients use TLS.'
 }
 
 const hasSeparateTlsPort = (node: Node): boolean =>

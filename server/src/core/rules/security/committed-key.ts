@@ -91,8 +91,10 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
         span: presharedSpans[0]!,
         message: joinSentences(
           msg`${presharedSpans.length} preshared [key is|keys are] in the repository,`,
-          'where anyone with a copy has access.',
-          'Generate new keys, and load them from files on the host with PostUp hooks.',
+          presharedSpans.length === 1
+            ? 'so anyone with a copy of the repository knows it. Generate a new key, and load it from a file'
+            : 'so anyone with a copy of the repository knows them. Generate new keys, and load them from files',
+          'with PostUp.',
         ),
         related: toRelatedLocations(presharedSpans.slice(1)),
         entities: [settingEntity(parsed, 'PresharedKey')],

@@ -92,7 +92,7 @@ server_encryption_options:
         msg`(for example, on [node|nodes] ${examples}).`,
         isOverlay
           ? 'The node addresses belong to an overlay network, so make sure that the overlay encrypts the traffic.'
-          : 'Set `internode_encryption: all`, or route the traffic through a tunnel.',
+          : 'Route the traffic through a tunnel, or enable TLS by following `foretell plan internode-encryption`.',
       ),
       related: rest
         .slice(0, 20)

@@ -65,7 +65,8 @@ seed_provider:
       span: findFactSpan(first.seeds) ?? first.span,
       message: joinSentences(
         msg`All ${cluster.nodes.length} nodes are seeds.`,
-        'A seed does not bootstrap and cannot replace a dead node, so you cannot replace any node with this seed list.',
+        'A seed does not bootstrap and cannot replace a dead node.',
+        'As long as this seed list is in use, none of these nodes can be replaced.',
         sharedNames.length === 0
           ? 'Keep two seeds per datacenter.'
           : msg`${sharedNames} [resolves|resolve] to several nodes, so list two nodes per datacenter by name instead.`,

@@ -29,7 +29,7 @@ const formattersByCheck: { readonly [check: string]: ConflictFormatter } = {
     `${a} and ${b} must be different directories, but both are ${formatActual(error)}.`,
   'tokens-without-count': (a, b, error) => msg`${a} lists ${Number(error.actual)} [token|tokens], but ${b} is not set.`,
   'token-count-differs': (a, b, error) =>
-    msg`${a} lists ${Number(error.actual)} [token|tokens], but ${b} is ${error.conflictingValue}.`,
+    msg`${a} lists ${Number(error.actual)} [token|tokens], but ${b} is ${error.conflictingValue}. They must match.`,
   'address-and-interface': (a, b) => `Only one of ${b} and ${a} may be set.`,
   'wildcard-address': (a, _b, error) =>
     `${a} cannot be ${formatActual(error)}, because other nodes and clients must be able to connect to it.`,
