@@ -138,7 +138,9 @@ function explainMatch(steps: readonly RecognizedStep[], definitions: readonly St
     )
   const nextHint = next && `The next step is "${next.step.title}".`
   if (steps.length === 1) return 'This edit is the only step of the procedure.'
-  return joinSentences(`This edit performs ${doneSteps} of ${total} ("${done[0]!.step.title}").`, nextHint)
+  const firstTitle = `"${done[0]!.step.title}"`
+  const detail = done.length === 1 ? ` (${firstTitle})` : `, starting with ${firstTitle}`
+  return joinSentences(`This edit performs ${doneSteps} of ${total}${detail}.`, nextHint)
 }
 
 /** Formats step numbers: `step 2`, `steps 2 and 3`, `steps 2 to 7`. */

@@ -48,7 +48,7 @@ export function listRestartPreconditions({ cluster }: ClusterState): readonly Pr
       ? { description: 'Client requests succeed while any one restart batch is down.', isMet: true }
       : {
           description: joinSentences(
-            'Client requests succeed while any one node is down.',
+            'Client requests must succeed while any one node is down.',
             `A restart will interrupt ${formatList(affected, 4)}.`,
           ),
           isMet: false,

@@ -21,6 +21,7 @@ export function buildOutagePrecondition(
   targets: readonly string[],
 ): Precondition {
   const description = `Client requests succeed while ${subject} is down.`
+  const requirement = `Client requests must succeed while ${subject} is down.`
   const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
   if (!result.ok) return { description, verifyWith: 'nodetool status' }
   const { lines, scenario } = result.value.pages[0]!
@@ -31,9 +32,9 @@ export function buildOutagePrecondition(
     )
   const failing = lines.filter(({ kind }) => kind === 'stops' || kind === 'partly')
   const certain = failing.find(line => !isAssumed(line))
-  if (certain) return { description: joinSentences(description, certain.says), isMet: false }
+  if (certain) return { description: joinSentences(requirement, certain.says), isMet: false }
   const uncertain = lines.find(({ kind }) => kind === 'unknown') ?? failing[0]
-  if (uncertain) return { description: joinSentences(description, uncertain.says) }
+  if (uncertain) return { description: joinSentences(requirement, uncertain.says) }
   return { description, isMet: true }
 }
 

@@ -131,7 +131,7 @@ function checkReadLevels({ keyspaces, config }: Cluster) {
     ({ keyspace, read }) =>
       read !== undefined && !read.startsWith('LOCAL_') && keyspaces.some(({ name }) => name === keyspace),
   )
-  const description = 'Clients read at LOCAL_ONE or LOCAL_QUORUM, which do not count replicas in other datacenters.'
+  const description = 'Clients must read at LOCAL_ONE or LOCAL_QUORUM, which use only local replicas.'
   if (nonLocalReads.length === 0) return { description }
   return {
     description: joinSentences(

@@ -94,7 +94,7 @@ function checkRackBalance({ datacenters }: Cluster, { datacenter, rack }: NewNod
   const isBalanced = otherSizes.every(size => Math.abs(size - newSize) <= 1) && sizes.has(rack)
   return {
     description: joinSentences(
-      `The racks of datacenter ${datacenter} stay balanced.`,
+      `The racks of datacenter ${datacenter} should stay balanced.`,
       msg`Rack ${rack} will have ${newSize} [node|nodes] (other racks: ${otherSizes.join(', ') || 'none'}).`,
     ),
     isMet: isBalanced,

@@ -75,8 +75,8 @@ const createMoveStep = (name: string, to: string): Step => ({
     ...listRecoveryActions(state, [`node:${name}`]),
   ],
   outOfOrder: joinSentences(
-    'If the old address is the only entry in a seed list, the node with that list will not start.',
-    'It logs "Unable to gossip with any peers".',
+    'If the old address is the only entry in a seed list, the node with that list may not start.',
+    'It then logs "Unable to gossip with any peers".',
   ),
 })
 

@@ -47,7 +47,7 @@ const getDatacenterNodes = ({ cluster }: ClusterState, datacenter: string) =>
 function checkNoClients({ cluster }: ClusterState, datacenter: string): Precondition {
   const hasClients = cluster.config.workloads.some(({ clients }) => clients.includes(datacenter))
   const description = joinSentences(
-    `The clients of datacenter ${datacenter} are using another datacenter.`,
+    `The clients of datacenter ${datacenter} must be using another datacenter.`,
     'See `foretell plan switch-clients`.',
   )
   return hasClients ? { description, isMet: false } : { description }

@@ -64,9 +64,9 @@ function resolveParameters(
       ),
     )
   const name = datacenter ?? (factors.size === 1 ? [...factors.keys()][0] : undefined)
-  const currentRf = name === undefined ? undefined : factors.get(name)
-  if (name === undefined || currentRf === undefined)
-    return err(formatUnknownName('datacenter', name ?? '', factors.keys()))
+  if (name === undefined) return err(`change-factor needs --dc NAME. Choose from: ${[...factors.keys()].join(', ')}`)
+  const currentRf = factors.get(name)
+  if (currentRf === undefined) return err(formatUnknownName('datacenter', name, factors.keys()))
   const rf = Number(to)
   if (!/^[1-9]\d{0,2}$/.test(to)) return err(`Invalid --to "${to}". Expected a replication factor from 1 to 999.`)
   if (rf === currentRf) return err(`Keyspace ${code(keyspace)} already has RF ${currentRf} in datacenter ${name}.`)
@@ -97,7 +97,7 @@ const createRaiseStep = (params: PlanParameters): Step => ({
     const nodeCount = cluster.datacenters.find(({ name }) => name === params.datacenter)?.nodes.length ?? 0
     return [
       {
-        description: `Datacenter ${params.datacenter} has at least ${params.rf} nodes. It has ${nodeCount}.`,
+        description: `Datacenter ${params.datacenter} must have at least ${params.rf} nodes. It has ${nodeCount}.`,
         isMet: nodeCount >= params.rf,
       },
       { description: 'No node is joining, leaving or moving.', verifyWith: nodetool.status },
@@ -121,11 +121,17 @@ const createRaiseStep = (params: PlanParameters): Step => ({
 const createLowerStep = (params: PlanParameters): Step => ({
   title: `Lower the RF of keyspace ${params.keyspace} in datacenter ${params.datacenter} to ${params.rf}`,
   guarantee: 'any one node',
-  preconditions: () => [{ description: 'No node is joining, leaving or moving.', verifyWith: nodetool.status }],
+  preconditions: () => [
+    { description: 'No node is joining, leaving or moving.', verifyWith: nodetool.status },
+    { description: `You have just run ${code(nodetool.repair(params.keyspace))} on each node, one at a time.` },
+  ],
   edit: state => editReplication(params, state),
   actions: state => [
     ...[findAlterAction(state, params.keyspace)].flat(),
     { kind: 'run', on: `each node of datacenter ${params.datacenter}, one at a time`, command: nodetool.cleanup },
   ],
-  outOfOrder: 'Without the cleanup, no disk space is freed.',
+  outOfOrder: joinSentences(
+    'Without the repair, writes that only the dropped replicas have will be lost.',
+    'Without the cleanup, no disk space is freed.',
+  ),
 })

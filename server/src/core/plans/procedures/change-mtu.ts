@@ -77,7 +77,7 @@ function checkUnderlayMtu({ cluster: { config, mesh } }: ClusterState, newMtu: n
   const overhead = overheadByFamily[isIpv6 ? 6 : 4]
   const pingSize = newMtu + overhead - (isIpv6 ? 48 : 28)
   const verifyWith = `ping -M do -s ${pingSize} HOST`
-  const requirement = `Outside the tunnels, every path between hosts carries packets of ${newMtu + overhead} bytes.`
+  const requirement = `Outside the tunnels, every path between hosts must carry packets of ${newMtu + overhead} bytes.`
   if (underlayMtus.length === 0) return { description: requirement, verifyWith }
   const minMtu = Math.min(...underlayMtus)
   const description = `${requirement} The smallest path MTU in foretell.yaml is ${minMtu}.`

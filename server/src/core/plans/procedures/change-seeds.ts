@@ -27,7 +27,7 @@ export const changeSeeds: Procedure = {
     const isNewSeed = (seed: string) => newSeeds.includes(seed)
     return ok({
       title: `Change the seeds to ${formatList(newSeeds, 6)}`,
-      rationale: 'A starting node asks its seeds for the other nodes. If no seed responds, it will not start.',
+      rationale: 'A starting node asks its seeds for the other nodes. If no seed responds, it may not start.',
       steps: [
         createSeedStep(
           'Add the new seeds and keep the old ones',
@@ -35,7 +35,7 @@ export const changeSeeds: Procedure = {
             newSeeds.every(seed => seeds.includes(seed))
               ? seeds
               : [...seeds, ...newSeeds.filter(seed => !seeds.includes(seed))],
-          'If you replace all seeds at once, a node that restarts while the new seeds are down will not start.',
+          'If you replace all seeds at once, a node that restarts while the new seeds are down may not start.',
         ),
         createSeedStep(
           'Remove the old seeds',

@@ -122,7 +122,7 @@ function checkRemainingNodes({ datacenters, keyspaces }: Cluster, leaving: reado
     if (remaining === nodes.length || remaining === 0) return []
     const maxRf = Math.max(0, ...keyspaces.map(keyspace => findRfByDatacenter(keyspace)?.get(name) ?? 0))
     const description = joinSentences(
-      `Datacenter ${name} keeps at least as many nodes as its highest replication factor (RF ${maxRf}).`,
+      `Datacenter ${name} must keep at least as many nodes as its highest replication factor (RF ${maxRf}).`,
       msg`${remaining} [node|nodes] will remain.`,
     )
     return [{ description, isMet: remaining >= maxRf }]

@@ -132,7 +132,8 @@ const createRolesStep = createFirstNodeStep({
   value: 'PasswordAuthenticator',
   describeSetup: node =>
     joinSentences(
-      `Log in to node ${node} as ${code('cassandra')}. Create your own superuser, and a role for each client.`,
+      `Connect to node ${node} with cqlsh as the role ${code('cassandra')}.`,
+      'Create your own superuser, and a role for each client.',
       'Then log in as your superuser, and set `LOGIN = false` and `SUPERUSER = false` for the role `cassandra`.',
     ),
   outOfOrder: joinSentences(
@@ -148,7 +149,7 @@ const grantPermissionsStep = createFirstNodeStep({
   value: 'CassandraAuthorizer',
   describeSetup: node =>
     joinSentences(
-      `Log in to node ${node} as your superuser.`,
+      `Connect to node ${node} with cqlsh as your superuser.`,
       'Grant each role the permissions that it needs, with `GRANT … ON KEYSPACE … TO …`.',
     ),
   outOfOrder: joinSentences(

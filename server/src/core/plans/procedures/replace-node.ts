@@ -97,12 +97,12 @@ const createReplaceStep = (name: string, address: string): Step => ({
 
 /**
  * Lists the repair that is needed after a long outage. Only the other replicas have the writes made after the hint
- * window ended.
+ * window ended. A node that replaces another at the same address gets no writes while it streams, so that time counts.
  */
 function listRepairActions(state: ClusterState, name: string): readonly StepAction[] {
   const { hintWindow } = getOutageDeadlines(state, [`node:${name}`])
   if (hintWindow === undefined) return []
-  const on = `node ${name}, if the dead node was down for more than ${hintWindow}`
+  const on = `node ${name}, if more than ${hintWindow} passed between the failure and the end of streaming`
   return [{ kind: 'run', on, command: 'nodetool repair -full' }]
 }
 

@@ -154,7 +154,7 @@ function listRejectedSettings(
 ): readonly Precondition[] {
   const errors = remaining.filter(({ severity }) => severity === 'error')
   return errors.slice(0, 5).map(({ message, span }) => ({
-    description: `${span.file.path} is valid for Cassandra ${series}. ${message}`,
+    description: `${span.file.path} must be valid for Cassandra ${series}. ${message}`,
     isMet: false,
   }))
 }
@@ -220,7 +220,7 @@ const createModeStep = (mode: string, isAffected: (node: Node) => boolean, outOf
   restartsNodes: true,
   preconditions: () => [
     {
-      description: 'You will not need to roll back. From this step on, the previous version cannot read the SSTables.',
+      description: 'You have decided not to roll back. After this step, the previous version cannot read the SSTables.',
     },
   ],
   edit(state) {

@@ -82,7 +82,7 @@ function checkTargetReplicas({ cluster }: ClusterState, from: string, to: string
     const factors = findRfByDatacenter(keyspace)
     return factors !== undefined && (factors.get(from) ?? 0) > 0 && (factors.get(to) ?? 0) === 0
   })
-  const description = `Datacenter ${to} has replicas of every keyspace that ${from} has.`
+  const description = `Datacenter ${to} must have replicas of every keyspace that ${from} has.`
   return missing.length === 0
     ? { description, isMet: true }
     : { description: `${description} It has no replicas of ${missing.map(code).join(', ')}.`, isMet: false }
