@@ -99,9 +99,9 @@ function buildActionLines(action: StepAction): readonly PlanLine[] {
           : batches
       const text = joinSentences(
         `${shown.join(', then ')}.`,
+        action.instruction,
         action.batches.flat().length === 1 ? 'On that node,' : 'On each of these nodes,',
         'run `nodetool drain`, stop Cassandra, start it again, and wait until the node is up (UN).',
-        action.instruction,
       )
       return [{ label: 'Restart', kind: 'text', text }]
     }

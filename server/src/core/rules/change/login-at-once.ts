@@ -52,8 +52,8 @@ authenticator: AllowAllAuthenticator
         span: getSettingSpan(after, 'authenticator'),
         message: joinSentences(
           `${describeNodeCapitalized(after)} will reject clients without credentials after its restart.`,
-          'First replicate keyspace `system_auth` to every datacenter, repair it,',
-          'and configure all clients with credentials. `foretell plan login` lists all steps.',
+          'First replicate keyspace `system_auth` to every datacenter and repair it.',
+          'Then create the roles on one node that no client uses, and configure all clients with credentials.',
         ),
         entities: [nodeSettingEntity(after, 'authenticator')],
         relatedEntities: [after],

@@ -92,7 +92,10 @@ server_encryption_options:
         msg`(for example, on [node|nodes] ${examples}).`,
         isOverlay
           ? 'The node addresses belong to an overlay network, so make sure that the overlay encrypts the traffic.'
-          : 'Route the traffic through a tunnel, or enable TLS by following `foretell plan internode-encryption`.',
+          : joinSentences(
+              'Route the traffic through a tunnel, or set `internode_encryption: all`.',
+              'Do not switch a running cluster to TLS in a single rolling restart.',
+            ),
       ),
       related: rest
         .slice(0, 20)

@@ -31,7 +31,7 @@ export default defineRule({
     'repair it. Set `authenticator: PasswordAuthenticator` on one node that no client uses. On that node, create the',
     'roles and change the password of the `cassandra` role. Give all clients their credentials, and then set the',
     'authenticator on the other nodes, one at a time. Finally, set `authorizer: CassandraAuthorizer` in the same way,',
-    'and grant the permissions on the first node before you continue. `foretell plan login` lists the steps.',
+    'and grant the permissions on the first node before you continue.',
   ),
   sources: ['cassandra.yaml: authenticator', 'Apache Cassandra documentation: Security, internal authentication'],
   supersededBy: [misspelledKeyRule],
@@ -77,7 +77,7 @@ authorizer: CassandraAuthorizer
         msg`Authentication is disabled on [node|nodes] ${nodes}, so anyone who can reach`,
         knownValue(node!.addresses.rpc),
         `port ${port} can read and change all data.`,
-        'Run `foretell plan login` for the steps that enable PasswordAuthenticator without locking clients out.',
+        'Create the roles and give clients their passwords before you enable PasswordAuthenticator on all nodes.',
       ),
       related: rest.slice(0, 20).map(group => ({
         span: group.span,
