@@ -100,7 +100,8 @@ function buildActionLines(action: StepAction): readonly PlanLine[] {
       const text = joinSentences(
         `${shown.join(', then ')}.`,
         action.instruction,
-        'On each node, run `nodetool drain`, stop Cassandra, start it again, and wait until the node is up (UN).',
+        action.batches.flat().length === 1 ? 'On that node,' : 'On each of these nodes,',
+        'run `nodetool drain`, stop Cassandra, start it again, and wait until the node is up (UN).',
       )
       return [{ label: 'Restart', kind: 'text', text }]
     }
