@@ -1,8 +1,10 @@
 /**
- * `npm run corpus:diff [REF] [-- --corpus FOLDER]`: what a change adds to and takes from the findings of real files.
- * Builds the command line of REF (HEAD, when none is named) and of the working tree into .cache/, judges every tree of
- * test/corpus with both, and prints the difference rule by rule with an example each. A corpus is a folder of trees:
- * each folder in it is judged as one workspace, its loose files each alone. Nothing but .cache/ is written.
+ * `npm run corpus:diff [REF] [-- --corpus FOLDER]`: shows which findings a change adds or removes.
+ *
+ * Builds the command line of REF (default: HEAD) and of the working tree into .cache/, checks the same files with both,
+ * and prints the difference by rule with one example each. The files come from test/fixtures, from the corpus that
+ * FORETELL_CORPUS names, and from each `--corpus` folder. Each subfolder of such a folder is checked as one workspace,
+ * and each file directly in it is checked alone. Writes only to .cache/.
  */
 import { execFileSync, spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs'
@@ -105,11 +107,15 @@ mkdirSync(cache, { recursive: true })
 const before = await cliOf(commit)
 const after = await buildCli(root, join(cache, 'working-tree.cjs'))
 
-const own = join(root, 'test/corpus')
+const subfoldersOf = folder =>
+  readdirSync(folder)
+    .map(name => join(folder, name))
+    .filter(path => statSync(path).isDirectory())
+const corpus = process.env.FORETELL_CORPUS
+if (!corpus) console.log('FORETELL_CORPUS is not set, so the corpus of real files is skipped.')
 const corpora = [
-  ...readdirSync(own)
-    .map(name => join(own, name))
-    .filter(path => statSync(path).isDirectory()),
+  ...subfoldersOf(join(root, 'test/fixtures')),
+  ...(corpus ? subfoldersOf(resolve(corpus)) : []),
   ...values.corpus.map(folder => resolve(folder)),
 ]
 const trees = corpora.flatMap(treesOf)

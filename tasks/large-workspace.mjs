@@ -4,16 +4,17 @@
  *
  *     node tasks/large-workspace.mjs FOLDER [--nodes 1000] [--stripped]
  *
- * Each node has the files that a release ships, with its own values in them; with `--stripped` without their comments,
- * as templates write them.
+ * Each node has full-size default files (test/default-files.ts) with its own values. `--stripped` removes the comments,
+ * as templates often do.
  */
 import { createPrivateKey, createPublicKey } from 'node:crypto'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { loadSources } from './load-sources.mjs'
 
-const stock = join(dirname(fileURLToPath(import.meta.url)), '../test/corpus/stock/5.0.1')
-const read = name => readFileSync(join(stock, name), 'utf8')
+const { generateDefaultJvmOptions, generateDefaultRackdc, generateDefaultYaml } =
+  await loadSources('test/default-files.ts')
 const withoutComments = text => text.replace(/^[ \t]*(?:#.*)?\n/gm, '')
 
 /** Nodes of one datacenter; a cluster has at least two and at most 20. */
@@ -21,8 +22,8 @@ const nodesOfDatacenter = 500
 
 /** `{ path, text }` of each file. */
 export function largeWorkspace({ nodes, stripped = false }) {
-  const [yaml, rackdc, java] = ['cassandra.yaml', 'cassandra-rackdc.properties', 'jvm-server.options'].map(name =>
-    stripped ? withoutComments(read(name)) : read(name),
+  const [yaml, rackdc, java] = [generateDefaultYaml('5.0'), generateDefaultRackdc(), generateDefaultJvmOptions()].map(
+    text => (stripped ? withoutComments(text) : text),
   )
   const count = Math.min(20, Math.max(2, Math.ceil(nodes / nodesOfDatacenter)))
   const datacenters = Array.from({ length: count }, (_, i) => `dc${i + 1}`)

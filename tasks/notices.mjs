@@ -9,6 +9,31 @@ import { root } from './load-sources.mjs'
 
 const notice = /^(?:licen[cs]e|notice|copying|thirdpartynotices)(?:\.(?:md|txt))?$/i
 
+/** Credits for data in the bundles that does not come from an npm package. */
+const dataNotices = [
+  `Apache Cassandra (Apache-2.0)
+
+Apache Cassandra
+Copyright 2009- The Apache Software Foundation
+
+This product includes software developed by The Apache Software
+Foundation (http://www.apache.org/).
+
+Foretell includes the names, types and default values of Apache Cassandra's settings, and the settings of its default
+cassandra.yaml files without their comments. Rules also quote short passages and error messages from its source code and
+documentation. This material is licensed under the Apache License, Version 2.0. The file LICENSE contains its text.
+
+Apache, Apache Cassandra and Cassandra are trademarks of The Apache Software Foundation. Foretell is not affiliated with
+or endorsed by The Apache Software Foundation.
+`,
+  `UDP service names and port numbers
+
+Foretell includes the UDP service names, aliases and port numbers that /etc/services lists in Debian 12 (package netbase
+6.4). That file is based on IANA's Service Name and Transport Protocol Port Number Registry. Only the names and numbers
+are included.
+`,
+]
+
 /** `{ name, version, license, text, in }` of each package of the bundles, by name. */
 export function bundledPackages() {
   const found = new Map()
@@ -46,9 +71,9 @@ export function writeNotices() {
   const nameless = packages.find(({ license, text }) => !license || text === '')
   if (nameless) throw new Error(`${nameless.name} is in a bundle and has no licence`)
   const parts = packages.map(({ name, version, license, text }) => `${name} ${version} (${license})\n\n${text}\n`)
-  const head = 'Foretell is licensed under Apache-2.0 (LICENSE). Its bundles also hold these packages.\n'
+  const head = 'Foretell is licensed under Apache-2.0 (LICENSE). It includes the following data and packages.\n'
   const line = `\n${'-'.repeat(100)}\n\n`
-  writeFileSync(join(root, 'dist/THIRD-PARTY-NOTICES.txt'), [head, ...parts].join(line))
+  writeFileSync(join(root, 'dist/THIRD-PARTY-NOTICES.txt'), [head, ...dataNotices, ...parts].join(line))
   writeFileSync(join(root, 'dist/sbom.cdx.json'), `${JSON.stringify(bill(packages), null, 2)}\n`)
 }
 

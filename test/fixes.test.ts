@@ -1,7 +1,7 @@
 /**
  * Tests that no fix, applied alone, causes a new problem.
  *
- * Covers each rule's own fixes in its example, and every fix in every sample and real configuration tree. `FIXES=seeds
+ * Covers each rule's own fixes in its example, and every fix in every sample and configuration repository. `FIXES=seeds
  * npx vitest run test/fixes.test.ts` tests one rule or group everywhere, and `FIXES=all` tests every fix in every
  * example.
  */
@@ -10,8 +10,9 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../server/src/core/source/source-file.ts'
+import { describeFixturesAndCorpus } from './corpus-suites.ts'
 import { findFixProblems, findFixProblemsInExample } from './fix-checks.ts'
-import { listCorpusFolders, readCorpus, readFolder } from './read-corpus.ts'
+import { readFolder } from './read-corpus.ts'
 
 const selection = process.env.FIXES
 const ruleOrGroup = selection === 'all' ? '' : selection
@@ -33,7 +34,9 @@ describe('fixes cause no new problems', () => {
     const files = readFolder(join('samples', name)).filter(({ path }) => path !== 'expected.txt')
     expect(findFixProblems(toFixture(files), ruleOrGroup)).toEqual([])
   })
-  test.each(listCorpusFolders('multi-node'))('multi-node/%s', name =>
-    expect(findFixProblems(toFixture(readCorpus(`multi-node/${name}`)), ruleOrGroup)).toEqual([]),
-  )
+  describeFixturesAndCorpus('repositories', collection => {
+    test.each(collection.readRepositories())('$name', ({ files }) =>
+      expect(findFixProblems(toFixture(files), ruleOrGroup)).toEqual([]),
+    )
+  })
 })

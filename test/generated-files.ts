@@ -11,7 +11,6 @@ import type { AnyRule } from '../server/src/core/rules/rule.ts'
 import { analyzeFixture } from './check.ts'
 import { parseFixture } from './fixture.ts'
 import { generateChangesPage } from './generated-changes.ts'
-import { generateDefaultConfigsJson } from './generated-default-configs.ts'
 import { generateVersionFiles } from './generated-versions.ts'
 import { renderFeaturesPage } from './lsp/protocol/features-page.ts'
 import { generateSourcesPage } from './sources-page.ts'
@@ -24,7 +23,6 @@ export function generateFiles(): ReadonlyMap<string, string> {
     ['docs/sources.md', generateSourcesPage()],
     ['docs/changes.md', generateChangesPage()],
     ['docs/foretell.schema.json', `${JSON.stringify(getForetellSchema(), undefined, 2)}\n`],
-    ['server/src/core/catalog/versions/default-files.json', generateDefaultConfigsJson()],
     ...generateVersionFiles(),
   ])
 }

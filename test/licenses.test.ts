@@ -45,7 +45,15 @@ test('every bundled package is listed with a permissive license', () => {
   expect(notices.match(/copyright|blue oak/gi)!.length).toBeGreaterThanOrEqual(names.length)
 })
 
-test('both packages include the notices, and the npm package excludes the tests and the corpus', () => {
+test('the notices credit the sources of the data that ships', () => {
+  const notices = read('dist/THIRD-PARTY-NOTICES.txt')
+  expect(notices).toMatch(
+    /\nApache Cassandra \(Apache-2\.0\)\n\nApache Cassandra\nCopyright 2009- The Apache Software Foundation/,
+  )
+  expect(notices).toContain('/etc/services')
+})
+
+test('both packages include the notices, and the npm package excludes the tests', () => {
   const { files } = JSON.parse(read('package.json')) as { readonly files: readonly string[] }
   expect(files).toContain('dist/THIRD-PARTY-NOTICES.txt')
   expect(files.filter(file => /^(?:test|server|client|tasks)/.test(file))).toEqual([])

@@ -5,11 +5,12 @@
  * test/conformance/sources/prose.tsv with a phrase and its source. The source is verified too: in Cassandra's default
  * files, in its source code, or in this repository's measurements.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { listSeriesWithSetting } from '../server/src/core/catalog/settings-catalog.ts'
 import { allVersionSeries, type VersionSeries } from '../server/src/core/catalog/versions/version-series.ts'
 import { knownValue } from '../server/src/core/source/fact.ts'
+import type { SourceFile } from '../server/src/core/source/source-file.ts'
 import { getDefaultSetting } from '../server/src/core/validation/cassandra-yaml/settings/effective-setting.ts'
 import found from './conformance/sources/found.json' with { type: 'json' }
 
@@ -107,23 +108,33 @@ export function findEvidence(claim: ProseClaim): string | undefined {
 
 const normalizeText = (text: string): string => text.replace(/[#\s]+/g, ' ')
 
-const defaultFilesText = (() => {
-  const folder = join(root, 'test/corpus/stock')
-  const files = readdirSync(folder, { recursive: true }).filter(path =>
-    /\.(?:yaml|options|sh|properties)$/.test(`${path}`),
-  )
-  return normalizeText(files.map(path => readFileSync(join(folder, `${path}`), 'utf8')).join('\n'))
-})()
+function parseSource(source: string): { readonly location: string; readonly citedText: string } {
+  const [, location = '', citedText = ''] = /^(.+?): (.*)$/s.exec(source) ?? []
+  return { location, citedText }
+}
+
+/** Checks whether a source quotes any default file (`shipped`) or a specific one (a path below `stock`). */
+export function isQuotedFromDefaultFile(source: string): boolean {
+  return /^shipped$|(?:^|\/)stock\//.test(parseSource(source).location)
+}
+
+/** Searches for a quotation in the files of the corpus folder `stock`. */
+export function isQuotationFound(source: string, stockFiles: readonly SourceFile[]): boolean {
+  const { location, citedText } = parseSource(source)
+  return stockFiles
+    .filter(({ path }) => location === 'shipped' || location.endsWith(`stock/${path}`))
+    .some(({ text }) => normalizeText(text).includes(normalizeText(citedText)))
+}
 
 /**
- * Checks that a source contains the text that it cites. The forms are `shipped: text` for a default configuration file,
- * `Cassandra: Class (text)`, and `path: text` for a file in this repository.
+ * Checks that a source contains the text that it cites. The forms are `Cassandra: Class (text)`, and `path: text` for a
+ * file in this repository. Web pages and default files are outside the repository, so they only need a quotation.
+ * default-files.test.ts looks up the quotations from default files when the corpus is available.
  */
 export function isSourceVerified(source: string): boolean {
-  const [, location, citedText = ''] = /^(.+?): (.*)$/s.exec(source) ?? []
-  if (location?.startsWith('https://')) return citedText !== ''
-  if (location === 'shipped') return defaultFilesText.includes(normalizeText(citedText))
+  const { location, citedText } = parseSource(source)
+  if (location.startsWith('https://') || isQuotedFromDefaultFile(source)) return citedText !== ''
   if (location === 'Cassandra') return ((found as Readonly<Record<string, readonly string[]>>)[source]?.length ?? 0) > 0
-  const path = join(root, location ?? '')
+  const path = join(root, location)
   return existsSync(path) && normalizeText(readFileSync(path, 'utf8')).includes(normalizeText(citedText))
 }

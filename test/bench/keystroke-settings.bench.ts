@@ -4,13 +4,12 @@
  * Measures parsing, loading, validation and rules, compared with the time that the `yaml` package needs to parse the
  * file.
  */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { parseDocument } from 'yaml'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
+import { generateDefaultYaml } from '../default-files.ts'
 
 const path = 'cassandra.yaml'
-const defaultText = readFileSync(join(process.cwd(), 'test/corpus/stock/5.0.1/cassandra.yaml'), 'utf8')
+const defaultText = generateDefaultYaml('5.0')
 const editText = (i: number) => defaultText.replace('num_tokens: 16', `num_tokens: ${17 + i}`)
 const workspace = createWorkspace({ versionOverride: { stated: true, series: '5.0', candidates: ['5.0'] } })
 workspace.apply({ set: [{ path, text: defaultText }] })

@@ -3,14 +3,14 @@
  * cassandra.yaml per node.
  */
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { readCorpus } from '../read-corpus.ts'
+import { generateDefaultYaml } from '../default-files.ts'
 
 /**
  * Generates the files of `count` nodes in two datacenters. Each cassandra.yaml is the default file of Cassandra 5.0
  * with the node's own values.
  */
 export function generateManyNodes(count: number): SourceFile[] {
-  const defaultText = readCorpus('stock/5.0.1').find(file => file.path === 'cassandra.yaml')!.text
+  const defaultText = generateDefaultYaml('5.0')
   const getAddress = (i: number) => `10.${Math.floor(i / 250) + 1}.${(i % 250) + 1}.1`
   const seeds = [0, 1, 2, count / 2, count / 2 + 1, count / 2 + 2].map(getAddress).join(',')
   const files: SourceFile[] = []

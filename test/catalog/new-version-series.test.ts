@@ -1,8 +1,8 @@
 /**
  * Tests that a new version series initially behaves like the newest one.
  *
- * Foretell is bundled with an extra series that is a copy of the newest. Every rule example and every real
- * configuration tree must give the same findings for both: no finding disappears, none is added, and no other code
+ * Foretell is bundled with an extra series that is a copy of the newest. Every rule example and every
+ * configuration repository must give the same findings for both: no finding disappears, none is added, and no other code
  * needs to know about the new series.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -14,8 +14,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { allVersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
+import { describeFixturesAndCorpus } from '../corpus-suites.ts'
 import { parseFixture } from '../fixture.ts'
-import { listCorpusFolders, readCorpus } from '../read-corpus.ts'
 import { repositoryRoot } from '../source-files.ts'
 
 const newestSeries = allVersionSeries.at(-1)!
@@ -96,8 +96,9 @@ describe(`${copiedSeries}, a copy of ${newestSeries}, gives the same findings as
   test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (_id, { invalid }) =>
     expectSameFindings(parseFixture(invalid).files),
   )
-  test.each(listCorpusFolders('multi-node'))('multi-node/%s', name =>
-    expectSameFindings(readCorpus(`multi-node/${name}`)),
-  )
-  test.each(listCorpusFolders('stock'))('stock/%s', name => expectSameFindings(readCorpus(`stock/${name}`)))
+  describeFixturesAndCorpus('whole workspaces', collection => {
+    test.each([...collection.readRepositories(), ...collection.readDefaultFolders()])('$name', ({ files }) =>
+      expectSameFindings(files),
+    )
+  })
 })

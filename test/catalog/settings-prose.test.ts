@@ -2,8 +2,6 @@
  * Tests the descriptions of settings: they describe settings that exist, cover every setting in the default
  * configuration files, and cite a source.
  */
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import {
   getLatestSettingName,
@@ -13,6 +11,8 @@ import {
 } from '../../server/src/core/catalog/settings-catalog.ts'
 import { documentedSettings, findSettingDoc } from '../../server/src/core/catalog/settings-prose.ts'
 import { allVersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
+import { describeCorpus } from '../corpus-suites.ts'
+import { fixtures, readDefaultYamlFiles } from '../read-corpus.ts'
 
 test('describes only existing settings, under their newest names', () => {
   expect(
@@ -21,19 +21,24 @@ test('describes only existing settings, under their newest names', () => {
   expect(documentedSettings.length).toBeGreaterThan(150)
 })
 
-test('covers every setting in the default files, including commented-out ones', () => {
-  const stockFolder = join(import.meta.dirname, '../corpus/stock')
-  const stockSettings = new Set<string>()
-  for (const version of readdirSync(stockFolder))
-    for (const name of readdirSync(join(stockFolder, version)).filter(file =>
-      /^cassandra(?:_latest)?\.yaml$/.test(file),
-    ))
-      for (const [, key] of readFileSync(join(stockFolder, version, name), 'utf8').matchAll(
-        /^(?:# ?)?([a-z][a-z0-9_]+):(?:\s|$)/gm,
-      ))
-        if (listSeriesWithSetting(key!).length > 0) stockSettings.add(getLatestSettingName(key!))
-  expect(stockSettings.size).toBeGreaterThan(250)
-  expect([...stockSettings].filter(name => !findSettingDoc(name)).sort()).toEqual([])
+/** Returns the latest names of the settings that match `keyPattern` in any of the files. */
+function collectSettings(files: readonly { readonly text: string }[], keyPattern: RegExp): readonly string[] {
+  const keys = files.flatMap(({ text }) => [...text.matchAll(keyPattern)].map(([, key]) => key!))
+  return [...new Set(keys.filter(key => listSeriesWithSetting(key).length > 0).map(getLatestSettingName))].sort()
+}
+
+test('covers every active setting in the default files', () => {
+  const settings = collectSettings(readDefaultYamlFiles(fixtures), /^([a-z][a-z0-9_]+):(?:\s|$)/gm)
+  expect(settings.length).toBeGreaterThan(100)
+  expect(settings.filter(name => !findSettingDoc(name))).toEqual([])
+})
+
+describeCorpus("Cassandra's own default files", corpus => {
+  test('have a description for every setting, including commented-out ones', () => {
+    const settings = collectSettings(readDefaultYamlFiles(corpus), /^(?:# ?)?([a-z][a-z0-9_]+):(?:\s|$)/gm)
+    expect(settings.length).toBeGreaterThan(250)
+    expect(settings.filter(name => !findSettingDoc(name))).toEqual([])
+  })
 })
 
 test('every description is short and cites a source', () => {

@@ -1,8 +1,8 @@
 /**
  * Tests that two workspaces in sibling folders have the union of the findings that each has alone.
  *
- * Covers every pair of samples, and random pairs of samples, real configuration trees and rule examples. `PAIRS=500
- * SEED=7 npx vitest run test/findings/random-pairs.test.ts` runs more pairs, as `.ci/run` does.
+ * Covers every pair of samples, and random pairs of samples, rule examples and repositories from the fixtures and the
+ * corpus. `PAIRS=500 SEED=7 npx vitest run test/findings/random-pairs.test.ts` runs more pairs, as `.ci/run` does.
  */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,31 +12,24 @@ import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { buildSnapshot } from '../check.ts'
 import { type Fixture, parseFixture } from '../fixture.ts'
-import { listCorpusFolders, readCorpus, readFolder } from '../read-corpus.ts'
+import { availableCollections, corpus, type NamedWorkspace, readFolder } from '../read-corpus.ts'
 import { listFindingsInFolder, moveIntoFolder } from './side-by-side.ts'
 
 const pairCount = Number(process.env.PAIRS ?? 10)
 const seed = Number(process.env.SEED ?? 20261128)
-
-interface NamedWorkspace {
-  readonly name: string
-  readonly files: readonly SourceFile[]
-}
 
 const root = join(import.meta.dirname, '../..')
 const samples = readdirSync(join(root, 'samples')).map((name): NamedWorkspace => {
   const files = readFolder(join(root, 'samples', name)).filter(({ path }) => path !== 'expected.txt')
   return { name: `samples/${name}`, files }
 })
-const trees = listCorpusFolders('multi-node').map(
-  (name): NamedWorkspace => ({ name, files: readCorpus(`multi-node/${name}`) }),
-)
+const repositories = availableCollections.flatMap(collection => collection.readRepositories())
 const examples = allRules.map(({ id, invalid }): NamedWorkspace => ({ name: id, files: parseFixture(invalid).files }))
 /**
  * Only workspaces with a cluster qualify. A schema or WireGuard file without one is correctly assigned to the
  * neighboring cluster.
  */
-const workspacesWithCluster = [...samples, ...trees, ...examples].filter(
+const workspacesWithCluster = [...samples, ...repositories, ...examples].filter(
   ({ files }) => buildSnapshot(toFixture(files)).clusters.length > 0,
 )
 
@@ -81,7 +74,7 @@ describe('two workspaces side by side have the same findings as each alone', () 
   for (const [i, first] of samples.entries())
     for (const second of samples.slice(i)) test(`${first.name} and ${second.name}`, () => expectUnion(first, second))
 
-  test(`${pairCount} random pairs, seed ${seed}`, () => {
+  test(`${pairCount} random pairs, seed ${seed}, ${corpus ? 'with' : 'without'} the corpus`, () => {
     const workspaceArbitrary = fc.constantFrom(...workspacesWithCluster)
     const property = fc.property(workspaceArbitrary, workspaceArbitrary, (first, second) => {
       fc.pre(!sharesKeys(first, second))

@@ -1,7 +1,7 @@
 /**
  * Mutation fuzzer: `npm run fuzz -- --seconds 120 --seed 1`.
  *
- * Mutates workspaces from the corpus at random and checks the invariants on each. With `--guided`, inputs that reach
+ * Mutates seed workspaces at random and checks the invariants on each. With `--guided`, inputs that reach
  * new code are mutated further. Each kind of fault is printed once, with a minimized workspace that reproduces it. Add
  * that workspace to test/fuzz/cases.
  */

@@ -1,12 +1,12 @@
 /**
- * Generates fuzzer inputs by mutating the lines, tokens and characters of workspaces from the corpus. The inputs stay
- * close to valid syntax, so that they also reach the code behind the first validation error.
+ * Generates fuzzer inputs by mutating the lines, tokens and characters of seed workspaces. The inputs stay close
+ * to valid syntax, so that they also reach the code behind the first validation error.
  */
 import { memoize } from '../../server/src/core/cache/memoize.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { healthyCluster } from '../fixture.ts'
 import type { SeededRandom } from '../model-check/seeded-random.ts'
-import { listCorpusFolders, readCorpus, readFolder } from '../read-corpus.ts'
+import { availableCollections, corpus, readFolder } from '../read-corpus.ts'
 import { plantSecrets } from '../secrets/planted-secrets.ts'
 
 export type FuzzInput = readonly SourceFile[]
@@ -35,16 +35,18 @@ CREATE TABLE shop.orders (id uuid, at timestamp, PRIMARY KEY ((id), at)) WITH gc
 CONSISTENCY LOCAL_QUORUM;
 `
 
-/** Returns the seed corpus: the workspaces that mutation starts from. */
+/** Returns the workspaces that mutation starts from. They include the corpus if there is one. */
 export function loadSeedInputs(): readonly FuzzInput[] {
+  if (!corpus) console.log('FORETELL_CORPUS is not set, so no real files are used as seeds.')
   const limitFiles = (files: readonly SourceFile[]) =>
     files.filter(({ text }) => text.length <= maxFileLength).slice(0, maxFiles)
   const clusterFiles = [...healthyCluster(2, 2)].map(([path, text]) => ({ path, text }))
   const secretFiles = [...plantSecrets().files].map(([path, text]) => ({ path, text }))
   return [
-    ...listCorpusFolders('multi-node').map(name => limitFiles(readCorpus(`multi-node/${name}`))),
-    ...listCorpusFolders('stock').map(name => limitFiles(readCorpus(`stock/${name}`))),
-    ...limitFiles(readCorpus('wireguard')).map(file => [{ ...file, path: `${file.path}.conf` }]),
+    ...availableCollections.flatMap(collection => [
+      ...[...collection.readRepositories(), ...collection.readDefaultFolders()].map(({ files }) => limitFiles(files)),
+      ...limitFiles(collection.read('wireguard')).map(file => [{ ...file, path: `${file.path}.conf` }]),
+    ]),
     ...['samples', 'test/cases', 'test/deployments'].flatMap(readWorkspaces).map(limitFiles),
     [...clusterFiles, { path: 'foretell.yaml', text: projectConfig }, { path: 'schema.cql', text: schema }],
     secretFiles,
@@ -171,7 +173,7 @@ function mutateText(text: string, donorText: string, random: SeededRandom): stri
 }
 
 /**
- * Splits a file into top-level blocks without comments. Mutating a comment tests little, and stock files are mostly
+ * Splits a file into top-level blocks without comments. Mutating a comment tests little, and default files are mostly
  * comments.
  */
 const splitBlocks = memoize(({ text }: SourceFile) =>

@@ -1,10 +1,11 @@
 /**
- * Tests the nodes, datacenters and keyspaces found in fifteen real repositories. The expected values are
+ * Tests the nodes, datacenters and keyspaces found in whole repositories. The expected values for the corpus are
  * model-labelled, from reading each repository.
  */
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { listCorpusFolders, readCorpus } from '../read-corpus.ts'
+import { describeFixturesAndCorpus } from '../corpus-suites.ts'
 
 interface RepositorySummary {
   readonly nodes: readonly string[]
@@ -14,7 +15,41 @@ interface RepositorySummary {
 
 const empty: RepositorySummary = { nodes: [], datacenters: [], keyspaces: [] }
 
-const expectedSummaries: Readonly<Record<string, RepositorySummary>> = {
+const fixtureSummaries: Readonly<Record<string, RepositorySummary>> = {
+  'compose-with-config-folders': {
+    nodes: ['dome1', 'dome2', 'lab1'],
+    datacenters: ['summit', 'valley'],
+    keyspaces: ['exposures', 'scratch'],
+  },
+  'compose-with-mounted-files': { nodes: ['node1', 'node2'], datacenters: ['dc1', 'dc2'], keyspaces: [] },
+  // The service that only runs cqlsh is not a node, and neither is the exporter's cassandra.yml.
+  'compose-without-yaml': {
+    nodes: ['harbor-a', 'harbor-b', 'island-a'],
+    datacenters: ['harbor', 'island'],
+    keyspaces: ['timetable'],
+  },
+  'identical-files': { nodes: ['first', 'joining'], datacenters: ['datacenter1'], keyspaces: [] },
+  // The folder `conf` does not provide a name, so its node is named after its address.
+  'loopback-nodes': { nodes: ['127.0.0.1', 'second'], datacenters: ['datacenter1'], keyspaces: [] },
+  // The snitch reads a rackdc file, but there is none, so the datacenters are unknown.
+  'no-rackdc-files': { nodes: ['tide1', 'tide2', 'tide3'], datacenters: [], keyspaces: [] },
+  'placeholder-address': empty,
+  'scylla-compose': empty,
+  'template-without-inventory': empty,
+  // Service names that both projects use get their folder as a prefix.
+  'two-compose-projects': {
+    nodes: ['c', 'large/a', 'large/b', 'small/a', 'small/b'],
+    datacenters: ['east', 'west'],
+    keyspaces: [],
+  },
+  'wireguard-hub': empty,
+  'wireguard-keys-in-hooks': empty,
+  'wireguard-keys-removed': empty,
+  'wireguard-shared-prefix': empty,
+  'wireguard-templates': empty,
+}
+
+const corpusSummaries: Readonly<Record<string, RepositorySummary>> = {
   // Five hosts use GossipingPropertyFileSnitch, but there is no rackdc file, so their datacenters are unknown.
   DoNguyenDung93__TransactionSystem: {
     nodes: ['node1', 'node2', 'node3', 'node4', 'node5'],
@@ -80,10 +115,22 @@ const expectedSummaries: Readonly<Record<string, RepositorySummary>> = {
   'tzach__scylladb-multi-dc-docker-compose': empty,
 }
 
-function summarizeRepository(repository: string): RepositorySummary {
+const expectations = {
+  fixtures: { summaries: fixtureSummaries, singleCluster: { repository: 'no-rackdc-files', name: 'tides', size: 3 } },
+  corpus: {
+    summaries: corpusSummaries,
+    singleCluster: { repository: 'DoNguyenDung93__TransactionSystem', name: 'cs4424h', size: 5 },
+  },
+}
+
+function analyzeFiles(files: readonly SourceFile[]) {
   const workspace = createWorkspace()
-  workspace.apply({ set: readCorpus(`multi-node/${repository}`) })
-  const { nodes, clusters, keyspaces } = workspace.snapshot()
+  workspace.apply({ set: files })
+  return workspace.snapshot()
+}
+
+function summarizeRepository(files: readonly SourceFile[]): RepositorySummary {
+  const { nodes, clusters, keyspaces } = analyzeFiles(files)
   return {
     nodes: nodes.map(node => node.name).sort(),
     datacenters: [
@@ -93,18 +140,19 @@ function summarizeRepository(repository: string): RepositorySummary {
   }
 }
 
-describe('real repositories', () => {
-  test.each(Object.entries(expectedSummaries))('%s', (repository, expected) => {
-    expect(summarizeRepository(repository)).toEqual(expected)
+describeFixturesAndCorpus('repositories', collection => {
+  const { summaries, singleCluster } = expectations[collection.name]
+
+  test.each(Object.entries(summaries))('%s', (repository, expected) => {
+    expect(summarizeRepository(collection.read(`multi-node/${repository}`))).toEqual(expected)
   })
 
-  test('every repository in the corpus has an expected summary', () => {
-    expect(listCorpusFolders('multi-node').filter(repository => !(repository in expectedSummaries))).toEqual([])
+  test('every repository has an expected summary', () => {
+    expect(collection.readRepositories().map(({ name }) => name)).toEqual(Object.keys(summaries).sort())
   })
 
-  test('five nodes that list each other as seeds are one cluster', () => {
-    const workspace = createWorkspace()
-    workspace.apply({ set: readCorpus('multi-node/DoNguyenDung93__TransactionSystem') })
-    expect(workspace.snapshot().clusters.map(({ name, nodes }) => [name, nodes.length])).toEqual([['cs4424h', 5]])
+  test('nodes that list each other as seeds are one cluster', () => {
+    const { clusters } = analyzeFiles(collection.read(`multi-node/${singleCluster.repository}`))
+    expect(clusters.map(({ name, nodes }) => [name, nodes.length])).toEqual([[singleCluster.name, singleCluster.size]])
   })
 })

@@ -5,17 +5,18 @@ import { deleteYamlEntry } from '../../server/src/core/rules/line-edits.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { parseYamlDocument } from '../../server/src/core/syntax/yaml/yaml-document.ts'
 import type { YamlMapping } from '../../server/src/core/syntax/yaml/yaml-tree.ts'
-import { listCorpusFolders, readCorpus } from '../read-corpus.ts'
+import { describeFixturesAndCorpus } from '../corpus-suites.ts'
+import { readDefaultYamlFiles } from '../read-corpus.ts'
 
-const stockFiles = listCorpusFolders('stock').flatMap(name =>
-  readCorpus(`stock/${name}`).flatMap(({ path, text }) => (path === 'cassandra.yaml' ? { path: name, text } : [])),
-)
+describeFixturesAndCorpus('default files', collection => {
+  const defaultFiles = readDefaultYamlFiles(collection).filter(({ path }) => path === 'cassandra.yaml')
 
-test.each(stockFiles)('removes each block of the default file of $path and keeps all other settings', file => {
-  const { entries } = parseYamlDocument(file).root as YamlMapping
-  const blocks = entries.filter(({ value }) => value && value.kind !== 'scalar')
-  const before = parse(file.text)
-  expect(blocks.length).toBeGreaterThan(2)
-  for (const entry of blocks)
-    expect(parse(applyEdits(file, [deleteYamlEntry(entry)]))).toEqual({ ...before, [entry.key.text]: undefined })
+  test.each(defaultFiles)('removes each block of the file of $version and keeps all other settings', file => {
+    const { entries } = parseYamlDocument(file).root as YamlMapping
+    const blocks = entries.filter(({ value }) => value && value.kind !== 'scalar')
+    const before = parse(file.text)
+    expect(blocks.length).toBeGreaterThan(2)
+    for (const entry of blocks)
+      expect(parse(applyEdits(file, [deleteYamlEntry(entry)]))).toEqual({ ...before, [entry.key.text]: undefined })
+  })
 })

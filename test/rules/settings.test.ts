@@ -1,8 +1,8 @@
 /** Tests edge cases of the settings rules: exact fixes, inferred versions, templates, secrets and default files. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { checkFix, checkOnly, getFindings } from '../check.ts'
+import { describeFixturesAndCorpus } from '../corpus-suites.ts'
+import { readDefaultYamlFiles } from '../read-corpus.ts'
 
 const requiredSettings = `endpoint_snitch: SimpleSnitch
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
@@ -225,19 +225,14 @@ describe('settings that pass validation but prevent startup are errors', () => {
   )
 })
 
-const stockFolder = join(import.meta.dirname, '../corpus/stock')
-const defaultFiles = readdirSync(stockFolder).flatMap(folder =>
-  ['cassandra.yaml', 'cassandra_latest.yaml']
-    .filter(name => existsSync(join(stockFolder, folder, name)))
-    .map(name => [folder, name] as const),
-)
-test.each(defaultFiles)('the default file of %s, %s, has no errors or warnings', (folder, name) => {
-  const version = folder.startsWith('trunk') ? '6.0' : folder
-  const findings = getFindings(
-    'settings',
-    `#- cassandra: ${version}\n#- ${name}\n${readFileSync(join(stockFolder, folder, name), 'utf8')}`,
+describeFixturesAndCorpus('default files', collection => {
+  test.each(readDefaultYamlFiles(collection))(
+    '$path of $version has no errors or warnings',
+    ({ version, path, text }) => {
+      const findings = getFindings('settings', `#- cassandra: ${version}\n#- ${path}\n${text}`)
+      expect(findings.filter(({ severity }) => severity === 'error' || severity === 'warning')).toEqual([])
+    },
   )
-  expect(findings.filter(({ severity }) => severity === 'error' || severity === 'warning')).toEqual([])
 })
 
 describe('removing a key removes nothing else', () => {

@@ -1,13 +1,14 @@
 /**
- * Tests the findings for 63 real WireGuard files and for the meshes in real configuration trees. Each expected error is
- * a real problem, and working meshes have no findings.
+ * Tests the findings for unrelated WireGuard files in one folder, and for the meshes in whole repositories. Each expected
+ * error is a real problem, and working meshes have no findings. The expected values for the corpus are model-labelled.
  */
 import { describe, expect, test } from 'vitest'
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { compareByLocation } from '../../server/src/core/workspace/finding-order.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { listCorpusFolders, readCorpus } from '../read-corpus.ts'
+import { describeCorpus, describeFixturesAndCorpus } from '../corpus-suites.ts'
+import { fixtures } from '../read-corpus.ts'
 
 function getWireGuardFindings(files: readonly SourceFile[]) {
   const workspace = createWorkspace({ today: '2026-06-01' })
@@ -20,8 +21,31 @@ function getWireGuardFindings(files: readonly SourceFile[]) {
 const formatFinding = (finding: ReturnType<typeof getWireGuardFindings>[number]) =>
   `${finding.span.file.path} ${finding.rule}`
 
-describe('63 files in one folder', () => {
-  const findings = getWireGuardFindings(readCorpus('wireguard'))
+describe('unrelated files in one folder (fixtures)', () => {
+  const findings = getWireGuardFindings(fixtures.read('wireguard'))
+
+  test('reports errors for an empty key, a peer that is the host itself, and a prefix shared by two peers', () => {
+    expect(findings.filter(({ severity }) => severity === 'error').map(formatFinding)).toEqual([
+      'empty-key.conf wireguard/unfilled-values',
+      'own-key-as-peer.conf wireguard/peer-is-self',
+      'shared-prefix.conf wireguard/stolen-prefix',
+    ])
+  })
+
+  test('reports warnings for misread values and for files that are rewritten on shutdown', () => {
+    expect(findings.filter(({ severity }) => severity === 'warning').map(formatFinding)).toEqual([
+      'host-bits.conf wireguard/misread-value',
+      'save-config.conf wireguard/rewritten-at-down',
+    ])
+  })
+
+  test('reports nothing about meshes, MTUs or reachability', () => {
+    expect(findings.filter(({ rule }) => !rule.startsWith('wireguard/')).map(formatFinding)).toEqual([])
+  })
+})
+
+describeCorpus('unrelated files in one folder', corpus => {
+  const findings = getWireGuardFindings(corpus.read('wireguard'))
 
   test('reports errors for an empty key, a peer that is the host itself, and a prefix shared by two peers', () => {
     expect(findings.filter(({ severity }) => severity === 'error').map(formatFinding)).toEqual([
@@ -53,19 +77,24 @@ describe('63 files in one folder', () => {
 })
 
 /**
- * The expected errors and warnings by tree. In erebe, fd00:cafe::254/123 has host bits. In hcartiaux, PrivateKey is
- * empty in every file. In hyangrunning, both clients have 10.0.0.0/24.
+ * The expected errors and warnings by repository. In erebe, fd00:cafe::254/123 has host bits. In hcartiaux, PrivateKey
+ * is empty in every file. In hyangrunning, both clients have 10.0.0.0/24.
  */
 const expected: Readonly<Record<string, readonly string[]>> = {
+  'wireguard-keys-removed': ['wireguard/unfilled-values'],
+  'wireguard-shared-prefix': ['wireguard/rewritten-at-down', 'wireguard/stolen-prefix'],
+  'wireguard-templates': ['wireguard/misread-value'],
   'erebe__personal-server': ['wireguard/misread-value'],
   'hcartiaux__dn42-as4242420263': ['wireguard/unfilled-values'],
   hyangrunning__wg: ['wireguard/rewritten-at-down', 'wireguard/stolen-prefix'],
 }
 
-test.each(listCorpusFolders('multi-node'))('%s', tree => {
-  const problems = getWireGuardFindings(readCorpus(`multi-node/${tree}`)).filter(
-    ({ severity }) => severity === 'error' || severity === 'warning',
-  )
-  const rules = new Set(problems.map(({ rule }) => rule))
-  expect([...rules].sort()).toEqual(expected[tree] ?? [])
+describeFixturesAndCorpus('repositories', collection => {
+  test.each(collection.readRepositories())('$name', ({ name, files }) => {
+    const problems = getWireGuardFindings(files).filter(
+      ({ severity }) => severity === 'error' || severity === 'warning',
+    )
+    const rules = new Set(problems.map(({ rule }) => rule))
+    expect([...rules].sort()).toEqual(expected[name] ?? [])
+  })
 })

@@ -1,5 +1,5 @@
 /**
- * Tests that no private key, preshared key or password from the corpus appears in any output: messages, related
+ * Tests that no private key, preshared key or password in the input appears in any output: messages, related
  * locations, fixes, hovers, lists, reports or the model.
  */
 import { describe, expect, test } from 'vitest'
@@ -12,7 +12,7 @@ import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { listCorpusFolders, readCorpus } from '../read-corpus.ts'
+import { describeFixturesAndCorpus } from '../corpus-suites.ts'
 
 const secretPattern = /\b(?:private_?key|pre_?shared_?key|\w*password)\s*[=:]\s*["']?([^\s"'#]{8,})/gi
 
@@ -70,32 +70,33 @@ function serializeModel(model: unknown): string {
   })
 }
 
-const trees: readonly (readonly [string, readonly SourceFile[]])[] = [
-  ['wireguard', readCorpus('wireguard')],
-  ...listCorpusFolders('multi-node').map(tree => [tree, readCorpus(`multi-node/${tree}`)] as const),
-]
+describeFixturesAndCorpus('workspaces with secrets', collection => {
+  const workspaces = [{ name: 'wireguard', files: collection.read('wireguard') }, ...collection.readRepositories()]
 
-describe.each(trees.filter(([, files]) => findSecrets(files).length > 0))('%s', (_, files) => {
-  const secrets = findSecrets(files)
+  describe.each(workspaces.filter(({ files }) => findSecrets(files).length > 0))('$name', ({ files }) => {
+    const secrets = findSecrets(files)
 
-  test('no feature shows a secret', () => {
-    const leaks: string[] = []
-    for (const output of collectOutputs(analyzeFiles(files)))
-      for (const secret of secrets) if (output.includes(secret.slice(0, 16))) leaks.push(output.slice(0, 200))
-    expect(leaks).toEqual([])
+    test('no feature shows a secret', () => {
+      const leaks: string[] = []
+      for (const output of collectOutputs(analyzeFiles(files)))
+        for (const secret of secrets) if (output.includes(secret.slice(0, 16))) leaks.push(output.slice(0, 200))
+      expect(leaks).toEqual([])
+    })
+
+    test.each(['pretty', 'json', 'sarif', 'github', 'markdown'])('check --format %s prints no secret', async format => {
+      const { output, errorOutput } = await runCommand(
+        ['check', '--format', format, '--fail-on', 'never', '.'],
+        files.map(({ path, text }) => [path, text] as const),
+      )
+      const printed = `${output}${errorOutput}`
+      expect(printed.length).toBeGreaterThan(20)
+      expect(secrets.filter(secret => printed.includes(secret.slice(0, 16)))).toEqual([])
+    })
   })
 
-  test.each(['pretty', 'json', 'sarif', 'github', 'markdown'])('check --format %s prints no secret', async format => {
-    const { output, errorOutput } = await runCommand(
-      ['check', '--format', format, '--fail-on', 'never', '.'],
-      files.map(({ path, text }) => [path, text] as const),
+  test('there are secrets to look for', () => {
+    expect(findSecrets(workspaces.flatMap(({ files }) => files)).length).toBeGreaterThan(
+      collection.name === 'corpus' ? 25 : 15,
     )
-    const printed = `${output}${errorOutput}`
-    expect(printed.length).toBeGreaterThan(20)
-    expect(secrets.filter(secret => printed.includes(secret.slice(0, 16)))).toEqual([])
   })
-})
-
-test('the corpus contains secrets to look for', () => {
-  expect(findSecrets(trees.flatMap(([, files]) => files)).length).toBeGreaterThan(25)
 })

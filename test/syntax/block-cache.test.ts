@@ -3,25 +3,32 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createBlockCache, parseWithBlockCache } from '../../server/src/core/syntax/yaml/block-cache.ts'
 import { parseCassandraYaml } from '../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { readCorpus } from '../read-corpus.ts'
+import { describeFixturesAndCorpus } from '../corpus-suites.ts'
+import { readDefaultYamlFiles } from '../read-corpus.ts'
 
-const yamlFiles = readCorpus('.').filter(({ path }) => /cassandra[\w-]*\.ya?ml/.test(path))
 const serialize = (value: unknown) =>
   JSON.stringify(value, (key, child) => (key === 'file' && child ? (child as { path: string }).path : child))
 
-test('gives the same result for real files', () => {
-  const cache = createBlockCache(100)
-  const mismatches = yamlFiles.filter(
-    file => serialize(parseCassandraYaml(file, cache)) !== serialize(parseCassandraYaml(file)),
-  )
-  expect(mismatches.map(({ path }) => path)).toEqual([])
-  expect(yamlFiles.length).toBeGreaterThan(20)
-})
+describeFixturesAndCorpus('whole files', collection => {
+  const defaultFiles = readDefaultYamlFiles(collection)
 
-test('can parse the default file of every version by blocks', () => {
-  const defaultFiles = readCorpus('stock').filter(({ path }) => path.endsWith('cassandra.yaml'))
-  const cache = createBlockCache(100)
-  expect(defaultFiles.filter(file => !parseWithBlockCache(file, cache)).map(({ path }) => path)).toEqual([])
+  test('gives the same result with and without the cache', () => {
+    const yamlFiles = [...collection.read('multi-node'), ...collection.read('negative'), ...defaultFiles].filter(
+      ({ path }) => /cassandra[\w-]*\.ya?ml/.test(path),
+    )
+    const cache = createBlockCache(100)
+    const mismatches = yamlFiles.filter(
+      file => serialize(parseCassandraYaml(file, cache)) !== serialize(parseCassandraYaml(file)),
+    )
+    expect(mismatches.map(({ path }) => path)).toEqual([])
+    expect(yamlFiles.length).toBeGreaterThan(20)
+  })
+
+  test('can parse the default file of every version by blocks', () => {
+    const cache = createBlockCache(100)
+    const unparsed = defaultFiles.filter(file => file.path === 'cassandra.yaml' && !parseWithBlockCache(file, cache))
+    expect(unparsed.map(({ version }) => version)).toEqual([])
+  })
 })
 
 test('gives the same result for random sequences of lines', () => {

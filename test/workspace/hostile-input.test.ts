@@ -1,5 +1,5 @@
 /**
- * Property test with corrupted real files in a small cluster. Analysis must always finish, spans must lie within their
+ * Property test with corrupted files in a small cluster. Analysis must always finish, spans must lie within their
  * files, and fixes must apply and converge.
  */
 import fc from 'fast-check'
@@ -9,9 +9,11 @@ import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { Span } from '../../server/src/core/source/span.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { readCorpus } from '../read-corpus.ts'
+import { generateDefaultYaml } from '../default-files.ts'
+import { fixtures } from '../read-corpus.ts'
 
-const tree = readCorpus('multi-node/phanletrunghieu__cassandra-cluster')
+// The default file is mostly comments. Remove them so that the mutations hit settings.
+const defaultSettings = generateDefaultYaml('3.11').replace(/^[ \t]*#.*\n|^\s*\n/gm, '')
 const tunnel = `[Interface]
 PrivateKey = yAnz5TF+lXXJte14tji3zlMNq+hd2rYUIgJBgB3fBmk=
 Address = 10.0.0.1/24
@@ -27,11 +29,8 @@ const schema = `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopolo
 CREATE TABLE shop.t (a int PRIMARY KEY) WITH gc_grace_seconds = 60;
 `
 const cluster: readonly SourceFile[] = [
-  // The default file is mostly comments. Remove them so that the mutations hit settings.
-  ...tree.map(({ path, text }) => ({
-    path,
-    text: path.endsWith('cassandra.yaml') ? text.replace(/^[ \t]*#.*\n|^\s*\n/gm, '') : text,
-  })),
+  ...fixtures.read('multi-node/compose-with-mounted-files'),
+  { path: 'config/node1/cassandra.yaml', text: defaultSettings },
   { path: 'config/node1/wg0.conf', text: tunnel },
   { path: 'config/node1/jvm-server.options', text: '-Xms8G\n-Xmx8G\n-XX:+UseG1GC\n' },
   { path: 'schema/shop.cql', text: schema },

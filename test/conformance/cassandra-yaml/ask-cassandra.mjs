@@ -1,10 +1,11 @@
 /**
- * `npm run conformance:settings`: asks the releases' jars every committed question again and compares. UPDATE=1 writes
- * the answers down.
+ * `npm run conformance:settings`: runs every recorded case through Cassandra's jars again and compares the results.
+ * `-- --files` runs only the complete files. UPDATE=1 records the new results, but never writes to the corpus.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { compile, folderBeforeJars, jarsOf, releases, run } from '../../../tasks/catalogue/jars.mjs'
+import { namesCloudClass } from './cloud-classes.mjs'
 
 const here = import.meta.dirname
 const read = name => readFileSync(join(here, name), 'utf8')
@@ -15,13 +16,16 @@ const grids = [
   { values: JSON.parse(read('shapes.json')), verdicts: line => `shape-verdicts-${line}.json` },
 ]
 const strategies = JSON.parse(read('retry-strategies.json'))
-const files = ['combinations.jsonl', 'corpus.jsonl'].map(name => ({
-  name,
-  rows: read(name)
+const onlyFiles = process.argv.includes('--files')
+const parseRows = text =>
+  text
     .trim()
     .split('\n')
-    .map(row => JSON.parse(row)),
-}))
+    .map(row => JSON.parse(row))
+const files = ['combinations.jsonl', 'whole-files.jsonl'].map(name => ({ name, rows: parseRows(read(name)) }))
+const corpus = process.env.FORETELL_CORPUS
+const corpusRows = corpus ? parseRows(readFileSync(resolve(corpus, 'cassandra-yaml-verdicts.jsonl'), 'utf8')) : []
+if (!corpus) console.log('FORETELL_CORPUS is not set, so the files of public repositories are skipped.')
 
 /**
  * Refused by a fresh process (its converter needs what is not there yet); a process that has started once answers
@@ -74,7 +78,7 @@ function gridQuestions({ values }, verdicts, base) {
 
 function fileQuestions(rows, line) {
   return rows
-    .filter(row => row.verdicts[line] !== undefined)
+    .filter(row => row.verdicts[line] !== undefined && !namesCloudClass(row.yaml))
     .map(row => ({
       name: row.name ?? row.file,
       yaml: row.yaml,
@@ -108,9 +112,10 @@ for (const { line, version } of releases) {
   const base = read(`base-${line}.yaml`)
   const verdicts = grids.map(grid => JSON.parse(read(grid.verdicts(line))))
   const questions = [
-    ...grids.flatMap((grid, i) => gridQuestions(grid, verdicts[i], base)),
+    ...(onlyFiles ? [] : grids.flatMap((grid, i) => gridQuestions(grid, verdicts[i], base))),
     ...files.flatMap(({ rows }) => fileQuestions(rows, line)),
-    ...(line === '6.0' ? strategyQuestions(base) : []),
+    ...fileQuestions(corpusRows, line),
+    ...(line === '6.0' && !onlyFiles ? strategyQuestions(base) : []),
   ]
   const given = await ask(questions, line, version)
   // One process answers thousands of questions: where it differs, a fresh one has the last word.

@@ -1,6 +1,6 @@
 /**
- * `npm run conformance:mutations -- --count 400 --seed 7`: edits files of real repositories at random, as people do,
- * asks the jars of each release whether they start with them, and says where the product answers otherwise.
+ * `npm run conformance:mutations -- --count 400 --seed 7`: edits whole files at random, runs them through the jars of each
+ * version, and reports where Foretell disagrees. The originals include the corpus if FORETELL_CORPUS is set.
  */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { build } from 'esbuild'
 import { compile, folderBeforeJars, jarsOf, releases, run } from '../../../tasks/catalogue/jars.mjs'
+import { namesCloudClass } from './cloud-classes.mjs'
 
 const here = import.meta.dirname
 const root = join(here, '../../..')
@@ -23,7 +24,6 @@ const hosts = {
   'a keystore': /keystore/i,
   'a file or folder':
     /"path" is null|Unable to find filesystem|NoSuchFile|FileNotFound|not writable|Failed to (?:create|load)|Unable to (?:check|create) (?:disk|directory)|No such file|does not exist/i,
-  'the cloud around it': /metadata/i,
 }
 const hostKindOf = message => Object.keys(hosts).find(kind => hosts[kind].test(message))
 
@@ -40,11 +40,12 @@ await build({
 })
 const { generateMutatedFiles, isRecognized, isRejected } = await import(pathToFileURL(outfile))
 
+if (!process.env.FORETELL_CORPUS) console.log('FORETELL_CORPUS is not set, so no real files are mutated.')
 compile('Verdicts')
 console.log(`seed ${seed}, ${count} files for each release`)
 let different = 0
 for (const { line, version } of releases) {
-  const files = generateMutatedFiles(line, count, seed)
+  const files = generateMutatedFiles(line, count, seed).filter(({ text }) => !namesCloudClass(text))
   const input = files.map(({ text }, id) => `${id}\t${Buffer.from(text).toString('base64')}\n`).join('')
   const output = await run('Verdicts', [jarsOf(version), folderBeforeJars(), join(here, `base-${line}.yaml`)], input)
   const answers = output

@@ -8,7 +8,15 @@ import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassand
 import { findLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
 import { validateStartup } from '../../../server/src/core/validation/cassandra-yaml/startup/validate-startup.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { loadFileCases, loadPropertyCases, loadRetryCases, type RecordedCase } from './recorded-cases.ts'
+import { describeCorpus } from '../../corpus-suites.ts'
+import {
+  loadCommittedFiles,
+  loadCorpusFiles,
+  loadPropertyCases,
+  loadRetryCases,
+  type RecordedCase,
+  selectFileCases,
+} from './recorded-cases.ts'
 
 /** Returns the predicted result: L (rejected while loading), S (rejected at startup) or A (accepted). */
 function predictVerdict(text: string, series: VersionSeries): string {
@@ -43,6 +51,12 @@ function findMismatches(
   return { total, mismatches }
 }
 
+/** Checks both the predicted result and the findings: Foretell reports exactly the files that Cassandra rejects. */
+function expectAgreement(cases: readonly RecordedCase[], series: VersionSeries): void {
+  expect(findMismatches(cases, yaml => predictVerdict(yaml, series)).mismatches).toEqual([])
+  expect(findMismatches(cases, yaml => (isRejectedByFindings(yaml, series) ? 'R' : 'A')).mismatches).toEqual([])
+}
+
 describe.each(allVersionSeries)('Cassandra %s', series => {
   test('agrees on every property with every test value', () => {
     const { total, mismatches } = findMismatches(loadPropertyCases(series), yaml => predictVerdict(yaml, series))
@@ -51,25 +65,23 @@ describe.each(allVersionSeries)('Cassandra %s', series => {
   })
 
   test('agrees on combinations of settings', () => {
-    const { total, mismatches } = findMismatches(loadFileCases('combinations.jsonl', series), yaml =>
-      predictVerdict(yaml, series),
-    )
-    expect(mismatches).toEqual([])
-    expect(total).toBeGreaterThan(100)
+    const cases = selectFileCases(loadCommittedFiles('combinations.jsonl'), series)
+    expectAgreement(cases, series)
+    expect(cases.length).toBeGreaterThan(100)
   })
 
-  test('agrees on files from real repositories', () => {
-    const { total, mismatches } = findMismatches(loadFileCases('corpus.jsonl', series), yaml =>
-      predictVerdict(yaml, series),
-    )
-    expect(mismatches).toEqual([])
-    expect(total).toBeGreaterThan(30)
+  test('agrees on whole files that were written for different versions', () => {
+    const cases = selectFileCases(loadCommittedFiles('whole-files.jsonl'), series)
+    expectAgreement(cases, series)
+    expect(new Set(cases.map(({ verdict }) => verdict))).toEqual(new Set(['A', 'R']))
   })
+})
 
-  test('reports a finding for exactly the files that Cassandra rejects', () => {
-    const cases = [...loadFileCases('combinations.jsonl', series), ...loadFileCases('corpus.jsonl', series)]
-    const { mismatches } = findMismatches(cases, yaml => (isRejectedByFindings(yaml, series) ? 'R' : 'A'))
-    expect(mismatches).toEqual([])
+describeCorpus('files from public repositories', () => {
+  test.each(allVersionSeries)('agrees with Cassandra %s', series => {
+    const cases = selectFileCases(loadCorpusFiles(), series)
+    expectAgreement(cases, series)
+    expect(cases.length).toBeGreaterThan(30)
   })
 })
 

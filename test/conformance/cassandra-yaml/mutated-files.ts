@@ -1,7 +1,6 @@
 /**
- * Generates mutations of cassandra.yaml files from real repositories, and gives Foretell's results for them. The edits
- * come from a seed and imitate those that people make, both valid and invalid. `ask-mutations.mjs` runs the same files
- * through Cassandra.
+ * Generates mutations of whole cassandra.yaml files, and gives Foretell's results for them. The edits come from a seed
+ * and imitate those that people make, both valid and invalid. `ask-mutations.mjs` runs the same files through Cassandra.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,6 +9,7 @@ import type { VersionSeries } from '../../../server/src/core/catalog/versions/ve
 import { parseFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { createSeededRandom, type SeededRandom } from '../../model-check/seeded-random.ts'
+import { loadCommittedFiles, loadCorpusFiles } from './recorded-cases.ts'
 
 export interface MutatedFile {
   readonly edits: readonly string[]
@@ -52,18 +52,6 @@ const edits: { readonly [name: string]: Edit } = {
   cut: (lines, index, { between }) => lines.with(index, lines[index]!.slice(0, between(0, lines[index]!.length))),
 }
 
-interface CorpusRow {
-  readonly yaml: string
-  /** The result by version series. `A` means that Cassandra starts with the file. */
-  readonly verdicts: { readonly [series: string]: string }
-}
-
-const readCorpusRows = (): readonly CorpusRow[] =>
-  readFileSync(join(import.meta.dirname, 'corpus.jsonl'), 'utf8')
-    .trim()
-    .split('\n')
-    .map(row => JSON.parse(row))
-
 /**
  * Generates mutated files. `series` selects the version whose example file is included and whose settings are added.
  */
@@ -71,9 +59,10 @@ export function generateMutatedFiles(series: VersionSeries, count: number, seed:
   const random = createSeededRandom(seed)
   const { between, isTrue, oneOf } = random
   const base = readFileSync(join(import.meta.dirname, `base-${series}.yaml`), 'utf8')
+  const originals = [...loadCommittedFiles('whole-files.jsonl'), ...loadCorpusFiles()]
   // Prefer files that Cassandra accepts, so that most errors come from the edits.
-  const accepted = readCorpusRows().filter(({ verdicts }) => verdicts[series] === 'A')
-  const texts = [...accepted, ...accepted, ...accepted, ...readCorpusRows()].map(({ yaml }) => yaml)
+  const accepted = originals.filter(({ verdicts }) => verdicts[series] === 'A')
+  const texts = [...accepted, ...accepted, ...accepted, ...originals].map(({ yaml }) => yaml)
   texts.push(...Array<string>(Math.ceil(texts.length / 3)).fill(base))
   const settings = listTopLevelSettings(series)
   return Array.from({ length: count }, () => {

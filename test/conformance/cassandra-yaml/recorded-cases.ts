@@ -1,9 +1,9 @@
 /**
- * Loads the committed cassandra.yaml test cases with Cassandra's results: properties × values, combinations of
- * settings, and files from real repositories.
+ * Loads the cassandra.yaml test cases with Cassandra's results: properties × values, combinations of settings, and
+ * whole files.
  */
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 
 const directory = import.meta.dirname
@@ -70,19 +70,36 @@ export function removeKey(base: string, key: string): string {
   return kept.join('\n')
 }
 
-/** Yields whole files: combinations of settings, or files from real repositories with their comments removed. */
-export function* loadFileCases(
-  file: 'combinations.jsonl' | 'corpus.jsonl',
-  series: VersionSeries,
-): Iterable<RecordedCase> {
-  for (const row of readDataFile(file).trim().split('\n')) {
-    const {
-      name,
-      file: path,
-      verdicts,
-      yaml,
-    } = JSON.parse(row) as { name?: string; file?: string; verdicts: Record<string, string>; yaml: string }
-    const verdict = verdicts[series]
-    if (verdict !== undefined) yield { name: name ?? path ?? '', yaml, verdict }
-  }
+/** A complete cassandra.yaml with Cassandra's result for each version series that it was run on. */
+export interface RecordedFile {
+  readonly name: string
+  readonly yaml: string
+  readonly verdicts: { readonly [series: string]: string }
+}
+
+function readRecordedFiles(path: string): readonly RecordedFile[] {
+  return readFileSync(path, 'utf8')
+    .trim()
+    .split('\n')
+    .map(line => {
+      const { name, file, yaml, verdicts } = JSON.parse(line)
+      return { name: name ?? file, yaml, verdicts }
+    })
+}
+
+export function loadCommittedFiles(name: 'combinations.jsonl' | 'whole-files.jsonl'): readonly RecordedFile[] {
+  return readRecordedFiles(join(directory, name))
+}
+
+/** Loads the files of public repositories. Returns none if `FORETELL_CORPUS` is not set. */
+export function loadCorpusFiles(): readonly RecordedFile[] {
+  const root = process.env.FORETELL_CORPUS
+  return root ? readRecordedFiles(resolve(root, 'cassandra-yaml-verdicts.jsonl')) : []
+}
+
+/** Returns the files that have a result for a version series. */
+export function selectFileCases(files: readonly RecordedFile[], series: VersionSeries): readonly RecordedCase[] {
+  return files.flatMap(({ name, yaml, verdicts }) =>
+    verdicts[series] ? { name, yaml, verdict: verdicts[series] } : [],
+  )
 }

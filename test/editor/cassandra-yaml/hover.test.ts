@@ -2,21 +2,14 @@
  * Tests hovers in cassandra.yaml. Every key of every default file is documented; hovers show the values, differences
  * and estimates of the current cluster; secrets never appear.
  */
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import type { YamlEntry, YamlNode } from '../../../server/src/core/syntax/yaml/yaml-tree.ts'
 import { buildSnapshot } from '../../check.ts'
+import { describeFixturesAndCorpus } from '../../corpus-suites.ts'
 import { parseFixture } from '../../fixture.ts'
-
-const stockFolder = join(import.meta.dirname, '../../corpus/stock')
-const stockFiles = readdirSync(stockFolder).flatMap(version =>
-  readdirSync(join(stockFolder, version))
-    .filter(name => /^cassandra(?:_latest)?\.yaml$/.test(name))
-    .map(name => [version, name] as const),
-)
+import { readDefaultYamlFiles } from '../../read-corpus.ts'
 
 function* walkEntries(node: YamlNode | undefined): Iterable<YamlEntry> {
   if (node?.kind === 'mapping')
@@ -27,19 +20,19 @@ function* walkEntries(node: YamlNode | undefined): Iterable<YamlEntry> {
   if (node?.kind === 'sequence') for (const item of node.items) yield* walkEntries(item)
 }
 
-test.each(stockFiles)('documents every key in the default file of %s, %s', (version, name) => {
-  const series = version.startsWith('trunk') ? '6.0' : version.split('.').slice(0, 2).join('.')
-  const text = readFileSync(join(stockFolder, version, name), 'utf8')
-  const snapshot = buildSnapshot(parseFixture(`#- cassandra: ${series}\n#- cassandra.yaml\n${text}`))
-  const yaml = snapshot.parsed.get('cassandra.yaml')
-  const entries = yaml?.kind === 'cassandra-yaml' ? [...walkEntries(yaml.root)] : []
-  expect(entries.length).toBeGreaterThan(60)
-  const undocumented = entries.filter(({ key }) => {
-    const markdown = getHover(snapshot, 'cassandra.yaml', key.span.start + 1)?.markdown
-    // A name and a type alone do not count as documentation.
-    return markdown === undefined || !/\n\n[A-Z`][^\n]+\./.test(markdown)
+describeFixturesAndCorpus('default files', collection => {
+  test.each(readDefaultYamlFiles(collection))('documents every key in $path of $version', ({ series, text }) => {
+    const snapshot = buildSnapshot(parseFixture(`#- cassandra: ${series}\n#- cassandra.yaml\n${text}`))
+    const yaml = snapshot.parsed.get('cassandra.yaml')
+    const entries = yaml?.kind === 'cassandra-yaml' ? [...walkEntries(yaml.root)] : []
+    expect(entries.length).toBeGreaterThan(60)
+    const undocumented = entries.filter(({ key }) => {
+      const markdown = getHover(snapshot, 'cassandra.yaml', key.span.start + 1)?.markdown
+      // A name and a type alone do not count as documentation.
+      return markdown === undefined || !/\n\n[A-Z`][^\n]+\./.test(markdown)
+    })
+    expect(undocumented.map(({ key }) => key.text)).toEqual([])
   })
-  expect(undocumented.map(({ key }) => key.text)).toEqual([])
 })
 
 function hovered(text: string): string | undefined {

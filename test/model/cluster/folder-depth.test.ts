@@ -2,27 +2,28 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
+import { describeFixturesAndCorpus } from '../../corpus-suites.ts'
 import { readFolder } from '../../read-corpus.ts'
 import { summarizeAtDepth } from './grouping-fixtures.ts'
 
 const deploymentKinds = ['ansible', 'compose', 'kubernetes']
-const parents = [
-  'samples',
-  'test/corpus/multi-node',
-  'test/cases',
-  ...deploymentKinds.map(kind => `test/deployments/cases/${kind}`),
-]
+const parents = ['samples', 'test/cases', ...deploymentKinds.map(kind => `test/deployments/cases/${kind}`)]
 const workspaces = parents.flatMap(parent =>
   readdirSync(parent, { withFileTypes: true })
     .filter(entry => entry.isDirectory())
     .map(({ name }) => (existsSync(join(parent, name, 'files')) ? join(parent, name, 'files') : join(parent, name))),
 )
 
+function expectSameAtAnyDepth(files: readonly SourceFile[]): void {
+  const atRoot = summarizeAtDepth(files, '')
+  expect(summarizeAtDepth(files, 'infra/')).toEqual(atRoot)
+  expect(summarizeAtDepth(files, 'deploy/cassandra/')).toEqual(atRoot)
+}
+
 describe('a workspace in a subfolder', () => {
-  test.each(workspaces)('%s', folder => {
-    const files = readFolder(folder)
-    const atRoot = summarizeAtDepth(files, '')
-    expect(summarizeAtDepth(files, 'infra/')).toEqual(atRoot)
-    expect(summarizeAtDepth(files, 'deploy/cassandra/')).toEqual(atRoot)
+  test.each(workspaces)('%s', folder => expectSameAtAnyDepth(readFolder(folder)))
+  describeFixturesAndCorpus('repositories', collection => {
+    test.each(collection.readRepositories())('$name', ({ files }) => expectSameAtAnyDepth(files))
   })
 })
