@@ -45,6 +45,7 @@ mkdirSync(cache, { recursive: true })
 const forms = readdirSync(join(root, 'test/deployments')).filter(
   name => (form === undefined || name === form) && existsSync(join(root, 'test/deployments', name, 'ask.ts')),
 )
+if (forms.length === 0) throw new Error(`There is no conformance runner for ${form}.`)
 for (const name of forms) {
   const outfile = join(cache, `${name}.mjs`)
   await build({

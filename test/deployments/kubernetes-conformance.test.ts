@@ -2,7 +2,7 @@
  * Conformance test for random resources, against recorded output of k8ssandra-operator, cass-operator and the config
  * builder.
  *
- * `npm run conformance:deployments -- kubernetes` runs these programs again, on any number of resources.
+ * The output was recorded once. test/conformance/deployments/README.md describes how.
  */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

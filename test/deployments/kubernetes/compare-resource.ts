@@ -36,17 +36,7 @@ export type RecordedResource =
       }
     }
 
-/** Removes the settings that equal the image defaults, which makes the result small enough to commit. */
-export function stripDefaults(seed: number, recorded: RecordedResource): RecordedResource {
-  const defaults = readDefaultSettings(seed)
-  return mapSettings(recorded, yaml => {
-    const names = new Set([...Object.keys(defaults), ...Object.keys(yaml)])
-    const changedNames = [...names].filter(name => normalizeValue(yaml[name]) !== normalizeValue(defaults[name]))
-    return Object.fromEntries(changedNames.map(name => [name, Object.hasOwn(yaml, name) ? yaml[name]! : removedMarker]))
-  })
-}
-
-/** Reverses `stripDefaults`. */
+/** Adds the settings that the recording omits because they equal the image defaults. */
 export function restoreDefaults(seed: number, recorded: RecordedResource): RecordedResource {
   const defaults = readDefaultSettings(seed)
   return mapSettings(recorded, yaml =>
