@@ -1,7 +1,7 @@
 /**
  * Tests that no regular expression in Foretell is slow on any input, and that none is built from untrusted text.
  *
- * docs/regular-expressions.md records the results. `UPDATE=1 npx vitest run test/regular-expressions.test.ts` checks
+ * test/regular-expressions.md records the results. `UPDATE=1 npx vitest run test/regular-expressions.test.ts` checks
  * the expressions that have no result yet. Add `AGAIN=1` to check all of them.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -11,7 +11,7 @@ import { checkRegexComplexity, type RegexVerdict, removeLookarounds } from './re
 import { collectRegularExpressions, findRegExpCallsInFunctions } from './regular-expressions.ts'
 import { productFiles, repositoryRoot } from './source-files.ts'
 
-const pagePath = join(repositoryRoot, 'docs/regular-expressions.md')
+const pagePath = join(repositoryRoot, 'test/regular-expressions.md')
 const titles: Readonly<Record<RegexVerdict, string>> = {
   proven: 'Proven linear',
   searched: 'No slow text found',
