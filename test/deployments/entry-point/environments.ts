@@ -16,7 +16,7 @@ num_tokens: 16
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
-      # seeds is actually a comma-delimited list of addresses.
+      # seeds are separated by commas.
       - seeds: "127.0.0.1:7000"
 listen_address: localhost
 # broadcast_address: 1.2.3.4

@@ -116,7 +116,7 @@ describe('meshes', () => {
   test('include the addresses that hooks add to the interface', () => {
     const [mesh] = buildTestMeshes({
       'wg0.conf':
-        '[Interface]\nPostUp = /sbin/ip addr add dev %i 169.254.7.6/32 peer 169.254.6.7/32\nPostUp = ip -6 a add fd00::1/64 dev eth0\n',
+        '[Interface]\nPostUp = /sbin/ip addr add dev %i 10.77.0.1/32 peer 10.77.0.2/32\nPostUp = ip -6 a add fd00::1/64 dev eth0\n',
     })
     expect(mesh!.interfaces[0]!.addresses.map(({ network }) => network.length)).toEqual([32])
   })
