@@ -43,7 +43,7 @@ export function translateUnknownImage(container: Container): Container {
  * other.
  */
 const loopbackLinePattern =
-  /(?<![^\n])(?<key>(?:listen|rpc)_address:|[ \t]*- seeds:)[ \t]*["']?(?:localhost|127\.[\d.]+)(?::\d+)?["']?[ \t]*(?=\r?\n|$)/g
+  /(?<![^\n])(?<key>(?:listen|rpc)_address:|[ \t]*- seeds:)[ \t]*["']?(?:localhost|127\.[\d.]+)(?::\d+)?["']?[ \t]*(?=\r?\n|$|[ \t]#)/g
 
 export function maskLoopbackAddresses(yaml: MappedText, { declaration }: Container): MappedText {
   const parts: MappedText[] = []
