@@ -19,7 +19,7 @@ const fixtureSummaries: Readonly<Record<string, RepositorySummary>> = {
   'compose-with-config-folders': {
     nodes: ['dome1', 'dome2', 'lab1'],
     datacenters: ['summit', 'valley'],
-    keyspaces: ['exposures', 'scratch'],
+    keyspaces: ['exposures', 'scratch', 'trial'],
   },
   'compose-with-mounted-files': { nodes: ['node1', 'node2'], datacenters: ['dc1', 'dc2'], keyspaces: [] },
   // The service that only runs cqlsh is not a node, and neither is the exporter's cassandra.yml.
@@ -28,6 +28,8 @@ const fixtureSummaries: Readonly<Record<string, RepositorySummary>> = {
     datacenters: ['harbor', 'island'],
     keyspaces: ['timetable'],
   },
+  // The services get their files from `configs` or start with their own script. The third one is an application.
+  'custom-image': { nodes: ['node1', 'node2'], datacenters: ['datacenter1'], keyspaces: [] },
   'identical-files': { nodes: ['first', 'joining'], datacenters: ['datacenter1'], keyspaces: [] },
   // The folder `conf` does not provide a name, so its node is named after its address.
   'loopback-nodes': { nodes: ['127.0.0.1', 'second'], datacenters: ['datacenter1'], keyspaces: [] },
@@ -36,7 +38,7 @@ const fixtureSummaries: Readonly<Record<string, RepositorySummary>> = {
   'placeholder-address': empty,
   'scylla-compose': empty,
   'template-without-inventory': empty,
-  // Service names that both projects use get their folder as a prefix.
+  // Service names that both projects use get their folder as a prefix. The unmounted cassandra.yaml is not a node.
   'two-compose-projects': {
     nodes: ['c', 'large/a', 'large/b', 'small/a', 'small/b'],
     datacenters: ['east', 'west'],

@@ -28,13 +28,16 @@ describe('unrelated files in one folder (fixtures)', () => {
     expect(findings.filter(({ severity }) => severity === 'error').map(formatFinding)).toEqual([
       'empty-key.conf wireguard/unfilled-values',
       'own-key-as-peer.conf wireguard/peer-is-self',
+      'placeholders.conf wireguard/unfilled-values',
       'shared-prefix.conf wireguard/stolen-prefix',
     ])
   })
 
   test('reports warnings for misread values and for files that are rewritten on shutdown', () => {
     expect(findings.filter(({ severity }) => severity === 'warning').map(formatFinding)).toEqual([
+      'endpoint-without-brackets.conf wireguard/misread-value',
       'host-bits.conf wireguard/misread-value',
+      'network-as-address.conf wireguard/misread-value',
       'save-config.conf wireguard/rewritten-at-down',
     ])
   })
