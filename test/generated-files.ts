@@ -5,7 +5,6 @@
 import { rulePagesFolder } from '../server/src/core/help/documentation-url.ts'
 import { getForetellSchema } from '../server/src/core/help/foretell-schema.ts'
 import { generateChangesPage } from './generated-changes.ts'
-import { generateDefaultConfigsJson } from './generated-default-configs.ts'
 import { generateRulePages } from './generated-rule-pages.ts'
 import { generateVersionFiles } from './generated-versions.ts'
 import { renderFeaturesPage } from './lsp/protocol/features-page.ts'
@@ -22,7 +21,6 @@ export function generateFiles(): ReadonlyMap<string, string> {
     ['docs/sources.md', generateSourcesPage()],
     ['docs/changes.md', generateChangesPage()],
     ['docs/foretell.schema.json', `${JSON.stringify(getForetellSchema(), undefined, 2)}\n`],
-    ['server/src/core/catalog/versions/default-files.json', generateDefaultConfigsJson()],
     ...generateVersionFiles(),
   ])
 }
