@@ -189,9 +189,10 @@ seed_provider:
 
 test('offers no local consistency level to a workload that requires strong consistency', () => {
   const listFixTitles = (options: string) =>
-    getFindings(`#- cluster: 2x3\n${twoDatacenterSchema}${workload(`read: LOCAL_QUORUM, write: EACH_QUORUM${options}`)}`)
-      .filter(({ rule }) => rule === 'failure/lost-with-one-datacenter')
-      .map(finding => finding.fixes().map(({ title }) => title))
+    getFindings(
+      'failure/lost-with-one-datacenter',
+      `#- cluster: 2x3\n${twoDatacenterSchema}${workload(`read: LOCAL_QUORUM, write: EACH_QUORUM${options}`)}`,
+    ).map(finding => finding.fixes().map(({ title }) => title))
   expect(listFixTitles('')).toEqual([['Use LOCAL_QUORUM']])
   expect(listFixTitles(', strong: true')).toEqual([[]])
 })
