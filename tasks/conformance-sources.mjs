@@ -42,14 +42,14 @@ function missingWays(line, files) {
     files.flatMap(({ text }) => [...text.matchAll(/@Command\(\s*name\s*=\s*"(\w+)"/g)].map(match => match[1])),
   )
   const has = way => commands.has(way.split(' ')[1])
-  return Object.keys(activationOverrides).flatMap(name => {
+  return Object.keys(settingActivationOverrides).flatMap(name => {
     const { command } = findSettingNameInSeries(line, name) === undefined ? {} : getSettingActivation(line, name)
     const ways = command?.replace(' or ', ' or nodetool ').split(' or ') ?? []
     return ways.filter(way => !has(way)).map(way => `${line}: ${name} is not changed by ${way}`)
   })
 }
 
-const { activationOverrides } = await loadSources('server/src/core/catalog/setting-activation-table.ts')
+const { settingActivationOverrides } = await loadSources('server/src/core/catalog/setting-activation-table.ts')
 const { getSettingActivation } = await loadSources('server/src/core/catalog/setting-activation.ts')
 const { findSettingNameInSeries } = await loadSources('server/src/core/catalog/settings-catalog.ts')
 const wrongWays = []

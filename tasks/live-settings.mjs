@@ -128,9 +128,9 @@ const input = `/**
  * Settings that can be changed on a running node, and the command for each. Generated from the source of each version
  * by \`UPDATE=1 npm run conformance:live-settings\`. Do not edit: corrections go into setting-activation-table.ts.
  */
-import type { ActivationTable } from './setting-activation-table.ts'
+import type { SettingActivationTable } from './setting-activation-table.ts'
 
-export const liveSettings: ActivationTable = ${JSON.stringify(Object.fromEntries(rows))}
+export const liveSettings: SettingActivationTable = ${JSON.stringify(Object.fromEntries(rows))}
 `
 const format = [join(root, 'node_modules/@biomejs/biome/bin/biome'), 'format', `--stdin-file-path=${tablePath}`]
 const text = execFileSync(process.execPath, format, { cwd: root, input, encoding: 'utf8' })

@@ -2,7 +2,7 @@
  * Parser for fixtures: texts that hold several files and mark the findings expected in them. CONTRIBUTING.md describes
  * the notation. Marks are comments in the file's own format and stay in its text.
  */
-import { type CassandraVersion, parseVersion } from '../server/src/core/catalog/cassandra-version.ts'
+import { type CassandraVersion, parseCassandraVersion } from '../server/src/core/catalog/cassandra-version.ts'
 import { getLineText, offsetToPosition } from '../server/src/core/source/line-index.ts'
 import type { SourceFile } from '../server/src/core/source/source-file.ts'
 import { exampleHostConfig } from './example-mesh.ts'
@@ -57,7 +57,7 @@ export function parseFixture(text: string): Fixture {
     const [directive, value = ''] = section.header.split(': ')
     if (directive === 'cluster') addCluster(contents, value)
     else if (directive === 'mesh') addMesh(contents, Number(value))
-    else if (directive === 'cassandra') version = parseVersion(value)
+    else if (directive === 'cassandra') version = parseCassandraVersion(value)
     else if (directive === 'today') today = value
     else if (directive === 'isolated') isolated = true
     else if (directive === 'edit') before = [...contents].map(([path, content]) => ({ path, text: content }))

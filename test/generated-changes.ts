@@ -3,7 +3,7 @@
  * output for a sample.
  */
 import { printPlan } from '../server/src/cli/print-plan.ts'
-import { createLayout } from '../server/src/cli/terminal-text.ts'
+import { createTerminalLayout } from '../server/src/cli/terminal-text.ts'
 import { renderChangeMarkdown } from '../server/src/core/change-review/change-markdown.ts'
 import { buildChangeReport } from '../server/src/core/change-review/change-report.ts'
 import { formatCodeSpan } from '../server/src/core/format/escape.ts'
@@ -108,7 +108,7 @@ function renderExamplePlan(): string {
   const to = '10.20.1.13,10.20.2.13'
   const page = buildPlanPage(requirePlan('change-seeds', { to }, loadTwoDatacenters()))
   const command = `cd ${sample}\n$ foretell plan change-seeds --to ${to}`
-  return `\`\`\`text\n$ ${command}\n${printPlan(page, createLayout({ colors: false, columns: 100 }))}\`\`\``
+  return `\`\`\`text\n$ ${command}\n${printPlan(page, createTerminalLayout({ colors: false, columns: 100 }))}\`\`\``
 }
 
 function renderProcedureTable(): string {

@@ -1,5 +1,5 @@
 /** Generates docs/rules: one page for each group of rules, and an index. */
-import { printPretty } from '../server/src/cli/print-pretty.ts'
+import { printPrettyReport } from '../server/src/cli/print-pretty.ts'
 import { addToGroup } from '../server/src/core/collections/group-by.ts'
 import { getRuleDocsPath, getRuleGroup, rulePagesFolder } from '../server/src/core/help/documentation-url.ts'
 import { escapeOutsideCode } from '../server/src/core/help/page-blocks.ts'
@@ -10,7 +10,7 @@ import {
   renderRulePage,
 } from '../server/src/core/help/rule-page.ts'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
-import { type AnyRule, type Effect, severities, severityByEffect } from '../server/src/core/rules/rule.ts'
+import { type AnyRule, type FindingEffect, severities, severityByEffect } from '../server/src/core/rules/rule.ts'
 import { analyzeFixture } from './check.ts'
 import { parseFixture } from './fixture.ts'
 
@@ -29,7 +29,7 @@ export function generateRulePages(): ReadonlyMap<string, string> {
 const joinParagraphs = (paragraphs: readonly string[]): string => `${[generatedNote, ...paragraphs].join('\n\n')}\n`
 
 function renderIndex(groups: ReadonlyMap<string, readonly AnyRule[]>): string {
-  const effects = Object.keys(severityByEffect) as Effect[]
+  const effects = Object.keys(severityByEffect) as FindingEffect[]
   const severityRows = severities.map(severity => {
     const labels = effects.filter(effect => severityByEffect[effect] === severity).map(effect => effectLabels[effect])
     return `| ${severity} | ${labels.join('; ')} |`
@@ -78,7 +78,7 @@ function renderGroupPage(group: string, rules: readonly AnyRule[]): string {
  */
 function printExampleOutput(rule: AnyRule): string {
   const findings = analyzeFixture(parseFixture(rule.invalid)).findings.filter(finding => finding.rule === rule.id)
-  return printPretty({
+  return printPrettyReport({
     findings,
     files: 1,
     requestedFiles: 1,

@@ -2,13 +2,13 @@
  * The availability matrix: the result of each consistency level, by keyspace and client datacenter. It is a grid with
  * one tab stop. A screen reader reads each cell as a sentence, and moving to a cell or clicking it selects it.
  */
-import { isLikelyPartial } from '../../server/src/core/analysis/failure/outcome.ts'
+import { isLikelyPartlyUnavailable } from '../../server/src/core/analysis/failure/outcome.ts'
 import { formatUnavailableShare } from '../../server/src/core/format/percent.ts'
 import { formatTruncatedList } from '../../server/src/core/format/text-format.ts'
 import type { ComparedOutcome as Outcome } from '../../server/src/core/reports/failure-report.ts'
 import { enableArrowKeyNavigation } from './arrow-keys.ts'
 import { createElement } from './create-element.ts'
-import { buildMatrixRows, getColumnLabel, type MatrixGroup } from './matrix-rows.ts'
+import { type AvailabilityRowGroup, buildAvailabilityRows, getAvailabilityColumnLabel } from './matrix-rows.ts'
 
 const verdictSymbols: { readonly [V in Outcome['verdict']]: string } = {
   survives: '✓',
@@ -23,23 +23,24 @@ const verdictVerbs: { readonly [V in Outcome['verdict']]: string } = {
   unknown: 'may fail',
 }
 
-export interface MatrixCell {
+export interface AvailabilityCell {
   readonly outcome: Outcome
   /** The result as a sentence, without its period. */
   readonly description: string
 }
 
 /** Returns whether the request has the same bad result with all nodes up, so that the failure is not its cause. */
-export const isPreexisting = ({ verdict, before }: Outcome): boolean => verdict !== 'survives' && before === verdict
+export const isPreexistingOutcome = ({ verdict, before }: Outcome): boolean =>
+  verdict !== 'survives' && before === verdict
 
-export const getCellKey = (outcome: Outcome): string =>
-  [outcome.keyspace, outcome.operation, getColumnLabel(outcome), outcome.clientDatacenter].join(' ')
+export const getAvailabilityCellKey = (outcome: Outcome): string =>
+  [outcome.keyspace, outcome.operation, getAvailabilityColumnLabel(outcome), outcome.clientDatacenter].join(' ')
 
 const getDisplayedVerdict = (outcome: Outcome): Outcome['verdict'] =>
-  isLikelyPartial(outcome) ? 'partial' : outcome.verdict
+  isLikelyPartlyUnavailable(outcome) ? 'partial' : outcome.verdict
 
 /** The cell that the user selected before, and the consistency levels to prefer if there is none. */
-export interface CellPreference {
+export interface AvailabilityCellPreference {
   readonly key: string | undefined
   readonly levels: readonly string[]
 }
@@ -47,11 +48,14 @@ export interface CellPreference {
 /**
  * Returns the previously selected cell, or else a failing cell at a preferred level, or else any cell at such a level.
  */
-function selectCell(cells: readonly MatrixCell[], { key, levels }: CellPreference): MatrixCell | undefined {
+function selectCell(
+  cells: readonly AvailabilityCell[],
+  { key, levels }: AvailabilityCellPreference,
+): AvailabilityCell | undefined {
   const preferred = cells.filter(({ outcome }) => levels.includes(outcome.level))
   return (
-    cells.find(({ outcome }) => getCellKey(outcome) === key) ??
-    preferred.find(({ outcome }) => outcome.verdict !== 'survives' && !isPreexisting(outcome)) ??
+    cells.find(({ outcome }) => getAvailabilityCellKey(outcome) === key) ??
+    preferred.find(({ outcome }) => outcome.verdict !== 'survives' && !isPreexistingOutcome(outcome)) ??
     preferred[0] ??
     cells[0]
   )
@@ -59,11 +63,11 @@ function selectCell(cells: readonly MatrixCell[], { key, levels }: CellPreferenc
 
 export function renderAvailabilityMatrix(
   outcomes: readonly Outcome[],
-  preference: CellPreference,
-  onSelect: (cell: MatrixCell) => void,
-): { readonly table: HTMLElement; readonly selected: MatrixCell | undefined } {
-  const { columns, groups } = buildMatrixRows(outcomes)
-  const cells = new Map<Outcome | undefined, MatrixCell>()
+  preference: AvailabilityCellPreference,
+  onSelect: (cell: AvailabilityCell) => void,
+): { readonly table: HTMLElement; readonly selected: AvailabilityCell | undefined } {
+  const { columns, groups } = buildAvailabilityRows(outcomes)
+  const cells = new Map<Outcome | undefined, AvailabilityCell>()
   for (const group of groups)
     for (const outcome of group.rows.flatMap(row => row.cells))
       if (outcome) cells.set(outcome, { outcome, description: describeCell(group, outcome) })
@@ -126,19 +130,23 @@ export function renderAvailabilityMatrix(
 /**
  * Describes a cell. Names only the client datacenter that its explanation is about, even if the row stands for several.
  */
-function describeCell({ keyspaces }: MatrixGroup, outcome: Outcome): string {
+function describeCell({ keyspaces }: AvailabilityRowGroup, outcome: Outcome): string {
   const verdict = getDisplayedVerdict(outcome)
   const share = verdict === 'partial' && formatUnavailableShare(outcome.ring)
   const subject = `${keyspaces.length === 1 ? 'Keyspace' : 'Keyspaces'} ${formatTruncatedList(keyspaces, 3)}`
-  const request = `${subject}, clients in ${outcome.clientDatacenter}: ${getColumnLabel(outcome)}`
+  const request = `${subject}, clients in ${outcome.clientDatacenter}: ${getAvailabilityColumnLabel(outcome)}`
   const result =
     verdict === 'survives' && outcome.dependsOnCoordinator ? 'fails on some coordinators' : verdictVerbs[verdict]
-  const preexistingNote = isPreexisting(outcome) ? ' even with all nodes up' : ''
+  const preexistingNote = isPreexistingOutcome(outcome) ? ' even with all nodes up' : ''
   const baseNote = outcome.onBase ? `. Without your changes it ${verdictVerbs[outcome.onBase]}` : ''
   return `${request} ${result}${preexistingNote}${share ? ` (${share} of the data is unavailable)` : ''}${baseNote}`
 }
 
-function renderCell(cell: MatrixCell, isSelected: boolean, onSelect: (cell: MatrixCell) => void): HTMLElement {
+function renderCell(
+  cell: AvailabilityCell,
+  isSelected: boolean,
+  onSelect: (cell: AvailabilityCell) => void,
+): HTMLElement {
   const { outcome, description } = cell
   const verdict = getDisplayedVerdict(outcome)
   const share = verdict === 'partial' && formatUnavailableShare(outcome.ring)
@@ -152,9 +160,9 @@ function renderCell(cell: MatrixCell, isSelected: boolean, onSelect: (cell: Matr
     'td',
     {
       role: 'gridcell',
-      class: `${verdict}${isPreexisting(outcome) && !outcome.onBase ? ' standing' : ''}${isSelected ? ' chosen' : ''}`,
+      class: `${verdict}${isPreexistingOutcome(outcome) && !outcome.onBase ? ' standing' : ''}${isSelected ? ' chosen' : ''}`,
       tabindex: isSelected ? 0 : -1,
-      'data-id': getCellKey(outcome),
+      'data-id': getAvailabilityCellKey(outcome),
       title: description,
       onclick: select,
       onfocus: select,

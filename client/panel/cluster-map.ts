@@ -6,29 +6,33 @@
  */
 
 import { pluralize } from '../../server/src/core/format/text-format.ts'
-import type { ClusterMap, MapLink, MapSite } from '../../server/src/core/reports/cluster-map.ts'
+import type { ClusterMap, ClusterMapDatacenter, ClusterMapLink } from '../../server/src/core/reports/cluster-map.ts'
 import { enableArrowKeyNavigation } from './arrow-keys.ts'
 import { createElement, createSvgElement } from './create-element.ts'
-import type { CellSize, MapLayout, RackBox, SiteBox } from './map-layout.ts'
+import type { ClusterMapLayout, MapNodeSize, RackBox, SiteBox } from './map-layout.ts'
 
-export interface RenderedMap {
+export interface RenderedClusterMap {
   readonly stage: HTMLElement
-  readonly layout: MapLayout
+  readonly layout: ClusterMapLayout
   /** Marks the given failure targets as down. */
   show(lose: readonly string[]): void
   /** Highlights the nodes whose name or address contains the text. Returns the number of matches and the first one. */
   search(text: string): { readonly matchCount: number; readonly firstMatch: HTMLElement | undefined }
 }
 
-export interface MapEvents {
+export interface ClusterMapEvents {
   /** Called when a failure target is clicked, with the id that `simulate` accepts. */
   toggle(id: string): void
   /** Called when the tunnels between two sites, or within one site, are clicked. */
-  openLink(link: MapLink): void
+  openLink(link: ClusterMapLink): void
 }
 
-export function renderMap(map: ClusterMap, layout: MapLayout, events: MapEvents): RenderedMap {
-  const findInternalLink = (site: MapSite) =>
+export function renderClusterMap(
+  map: ClusterMap,
+  layout: ClusterMapLayout,
+  events: ClusterMapEvents,
+): RenderedClusterMap {
+  const findInternalLink = (site: ClusterMapDatacenter) =>
     map.links.find(({ between }) => between[0] === site.name && between[1] === site.name)
   const lines = layout.links.map(({ link, path }) =>
     createSvgElement('path', {
@@ -73,11 +77,16 @@ export function renderMap(map: ClusterMap, layout: MapLayout, events: MapEvents)
   }
 }
 
-const getLinkId = ({ between }: MapLink) => between.join(' – ')
+const getLinkId = ({ between }: ClusterMapLink) => between.join(' – ')
 const toBoxStyle = ({ x, y, width, height }: RackBox | SiteBox) =>
   `left:${x}px;top:${y}px;width:${width}px;height:${height}px`
 
-function renderSite(box: SiteBox, cell: CellSize, internalLink: MapLink | undefined, events: MapEvents): HTMLElement {
+function renderSite(
+  box: SiteBox,
+  cell: MapNodeSize,
+  internalLink: ClusterMapLink | undefined,
+  events: ClusterMapEvents,
+): HTMLElement {
   const { site, racks } = box
   const nodeCount = racks.reduce((sum, { rack }) => sum + rack.nodes.length, 0)
   const name = site.name || 'unknown DC'
@@ -109,7 +118,7 @@ function renderSite(box: SiteBox, cell: CellSize, internalLink: MapLink | undefi
   )
 }
 
-function renderRack(box: RackBox, site: MapSite, cell: CellSize): HTMLElement {
+function renderRack(box: RackBox, site: ClusterMapDatacenter, cell: MapNodeSize): HTMLElement {
   const { rack, columns } = box
   const name = rack.name || 'unknown rack'
   const isSelectable = rack.name !== '' && site.name !== ''
@@ -163,7 +172,7 @@ function renderTargetButton(id: string | undefined, kind: string, name: string, 
   )
 }
 
-function renderLinkButton(link: MapLink, events: MapEvents, style?: string): HTMLElement {
+function renderLinkButton(link: ClusterMapLink, events: ClusterMapEvents, style?: string): HTMLElement {
   const [a, b] = link.between
   const location = a === b ? `inside ${a}` : `between ${a} and ${b}`
   const label = `${pluralize(link.count, 'tunnel')} ${location}`
@@ -199,7 +208,7 @@ function markDownTargets(stage: HTMLElement, map: ClusterMap, downIds: ReadonlyS
   for (const link of map.links) markDownTunnels(stage, link, downIds)
 }
 
-function markDownTunnels(stage: HTMLElement, link: MapLink, downIds: ReadonlySet<string>): void {
+function markDownTunnels(stage: HTMLElement, link: ClusterMapLink, downIds: ReadonlySet<string>): void {
   const downCount = link.tunnels.filter(name => downIds.has(`tunnel:${name}`)).length
   for (const linkElement of stage.querySelectorAll(`[data-link="${CSS.escape(getLinkId(link))}"]`)) {
     linkElement.classList.toggle('lost', downCount > 0 && downCount === link.count)
@@ -222,7 +231,7 @@ function isAncestorDown(button: HTMLElement, downIds: ReadonlySet<string>): bool
   )
 }
 
-function searchNodes(stage: HTMLElement, text: string): ReturnType<RenderedMap['search']> {
+function searchNodes(stage: HTMLElement, text: string): ReturnType<RenderedClusterMap['search']> {
   const query = text.trim().toLowerCase()
   stage.classList.toggle('searched', query !== '')
   const matches: HTMLElement[] = []

@@ -1,12 +1,12 @@
 /** Section with latency, load and recovery time estimates. Each one expands to its formula, inputs and source. */
-import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
+import type { ClusterFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import type { DerivedEstimate } from '../../server/src/core/simulation/estimates/cluster-estimate.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 
 /** The titles of the expanded estimates, which are kept when the page is redrawn. */
 const expandedTitles = new Set<string>()
 
-export function renderEstimates({ numbers, links }: ClusterFailure): readonly HTMLElement[] {
+export function renderEstimates({ numbers, links }: ClusterFailureReport): readonly HTMLElement[] {
   const estimates = [...numbers, ...links]
   if (estimates.length === 0) return []
   const title = 'Latency, load and recovery time'

@@ -1,11 +1,11 @@
 /** Badges on the map: the extra read load on the remaining nodes, and how much of each link writes use. */
-import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
+import type { ClusterFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { createElement } from './create-element.ts'
 
-export type MapEstimates = Pick<ClusterFailure, 'numbers' | 'links'>
+export type ClusterMapEstimates = Pick<ClusterFailureReport, 'numbers' | 'links'>
 
 /** Updates the badges. Without estimates, as while a simulation is running, all badges are removed. */
-export function showBadges(stage: HTMLElement, estimates: MapEstimates | undefined): void {
+export function showClusterMapBadges(stage: HTMLElement, estimates: ClusterMapEstimates | undefined): void {
   // With several workloads, a node shows the one whose load grows most.
   const loads = (estimates?.numbers ?? []).filter(({ nodes }) => nodes).sort((a, b) => a.value - b.value)
   const loadByNodeId = new Map(loads.flatMap(load => load.nodes!.map(name => [`node:${name}`, load])))

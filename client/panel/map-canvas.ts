@@ -1,41 +1,41 @@
 /** Viewport of the cluster map. It handles zooming and scrolling, and picks the layout that fits best. */
 
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
-import { type MapEvents, type RenderedMap, renderMap } from './cluster-map.ts'
+import { type ClusterMapEvents, type RenderedClusterMap, renderClusterMap } from './cluster-map.ts'
 import { createElement } from './create-element.ts'
-import { type MapEstimates, showBadges } from './map-badges.ts'
-import { chooseBestLayout, computeFitScale } from './map-layout.ts'
+import { type ClusterMapEstimates, showClusterMapBadges } from './map-badges.ts'
+import { chooseBestMapLayout, computeFitScale } from './map-layout.ts'
 
 const [minZoom, maxZoom] = [0.15, 8]
 
 export interface MapCanvas {
   readonly view: HTMLElement
   /** Shows a map with a failure. The map is redrawn only if `map` is a different object than before. */
-  show(map: ClusterMap, lose: readonly string[], estimates: MapEstimates | undefined): void
+  show(map: ClusterMap, lose: readonly string[], estimates: ClusterMapEstimates | undefined): void
   zoomBy(factor: number): void
   zoomToFit(): void
-  search(text: string): ReturnType<RenderedMap['search']>
+  search(text: string): ReturnType<RenderedClusterMap['search']>
 }
 
 interface CurrentMap {
   readonly map: ClusterMap
-  readonly rendered: RenderedMap
+  readonly rendered: RenderedClusterMap
 }
 
-export function createMapCanvas(events: MapEvents): MapCanvas {
+export function createClusterMapCanvas(events: ClusterMapEvents): MapCanvas {
   const view = createElement('div', { class: 'view' })
   let current: CurrentMap | undefined
   let [downIds, query, zoom]: [readonly string[], string, number] = [[], '', 1]
-  let badges: MapEstimates | undefined
+  let badges: ClusterMapEstimates | undefined
   const getAvailableSize = () => ({
     width: Math.max(1, view.clientWidth - 24),
     height: Math.max(1, view.clientHeight - 24),
   })
   const draw = (map: ClusterMap): CurrentMap => {
-    current = { map, rendered: renderMap(map, chooseBestLayout(map, getAvailableSize()), events) }
+    current = { map, rendered: renderClusterMap(map, chooseBestMapLayout(map, getAvailableSize()), events) }
     view.replaceChildren(current.rendered.stage)
     current.rendered.show(downIds)
-    showBadges(current.rendered.stage, badges)
+    showClusterMapBadges(current.rendered.stage, badges)
     current.rendered.search(query)
     return current
   }
@@ -49,7 +49,7 @@ export function createMapCanvas(events: MapEvents): MapCanvas {
   }
   const zoomToFit = () => {
     if (!current || view.clientWidth === 0) return
-    const isBestLayout = chooseBestLayout(current.map, getAvailableSize()).width === current.rendered.layout.width
+    const isBestLayout = chooseBestMapLayout(current.map, getAvailableSize()).width === current.rendered.layout.width
     const { layout } = (isBestLayout ? current : draw(current.map)).rendered
     zoomTo(Math.min(1.25, Math.max(computeFitScale(layout, getAvailableSize()), 0.35)))
   }
@@ -67,7 +67,7 @@ export function createMapCanvas(events: MapEvents): MapCanvas {
       badges = estimates
       if (current?.map === map) {
         current.rendered.show(lose)
-        showBadges(current.rendered.stage, badges)
+        showClusterMapBadges(current.rendered.stage, badges)
         return
       }
       const isNewCluster = current?.map.cluster !== map.cluster

@@ -4,49 +4,54 @@
  * Sites are arranged in one or two columns with a gap between them, so that a line between two sites never crosses a
  * third.
  */
-import type { ClusterMap, MapLink, MapRack, MapSite } from '../../server/src/core/reports/cluster-map.ts'
+import type {
+  ClusterMap,
+  ClusterMapDatacenter,
+  ClusterMapLink,
+  ClusterMapRack,
+} from '../../server/src/core/reports/cluster-map.ts'
 
-export interface Box {
+export interface LayoutBox {
   readonly x: number
   readonly y: number
   readonly width: number
   readonly height: number
 }
-export interface RackBox extends Box {
-  readonly rack: MapRack
+export interface RackBox extends LayoutBox {
+  readonly rack: ClusterMapRack
   /** The number of nodes per row. */
   readonly columns: number
 }
-export interface SiteBox extends Box {
-  readonly site: MapSite
+export interface SiteBox extends LayoutBox {
+  readonly site: ClusterMapDatacenter
   /** Rack positions are relative to the site. */
   readonly racks: readonly RackBox[]
 }
-export interface LinkPath {
-  readonly link: MapLink
+export interface MapLinkSvgPath {
+  readonly link: ClusterMapLink
   /** The `d` attribute of an SVG path. */
   readonly path: string
   /** The position of the link's label. */
   readonly x: number
   readonly y: number
 }
-export interface MapLayout {
+export interface ClusterMapLayout {
   readonly width: number
   readonly height: number
   /** The number of columns of sites. */
   readonly columns: 1 | 2
   /** The size of one node. */
-  readonly cell: CellSize
+  readonly cell: MapNodeSize
   readonly sites: readonly SiteBox[]
-  readonly links: readonly LinkPath[]
+  readonly links: readonly MapLinkSvgPath[]
 }
-export interface CellSize {
+export interface MapNodeSize {
   readonly name: 'card' | 'compact' | 'dot'
   readonly width: number
   readonly height: number
 }
 
-const cellSizes: readonly (CellSize & { readonly maxNodes: number })[] = [
+const cellSizes: readonly (MapNodeSize & { readonly maxNodes: number })[] = [
   { name: 'card', width: 104, height: 34, maxNodes: 30 },
   { name: 'compact', width: 56, height: 22, maxNodes: 200 },
   { name: 'dot', width: 15, height: 15, maxNodes: Number.POSITIVE_INFINITY },
@@ -61,17 +66,20 @@ const [columnGap, rowGap] = [150, 56]
 const bendPerSite = 34
 
 /** Returns the layout that can be drawn largest in a view. */
-export function chooseBestLayout(map: ClusterMap, view: Pick<Box, 'width' | 'height'>): MapLayout {
+export function chooseBestMapLayout(map: ClusterMap, view: Pick<LayoutBox, 'width' | 'height'>): ClusterMapLayout {
   const layouts = map.sites.length > 1 ? [computeLayout(map, 2), computeLayout(map, 1)] : [computeLayout(map, 1)]
   return layouts.reduce((best, layout) => (computeFitScale(layout, view) > computeFitScale(best, view) ? layout : best))
 }
 
 /** Returns the zoom factor at which the whole layout fits in a view. */
-export function computeFitScale({ width, height }: MapLayout, view: Pick<Box, 'width' | 'height'>): number {
+export function computeFitScale(
+  { width, height }: ClusterMapLayout,
+  view: Pick<LayoutBox, 'width' | 'height'>,
+): number {
   return Math.min(view.width / width, view.height / height)
 }
 
-function computeLayout({ sites, links }: ClusterMap, columns: 1 | 2): MapLayout {
+function computeLayout({ sites, links }: ClusterMap, columns: 1 | 2): ClusterMapLayout {
   const nodeCount = sites.reduce(
     (sum, { racks }) => sum + racks.reduce((total, rack) => total + rack.nodes.length, 0),
     0,
@@ -105,7 +113,7 @@ function computeLayout({ sites, links }: ClusterMap, columns: 1 | 2): MapLayout 
   }
 }
 
-function layOutRacks(site: MapSite, cell: CellSize): Omit<SiteBox, 'site' | 'x' | 'y'> {
+function layOutRacks(site: ClusterMapDatacenter, cell: MapNodeSize): Omit<SiteBox, 'site' | 'x' | 'y'> {
   const racksPerRow = site.racks.length <= 4 ? site.racks.length : Math.ceil(Math.sqrt(site.racks.length) * 1.3)
   const racks: RackBox[] = []
   let [x, y, rowHeight, maxWidth] = [padding, siteHeaderHeight, 0, 0]
@@ -129,11 +137,11 @@ function layOutRacks(site: MapSite, cell: CellSize): Omit<SiteBox, 'site' | 'x' 
 }
 
 /** Routes the line of a link. Tunnels within one site get no line, because they are shown beside the site's name. */
-function routeLink(link: MapLink, sites: readonly SiteBox[], columns: number): readonly LinkPath[] {
+function routeLink(link: ClusterMapLink, sites: readonly SiteBox[], columns: number): readonly MapLinkSvgPath[] {
   const [a, b] = link.between.map(name => sites.findIndex(({ site }) => site.name === name)) as [number, number]
   if (a === b || a < 0 || b < 0) return []
   const [first, second] = [sites[Math.min(a, b)]!, sites[Math.max(a, b)]!]
-  const getCenterY = (box: Box) => box.y + box.height / 2
+  const getCenterY = (box: LayoutBox) => box.y + box.height / 2
   if (a % columns !== b % columns) {
     const [left, right] = first.x < second.x ? [first, second] : [second, first]
     const [from, to] = [

@@ -1,7 +1,7 @@
 /** Map pane: the cluster map with its search field, zoom buttons and the list of tunnels between two sites. */
-import type { MapLink } from '../../server/src/core/reports/cluster-map.ts'
+import type { ClusterMapLink } from '../../server/src/core/reports/cluster-map.ts'
 import { createElement } from './create-element.ts'
-import { createMapCanvas, type MapCanvas } from './map-canvas.ts'
+import { createClusterMapCanvas, type MapCanvas } from './map-canvas.ts'
 
 /** A longer list of tunnels would be unreadable. The user finds the others by searching. */
 const maxListedTunnels = 60
@@ -12,21 +12,21 @@ export interface MapPane {
 }
 
 /** Creates the pane. `onChange` is called with the ids of all targets that are now down. */
-export function createMapPane(onChange: (lose: readonly string[]) => void): MapPane {
+export function createClusterMapPane(onChange: (lose: readonly string[]) => void): MapPane {
   let downIds: readonly string[] = []
-  let openedLink: MapLink | undefined
+  let openedLink: ClusterMapLink | undefined
   const toggle = (ids: readonly string[]) => {
     const areAllDown = ids.every(id => downIds.includes(id))
     onChange(areAllDown ? downIds.filter(id => !ids.includes(id)) : [...new Set([...downIds, ...ids])])
   }
   const tray = createElement('div', { class: 'tray', hidden: true })
-  const openLink = (link: MapLink | undefined) => {
+  const openLink = (link: ClusterMapLink | undefined) => {
     openedLink = link
     tray.hidden = !link
     const close = () => openLink(undefined)
     if (link) tray.replaceChildren(...renderTunnelList(link, { downIds, search: search.value, toggle, close }))
   }
-  const canvas = createMapCanvas({
+  const canvas = createClusterMapCanvas({
     toggle: id => toggle([id]),
     openLink(link) {
       if (link.count === 1 && link.tunnels[0] !== undefined) toggle([`tunnel:${link.tunnels[0]}`])
@@ -81,7 +81,7 @@ interface TrayState {
   close(): void
 }
 
-function renderTunnelList(link: MapLink, { downIds, search, toggle, close }: TrayState): readonly HTMLElement[] {
+function renderTunnelList(link: ClusterMapLink, { downIds, search, toggle, close }: TrayState): readonly HTMLElement[] {
   const [a, b] = link.between
   const ids = link.tunnels.map(name => `tunnel:${name}`)
   const query = search.trim().toLowerCase()

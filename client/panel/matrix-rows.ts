@@ -4,36 +4,36 @@
  * Keyspaces share rows only if every explanation is the same for all of them. Client datacenters share a row if their
  * results are equal.
  */
-import { levelOrder } from '../../server/src/core/analysis/requests/level-order.ts'
+import { consistencyLevelOrder } from '../../server/src/core/analysis/requests/level-order.ts'
 import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import type { ComparedOutcome as Outcome } from '../../server/src/core/reports/failure-report.ts'
 
-export interface MatrixRow {
+export interface AvailabilityRow {
   readonly clients: readonly string[]
   /** One outcome per column, taken from the first keyspace and the first client datacenter. */
   readonly cells: readonly (Outcome | undefined)[]
 }
-export interface MatrixGroup {
+export interface AvailabilityRowGroup {
   readonly keyspaces: readonly string[]
-  readonly rows: readonly MatrixRow[]
+  readonly rows: readonly AvailabilityRow[]
 }
-export interface MatrixRows {
+export interface AvailabilityMatrixRows {
   /** Consistency levels, weakest first. */
   readonly columns: readonly string[]
-  readonly groups: readonly MatrixGroup[]
+  readonly groups: readonly AvailabilityRowGroup[]
 }
 
-const getColumnRank = (column: string) => levelOrder.indexOf(column.split(',')[0] as Outcome['level'])
+const getColumnRank = (column: string) => consistencyLevelOrder.indexOf(column.split(',')[0] as Outcome['level'])
 
-export function getColumnLabel({ level, commitLevel }: Pick<Outcome, 'level' | 'commitLevel'>): string {
+export function getAvailabilityColumnLabel({ level, commitLevel }: Pick<Outcome, 'level' | 'commitLevel'>): string {
   return commitLevel === undefined ? level : `${level}, commit ${commitLevel}`
 }
 
-export function buildMatrixRows(outcomes: readonly Outcome[]): MatrixRows {
-  const columns = [...new Set(outcomes.map(getColumnLabel))].sort(
+export function buildAvailabilityRows(outcomes: readonly Outcome[]): AvailabilityMatrixRows {
+  const columns = [...new Set(outcomes.map(getAvailabilityColumnLabel))].sort(
     (a, b) => getColumnRank(a) - getColumnRank(b) || (a < b ? -1 : 1),
   )
-  const groups = new Map<string, { keyspaces: string[]; rows: readonly MatrixRow[] }>()
+  const groups = new Map<string, { keyspaces: string[]; rows: readonly AvailabilityRow[] }>()
   for (const [keyspace, keyspaceOutcomes] of groupBy(outcomes, outcome => outcome.keyspace)) {
     const rows = mergeClientRows(keyspaceOutcomes, columns)
     const key = JSON.stringify(
@@ -46,10 +46,10 @@ export function buildMatrixRows(outcomes: readonly Outcome[]): MatrixRows {
   return { columns, groups: [...groups.values()] }
 }
 
-function mergeClientRows(outcomes: readonly Outcome[], columns: readonly string[]): readonly MatrixRow[] {
-  const rows = new Map<string, { clients: string[]; cells: MatrixRow['cells'] }>()
+function mergeClientRows(outcomes: readonly Outcome[], columns: readonly string[]): readonly AvailabilityRow[] {
+  const rows = new Map<string, { clients: string[]; cells: AvailabilityRow['cells'] }>()
   for (const [client, clientOutcomes] of groupBy(outcomes, outcome => outcome.clientDatacenter)) {
-    const cells = columns.map(column => clientOutcomes.find(outcome => getColumnLabel(outcome) === column))
+    const cells = columns.map(column => clientOutcomes.find(outcome => getAvailabilityColumnLabel(outcome) === column))
     const key = JSON.stringify(cells.map(getDisplayedValues))
     const existing = rows.get(key)
     if (existing) existing.clients.push(client)

@@ -4,14 +4,14 @@
  * The page does not depend on an editor, so a saved page or any other host with the same data shows the same content.
  */
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
-import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
+import type { ClusterFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
 import type { PrecomputedSimulations } from '../../server/src/core/reports/precomputed-simulations.ts'
 import type { SmallestFailure } from '../../server/src/core/reports/smallest-failure.ts'
 import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
 
 /** A message from the host to the page. It holds what has changed, and omitted fields keep their previous values. */
-export interface HostMessage {
+export interface MessageToWhatIfPage {
   /** Sent when files have changed, not on every click. */
   readonly clusters?: readonly ClusterMap[]
   /** The current state of the page. */
@@ -43,14 +43,14 @@ export interface WhatIfState {
 export interface WhatIfResult {
   /** The failure targets that were down in this simulation. */
   readonly lose: readonly string[]
-  readonly failure: ClusterFailure
+  readonly failure: ClusterFailureReport
   readonly advice: readonly OutageAdvice[]
   /** Explains how to read the matrix during a comparison with a branch. */
   readonly compared?: string | undefined
 }
 
 /** A message from the page to the host. */
-export type PageMessage =
+export type MessageFromWhatIfPage =
   | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' }
   | {
       readonly kind: 'lose'

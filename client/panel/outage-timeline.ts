@@ -2,7 +2,7 @@
 import { formatDuration } from '../../server/src/core/format/duration.ts'
 import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
 import type { ClusterEstimate } from '../../server/src/core/simulation/estimates/cluster-estimate.ts'
-import type { TimelineEntry } from '../../server/src/core/simulation/failure-timeline.ts'
+import type { ReportedTimelineEntry } from '../../server/src/core/simulation/failure-timeline.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 
 /** The range of the slider. Its scale is logarithmic, so each step adds a few percent. */
@@ -16,7 +16,7 @@ const secondsToStep = (seconds: number) =>
 let selectedStep = secondsToStep(3600)
 
 export function renderOutageTimeline(
-  timeline: readonly TimelineEntry[],
+  timeline: readonly ReportedTimelineEntry[],
   advice: readonly OutageAdvice[],
   estimates: readonly ClusterEstimate[],
 ): HTMLElement {
@@ -99,7 +99,7 @@ function renderDurationBars(outageSeconds: number, deliverySeconds: number): rea
  * if foretell.yaml declares no writes.
  */
 function createDeliveryEstimator(
-  timeline: readonly TimelineEntry[],
+  timeline: readonly ReportedTimelineEntry[],
   estimates: readonly ClusterEstimate[],
 ): ((seconds: number) => number) | undefined {
   const oneHourEstimate = estimates.find(

@@ -1,7 +1,7 @@
 /** Input field in which the user tries a replication other than the one in the files. */
 import { createElement } from './create-element.ts'
 
-export interface ReplicationField {
+export interface ReplicationInputField {
   readonly form: HTMLElement
   /** Keeps what the user is typing, unless the replication in effect has changed. */
   show(replication: string, example: string): void
@@ -11,7 +11,7 @@ export interface ReplicationField {
  * Creates the field. `apply` is called on Enter and when the field is cleared. An empty string stands for the
  * replication in the files.
  */
-export function createReplicationField(apply: (replication: string) => void): ReplicationField {
+export function createReplicationInputField(apply: (replication: string) => void): ReplicationInputField {
   let appliedReplication = ''
   const input = createElement('input', {
     type: 'search',

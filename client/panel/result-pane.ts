@@ -4,9 +4,14 @@
 
 import { listCommonLevels } from '../../server/src/core/analysis/requests/level-order.ts'
 import { capitalize } from '../../server/src/core/format/text-format.ts'
-import type { ClusterFailure, ComparedOutcome } from '../../server/src/core/reports/failure-report.ts'
+import type { ClusterFailureReport, ComparedOutcome } from '../../server/src/core/reports/failure-report.ts'
 import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
-import { getCellKey, isPreexisting, type MatrixCell, renderAvailabilityMatrix } from './availability-matrix.ts'
+import {
+  type AvailabilityCell,
+  getAvailabilityCellKey,
+  isPreexistingOutcome,
+  renderAvailabilityMatrix,
+} from './availability-matrix.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 import { renderEstimates } from './estimates-section.ts'
 import type { WhatIfState } from './messages.ts'
@@ -44,12 +49,13 @@ export function renderResultPane(state: WhatIfState, events: ResultPaneEvents): 
       outcome.operation === operation && (showsAllLevels || operation === 'lwt' || levels.includes(outcome.level)),
   )
   const explanation = createElement('div', { class: 'why' })
-  const showExplanation = (cell: MatrixCell) => explanation.replaceChildren(...renderExplanation(cell, state, events))
+  const showExplanation = (cell: AvailabilityCell) =>
+    explanation.replaceChildren(...renderExplanation(cell, state, events))
   const { table, selected } = renderAvailabilityMatrix(
     visibleOutcomes,
     { key: selectedCellKey, levels: [...workloadLevels, 'LOCAL_QUORUM'] },
     cell => {
-      selectedCellKey = getCellKey(cell.outcome)
+      selectedCellKey = getAvailabilityCellKey(cell.outcome)
       showExplanation(cell)
     },
   )
@@ -98,7 +104,7 @@ function renderTabBar(tabs: readonly (typeof operations)[number][], { redraw }: 
 
 /** Renders the reason for a cell's result, and the button that finds the smallest set of nodes that breaks it. */
 function renderExplanation(
-  { outcome, description }: MatrixCell,
+  { outcome, description }: AvailabilityCell,
   { cluster, lose, replication, smallest, savedOn }: WhatIfState,
   events: ResultPaneEvents,
 ): readonly HTMLElement[] {
@@ -146,13 +152,13 @@ function renderExplanation(
   ]
 }
 
-function renderFootnotes(failure: ClusterFailure, visibleOutcomes: readonly ComparedOutcome[]): HTMLElement {
+function renderFootnotes(failure: ClusterFailureReport, visibleOutcomes: readonly ComparedOutcome[]): HTMLElement {
   const summaryLines = new Set(failure.says.map(({ says }) => says))
   const notes = [
     ...(visibleOutcomes.some(({ verdict }) => verdict === 'partial' || verdict === 'unknown')
       ? ['◐ Part of the data is unavailable. The percentage is the unavailable share, and ~ marks an estimate.']
       : []),
-    ...(visibleOutcomes.some(isPreexisting) ? ['Gray: the request fails even with all nodes up.'] : []),
+    ...(visibleOutcomes.some(isPreexistingOutcome) ? ['Gray: the request fails even with all nodes up.'] : []),
     ...(visibleOutcomes.some(outcome => outcome.dependsOnCoordinator)
       ? ['* The request fails on some coordinators.']
       : []),

@@ -11,14 +11,14 @@ import type {
   PrecomputedSimulations,
 } from '../../server/src/core/reports/precomputed-simulations.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
-import { createMapPane } from './map-pane.ts'
-import type { HostMessage, PageMessage, WhatIfResult, WhatIfState } from './messages.ts'
-import { createReplicationField } from './replication-field.ts'
+import { createClusterMapPane } from './map-pane.ts'
+import type { MessageFromWhatIfPage, MessageToWhatIfPage, WhatIfResult, WhatIfState } from './messages.ts'
+import { createReplicationInputField } from './replication-field.ts'
 import { renderResultPane } from './result-pane.ts'
 import { renderSummaryPane } from './summary-pane.ts'
 
 interface WebviewHost {
-  postMessage(message: PageMessage): void
+  postMessage(message: MessageFromWhatIfPage): void
   setState(state: unknown): void
 }
 declare const acquireVsCodeApi: undefined | (() => WebviewHost)
@@ -30,8 +30,8 @@ const host: WebviewHost =
     ? acquireVsCodeApi()
     : { postMessage: () => undefined, setState: () => undefined }
 const page = document.querySelector('main')!
-const mapView = createMapPane(lose => updateSelection({ lose }))
-const replicationInput = createReplicationField(replication => updateSelection({ replication }))
+const mapView = createClusterMapPane(lose => updateSelection({ lose }))
+const replicationInput = createReplicationInputField(replication => updateSelection({ replication }))
 const headerBar = createElement('header', {})
 const summaryContainer = createElement('div', { class: 'told' })
 const resultContainer = createElement('div', { class: 'answer' })
@@ -130,7 +130,7 @@ function render(): void {
 
 function renderButton(
   text: string,
-  kind: Exclude<PageMessage['kind'], 'lose' | 'break'>,
+  kind: Exclude<MessageFromWhatIfPage['kind'], 'lose' | 'break'>,
   disabled = false,
 ): HTMLElement {
   const onclick = () => host.postMessage({ kind })
@@ -240,7 +240,7 @@ function renderPhaseNotice({ phase, problem }: WhatIfState): readonly HTMLElemen
   return []
 }
 
-function handleHostMessage(message: HostMessage): void {
+function handleHostMessage(message: MessageToWhatIfPage): void {
   clusters = message.clusters ?? clusters
   state = message.now ?? state
   precomputed = message.answers
@@ -248,8 +248,8 @@ function handleHostMessage(message: HostMessage): void {
   else render()
 }
 
-if (embeddedJson) handleHostMessage(JSON.parse(embeddedJson) as HostMessage)
+if (embeddedJson) handleHostMessage(JSON.parse(embeddedJson) as MessageToWhatIfPage)
 else {
-  window.addEventListener('message', ({ data }: MessageEvent<HostMessage>) => handleHostMessage(data))
+  window.addEventListener('message', ({ data }: MessageEvent<MessageToWhatIfPage>) => handleHostMessage(data))
   host.postMessage({ kind: 'ready' })
 }

@@ -1,7 +1,7 @@
 /** Entry point of the extension in the web extension host, where the server runs as a web worker. */
 import * as vscode from 'vscode'
 import { BrowserMessageReader, BrowserMessageWriter, LanguageClient } from 'vscode-languageclient/browser'
-import { activateExtension, clientOptions } from './extension.ts'
+import { activateExtension, languageClientOptions } from './extension.ts'
 
 export function activate(context: vscode.ExtensionContext): void {
   let workerUrl: string | undefined
@@ -14,7 +14,7 @@ export function activate(context: vscode.ExtensionContext): void {
     // client does not recognize.
     return { reader: new BrowserMessageReader(worker), writer: new BrowserMessageWriter(worker) }
   }
-  activateExtension(context, new LanguageClient('foretell', 'Foretell', connect, clientOptions))
+  activateExtension(context, new LanguageClient('foretell', 'Foretell', connect, languageClientOptions))
 }
 
 /** Returns a blob URL that concatenates the core and server bundles, because a worker starts from a single URL. */

@@ -1,13 +1,13 @@
 /** Code lenses and quick fixes on the changed lines of a comparison: the effect on running nodes, and *Restore*. */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { toEditorRange } from './cluster-tree.ts'
+import { toVsCodeRange } from './cluster-tree.ts'
 import type { ChangeLensItem } from './server-requests.ts'
 
 const applyFixCommand = 'foretell.applyChangeFix'
 type LineFix = ChangeLensItem['fixes'][number]
 
-export function createChangeLenses(client: BaseLanguageClient) {
+export function createChangeLensProvider(client: BaseLanguageClient) {
   const changed = new vscode.EventEmitter<void>()
   let lines: readonly ChangeLensItem[] = []
   /** The versions of the open documents when the comparison was requested. An edit is valid only for that version. */
@@ -37,13 +37,13 @@ export function createChangeLenses(client: BaseLanguageClient) {
           [
             { title: line.title, command: 'foretell.explainRule', arguments: [line.rule] },
             ...line.fixes.map(toCommand),
-          ].map(command => new vscode.CodeLens(toEditorRange(line), command)),
+          ].map(command => new vscode.CodeLens(toVsCodeRange(line), command)),
         ),
     }),
     vscode.languages.registerCodeActionsProvider('*', {
       provideCodeActions: (document, range) =>
         getChangedLines(document)
-          .flatMap(line => (toEditorRange(line).intersection(range) ? line.fixes : []))
+          .flatMap(line => (toVsCodeRange(line).intersection(range) ? line.fixes : []))
           .map(fix => ({ title: fix.title, kind: vscode.CodeActionKind.QuickFix, command: toCommand(fix) })),
     }),
   )

@@ -12,7 +12,7 @@ const maxFileBytes = 32 * 2 ** 20
 /** A real configuration has fewer files than this. */
 const maxFiles = 20_000
 
-export function registerFileHandlers(client: BaseLanguageClient): vscode.Disposable {
+export function registerFileRequestHandlers(client: BaseLanguageClient): vscode.Disposable {
   return vscode.Disposable.from(
     client.onRequest(listFilesMethod, async ({ folder, include, exclude }: ListFilesParams) => {
       const base = vscode.Uri.parse(folder)

@@ -4,7 +4,12 @@
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { type ClusterTreeNode, type FileLocation, requestClusterTree, type WorkspaceStatus } from './server-requests.ts'
+import {
+  type ClusterTreeNode,
+  type LspFileLocation,
+  requestClusterTree,
+  type WorkspaceStatus,
+} from './server-requests.ts'
 
 const icons: { readonly [K in ClusterTreeNode['kind']]: string } = {
   cluster: 'globe',
@@ -56,13 +61,13 @@ function toTreeItem(node: ClusterTreeNode): vscode.TreeItem {
   return item
 }
 
-export const toEditorRange = ({ range: { start, end } }: FileLocation) =>
+export const toVsCodeRange = ({ range: { start, end } }: LspFileLocation) =>
   new vscode.Range(start.line, start.character, end.line, end.character)
 
-export function createOpenCommand(location: FileLocation): vscode.Command {
+export function createOpenCommand(location: LspFileLocation): vscode.Command {
   return {
     title: 'Open',
     command: 'vscode.open',
-    arguments: [vscode.Uri.parse(location.uri), { selection: toEditorRange(location) }],
+    arguments: [vscode.Uri.parse(location.uri), { selection: toVsCodeRange(location) }],
   }
 }

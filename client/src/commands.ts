@@ -2,13 +2,13 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, Location, Position } from 'vscode-languageclient'
-import type { Comparison } from './comparison.ts'
+import type { ComparisonController } from './comparison.ts'
 import { pickFailureTargets } from './failure-target-picker.ts'
 import { openLesson } from './lesson-picker.ts'
-import { planChange } from './plan-picker.ts'
+import { runPlanChangeCommand } from './plan-picker.ts'
 import { explainRule, showKeyspace } from './report-commands.ts'
-import type { ReportDocuments } from './report-documents.ts'
-import type { ServerLifecycle } from './server-lifecycle.ts'
+import type { MarkdownReportViewer } from './report-documents.ts'
+import type { LanguageServerController } from './server-lifecycle.ts'
 import {
   type ClusterTreeNode,
   requestFailureTargets,
@@ -19,13 +19,13 @@ import { migrateToVersion, setCassandraVersion } from './version-picker.ts'
 import type { WhatIfPanel } from './what-if-panel.ts'
 
 interface Views {
-  readonly reports: ReportDocuments
+  readonly reports: MarkdownReportViewer
   readonly whatIf: WhatIfPanel
-  readonly comparison: Comparison
+  readonly comparison: ComparisonController
 }
 
 export function registerCommands(
-  server: ServerLifecycle,
+  server: LanguageServerController,
   extensionUri: vscode.Uri,
   { reports, whatIf, comparison }: Views,
 ): readonly vscode.Disposable[] {
@@ -56,7 +56,7 @@ export function registerCommands(
     command('foretell.explainRule', async (rule?: string) => explainRule(client, reports, rule)),
     command('foretell.setCassandraRelease', setCassandraVersion),
     command('foretell.migrateToRelease', async () => migrateToVersion(client, reports)),
-    command('foretell.planChange', async () => planChange(client, reports)),
+    command('foretell.planChange', async () => runPlanChangeCommand(client, reports)),
     command('foretell.showPlaces', async (uri: string, position: Position, locations: Location[]) => {
       const { asUri, asPosition, asLocation } = client.protocol2CodeConverter
       const editorLocations = locations.map(location => asLocation(location))

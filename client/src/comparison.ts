@@ -5,13 +5,13 @@
  * edit until the comparison is cleared.
  */
 import * as vscode from 'vscode'
-import { createChangeLenses } from './change-lenses.ts'
+import { createChangeLensProvider } from './change-lenses.ts'
 import { createChangeTree } from './change-tree.ts'
-import type { ReportDocuments } from './report-documents.ts'
-import type { ServerLifecycle } from './server-lifecycle.ts'
+import type { MarkdownReportViewer } from './report-documents.ts'
+import type { LanguageServerController } from './server-lifecycle.ts'
 import { type CompareParams, requestComparison } from './server-requests.ts'
 
-export interface Comparison extends vscode.Disposable {
+export interface ComparisonController extends vscode.Disposable {
   /** Compares the workspace with a revision or a folder. Prompts the user if `base` is omitted. */
   compare(base?: string | vscode.Uri): Promise<void>
   clear(): Promise<void>
@@ -28,15 +28,15 @@ interface GitExtension {
   }
 }
 
-export function createComparison(
-  server: ServerLifecycle,
-  reports: ReportDocuments,
+export function createBranchComparison(
+  server: LanguageServerController,
+  reports: MarkdownReportViewer,
   onStatus: vscode.Event<unknown>,
-): Comparison {
+): ComparisonController {
   const { client } = server
   const diagnosticCollection = vscode.languages.createDiagnosticCollection('foretell-change')
   const changed = new vscode.EventEmitter<void>()
-  const [tree, lenses] = [createChangeTree(), createChangeLenses(client)]
+  const [tree, lenses] = [createChangeTree(), createChangeLensProvider(client)]
   let current: CompareParams = {}
   // Requests run one at a time, so that a late response cannot restore a cleared comparison.
   let queue: Promise<unknown> = Promise.resolve()

@@ -6,14 +6,14 @@
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient'
-import { registerFileHandlers } from './client-files.ts'
+import { registerFileRequestHandlers } from './client-files.ts'
 import { createClusterTree } from './cluster-tree.ts'
 import { registerCommands } from './commands.ts'
-import { createComparison } from './comparison.ts'
+import { createBranchComparison } from './comparison.ts'
 import { createReportDocuments } from './report-documents.ts'
 import { registerRuleDocuments, rulePageScheme } from './rule-documents.ts'
-import { createServerLifecycle } from './server-lifecycle.ts'
-import { statusMethod, type WorkspaceStatus } from './server-requests.ts'
+import { createLanguageServerController } from './server-lifecycle.ts'
+import { statusNotificationMethod, type WorkspaceStatus } from './server-requests.ts'
 import { createStatusItem } from './status-item.ts'
 import { createWhatIfPanel } from './what-if-panel.ts'
 import { watchForRelevantFiles } from './workspace-detection.ts'
@@ -28,7 +28,7 @@ const documentSelector = [
   },
 ]
 
-export const clientOptions: LanguageClientOptions = {
+export const languageClientOptions: LanguageClientOptions = {
   documentSelector,
   initializationOptions: { clientCommands: true, clientFiles: true, rulePageScheme },
   diagnosticCollectionName: 'foretell',
@@ -40,11 +40,11 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
   const reports = createReportDocuments(context.extensionUri)
   // The client keeps one handler per notification type and a second would replace the first, so an emitter fans it out.
   const statusEmitter = new vscode.EventEmitter<WorkspaceStatus>()
-  const statusSubscription = client.onNotification(statusMethod, (status: WorkspaceStatus) =>
+  const statusSubscription = client.onNotification(statusNotificationMethod, (status: WorkspaceStatus) =>
     statusEmitter.fire(status),
   )
-  const server = createServerLifecycle(client, statusEmitter.event)
-  const comparison = createComparison(server, reports, statusEmitter.event)
+  const server = createLanguageServerController(client, statusEmitter.event)
+  const comparison = createBranchComparison(server, reports, statusEmitter.event)
   const whatIf = createWhatIfPanel(server, context.extensionUri, reports, [statusEmitter.event, comparison.onDidChange])
   context.subscriptions.push(
     reports,
@@ -54,7 +54,7 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
     server,
     createStatusItem(server),
     createClusterTree(client, statusEmitter.event),
-    registerFileHandlers(client),
+    registerFileRequestHandlers(client),
     registerRuleDocuments(server),
     whatIf,
     ...registerCommands(server, context.extensionUri, { reports, whatIf, comparison }),

@@ -5,10 +5,10 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
-import type { ReportDocuments } from './report-documents.ts'
+import type { MarkdownReportViewer } from './report-documents.ts'
 import { type PlanParams, requestPlan } from './server-requests.ts'
 
-export async function planChange(client: BaseLanguageClient, reports: ReportDocuments): Promise<void> {
+export async function runPlanChangeCommand(client: BaseLanguageClient, reports: MarkdownReportViewer): Promise<void> {
   const { procedures, clusters } = await requestPlan(client, {})
   const cluster = clusters.length > 1 ? await vscode.window.showQuickPick(clusters, { title: 'Select a cluster' }) : ''
   if (cluster === undefined) return
@@ -41,7 +41,7 @@ async function promptForOptions(
   }
 }
 
-async function showPlan(client: BaseLanguageClient, reports: ReportDocuments, params: PlanParams): Promise<void> {
+async function showPlan(client: BaseLanguageClient, reports: MarkdownReportViewer, params: PlanParams): Promise<void> {
   const { markdown, next } = await requestPlan(client, params)
   await reports.show(`Plan: ${params.name}`, markdown)
   if (!next) return

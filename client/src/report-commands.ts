@@ -1,12 +1,12 @@
 /** Commands that show a report page for a keyspace or a rule. */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import type { ReportDocuments } from './report-documents.ts'
+import type { MarkdownReportViewer } from './report-documents.ts'
 import { requestClusterTree, requestRulePage, requestSimulation, type SimulateParams } from './server-requests.ts'
 
 export async function showKeyspace(
   client: BaseLanguageClient,
-  reports: ReportDocuments,
+  reports: MarkdownReportViewer,
   initialParams: Partial<SimulateParams> | undefined,
 ): Promise<void> {
   let params: Partial<SimulateParams> | undefined = initialParams
@@ -38,7 +38,7 @@ export async function showKeyspace(
 }
 
 async function showReportOrWarning(
-  reports: ReportDocuments,
+  reports: MarkdownReportViewer,
   title: string,
   result: { readonly problem?: string; readonly markdown: string },
 ): Promise<void> {
@@ -48,7 +48,7 @@ async function showReportOrWarning(
 
 export async function explainRule(
   client: BaseLanguageClient,
-  reports: ReportDocuments,
+  reports: MarkdownReportViewer,
   initialRuleId: string | undefined,
 ): Promise<void> {
   let ruleId = initialRuleId

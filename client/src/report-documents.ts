@@ -9,12 +9,12 @@ import * as vscode from 'vscode'
 
 const scheme = 'foretell-report'
 
-export interface ReportDocuments extends vscode.Disposable {
+export interface MarkdownReportViewer extends vscode.Disposable {
   /** Shows a report under a title. Replaces an open report with the same title. */
   show(title: string, markdown: string): Promise<void>
 }
 
-export function createReportDocuments(extensionUri: vscode.Uri): ReportDocuments {
+export function createReportDocuments(extensionUri: vscode.Uri): MarkdownReportViewer {
   const panelsByTitle = new Map<string, vscode.WebviewPanel>()
   const fallback = createPlainTextDocuments()
   return {
@@ -73,7 +73,7 @@ ${links}
 }
 
 /** Creates the fallback that shows the Markdown source, which is readable enough. */
-function createPlainTextDocuments(): ReportDocuments {
+function createPlainTextDocuments(): MarkdownReportViewer {
   const texts = new Map<string, string>()
   const changed = new vscode.EventEmitter<vscode.Uri>()
   const registration = vscode.workspace.registerTextDocumentContentProvider(scheme, {

@@ -5,12 +5,12 @@
  * of a diagnostic.
  */
 import * as vscode from 'vscode'
-import type { ServerLifecycle } from './server-lifecycle.ts'
+import type { LanguageServerController } from './server-lifecycle.ts'
 import { requestRulePage } from './server-requests.ts'
 
 export const rulePageScheme = 'foretell-rule'
 
-export function registerRuleDocuments(server: ServerLifecycle): vscode.Disposable {
+export function registerRuleDocuments(server: LanguageServerController): vscode.Disposable {
   return vscode.workspace.registerTextDocumentContentProvider(rulePageScheme, {
     async provideTextDocumentContent({ path }) {
       const ruleId = path.slice('/'.length, -'.md'.length)

@@ -1,8 +1,8 @@
 /** Saves the what-if page as a standalone HTML file that embeds its styles, script and results. */
 import * as vscode from 'vscode'
-import type { HostMessage } from '../panel/messages.ts'
+import type { MessageToWhatIfPage } from '../panel/messages.ts'
 
-export async function saveWhatIfPage(extensionUri: vscode.Uri, message: HostMessage): Promise<void> {
+export async function saveWhatIfPage(extensionUri: vscode.Uri, message: MessageToWhatIfPage): Promise<void> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri
   const target = await vscode.window.showSaveDialog({
     filters: { 'Web page': ['html'] },

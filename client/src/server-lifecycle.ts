@@ -3,23 +3,23 @@ import * as vscode from 'vscode'
 import { type BaseLanguageClient, State } from 'vscode-languageclient'
 import type { WorkspaceStatus } from './server-requests.ts'
 
-export type ServerState =
+export type LanguageServerState =
   | { readonly kind: 'idle' | 'starting' | 'failed' }
   | { readonly kind: 'ready'; readonly status: WorkspaceStatus }
 
-export interface ServerLifecycle extends vscode.Disposable {
+export interface LanguageServerController extends vscode.Disposable {
   readonly client: BaseLanguageClient
-  readonly onDidChangeState: vscode.Event<ServerState>
+  readonly onDidChangeState: vscode.Event<LanguageServerState>
   /** Starts the server unless it was already started. Rejects if it fails to start. */
   ensureStarted(): Promise<void>
   restart(): Promise<void>
 }
 
-export function createServerLifecycle(
+export function createLanguageServerController(
   client: BaseLanguageClient,
   onStatus: vscode.Event<WorkspaceStatus>,
-): ServerLifecycle {
-  const changed = new vscode.EventEmitter<ServerState>()
+): LanguageServerController {
+  const changed = new vscode.EventEmitter<LanguageServerState>()
   let startPromise: Promise<void> | undefined
   const subscriptions = [
     onStatus(status => changed.fire({ kind: 'ready', status })),

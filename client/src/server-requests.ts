@@ -10,7 +10,7 @@ export type {
   CompareParams,
   CompareResponse,
   FailureTargetItem,
-  FileLocation,
+  LspFileLocation,
   MigrateResponse,
   PlanParams,
   SimulateParams,
@@ -23,13 +23,13 @@ const explainRuleMethod: typeof requests.explainRuleRequest = 'foretell/explainR
 const restartPlanMethod: typeof requests.restartPlanRequest = 'foretell/restartPlan'
 const clusterMapsMethod: typeof requests.clusterMapsRequest = 'foretell/clusterMaps'
 const smallestFailureMethod: typeof requests.smallestFailureRequest = 'foretell/smallestLoss'
-const migrateMethod: typeof requests.migrateRequest = 'foretell/migrateToRelease'
+const migrateMethod: typeof requests.migrateToVersionRequest = 'foretell/migrateToRelease'
 const planMethod: typeof requests.planRequest = 'foretell/plan'
 const compareMethod: typeof requests.compareRequest = 'foretell/compare'
 const clusterTreeMethod: typeof requests.clusterTreeRequest = 'foretell/clusterTree'
 export const listFilesMethod: typeof requests.listFilesRequest = 'foretell/listFiles'
 export const readFileMethod: typeof requests.readFileRequest = 'foretell/readFile'
-export const statusMethod: typeof requests.statusNotification = 'foretell/status'
+export const statusNotificationMethod: typeof requests.statusNotification = 'foretell/status'
 
 export function requestFailureTargets(client: BaseLanguageClient): Promise<readonly requests.FailureTargetItem[]> {
   return client.sendRequest(failureTargetsMethod)
@@ -73,7 +73,10 @@ export function requestComparison(
   return client.sendRequest(compareMethod, params)
 }
 
-export function requestMigration(client: BaseLanguageClient, version: string): Promise<requests.MigrateResponse> {
+export function requestVersionMigration(
+  client: BaseLanguageClient,
+  version: string,
+): Promise<requests.MigrateResponse> {
   return client.sendRequest(migrateMethod, { release: version } satisfies requests.MigrateParams)
 }
 

@@ -4,10 +4,10 @@
  */
 import * as vscode from 'vscode'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
-import type { ServerLifecycle, ServerState } from './server-lifecycle.ts'
+import type { LanguageServerController, LanguageServerState } from './server-lifecycle.ts'
 import type { WorkspaceStatus } from './server-requests.ts'
 
-export function createStatusItem(server: ServerLifecycle): vscode.Disposable {
+export function createStatusItem(server: LanguageServerController): vscode.Disposable {
   const item = vscode.window.createStatusBarItem('foretell.status', vscode.StatusBarAlignment.Left, 0)
   item.name = 'Foretell'
   item.command = 'foretell.menu'
@@ -34,7 +34,7 @@ interface StatusItemContent {
   readonly label: string
 }
 
-function describeServerState(state: ServerState): StatusItemContent {
+function describeServerState(state: LanguageServerState): StatusItemContent {
   if (state.kind === 'ready') {
     const { nodes, datacenters, errors, warnings } = state.status
     const text = nodes > 0 ? `${pluralize(nodes, 'node')} in ${pluralize(datacenters, 'datacenter')}` : 'Foretell'

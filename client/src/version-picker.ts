@@ -6,8 +6,8 @@ import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { allVersionSeries, previewSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
-import type { ReportDocuments } from './report-documents.ts'
-import { type MigrateResponse, requestMigration } from './server-requests.ts'
+import type { MarkdownReportViewer } from './report-documents.ts'
+import { type MigrateResponse, requestVersionMigration } from './server-requests.ts'
 
 const versionItems = [
   { label: 'Detect automatically', version: '', description: 'use the version that your files state or imply' },
@@ -40,14 +40,14 @@ async function saveVersionSetting(version: string): Promise<void> {
 }
 
 /** Previews a migration and applies it on confirmation, as a single edit that is undone in one step. */
-export async function migrateToVersion(client: BaseLanguageClient, reports: ReportDocuments): Promise<void> {
+export async function migrateToVersion(client: BaseLanguageClient, reports: MarkdownReportViewer): Promise<void> {
   const seriesItems = versionItems.filter(({ version }) => version !== '')
   const picked = await vscode.window.showQuickPick(seriesItems, {
     title: 'Select the Cassandra version to migrate your files to',
     placeHolder: 'You can review the changes before they are applied',
   })
   if (!picked) return
-  const preview = await requestMigration(client, picked.version)
+  const preview = await requestVersionMigration(client, picked.version)
   if (preview.problem !== undefined) {
     void vscode.window.showWarningMessage(preview.problem)
     return
@@ -57,7 +57,7 @@ export async function migrateToVersion(client: BaseLanguageClient, reports: Repo
   if (action === detailsAction) await reports.show(`Migrate to ${version}`, preview.markdown)
   if (action === undefined || action === detailsAction) return
   // Request the migration again, because a file may have changed while the prompt was open.
-  const { edit, problem, markdown } = preview.edit ? await requestMigration(client, version) : preview
+  const { edit, problem, markdown } = preview.edit ? await requestVersionMigration(client, version) : preview
   const changes = edit && (await client.protocol2CodeConverter.asWorkspaceEdit(edit))
   const finalEdit = changes && action === reviewAction ? requireConfirmation(changes, version) : changes
   const applied = problem === undefined && (!finalEdit || (await vscode.workspace.applyEdit(finalEdit)))

@@ -2,10 +2,10 @@
 import * as vscode from 'vscode'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
-import type { HostMessage, PageMessage, WhatIfResult, WhatIfState } from '../panel/messages.ts'
-import type { ReportDocuments } from './report-documents.ts'
+import type { MessageFromWhatIfPage, MessageToWhatIfPage, WhatIfResult, WhatIfState } from '../panel/messages.ts'
+import type { MarkdownReportViewer } from './report-documents.ts'
 import { saveWhatIfPage } from './saved-page.ts'
-import type { ServerLifecycle } from './server-lifecycle.ts'
+import type { LanguageServerController } from './server-lifecycle.ts'
 import { requestClusterMaps, requestSimulation, requestSmallestFailure } from './server-requests.ts'
 
 const viewType = 'foretell.whatIf'
@@ -35,9 +35,9 @@ interface PanelState {
 }
 
 export function createWhatIfPanel(
-  server: ServerLifecycle,
+  server: LanguageServerController,
   extensionUri: vscode.Uri,
-  reports: ReportDocuments,
+  reports: MarkdownReportViewer,
   refreshEvents: readonly vscode.Event<unknown>[],
 ): WhatIfPanel {
   const state: PanelState = {
@@ -54,7 +54,7 @@ export function createWhatIfPanel(
     const { webview } = panel
     webview.options = { enableScripts: true, localResourceRoots: [vscode.Uri.joinPath(extensionUri, 'dist/panel')] }
     webview.onDidReceiveMessage(
-      (message: PageMessage) => void handlePageMessage(server, state, message, { reports, extensionUri }),
+      (message: MessageFromWhatIfPage) => void handlePageMessage(server, state, message, { reports, extensionUri }),
     )
     panel.onDidDispose(() => {
       state.pendingRequest?.cancel()
@@ -93,14 +93,14 @@ export function createWhatIfPanel(
 }
 
 interface PanelContext {
-  readonly reports: ReportDocuments
+  readonly reports: MarkdownReportViewer
   readonly extensionUri: vscode.Uri
 }
 
 async function handlePageMessage(
-  server: ServerLifecycle,
+  server: LanguageServerController,
   state: PanelState,
-  message: PageMessage,
+  message: MessageFromWhatIfPage,
   { reports, extensionUri }: PanelContext,
 ): Promise<void> {
   switch (message.kind) {
@@ -134,7 +134,7 @@ async function handlePageMessage(
 /**
  * Simulates the current selection and posts the result to the page. Cancels any earlier request that is still pending.
  */
-async function refreshPanel(server: ServerLifecycle, state: PanelState, filesChanged: boolean): Promise<void> {
+async function refreshPanel(server: LanguageServerController, state: PanelState, filesChanged: boolean): Promise<void> {
   state.pendingRequest?.cancel()
   const request = new vscode.CancellationTokenSource()
   state.pendingRequest = request
@@ -180,7 +180,7 @@ function buildHostMessage(
   phase: WhatIfState['phase'],
   includeMaps: boolean,
   problem?: string,
-): HostMessage {
+): MessageToWhatIfPage {
   const { selection, clusters, result, smallestFailure } = state
   return {
     ...(includeMaps ? { clusters } : {}),

@@ -2,11 +2,15 @@
  * Generators of small random clusters for property tests: locations, tokens, replication, and networks with gateways.
  */
 import fc from 'fast-check'
-import { type GatewayChain, type Network, routeKind } from '../../server/src/core/analysis/network/reachability.ts'
 import {
-  createGroupRoutes,
+  type GatewayChain,
+  type NetworkModel,
+  routeCodes,
+} from '../../server/src/core/analysis/network/reachability.ts'
+import {
   createPairwiseRoutes,
-  getRoute,
+  createRouteTableFromGroups,
+  getRouteBetweenNodes,
 } from '../../server/src/core/analysis/network/route-table.ts'
 import {
   type ClusterTopology,
@@ -67,10 +71,13 @@ export const randomReplication: fc.Arbitrary<RingReplication> = fc.oneof(
 )
 
 /** Generates no network, a full mesh, one gateway per datacenter, a hub, or an arbitrary mix of routes. */
-export function randomNetwork(topology: ClusterTopology): fc.Arbitrary<Network | undefined> {
+export function randomNetwork(topology: ClusterTopology): fc.Arbitrary<NetworkModel | undefined> {
   const size = topology.nodes.length
   const hosts = [...topology.nodes.map(node => node.name), 'gw1', 'gw2']
-  const createNetwork = (getRoute: (a: number, b: number) => number, chains: readonly GatewayChain[]): Network => ({
+  const createNetwork = (
+    getRoute: (a: number, b: number) => number,
+    chains: readonly GatewayChain[],
+  ): NetworkModel => ({
     hosts,
     chains,
     assumptions: [],
@@ -79,13 +86,13 @@ export function randomNetwork(topology: ClusterTopology): fc.Arbitrary<Network |
     ),
   })
   const getDatacenter = (node: number) => topology.nodes[node]!.datacenter
-  const mesh = createNetwork(() => routeKind.tunnel, [])
+  const mesh = createNetwork(() => routeCodes.tunnel, [])
   const crossDatacenterMesh = createNetwork(
-    (a, b) => (getDatacenter(a) === getDatacenter(b) ? routeKind.underlay : routeKind.tunnel),
+    (a, b) => (getDatacenter(a) === getDatacenter(b) ? routeCodes.underlay : routeCodes.tunnel),
     [],
   )
   const dedicatedGateways = createNetwork(
-    (a, b) => (getDatacenter(a) === getDatacenter(b) ? routeKind.underlay : getDatacenter(a) === 'dc1' ? 0 : 1),
+    (a, b) => (getDatacenter(a) === getDatacenter(b) ? routeCodes.underlay : getDatacenter(a) === 'dc1' ? 0 : 1),
     [
       { via: [size, size + 1], tunnels: [false, true, false] },
       { via: [size + 1, size], tunnels: [false, true, false] },
@@ -98,9 +105,9 @@ export function randomNetwork(topology: ClusterTopology): fc.Arbitrary<Network |
       ? mesh
       : createNetwork(
           (a, b) => {
-            if (getDatacenter(a) === getDatacenter(b)) return routeKind.underlay
+            if (getDatacenter(a) === getDatacenter(b)) return routeCodes.underlay
             const [localGateway, remoteGateway] = getDatacenter(a) === 'dc1' ? [g1, g2] : [g2, g1]
-            if (a === localGateway && b === remoteGateway) return routeKind.tunnel
+            if (a === localGateway && b === remoteGateway) return routeCodes.tunnel
             const chainOffset = getDatacenter(a) === 'dc1' ? 0 : 3
             return a === localGateway ? chainOffset + 1 : b === remoteGateway ? chainOffset + 2 : chainOffset
           },
@@ -114,11 +121,11 @@ export function randomNetwork(topology: ClusterTopology): fc.Arbitrary<Network |
           ],
         )
   const hub = createNetwork(
-    (a, b) => (a === 0 || b === 0 ? routeKind.tunnel : 0),
+    (a, b) => (a === 0 || b === 0 ? routeCodes.tunnel : 0),
     [{ via: [0], tunnels: [true, true] }],
   )
   const mixed = fc
-    .array(fc.constantFrom(routeKind.tunnel, routeKind.underlay, routeKind.tunnel, routeKind.none, 0), {
+    .array(fc.constantFrom(routeCodes.tunnel, routeCodes.underlay, routeCodes.tunnel, routeCodes.none, 0), {
       minLength: size * size,
       maxLength: size * size,
     })
@@ -143,8 +150,8 @@ export function randomNetwork(topology: ClusterTopology): fc.Arbitrary<Network |
 }
 
 /** Returns the same routes, stored between groups of nodes that have identical routes to and from all other nodes. */
-function groupEquivalentNodes(network: Network): Network {
-  const way = (from: number, to: number) => getRoute(network.routes, from, to)
+function groupEquivalentNodes(network: NetworkModel): NetworkModel {
+  const way = (from: number, to: number) => getRouteBetweenNodes(network.routes, from, to)
   const nodes = network.routes.groups.flat()
   const isEquivalent = (a: number, b: number) =>
     way(a, b) === way(b, a) &&
@@ -157,6 +164,8 @@ function groupEquivalentNodes(network: Network): Network {
     if (existing) existing.push(node)
     else groups.push([node])
   }
-  const routes = createGroupRoutes(groups, (from, to) => way(groups[from]![0]!, groups[to]![from === to ? 1 : 0] ?? 0))
+  const routes = createRouteTableFromGroups(groups, (from, to) =>
+    way(groups[from]![0]!, groups[to]![from === to ? 1 : 0] ?? 0),
+  )
   return { ...network, routes }
 }

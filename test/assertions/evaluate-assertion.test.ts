@@ -5,7 +5,7 @@ import { type FailureUnit, resolveFailureUnits } from '../../server/src/core/ana
 import type { ConsistencyLevel } from '../../server/src/core/analysis/requests/consistency-level.ts'
 import { evaluateAssertion } from '../../server/src/core/assertions/evaluate-assertion.ts'
 import { parseAssertion } from '../../server/src/core/model/project-config/assertion.ts'
-import { projectCluster } from '../../server/src/core/simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../../server/src/core/simulation/cluster-projection.ts'
 import { simulateFailure } from '../../server/src/core/simulation/simulate-failure.ts'
 import { createSpan, getSpanText, located } from '../../server/src/core/source/span.ts'
 import { buildSnapshot } from '../check.ts'
@@ -191,7 +191,7 @@ test('an assertion about any N nodes or racks passes exactly when every such fai
       fc.integer({ min: 1, max: 2 }),
       (racks, factors, tokens, level, unit, unitCount) => {
         const cluster = createCluster(racks, factors, tokens)
-        const { topology, simulated, keyspaces } = projectCluster(cluster)
+        const { topology, simulated, keyspaces } = getClusterAnalysisInput(cluster)
         const units: FailureUnit[] =
           unit === 'node'
             ? topology.nodes.map(({ name }) => ({ kind: 'node', name }))
@@ -231,7 +231,7 @@ test('with a failover, clients move to the other datacenter when all nodes of th
       fc.constantFrom('any 1 datacenter', 'any 1 rack', 'any 2 racks', 'any 1 rack and any 1 node'),
       (racks, factors, tokens, level, failureText) => {
         const cluster = createCluster(racks, factors, tokens, failover)
-        const { topology, simulated, keyspaces } = projectCluster(cluster)
+        const { topology, simulated, keyspaces } = getClusterAnalysisInput(cluster)
         const units: Record<string, FailureUnit[]> = {
           node: topology.nodes.map(({ name }) => ({ kind: 'node', name })),
           rack: topology.racks.map(({ datacenter, name }) => ({

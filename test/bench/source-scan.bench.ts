@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { cpus, loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { runCommandLine } from '../../server/src/cli/main.ts'
-import { createNodeHost } from '../../server/src/entry/node-host.ts'
+import { createNodeJsCliHost } from '../../server/src/entry/node-host.ts'
 import { healthyCluster } from '../fixture.ts'
 
 const fileCount = 100_000
@@ -61,7 +61,7 @@ async function check(root: string): Promise<void> {
   const write = (text: string): void => {
     output += text
   }
-  const host = createNodeHost(root, {
+  const host = createNodeJsCliHost(root, {
     write,
     writeStderr: write,
     terminal: { colors: false, columns: 120 },

@@ -14,7 +14,7 @@ import { getLineStarts } from '../../server/src/core/source/line-index.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { createNodeHost } from '../../server/src/entry/node-host.ts'
+import { createNodeJsCliHost } from '../../server/src/entry/node-host.ts'
 import { type CommandExpectation, checkCommands } from './command-expectations.ts'
 import { runCli, silentIo } from './run-cli.ts'
 
@@ -144,7 +144,7 @@ async function checkFixes(
 function createFixRunner(folder: string, args: readonly string[]): (edits: readonly JsonEdit[]) => readonly Finding[] {
   const cassandra = args[args.indexOf('--cassandra') + 1]
   const request = { paths: ['.'], cassandra: args.includes('--cassandra') ? cassandra : undefined, config: undefined }
-  const { files, options } = loadWorkspace(request, createNodeHost(folder, silentIo))
+  const { files, options } = loadWorkspace(request, createNodeJsCliHost(folder, silentIo))
   const workspace = createWorkspace(options)
   workspace.apply({ set: files })
   return edits => {

@@ -1,7 +1,7 @@
 /** Runs the CLI in the current process, in the folder of a test case. */
 
 import { runCommandLine } from '../../server/src/cli/main.ts'
-import { createNodeHost, type ProcessIo } from '../../server/src/entry/node-host.ts'
+import { createNodeJsCliHost, type ProcessIo } from '../../server/src/entry/node-host.ts'
 
 /** Process I/O that discards all output and provides no input. */
 export const silentIo: ProcessIo = {
@@ -16,7 +16,7 @@ export const silentIo: ProcessIo = {
 export async function runCli(folder: string, argv: readonly string[]) {
   let output = ''
   let errorOutput = ''
-  const host = createNodeHost(folder, {
+  const host = createNodeJsCliHost(folder, {
     ...silentIo,
     write: text => {
       output += text

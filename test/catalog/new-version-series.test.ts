@@ -54,10 +54,10 @@ beforeAll(async () => {
   await build({
     stdin: {
       contents: `
-        import { parseVersion } from './server/src/core/catalog/cassandra-version.ts'
+        import { parseCassandraVersion } from './server/src/core/catalog/cassandra-version.ts'
         import { createWorkspace } from './server/src/core/workspace/workspace.ts'
         export function findings(files, version) {
-          const workspace = createWorkspace({ today: '2026-06-01', ...(version ? { versionOverride: parseVersion(version) } : {}) })
+          const workspace = createWorkspace({ today: '2026-06-01', ...(version ? { versionOverride: parseCassandraVersion(version) } : {}) })
           workspace.apply({ set: files })
           return workspace.snapshot().findings.map(({ severity, rule, span, message }) =>
             [severity, rule, span.file.path, span.start, span.end, message].join(' '))

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest'
 import { liveSettings } from '../../server/src/core/catalog/live-settings-table.ts'
 import { getSettingActivation } from '../../server/src/core/catalog/setting-activation.ts'
-import { activationOverrides } from '../../server/src/core/catalog/setting-activation-table.ts'
+import { settingActivationOverrides } from '../../server/src/core/catalog/setting-activation-table.ts'
 import { findSettingNameInSeries } from '../../server/src/core/catalog/settings-catalog.ts'
 import { allVersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import commands from '../conformance/nodetool/commands.json' with { type: 'json' }
@@ -34,7 +34,7 @@ test.each([
 
 test.each(allVersionSeries)('nodetool %s has every command and option that the table mentions', series => {
   const optionsByCommand = (commands as Record<string, Record<string, string[]>>)[series]!
-  for (const name of Object.keys({ ...liveSettings, ...activationOverrides }).filter(setting =>
+  for (const name of Object.keys({ ...liveSettings, ...settingActivationOverrides }).filter(setting =>
     findSettingNameInSeries(series, setting),
   )) {
     const [program, command, ...args] = getSettingActivation(series, name).command?.split(' ') ?? []

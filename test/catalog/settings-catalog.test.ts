@@ -10,9 +10,9 @@ import { listSeriesBefore, listSeriesSince } from '../../server/src/core/catalog
 import { findQuantityType, formatQuantity, parseQuantity } from '../../server/src/core/catalog/quantity.ts'
 import {
   acceptsSetting,
-  findPropertyPath,
   findSettingNameInSeries,
   findSettingRename,
+  findSettingSchemaPath,
   getLatestSettingName,
   getSettingsCatalog,
   listSeriesWithSetting,
@@ -64,7 +64,7 @@ describe('setting names', () => {
     expect(allVersionSeries.filter(series => acceptsSetting(series, 'audit_logging_options.enabled'))).toEqual(
       listSeriesSince('4.1'),
     )
-    expect(findPropertyPath('4.1', 'audit_logging_options.enabeld')).toBeUndefined()
+    expect(findSettingSchemaPath('4.1', 'audit_logging_options.enabeld')).toBeUndefined()
   })
 })
 

@@ -1,6 +1,6 @@
 /** Loads the recorded edits in test/conformance/changes: the files before and after each edit, and its known result. */
 
-import { parseVersion } from '../../server/src/core/catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import { buildChangeReport, type ChangeReport } from '../../server/src/core/change-review/change-report.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import bases from '../conformance/changes/bases.json' with { type: 'json' }
@@ -26,7 +26,7 @@ export function compareRecordedRevisions(
   after: TextIdsByPath,
   versionOption?: string,
 ): ChangeReport {
-  const version = versionOption === undefined ? undefined : parseVersion(versionOption)
+  const version = versionOption === undefined ? undefined : parseCassandraVersion(versionOption)
   const workspace = createWorkspace({ today: '2026-06-01', ...(version ? { versionOverride: version } : {}) })
   const fileCache = new Map<string, { readonly path: string; readonly text: string }>()
   const loadFiles = (files: TextIdsByPath) =>

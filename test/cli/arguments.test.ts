@@ -1,10 +1,10 @@
 /** Tests that the argument parser gives each option the type and default that the command table declares. */
 import { expect, test } from 'vitest'
-import { parseArguments } from '../../server/src/cli/arguments.ts'
-import { commands, commandTable } from '../../server/src/cli/command-table.ts'
+import { parseCliArguments } from '../../server/src/cli/arguments.ts'
+import { cliCommands, commandTable } from '../../server/src/cli/command-table.ts'
 
 test('omitted options get their defaults', () => {
-  expect(parseArguments('nodes', []).values).toStrictEqual({
+  expect(parseCliArguments('nodes', []).values).toStrictEqual({
     settings: [],
     verbose: false,
     format: 'pretty',
@@ -15,30 +15,30 @@ test('omitted options get their defaults', () => {
 })
 
 test('integers are converted, and the last of repeated values wins', () => {
-  const { values } = parseArguments('tokens', ['--nodes', 'x', '--nodes=6', '--seed', '0'])
+  const { values } = parseCliArguments('tokens', ['--nodes', 'x', '--nodes=6', '--seed', '0'])
   expect(values).toMatchObject({ nodes: 6, seed: 0, factor: 3, racks: undefined })
 })
 
 test('a value may start with a dash only if it is inline or a lone dash', () => {
-  expect(parseArguments('replicas', ['--key=-1', '--key', '-']).values.key).toEqual(['-1', '-'])
-  expect(() => parseArguments('replicas', ['--key', '-1'])).toThrow('Option --key requires a value.')
+  expect(parseCliArguments('replicas', ['--key=-1', '--key', '-']).values.key).toEqual(['-1', '-'])
+  expect(() => parseCliArguments('replicas', ['--key', '-1'])).toThrow('Option --key requires a value.')
 })
 
 test('arguments after -- are positional', () => {
-  expect(parseArguments('check', ['-q', '--', '--fix'])).toMatchObject({
+  expect(parseCliArguments('check', ['-q', '--', '--fix'])).toMatchObject({
     values: { quiet: true, fix: false },
     positionals: ['--fix'],
   })
 })
 
 test.each(['--constructor', '--__proto__'])('%s is an unknown option', option => {
-  expect(() => parseArguments('check', [option])).toThrow(`Unknown option "${option}"`)
+  expect(() => parseCliArguments('check', [option])).toThrow(`Unknown option "${option}"`)
 })
 
 test('every example in the help parses', () => {
-  for (const command of commands)
+  for (const command of cliCommands)
     for (const example of commandTable[command].examples) {
       const [argv = ''] = example.split(`foretell ${command}`)[1]!.split(/[>)]/)
-      expect(() => parseArguments(command, argv.match(/"[^"]*"|\S+/g) ?? []), example).not.toThrow()
+      expect(() => parseCliArguments(command, argv.match(/"[^"]*"|\S+/g) ?? []), example).not.toThrow()
     }
 })

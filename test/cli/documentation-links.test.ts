@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import { getRepositoryUrl, getRuleDocsPath } from '../../server/src/core/help/documentation-url.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
-import { failedRuleId } from '../../server/src/core/workspace/internal-error-findings.ts'
+import { internalErrorRuleId } from '../../server/src/core/workspace/internal-error-findings.ts'
 import { runCommand } from './run-command.ts'
 
 const setRepository = (repository: string) => vi.stubGlobal('PACKAGE_REPOSITORY', repository)
@@ -68,5 +68,5 @@ test('the page and the anchor of every rule exist', () => {
     const headings = readFileSync(join(import.meta.dirname, '../..', path!), 'utf8').match(/(?<=^## ).*/gm)!
     return !headings.some(heading => heading.toLowerCase().replaceAll('/', '').replaceAll(' ', '-') === anchor)
   }
-  expect([...allRules.map(({ id }) => id), failedRuleId].filter(isMissing)).toEqual([])
+  expect([...allRules.map(({ id }) => id), internalErrorRuleId].filter(isMissing)).toEqual([])
 })

@@ -1,12 +1,12 @@
 /** Tests the commands that print help, rule documentation and schemas, and the `init` and `tokens` generators. */
 import { expect, test } from 'vitest'
-import { commands, commandTable } from '../../server/src/cli/command-table.ts'
+import { cliCommands, commandTable } from '../../server/src/cli/command-table.ts'
 import { healthyCluster } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const noFiles = new Map<string, string>()
 
-test.each(commands)('%s --help fits in 80 columns and lists every option', async command => {
+test.each(cliCommands)('%s --help fits in 80 columns and lists every option', async command => {
   const { output, status } = await runCommand([command, '--help'], noFiles)
   expect(status).toBe(0)
   expect(output.startsWith(`Usage: foretell ${command}`)).toBe(true)
@@ -18,7 +18,7 @@ test.each(commands)('%s --help fits in 80 columns and lists every option', async
 test('--help without a command lists all commands', async () => {
   const { output, status } = await runCommand(['--help'], noFiles)
   expect(status).toBe(0)
-  for (const command of commands) expect(output).toContain(`foretell ${command}`)
+  for (const command of cliCommands) expect(output).toContain(`foretell ${command}`)
   expect((await runCommand([], noFiles)).status).toBe(2)
 })
 

@@ -1,10 +1,10 @@
 /** Tests that fixes printed as a patch do not reveal secrets in changed lines or context lines. */
 import { expect, test } from 'vitest'
-import { printDiff } from '../../server/src/cli/print-diff.ts'
+import { printFixesAsUnifiedDiff } from '../../server/src/cli/print-diff.ts'
 
 const path = 'cassandra.yaml'
 const createPatch = (before: string, after: string) =>
-  printDiff([{ before: { path, text: before }, after: { path, text: after } }], filePath => filePath)
+  printFixesAsUnifiedDiff([{ before: { path, text: before }, after: { path, text: after } }], filePath => filePath)
 
 test('context lines stop before a secret', () => {
   const text = 'a: 1\nkeystore_password: hunter2hunter2\nb: 1\nold: 1\nc: 1\ntruststore_password: hunter3hunter3\n'

@@ -1,6 +1,6 @@
 /** Test helper that runs the CLI on in-memory files and captures its output, error output and exit status. */
 
-import type { Host } from '../../server/src/cli/host.ts'
+import type { CliHost } from '../../server/src/cli/host.ts'
 import { runCommandLine } from '../../server/src/cli/main.ts'
 import { err, ok } from '../../server/src/core/control-flow/result.ts'
 import { dirName, isInFolder } from '../../server/src/core/source/source-file.ts'
@@ -28,7 +28,7 @@ export async function runCommand(
   const workspaceFiles = new Map(initialFiles)
   let output = ''
   let errorOutput = ''
-  const createHost = (files: Map<string, string>): Host => ({
+  const createHost = (files: Map<string, string>): CliHost => ({
     version: '0.0.0',
     write: text => {
       output += text

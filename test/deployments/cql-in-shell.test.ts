@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { findCqlInShell } from '../../server/src/core/deployments/embedded-cql/cql-in-shell.ts'
-import { type MappedText, wholeFileText } from '../../server/src/core/source/mapped-text.ts'
+import { type MappedText, mapWholeFile } from '../../server/src/core/source/mapped-text.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { looksLikeCql } from '../../server/src/core/syntax/cql/detection.ts'
 import { cqlshScripts } from './shell/scripts.ts'
@@ -24,7 +24,7 @@ function expectOrigins({ text, segments }: MappedText): void {
 
 describe('extracts the CQL that cqlsh receives from', () => {
   test.each(Object.entries(cqlshScripts))('%s', (name, script) => {
-    const extracted = findCqlInShell(wholeFileText({ path: 'init.sh', text: script }))
+    const extracted = findCqlInShell(mapWholeFile({ path: 'init.sh', text: script }))
     // cqlsh ignores leading and trailing whitespace.
     const normalize = (inputs: readonly string[]) => inputs.filter(looksLikeCql).map(text => text.trim())
     expect(normalize(extracted.map(({ text }) => text))).toEqual(normalize(recordedInputs[name]!))
@@ -35,6 +35,6 @@ describe('extracts the CQL that cqlsh receives from', () => {
 test('keeps an unknown shell variable as a placeholder in the extracted CQL', () => {
   const script =
     "cqlsh <<EOF\nCREATE KEYSPACE a WITH replication = {'class': 'SimpleStrategy', 'replication_factor': $RF};\nEOF\n"
-  const [extracted] = findCqlInShell(wholeFileText({ path: 'init.sh', text: script }))
+  const [extracted] = findCqlInShell(mapWholeFile({ path: 'init.sh', text: script }))
   expect(extracted?.text).toContain("'replication_factor': $RF}")
 })

@@ -7,7 +7,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { GenerationalCache } from '../../server/src/core/cache/generational-cache.ts'
-import { parseVersion } from '../../server/src/core/catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import { latestStableSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import { collectDeployments } from '../../server/src/core/deployments/collect-deployments.ts'
 import type { DeployedNode, Deployment } from '../../server/src/core/deployments/deployment.ts'
@@ -16,7 +16,7 @@ import { containsPlaceholder } from '../../server/src/core/source/placeholder.ts
 import { resolveOrigin } from '../../server/src/core/source/rendered-file.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { ParsedCassandraYaml } from '../../server/src/core/syntax/parsed-file.ts'
-import { findPropertyEntry, parseProperties } from '../../server/src/core/syntax/properties/properties.ts'
+import { findPropertyEntry, parseSnitchProperties } from '../../server/src/core/syntax/properties/properties.ts'
 import { parseCassandraYaml } from '../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import { findYamlEntry, type YamlNode } from '../../server/src/core/syntax/yaml/yaml-tree.ts'
 import { getRawSetting } from '../../server/src/core/validation/cassandra-yaml/settings/raw-setting.ts'
@@ -105,12 +105,12 @@ function isEquivalent(want: FieldValue, got: FieldValue): boolean {
 function readLocation(node: DeployedNode, yaml: ParsedCassandraYaml | undefined, key: 'dc' | 'rack'): FieldValue {
   const snitch = readSettingValue(yaml, node, 'endpoint_snitch')
   if (String(snitch).endsWith('SimpleSnitch')) return key === 'dc' ? 'datacenter1' : 'rack1'
-  const entry = node.rackdc && findPropertyEntry(parseProperties(node.rackdc, 'rackdc'), key)
+  const entry = node.rackdc && findPropertyEntry(parseSnitchProperties(node.rackdc, 'rackdc'), key)
   return entry ? toFieldValue(entry.value) : null
 }
 
 function readSettingValue(yaml: ParsedCassandraYaml | undefined, { version }: DeployedNode, name: string): FieldValue {
-  const series = (version && parseVersion(version.value)?.series) ?? latestStableSeries
+  const series = (version && parseCassandraVersion(version.value)?.series) ?? latestStableSeries
   const value = findYamlEntry(yaml?.root, name)?.value
   if (value?.kind === 'sequence') return value.items.map(item => (item?.kind === 'scalar' ? item.text : '')).join()
   if (value?.kind === 'mapping') return readScalarText(findYamlEntry(value, 'class_name')?.value)

@@ -5,12 +5,12 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   compilePythonRegex,
-  matchesRegex,
-  replaceMatches,
+  matchesCompiledRegex,
+  replacePythonRegexMatches,
 } from '../../server/src/core/deployments/ansible/python-regex.ts'
 
 const bracketMatches = (pattern: string, subject: string) =>
-  replaceMatches(compilePythonRegex(pattern)!, subject, groups => `<${groups.join('|')}>`)
+  replacePythonRegexMatches(compilePythonRegex(pattern)!, subject, groups => `<${groups.join('|')}>`)
 
 // The expected values are the results of `re.sub` in Python 3.11.
 test.each([
@@ -33,7 +33,9 @@ test.each([
 
 test('match is anchored at the start, and fullmatch at both ends', () => {
   const matchInEachMode = (subject: string) =>
-    (['search', 'match', 'fullmatch'] as const).map(mode => matchesRegex(compilePythonRegex('a|ab')!, subject, mode))
+    (['search', 'match', 'fullmatch'] as const).map(mode =>
+      matchesCompiledRegex(compilePythonRegex('a|ab')!, subject, mode),
+    )
   expect(matchInEachMode('cab')).toEqual([true, false, false])
   expect(matchInEachMode('ab\n')).toEqual([true, true, false])
   expect(matchInEachMode('ab')).toEqual([true, true, true])
@@ -60,14 +62,14 @@ test('no pattern throws', () => {
   fc.assert(
     fc.property(patterns, pattern => {
       const regex = compilePythonRegex(pattern)
-      if (regex) expect(replaceMatches(regex, 'ab\n\ud800[9\n', ([match]) => match!)).toBe('ab\n\ud800[9\n')
+      if (regex) expect(replacePythonRegexMatches(regex, 'ab\n\ud800[9\n', ([match]) => match!)).toBe('ab\n\ud800[9\n')
     }),
     { numRuns: 2000 },
   )
 })
 
 test.each(['(a*)*b', '(?:a|a)*b', 'a*a*a*a*a*b', '(a+)+$b'])('%s does not backtrack exponentially', pattern => {
-  expect(matchesRegex(compilePythonRegex(pattern)!, `${'a'.repeat(3000)}cb`, 'match')).toBe(false)
+  expect(matchesCompiledRegex(compilePythonRegex(pattern)!, `${'a'.repeat(3000)}cb`, 'match')).toBe(false)
 })
 
 test.each([

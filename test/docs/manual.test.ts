@@ -1,6 +1,6 @@
 /** Tests that the examples in the manual work, and that its reference pages cover every command, input and key. */
 import { describe, expect, test } from 'vitest'
-import { commands, commandTable } from '../../server/src/cli/command-table.ts'
+import { cliCommands, commandTable } from '../../server/src/cli/command-table.ts'
 import { describeCalculations } from '../../server/src/core/calculator/run-calculation.ts'
 import { getForetellSchema } from '../../server/src/core/help/foretell-schema.ts'
 import { runCommand } from '../cli/run-command.ts'
@@ -49,7 +49,7 @@ describe('docs/cli.md', () => {
   const findRow = (name: string) => page.split('\n').find(line => new RegExp(`^\\| \`${name}[ \`]`).test(line)) ?? ''
 
   test('lists every command, and every option of check', () => {
-    expect(commands.filter(command => findRow(command) === '')).toEqual([])
+    expect(cliCommands.filter(command => findRow(command) === '')).toEqual([])
     expect(Object.keys(commandTable.check.options).filter(option => !page.includes(`\`--${option}`))).toEqual([])
   })
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findForetellFileAbove, listFiles, readPaths } from '../../server/src/entry/disk-files.ts'
+import { findForetellFileAbove, listFiles, readFilesAtPaths } from '../../server/src/entry/disk-files.ts'
 import { isIgnored, parseIgnoreFile } from '../../server/src/entry/ignore-file.ts'
 
 let root = ''
@@ -29,7 +29,7 @@ beforeAll(() => {
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
 const listPaths = (requestedPaths: readonly string[], exclude: (path: string) => boolean = () => false) =>
-  readPaths(root, root, requestedPaths, exclude).files.map(file => file.path)
+  readFilesAtPaths(root, root, requestedPaths, exclude).files.map(file => file.path)
 
 describe('reading a folder', () => {
   test('returns candidate files, and skips ignored files, symbolic links and excluded paths', () => {
@@ -48,7 +48,7 @@ describe('reading a folder', () => {
     write('secret/wg0.conf', 'a')
     write('secret/nginx.conf', 'a')
     write('secret/cassandra.yaml', 'a')
-    const { files, skipped } = readPaths(root, root, ['secret', 'sub'], path => path === 'sub/x.cql')
+    const { files, skipped } = readFilesAtPaths(root, root, ['secret', 'sub'], path => path === 'sub/x.cql')
     expect(files.map(({ path }) => path)).toEqual(['secret/cassandra.yaml', 'secret/wg0.conf', 'sub/wg0.conf'])
     expect(skipped).toEqual([
       { path: 'secret/nginx.conf', reason: 'ignored by .gitignore' },
@@ -66,22 +66,22 @@ describe('reading a folder', () => {
     expect(listPaths(['linked'])).toEqual(['linked/cassandra.yaml'])
   })
   test('reports a path that does not exist', () => {
-    expect(readPaths(root, root, ['nowhere'], () => false).openErrors).toEqual([
+    expect(readFilesAtPaths(root, root, ['nowhere'], () => false).openErrors).toEqual([
       { path: 'nowhere', reason: 'no such file or folder' },
     ])
   })
   test('passes invalid bytes and a byte order mark on to the parsers', () => {
-    const readText = (path: string) => readPaths(root, root, [path], () => false).files[0]!.text
+    const readText = (path: string) => readFilesAtPaths(root, root, [path], () => false).files[0]!.text
     expect(readText('sub/x.cql')).toBe('\ufffd\u0000A')
     expect(readText('sub/wg0.conf')).toBe('\ufeff[Interface]')
   })
   test('returns paths relative to the given root', () => {
-    expect(readPaths(join(root, 'sub'), root, ['.'], () => false).files.map(file => file.path)).toEqual([
+    expect(readFilesAtPaths(join(root, 'sub'), root, ['.'], () => false).files.map(file => file.path)).toEqual([
       'sub/wg0.conf',
       'sub/x.cql',
     ])
     expect(
-      readPaths(join(root, 'sub'), join(root, 'sub'), ['../db1'], () => false).files.map(file => file.path),
+      readFilesAtPaths(join(root, 'sub'), join(root, 'sub'), ['../db1'], () => false).files.map(file => file.path),
     ).toEqual(['../db1/cassandra.yaml'])
   })
   test('finds foretell.yaml in a parent directory within the repository', () => {

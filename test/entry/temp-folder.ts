@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { runCommandLine } from '../../server/src/cli/main.ts'
-import { createNodeHost } from '../../server/src/entry/node-host.ts'
+import { createNodeJsCliHost } from '../../server/src/entry/node-host.ts'
 
 export interface TempFolder {
   readonly path: string
@@ -38,7 +38,7 @@ export function createTempFolder(
         startLanguageServer: async () => undefined,
         startMcpServer: async () => undefined,
       }
-      return { status: await runCommandLine(argv, createNodeHost(path, hostOptions)), output }
+      return { status: await runCommandLine(argv, createNodeJsCliHost(path, hostOptions)), output }
     },
   }
 }

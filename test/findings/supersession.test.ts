@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { createEntityResolver } from '../../server/src/core/findings/entity-names.ts'
 import type { RawFinding } from '../../server/src/core/findings/finding.ts'
-import { removeSuperseded, sortBySupersession } from '../../server/src/core/findings/supersession.ts'
+import { removeSupersededFindings, sortRulesBySupersession } from '../../server/src/core/findings/supersession.ts'
 import { datacenterEntity, type Entity, nodeSettingEntity } from '../../server/src/core/model/entity.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { Severity } from '../../server/src/core/rules/rule.ts'
@@ -49,7 +49,8 @@ const snapshot = buildSnapshot(
 )
 const [prod, staging] = snapshot.clusters
 const entityResolver = createEntityResolver(snapshot)
-const listRemaining = (...findings: RawFinding[]) => removeSuperseded(findings, entityResolver).map(({ rule }) => rule)
+const listRemaining = (...findings: RawFinding[]) =>
+  removeSupersededFindings(findings, entityResolver).map(({ rule }) => rule)
 
 describe('a finding is superseded', () => {
   test('only by a finding about the same entity in the same cluster', () => {
@@ -136,5 +137,5 @@ test('rules are superseded only by rules and groups that exist', () => {
 })
 
 test('supersession between rules has no cycles', () => {
-  expect(() => sortBySupersession(allRules)).not.toThrow()
+  expect(() => sortRulesBySupersession(allRules)).not.toThrow()
 })

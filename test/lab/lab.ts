@@ -16,16 +16,19 @@ import { getTokenReplicas, placeReplicas } from '../../server/src/core/analysis/
 import {
   type ConsistencyLevel,
   listAllowedLevels,
-  type Operation,
+  type RequestOperation,
 } from '../../server/src/core/analysis/requests/consistency-level.ts'
-import { getRequirements, type Requirement } from '../../server/src/core/analysis/requests/request-requirements.ts'
+import {
+  getRequestRequirements,
+  type RequestRequirement,
+} from '../../server/src/core/analysis/requests/request-requirements.ts'
 import {
   type CoordinatorView,
   evaluateRequirements,
   type RequestResult,
 } from '../../server/src/core/analysis/requests/request-result.ts'
 import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-topology.ts'
-import { computeKeyToken } from '../../server/src/core/analysis/ring/partition-key.ts'
+import { computePartitionKeyToken } from '../../server/src/core/analysis/ring/partition-key.ts'
 import { createSplitMix64 } from '../../server/src/core/analysis/ring/sampled-rings.ts'
 import { buildTokenRing } from '../../server/src/core/analysis/ring/token-ring.ts'
 import type { VersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
@@ -128,7 +131,10 @@ function formatReply(reply: Reply): string {
 }
 
 /** Lists all acceptable responses. When several datacenters lack replicas, EACH_QUORUM names an arbitrary one. */
-function listPossibleResponses(requirements: readonly Requirement[], view: CoordinatorView): ReadonlySet<string> {
+function listPossibleResponses(
+  requirements: readonly RequestRequirement[],
+  view: CoordinatorView,
+): ReadonlySet<string> {
   const responses = new Set([formatPrediction(evaluateRequirements(requirements, view))])
   for (const requirement of requirements) {
     if (requirement.kind !== 'replicas') continue
@@ -148,7 +154,11 @@ function listPossibleResponses(requirements: readonly Requirement[], view: Coord
 }
 
 const statementBuilders: {
-  readonly [O in Exclude<Operation, 'scan' | 'truncate'>]: (keyspace: string, key: number, secondKey: number) => string
+  readonly [O in Exclude<RequestOperation, 'scan' | 'truncate'>]: (
+    keyspace: string,
+    key: number,
+    secondKey: number,
+  ) => string
 } = {
   read: (keyspace, key) => `SELECT v FROM ${keyspace}.t WHERE id = ${key}`,
   write: (keyspace, key) => `INSERT INTO ${keyspace}.t (id, v) VALUES (${key}, 1)`,
@@ -166,7 +176,7 @@ function groupKeysByReplicaSet(
   const placement = placeReplicas(ring, replication)
   const sets = new Map<string, { readonly replicas: readonly number[]; readonly unused: number[] }>()
   for (let key = 0; key < keyCount; key++) {
-    const token = computeKeyToken([{ type: 'int', value: String(key) }])
+    const token = computePartitionKeyToken([{ type: 'int', value: String(key) }])
     if (token.kind === 'refused') throw new Error(token.reason)
     const replicas = getTokenReplicas(placement, token.token)
     const name = [...replicas].sort().join('+')
@@ -196,7 +206,7 @@ async function compareResponses(
           const commitLevels: (ConsistencyLevel | undefined)[] =
             operation === 'lwt' ? ['QUORUM', 'LOCAL_QUORUM', 'EACH_QUORUM'] : [undefined]
           for (const commitLevel of commitLevels) {
-            const resolved = getRequirements(
+            const resolved = getRequestRequirements(
               { operation, level, datacenter, ...(commitLevel ? { commitLevel } : {}) },
               replication,
               series,

@@ -8,8 +8,8 @@
 import { writeFileSync } from 'node:fs'
 import {
   computeMinLatency,
-  type TimedOperation,
   type TimedRequest,
+  type TimedRequestOperation,
 } from '../../server/src/core/analysis/estimates/minimum-latency.ts'
 import type { ConsistencyLevel, SerialLevel } from '../../server/src/core/analysis/requests/consistency-level.ts'
 import {
@@ -29,7 +29,7 @@ const replication = {
 } as const
 
 interface LabRequest {
-  readonly operation: TimedOperation
+  readonly operation: TimedRequestOperation
   readonly level: ConsistencyLevel
   readonly serial?: SerialLevel
 }
@@ -50,7 +50,7 @@ let nextKey = 0
 /**
  * Creates a statement with an unused key, because a request would first complete any unfinished Paxos round on its key.
  */
-function createStatement(operation: TimedOperation): string {
+function createStatement(operation: TimedRequestOperation): string {
   const key = nextKey++
   switch (operation) {
     case 'read':

@@ -6,7 +6,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { cpSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import type { ClusterState, StepAction } from '../../server/src/core/plans/procedure.ts'
+import type { PlanClusterState, PlanStepAction } from '../../server/src/core/plans/procedure.ts'
 import { knownValue } from '../../server/src/core/source/fact.ts'
 import { createClusterState } from '../plans/plan-fixtures.ts'
 import {
@@ -27,7 +27,7 @@ export interface PlanCluster {
   readonly home: string
   readonly running: Map<string, ChildProcess>
   /** The files that a node reads at its next start. */
-  files: ClusterState
+  files: PlanClusterState
   /** The credentials that clients send when a node requests them. */
   login: Login | undefined
   /** The number of rows whose writes were acknowledged. */
@@ -85,7 +85,7 @@ export async function startPlanCluster(version: string): Promise<PlanCluster> {
 export async function tryRestartNode(
   { version, home, running }: PlanCluster,
   name: string,
-  { snapshot }: ClusterState,
+  { snapshot }: PlanClusterState,
 ): Promise<boolean> {
   const oldProcess = running.get(name)
   if (oldProcess) await stopNode(oldProcess)
@@ -146,7 +146,7 @@ export async function assertNodesServe(
  */
 export async function executeAction(
   cluster: PlanCluster,
-  action: StepAction,
+  action: PlanStepAction,
   afterBatch: () => Promise<void>,
 ): Promise<void> {
   if (action.kind === 'cql')

@@ -4,7 +4,7 @@ import {
   estimateHintBacklog,
   type HintSettings,
 } from '../../server/src/core/analysis/estimates/hint-backlog.ts'
-import { parseVersion } from '../../server/src/core/catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import type { LabResults } from './lab-results.ts'
 
 /** The size of one hint. An int key and a blob of 1000 bytes make a mutation of 1042 bytes. */
@@ -27,7 +27,7 @@ const defaultSettings: HintSettings = {
 export function predictHints({ version, delayMillis, hints, cap, secondOutage }: LabResults) {
   const predictBacklog = (writes: number, settings: Partial<HintSettings>, outageSeconds = 10) =>
     estimateHintBacklog({
-      version: parseVersion(version)!.series,
+      version: parseCassandraVersion(version)!.series,
       targetRates: [(writes * bytesPerHint) / outageSeconds],
       endpoints: 3,
       outageSeconds,

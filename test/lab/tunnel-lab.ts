@@ -12,7 +12,7 @@ import type { ChildProcess } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { computeKeyToken } from '../../server/src/core/analysis/ring/partition-key.ts'
+import { computePartitionKeyToken } from '../../server/src/core/analysis/ring/partition-key.ts'
 import { forwarderCaveat } from '../../server/src/core/simulation/simulate-failure.ts'
 import type { ClusterSpec, KeyspaceSpec, Operation, Request } from '../model-check/cluster-spec.ts'
 import { formatRequest, isOutcomeForRequest, type ReportedOutcome } from '../model-check/compare-simulation.ts'
@@ -111,7 +111,7 @@ function createKeyPools(keyspace: KeyspaceSpec): readonly KeyPool[] {
   const ranges = computeRanges(cluster, keyspace)
   const pools = new Map<string, KeyPool>()
   for (let key = 0; key < keyCount; key++) {
-    const token = computeKeyToken([{ type: 'int', value: String(key) }])
+    const token = computePartitionKeyToken([{ type: 'int', value: String(key) }])
     if (token.kind === 'refused') throw new Error(token.reason)
     const { replicas } = ranges.find(({ upTo }) => upTo >= token.token) ?? ranges[0]!
     const names = replicas.map(({ node }) => node.name).sort()

@@ -5,7 +5,13 @@
 import { describe, expect, test } from 'vitest'
 import { createDiagnosticsPublisher } from '../../server/src/lsp/diagnostics-publisher.ts'
 import { stripTabStops } from '../../server/src/lsp/to-lsp.ts'
-import { canonicalizeUri, createRoots, pathToUri, toStandalonePath, uriToPath } from '../../server/src/lsp/uri-paths.ts'
+import {
+  canonicalizeUri,
+  createWorkspaceRoots,
+  pathToUri,
+  toStandalonePath,
+  uriToPath,
+} from '../../server/src/lsp/uri-paths.ts'
 
 describe('URIs', () => {
   test.each([
@@ -31,17 +37,17 @@ describe('URIs', () => {
       'file://server/share/conf/dc1/cassandra.yaml',
     ],
   ])('maps a Windows file to one path regardless of case: %s', (folder, first, second) => {
-    const roots = createRoots([{ uri: folder, name: 'conf' }])
+    const roots = createWorkspaceRoots([{ uri: folder, name: 'conf' }])
     expect(uriToPath(roots, first)).toBe('DC1/Cassandra.yaml')
     expect(uriToPath(roots, second)).toBe('DC1/Cassandra.yaml')
-    expect(uriToPath(createRoots([{ uri: 'file:///w', name: 'w' }]), 'file:///W/x')).toBeUndefined()
+    expect(uriToPath(createWorkspaceRoots([{ uri: 'file:///w', name: 'w' }]), 'file:///W/x')).toBeUndefined()
   })
 
   test("uses the CLI's paths for one folder, and unique prefixes for several", () => {
-    const singleRoot = createRoots([{ uri: 'file:///w/a', name: 'a' }])
+    const singleRoot = createWorkspaceRoots([{ uri: 'file:///w/a', name: 'a' }])
     expect(uriToPath(singleRoot, 'file:///w/a/dc%201/x.cql')).toBe('dc 1/x.cql')
     expect(uriToPath(singleRoot, 'file:///w/ab/x.cql')).toBeUndefined()
-    const twoRoots = createRoots([
+    const twoRoots = createWorkspaceRoots([
       { uri: 'file:///w/a', name: 'conf' },
       { uri: 'file:///w/b', name: 'conf' },
     ])
@@ -50,7 +56,7 @@ describe('URIs', () => {
   })
 
   test('uses the innermost of nested folders', () => {
-    const roots = createRoots([
+    const roots = createWorkspaceRoots([
       { uri: 'file:///w', name: 'w' },
       { uri: 'file:///w/in', name: 'in' },
     ])
@@ -64,7 +70,7 @@ describe('URIs', () => {
 })
 
 test('encodes a path with an unpaired surrogate without throwing', () => {
-  const [root] = createRoots([{ uri: 'file:///work', name: 'work' }])
+  const [root] = createWorkspaceRoots([{ uri: 'file:///work', name: 'work' }])
   expect(pathToUri([root!], 'tokens/\ud800.txt')).toBe('file:///work/tokens/%EF%BF%BD.txt')
 })
 

@@ -25,8 +25,8 @@ import {
   statusNotification,
   type WorkspaceStatus,
 } from '../../server/src/lsp/custom-requests.ts'
-import type { ServerHost } from '../../server/src/lsp/host.ts'
-import { serve } from '../../server/src/lsp/serve.ts'
+import type { LanguageServerHost } from '../../server/src/lsp/host.ts'
+import { serveLsp } from '../../server/src/lsp/serve.ts'
 
 export interface LspSession {
   readonly client: ProtocolConnection
@@ -62,7 +62,7 @@ export interface LspSessionOptions {
   /** Sent instead of workspace folders, as older clients do. */
   readonly rootUri?: string
   /** Overrides for parts of the server's host. */
-  readonly host?: Partial<ServerHost>
+  readonly host?: Partial<LanguageServerHost>
   /** Makes the client fail registration requests, although it announces support for them. */
   readonly rejectsRegistrations?: boolean
   /** Makes the client fail `workspace/workspaceFolders` requests, although it announces support for them. */
@@ -84,7 +84,7 @@ export async function startLspSession(
       ? path
       : `${rootUri}/${path.split('/').map(encodeURIComponent).join('/')}`
   const toPath = (fileUri: string) => decodeURIComponent(fileUri.replace(`${rootUri}/`, ''))
-  const host: ServerHost = {
+  const host: LanguageServerHost = {
     isRelevantPath: shouldReadFile,
     listFiles: async (folder, scopeUri = folder) =>
       [...disk.keys()].map(uri).filter(fileUri => fileUri === scopeUri || fileUri.startsWith(`${scopeUri}/`)),
@@ -110,7 +110,7 @@ export async function startLspSession(
     new StreamMessageWriter(toClient),
     dropCancelledRequests,
   )
-  serve(connection, () => host, { debounce: 0 })
+  serveLsp(connection, () => host, { debounce: 0 })
   const client = createProtocolConnection(new StreamMessageReader(toClient), new StreamMessageWriter(toServer))
   const published = new Map<string, readonly Diagnostic[]>()
   const log: string[] = []

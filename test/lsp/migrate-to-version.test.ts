@@ -5,8 +5,8 @@
 import { afterEach, expect, test } from 'vitest'
 import type { WorkspaceEdit } from 'vscode-languageserver'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
-import { type MigrateResponse, migrateRequest } from '../../server/src/lsp/custom-requests.ts'
-import { fromRange } from '../../server/src/lsp/from-lsp.ts'
+import { type MigrateResponse, migrateToVersionRequest } from '../../server/src/lsp/custom-requests.ts'
+import { fromLspRange } from '../../server/src/lsp/from-lsp.ts'
 import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createNodeYaml, createTwoDcFiles } from './two-datacenters.ts'
 
@@ -37,7 +37,7 @@ function applyWorkspaceEdit(edit: WorkspaceEdit): Record<string, string> {
     if (edits.length > 0)
       texts[path] = applyEdits(
         file,
-        edits.map(({ range, newText }) => ({ span: fromRange(file, range), newText })),
+        edits.map(({ range, newText }) => ({ span: fromLspRange(file, range), newText })),
       )
   }
   return texts
@@ -45,7 +45,7 @@ function applyWorkspaceEdit(edit: WorkspaceEdit): Record<string, string> {
 
 test('returns all safe fixes as one edit, lists the remaining findings, and is idempotent', async () => {
   lsp = await startLspSession(files)
-  const result = await lsp.request<MigrateResponse>(migrateRequest, { release: '5.0' })
+  const result = await lsp.request<MigrateResponse>(migrateToVersionRequest, { release: '5.0' })
   expect(result.problem).toBeUndefined()
   const texts = applyWorkspaceEdit(result.edit!)
   expect(Object.keys(texts).sort()).toEqual(['dc1/db11/cassandra.yaml', 'dc2/db21/cassandra.yaml'])
@@ -64,19 +64,19 @@ test('returns all safe fixes as one edit, lists the remaining findings, and is i
     await lsp.open(path)
     await lsp.edit(path, text)
   }
-  const secondResult = await lsp.request<MigrateResponse>(migrateRequest, { release: '5.0' })
+  const secondResult = await lsp.request<MigrateResponse>(migrateToVersionRequest, { release: '5.0' })
   expect(secondResult.edit).toBeUndefined()
   expect(secondResult).toMatchObject({ settled: 0, files: 0, left: { count: result.left.count } })
 })
 
 test('suggests the old setting names for an older version, and rejects an unsupported version', async () => {
   lsp = await startLspSession(createTwoDcFiles())
-  const result = await lsp.request<MigrateResponse>(migrateRequest, { release: '4.0' })
+  const result = await lsp.request<MigrateResponse>(migrateToVersionRequest, { release: '4.0' })
   const texts = [...Object.values(applyWorkspaceEdit(result.edit ?? {})), ...result.left.first]
   expect(texts.length).toBeGreaterThan(0)
   for (const text of texts) expect(text).toContain('commitlog_sync_period_in_ms')
   expect(result.findings).toBeGreaterThan(0)
-  expect(await lsp.request<MigrateResponse>(migrateRequest, { release: '2.2' })).toMatchObject({
+  expect(await lsp.request<MigrateResponse>(migrateToVersionRequest, { release: '2.2' })).toMatchObject({
     problem: expect.stringContaining('2.2'),
   })
 })

@@ -10,17 +10,17 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-languageserver/node'
-import type { ServerHost } from '../../server/src/lsp/host.ts'
-import { serve } from '../../server/src/lsp/serve.ts'
+import type { LanguageServerHost } from '../../server/src/lsp/host.ts'
+import { serveLsp } from '../../server/src/lsp/serve.ts'
 import { startLspSession } from './lsp-session.ts'
 
 const hoverParams = { textDocument: { uri: 'file:///workspace/a.cql' }, position: { line: 0, character: 0 } }
 
 test('rejects requests before initialize', async () => {
   const [toServer, toClient] = [new PassThrough(), new PassThrough()]
-  serve(
+  serveLsp(
     createConnection(new StreamMessageReader(toServer), new StreamMessageWriter(toClient)),
-    () => ({}) as ServerHost,
+    () => ({}) as LanguageServerHost,
   )
   const client = createProtocolConnection(new StreamMessageReader(toClient), new StreamMessageWriter(toServer))
   client.listen()

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
 import { generatePlan, type Plan } from '../../server/src/core/plans/generate-plan.ts'
-import type { ClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
+import type { PlanClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { unwrap } from '../unwrap.ts'
@@ -17,7 +17,7 @@ export function readSampleFiles(sample: string): readonly SourceFile[] {
     .map(path => ({ path: relative(root, path).replaceAll('\\', '/'), text: readFileSync(path, 'utf8') }))
 }
 
-export function createClusterState(files: readonly SourceFile[]): ClusterState {
+export function createClusterState(files: readonly SourceFile[]): PlanClusterState {
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: files })
   const snapshot = workspace.snapshot()
@@ -41,7 +41,7 @@ export const loadTwoDatacenters = (version = '5.0', replacements: readonly (read
 export function requestPlan(
   name: string,
   request: Partial<PlanRequest>,
-  start: ClusterState,
+  start: PlanClusterState,
 ): ReturnType<typeof generatePlan> {
   const procedure = allProcedures.find(candidate => candidate.name === name)
   if (!procedure) throw new Error(`no procedure ${name}`)
@@ -49,6 +49,6 @@ export function requestPlan(
 }
 
 /** Generates a plan, or throws an error with the reason why the request was rejected. */
-export function requirePlan(name: string, request: Partial<PlanRequest>, start: ClusterState): Plan {
+export function requirePlan(name: string, request: Partial<PlanRequest>, start: PlanClusterState): Plan {
   return unwrap(requestPlan(name, request, start))
 }

@@ -1,6 +1,6 @@
 /** Test cases for every procedure: a request, run on the two-datacenter sample or on a cluster derived from it. */
 import type { VersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
-import type { ClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
+import type { PlanClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
 import { createClusterState, loadTwoDatacenters, requirePlan } from './plan-fixtures.ts'
 
 export interface ProcedureCase {
@@ -8,7 +8,7 @@ export interface ProcedureCase {
   readonly request: Partial<PlanRequest>
   readonly version?: VersionSeries
   /** Creates the initial state. The default is the unmodified sample. */
-  readonly createStart?: () => ClusterState
+  readonly createStart?: () => PlanClusterState
   /** Whether the procedure ends in the state that it started from. */
   readonly isRoundTrip?: boolean
   /** Ids of the rules that `foretell check` correctly still reports after the last step. */

@@ -7,9 +7,9 @@
 import { describe, expect, test } from 'vitest'
 import type { VersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
-import { nodetool } from '../../server/src/core/plans/operator-commands.ts'
+import { nodetoolCommands } from '../../server/src/core/plans/operator-commands.ts'
 import { buildPlanPage } from '../../server/src/core/plans/plan-page.ts'
-import nodetoolCommands from '../conformance/nodetool/commands.json' with { type: 'json' }
+import recordedCommands from '../conformance/nodetool/commands.json' with { type: 'json' }
 import { loadTwoDatacenters, requestPlan, requirePlan } from './plan-fixtures.ts'
 import { procedureCases } from './procedure-cases.ts'
 
@@ -96,8 +96,8 @@ test('wg syncconf keeps a private key that a hook sets', () => {
 })
 
 test('shell-quotes names from files in commands', () => {
-  expect(nodetool.rebuildFrom("a';reboot;'")).toBe("nodetool rebuild -- 'a'\\'';reboot;'\\'''")
-  expect(nodetool.repair('shop')).toBe('nodetool repair -full shop')
+  expect(nodetoolCommands.rebuildFrom("a';reboot;'")).toBe("nodetool rebuild -- 'a'\\'';reboot;'\\'''")
+  expect(nodetoolCommands.repair('shop')).toBe('nodetool repair -full shop')
 })
 
 /**
@@ -106,7 +106,7 @@ test('shell-quotes names from files in commands', () => {
  */
 function isNodetoolCommand(series: VersionSeries, command: string): boolean {
   const args = command.split(' ').slice(1)
-  const optionsByCommand: { readonly [name: string]: readonly string[] } = nodetoolCommands[series]
+  const optionsByCommand: { readonly [name: string]: readonly string[] } = recordedCommands[series]
   const options = optionsByCommand[`${args[0]} ${args[1]}`] ?? optionsByCommand[args[0]!]
   const leadingArgs = args.slice(0, args.includes('--') ? args.indexOf('--') : undefined)
   return options !== undefined && leadingArgs.filter(arg => arg.startsWith('-')).every(arg => options.includes(arg))

@@ -6,12 +6,12 @@
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../server/src/core/change-review/change-report.ts'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
-import type { ClusterState } from '../../server/src/core/plans/procedure.ts'
+import type { PlanClusterState } from '../../server/src/core/plans/procedure.ts'
 import { unwrap } from '../unwrap.ts'
 import { loadTwoDatacenters, requirePlan } from './plan-fixtures.ts'
 import { procedureCases } from './procedure-cases.ts'
 
-const diffStates = (before: ClusterState, after: ClusterState) =>
+const diffStates = (before: PlanClusterState, after: PlanClusterState) =>
   buildChangeReport(before.snapshot, after.snapshot, '2026-06-01')
 
 /** Only steps that change files are tested, because other steps cannot be detected from the files. */

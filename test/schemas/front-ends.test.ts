@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { sourceExtensions } from '../../server/src/core/syntax/source-code/languages.ts'
+import { sourceCodeExtensions } from '../../server/src/core/syntax/source-code/languages.ts'
 import { listFiles } from '../../server/src/entry/disk-files.ts'
 import { schemaCandidatesGlob } from '../../server/src/lsp/file-globs.ts'
 import { createTempFolder } from '../entry/temp-folder.ts'
@@ -79,5 +79,5 @@ test('the language server follows a source file on disk', async () => {
 
 test('the watched file extensions match the extensions that are read', () => {
   const watched = schemaCandidatesGlob.slice('**/*.{'.length, -1).split(',')
-  expect(watched.toSorted()).toEqual(['sql', 'txt', ...sourceExtensions].toSorted())
+  expect(watched.toSorted()).toEqual(['sql', 'txt', ...sourceCodeExtensions].toSorted())
 })

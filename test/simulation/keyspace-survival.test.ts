@@ -7,7 +7,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { listFailureTargets } from '../../server/src/core/reports/failure-target-list.ts'
 import { renderKeyspaceHover, summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
-import { projectCluster } from '../../server/src/core/simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../../server/src/core/simulation/cluster-projection.ts'
 import { parseFailure } from '../../server/src/core/simulation/failure-targets.ts'
 import { computeKeyspaceSurvival } from '../../server/src/core/simulation/keyspace-survival.ts'
 import { simulateFailure } from '../../server/src/core/simulation/simulate-failure.ts'
@@ -121,7 +121,7 @@ test('the hover table agrees with the simulator', () => {
 })
 
 function simulateReads(snapshot: Snapshot, lose: readonly string[]) {
-  const projection = projectCluster(snapshot.clusters[0]!)
+  const projection = getClusterAnalysisInput(snapshot.clusters[0]!)
   const { failure } = parseFailure(lose, projection).named
   return simulateFailure(projection.simulated, projection.keyspaces, failure, { operations: ['read'] }).outcomes
 }

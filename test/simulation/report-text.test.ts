@@ -3,7 +3,7 @@
  * their verdicts.
  */
 import { expect, test } from 'vitest'
-import { buildMatrixRows } from '../../client/panel/matrix-rows.ts'
+import { buildAvailabilityRows } from '../../client/panel/matrix-rows.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { parseFixture } from '../fixture.ts'
 import { readFolder } from '../read-corpus.ts'
@@ -27,7 +27,7 @@ test('keyspaces with different replication never share numbers or an explanation
   expect(output).toContain('Keyspaces payments and sessions: LOCAL_QUORUM and QUORUM reads and writes succeed.\n')
   expect(output).toContain('Keyspace payments (RF east: 3)')
   const { outcomes } = await simulate(twoKeyspaces, '--operation read --level LOCAL_QUORUM')
-  expect(buildMatrixRows(outcomes).groups.map(({ keyspaces }) => keyspaces)).toEqual([['payments'], ['sessions']])
+  expect(buildAvailabilityRows(outcomes).groups.map(({ keyspaces }) => keyspaces)).toEqual([['payments'], ['sessions']])
 })
 
 test.each(['simulate', 'resilience'])(

@@ -1,6 +1,6 @@
 /** Small clusters for the tests of `simulate` and `resilience`, and functions that run these commands on them. */
 import { expect } from 'vitest'
-import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
+import type { ClusterFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import type { ClusterResilience } from '../../server/src/core/reports/resilience-report.ts'
 import { runCommand } from '../cli/run-command.ts'
 
@@ -53,7 +53,7 @@ async function runJson<T>(files: Files, command: string): Promise<T> {
 }
 
 export const simulate = async (files: Files, options: string) =>
-  (await runJson<{ clusters: ClusterFailure[] }>(files, `simulate ${options}`)).clusters[0]!
+  (await runJson<{ clusters: ClusterFailureReport[] }>(files, `simulate ${options}`)).clusters[0]!
 
 export const runResilience = async (files: Files, options = '') =>
   (await runJson<{ clusters: ClusterResilience[] }>(files, `resilience ${options}`)).clusters[0]!

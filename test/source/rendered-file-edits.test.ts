@@ -1,6 +1,6 @@
 /** Tests that edits of a rendered file are mapped back to the source file that the operator maintains. */
 import { expect, test } from 'vitest'
-import { deleteLines, insertAbove, insertBelow, replaceSpan } from '../../server/src/core/rules/line-edits.ts'
+import { deleteLines, insertLineAbove, insertLinesBelow, replaceSpan } from '../../server/src/core/rules/line-edits.ts'
 import {
   createRenderedFileBuilder,
   mapEditToSource,
@@ -48,8 +48,8 @@ test('replaces a value at its origin', () => {
 
 test('indents inserted lines like their neighbors', () => {
   const expected = resource.text.replace('num_tokens: 16\n', 'num_tokens: 16\n    seeds: x\n')
-  expect(applyToSource(insertBelow(findRenderedSpan('num_tokens'), 'seeds: x'))).toBe(expected)
-  expect(applyToSource(insertAbove(findRenderedSpan('last'), 'seeds: x'))).toBe(
+  expect(applyToSource(insertLinesBelow(findRenderedSpan('num_tokens'), 'seeds: x'))).toBe(expected)
+  expect(applyToSource(insertLineAbove(findRenderedSpan('last'), 'seeds: x'))).toBe(
     resource.text.replace('    last', '    seeds: x\n    last'),
   )
 })
@@ -60,7 +60,7 @@ test('deletes a whole line', () => {
 
 test('has no edit for text that shares its source line or comes from the defaults', () => {
   expect(applyToSource(deleteLines(findRenderedSpan('b: 2')))).toBeUndefined()
-  expect(applyToSource(insertBelow(findRenderedSpan('b: 2'), 'c: 3'))).toBeUndefined()
+  expect(applyToSource(insertLinesBelow(findRenderedSpan('b: 2'), 'c: 3'))).toBeUndefined()
   expect(applyToSource(deleteLines(findRenderedSpan('rpc_address')))).toBeUndefined()
   expect(applyToSource(replaceSpan(findRenderedSpan('0.0.0.0'), '::'))).toBeUndefined()
 })

@@ -1,7 +1,7 @@
 /** Tests that parsing YAML with blocks cached from other files gives the same result as parsing the whole file. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { createBlockCache, parseWithBlockCache } from '../../server/src/core/syntax/yaml/block-cache.ts'
+import { createYamlBlockCache, parseYamlWithBlockCache } from '../../server/src/core/syntax/yaml/block-cache.ts'
 import { parseCassandraYaml } from '../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import { describeFixturesAndCorpus } from '../corpus-suites.ts'
 import { readDefaultYamlFiles } from '../read-corpus.ts'
@@ -16,7 +16,7 @@ describeFixturesAndCorpus('whole files', collection => {
     const yamlFiles = [...collection.read('multi-node'), ...collection.read('negative'), ...defaultFiles].filter(
       ({ path }) => /cassandra[\w-]*\.ya?ml/.test(path),
     )
-    const cache = createBlockCache(100)
+    const cache = createYamlBlockCache(100)
     const mismatches = yamlFiles.filter(
       file => serialize(parseCassandraYaml(file, cache)) !== serialize(parseCassandraYaml(file)),
     )
@@ -25,8 +25,10 @@ describeFixturesAndCorpus('whole files', collection => {
   })
 
   test('can parse the default file of every version by blocks', () => {
-    const cache = createBlockCache(100)
-    const unparsed = defaultFiles.filter(file => file.path === 'cassandra.yaml' && !parseWithBlockCache(file, cache))
+    const cache = createYamlBlockCache(100)
+    const unparsed = defaultFiles.filter(
+      file => file.path === 'cassandra.yaml' && !parseYamlWithBlockCache(file, cache),
+    )
     expect(unparsed.map(({ version }) => version)).toEqual([])
   })
 })
@@ -75,7 +77,7 @@ test('gives the same result for random sequences of lines', () => {
     '{% if x %}',
     '{% endif %}',
   ]
-  const cache = createBlockCache(100)
+  const cache = createYamlBlockCache(100)
   const texts = fc.array(fc.constantFrom(...lines), { maxLength: 9 }).map(chosenLines => chosenLines.join('\n'))
   fc.assert(
     fc.property(texts, fc.boolean(), (text, hasFinalNewline) => {

@@ -1,24 +1,24 @@
 /** Parses and validates a command's arguments against the command table. Invalid arguments throw a UsageError. */
 import { parseArgs } from 'node:util'
-import { type CassandraVersion, parseVersion } from '../core/catalog/cassandra-version.ts'
+import { type CassandraVersion, parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries, latestVersionBySeries } from '../core/catalog/versions/version-series.ts'
 import type { ScenarioRequest } from '../core/reports/select-scenarios.ts'
 import { findClosestName } from '../core/strings/closest-name.ts'
-import type { CommandSpec, OptionSpec, OptionValues, ValueOptionSpec } from './command-spec.ts'
-import { type Command, commandTable } from './command-table.ts'
+import type { CliOptionSpec, CliOptionValues, CliValueOptionSpec, CommandSpec } from './command-spec.ts'
+import { type CliCommandName, commandTable } from './command-table.ts'
 import { formatUsage } from './help.ts'
 import { UsageError } from './usage.ts'
 
-export type CommandOptions<Name extends Command> = OptionValues<(typeof commandTable)[Name]['options']>
+export type CliCommandOptions<Name extends CliCommandName> = CliOptionValues<(typeof commandTable)[Name]['options']>
 
 /**
  * Parses a command's arguments. An omitted flag is false, an omitted repeatable option is empty, and any other omitted
  * option has its default or is undefined.
  */
-export function parseArguments<Name extends Command>(
+export function parseCliArguments<Name extends CliCommandName>(
   command: Name,
   argv: readonly string[],
-): { readonly values: CommandOptions<Name>; readonly positionals: readonly string[] } {
+): { readonly values: CliCommandOptions<Name>; readonly positionals: readonly string[] } {
   const { options, maxPositionals, requiredArgument, listFirstArguments }: CommandSpec = commandTable[command]
   // Strict mode would throw errors that name neither the option nor a correction, so the tokens are checked here.
   const { values, positionals, tokens } = parseArgs({ args: [...argv], options, strict: false, tokens: true })
@@ -30,7 +30,7 @@ export function parseArguments<Name extends Command>(
   return { values: Object.fromEntries(entries), positionals }
 }
 
-export function rejectExtraPositionals(command: Command, positionals: readonly string[], max: number): void {
+export function rejectExtraPositionals(command: CliCommandName, positionals: readonly string[], max: number): void {
   if (positionals.length > max)
     throw new UsageError(`Unexpected argument "${positionals[max]}". ${formatUsage(command)}`)
 }
@@ -42,7 +42,7 @@ interface OptionToken {
   readonly inlineValue: boolean | undefined
 }
 
-function validateOptionToken(command: Command, { name, rawName, value, inlineValue }: OptionToken): void {
+function validateOptionToken(command: CliCommandName, { name, rawName, value, inlineValue }: OptionToken): void {
   const { options }: CommandSpec = commandTable[command]
   const spec = Object.hasOwn(options, name) ? options[name] : undefined
   if (!spec) {
@@ -59,7 +59,7 @@ function validateOptionToken(command: Command, { name, rawName, value, inlineVal
     throw new UsageError(`Option ${rawName} requires a value.`)
 }
 
-function convertOption(name: string, spec: OptionSpec, parsed: unknown): unknown {
+function convertOption(name: string, spec: CliOptionSpec, parsed: unknown): unknown {
   if (spec.type === 'boolean') return parsed === true
   if (Array.isArray(parsed)) return parsed.map(text => convertValue(name, spec, text))
   if (typeof parsed === 'string') return convertValue(name, spec, parsed)
@@ -67,29 +67,29 @@ function convertOption(name: string, spec: OptionSpec, parsed: unknown): unknown
   return spec.multiple ? [] : spec.defaultValue
 }
 
-function convertValue(name: string, { choices, range }: ValueOptionSpec, text: string): string | number {
-  if (choices && !choices.includes(text)) throw createInvalidValueError(name, text, `one of ${choices.join(', ')}`)
+function convertValue(name: string, { choices, range }: CliValueOptionSpec, text: string): string | number {
+  if (choices && !choices.includes(text)) throw createInvalidCliValueError(name, text, `one of ${choices.join(', ')}`)
   if (!range) return text
   const number = Number(text)
   if (!/^\d+$/.test(text) || number < range.min || number > range.max)
-    throw createInvalidValueError(name, text, `an integer from ${range.min} to ${range.max}`)
+    throw createInvalidCliValueError(name, text, `an integer from ${range.min} to ${range.max}`)
   return number
 }
 
-export function createInvalidValueError(option: string, text: string, expected: string): UsageError {
+export function createInvalidCliValueError(option: string, text: string, expected: string): UsageError {
   return new UsageError(`Invalid value "${text}" for --${option}. Expected ${expected}.`)
 }
 
-export function toScenarioRequest(values: CommandOptions<'resilience'>): ScenarioRequest {
+export function toScenarioRequest(values: CliCommandOptions<'resilience'>): ScenarioRequest {
   const { cluster, keyspace, level, operation, replication } = values
   return { cluster, keyspace, level, operation, replication, clientDatacenter: values['client-dc'] }
 }
 
-export function parseCassandraOption(text: string | undefined): CassandraVersion | undefined {
+export function parseCassandraVersionOption(text: string | undefined): CassandraVersion | undefined {
   if (text === undefined) return undefined
-  const version = parseVersion(text)
+  const version = parseCassandraVersion(text)
   if (!version)
-    throw createInvalidValueError(
+    throw createInvalidCliValueError(
       'cassandra',
       text,
       `one of ${allVersionSeries.join(', ')}, with an optional patch number`,
@@ -117,6 +117,6 @@ export function parseDurationOption(option: string, text: string | undefined): n
     d: 86400,
     w: 604800,
   }
-  if (!match) throw createInvalidValueError(option, text, 'a duration such as 90s, 30m, 6h or 10d')
+  if (!match) throw createInvalidCliValueError(option, text, 'a duration such as 90s, 30m, 6h or 10d')
   return Number(match[1]) * secondsPerUnit[match[2]!]!
 }

@@ -2,13 +2,13 @@
 
 import { runCalculation } from '../core/calculator/run-calculation.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
-import { parseArguments } from './arguments.ts'
-import type { Host } from './host.ts'
-import { createLayout, formatLabeled, sanitize } from './terminal-text.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
+import { createTerminalLayout, formatLabeledLines, replaceControlCharacters } from './terminal-text.ts'
 import { requireOk, UsageError } from './usage.ts'
 
-export async function runCalculateCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = parseArguments('calculate', argv)
+export async function runCalculateCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('calculate', argv)
   const { format } = values
   const calculation = requireOk(runCalculation(positionals[0]!, await readInput(values.input, host)))
   const { values: answers, steps, assumptions } = calculation
@@ -16,19 +16,23 @@ export async function runCalculateCommand(argv: readonly string[], host: Host): 
     host.write(`${stringifyCiSafeJson(answers)}\n`)
     return 0
   }
-  const { paint, width } = createLayout(host.terminal)
+  const { paint, width } = createTerminalLayout(host.terminal)
   const labelWidth = Math.max('Assumption'.length, ...steps.map(({ label }) => label.length)) + 2
   const lines = [
     ...steps.flatMap(({ label, text }) =>
-      formatLabeled(sanitize(label), sanitize(text), { width, labelWidth, paint: paint.bold }),
+      formatLabeledLines(replaceControlCharacters(label), replaceControlCharacters(text), {
+        width,
+        labelWidth,
+        paint: paint.bold,
+      }),
     ),
-    ...assumptions.flatMap(text => formatLabeled('Assumption', text, { width, labelWidth, paint: paint.faint })),
+    ...assumptions.flatMap(text => formatLabeledLines('Assumption', text, { width, labelWidth, paint: paint.faint })),
   ]
   host.write(`${lines.join('\n')}\n`)
   return 0
 }
 
-async function readInput(input: string, host: Host): Promise<string> {
+async function readInput(input: string, host: CliHost): Promise<string> {
   if (input === '-') return host.readStdin()
   const file = host.readFile('.', input)
   if (!file.ok) throw new UsageError(`Cannot read ${input}: ${file.error.reason}`)

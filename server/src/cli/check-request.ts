@@ -2,17 +2,17 @@
 import { getRuleGroup } from '../core/help/documentation-url.ts'
 import { listRuleTitles } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
-import { type CommandOptions, parseArguments } from './arguments.ts'
+import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
 import { severityThresholds } from './command-table.ts'
-import { createUnknownNameError, UsageError } from './usage.ts'
+import { createUnknownNameUsageError, UsageError } from './usage.ts'
 
 export interface CheckRequest {
   readonly paths: readonly string[]
   readonly cassandra: string | undefined
   readonly config: string | undefined
   readonly cluster: string | undefined
-  readonly format: CommandOptions<'check'>['format']
-  readonly failOn: CommandOptions<'check'>['fail-on']
+  readonly format: CliCommandOptions<'check'>['format']
+  readonly failOn: CliCommandOptions<'check'>['fail-on']
   readonly fix: boolean
   /** Prints the fixes as a patch instead of writing them. */
   readonly diff: boolean
@@ -31,7 +31,7 @@ export interface CheckRequest {
 }
 
 export function parseCheckRequest(argv: readonly string[]): CheckRequest {
-  const { values, positionals } = parseArguments('check', argv)
+  const { values, positionals } = parseCliArguments('check', argv)
   const { stdin, isolated, fix, diff, 'stdin-filename': stdinFilename } = values
   if (stdin && stdinFilename === undefined)
     throw new UsageError('Option --stdin requires --stdin-filename NAME, which determines the type of the file.')
@@ -71,7 +71,7 @@ function parseRuleSelectors(lists: readonly string[]): readonly string[] {
     .filter(selector => selector !== '')
     .map(selector => {
       if (!validSelectors.has(selector))
-        throw createUnknownNameError(selector.includes('/') ? 'rule' : 'rule group', selector, validSelectors)
+        throw createUnknownNameUsageError(selector.includes('/') ? 'rule' : 'rule group', selector, validSelectors)
       return selector
     })
 }
@@ -82,6 +82,6 @@ export function matchesRuleSelector(rule: string, selectors: readonly string[]):
 }
 
 /** Returns whether a severity is at or above the `--fail-on` threshold. */
-export function meetsThreshold(severity: Severity, failOn: CheckRequest['failOn']): boolean {
+export function meetsSeverityThreshold(severity: Severity, failOn: CheckRequest['failOn']): boolean {
   return failOn !== 'never' && severityThresholds.indexOf(severity) <= severityThresholds.indexOf(failOn)
 }

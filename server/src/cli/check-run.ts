@@ -2,7 +2,7 @@
 
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { CheckRequest } from './check-request.ts'
-import type { Host } from './host.ts'
+import type { CliHost } from './host.ts'
 import type { LoadedWorkspace } from './load-workspace.ts'
 
 /** A check request with its loaded workspace, which is all that the later steps need. */
@@ -13,6 +13,6 @@ export interface CheckRun {
   readonly snapshot: Snapshot
   /** The number of fixes that were applied. */
   readonly fixCount: number
-  readonly host: Host
+  readonly host: CliHost
   formatPath(path: string): string
 }

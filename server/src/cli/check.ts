@@ -12,20 +12,20 @@ import { pluralize } from '../core/format/text-format.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
 import { dirName, type SourceFile } from '../core/source/source-file.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
-import { failedRuleId } from '../core/workspace/internal-error-findings.ts'
+import { internalErrorRuleId } from '../core/workspace/internal-error-findings.ts'
 import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
-import { type CheckRequest, matchesRuleSelector, meetsThreshold, parseCheckRequest } from './check-request.ts'
+import { type CheckRequest, matchesRuleSelector, meetsSeverityThreshold, parseCheckRequest } from './check-request.ts'
 import type { CheckRun } from './check-run.ts'
 import { defaultBaselinePath } from './command-table.ts'
 import { applySafeFixes, type FixResult } from './fix-files.ts'
-import type { Host } from './host.ts'
+import type { CliHost } from './host.ts'
 import { type LoadedWorkspace, loadWorkspace, selectClusters } from './load-workspace.ts'
-import { printDiff } from './print-diff.ts'
+import { printFixesAsUnifiedDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
 import { UsageError } from './usage.ts'
 import { writeReport } from './write-report.ts'
 
-export async function runCheckCommand(argv: readonly string[], host: Host): Promise<number> {
+export async function runCheckCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const request = parseCheckRequest(argv)
   const workspace = await loadCheckWorkspace(request, host)
   const isSelected = createFindingFilter(request, workspace)
@@ -36,16 +36,18 @@ export async function runCheckCommand(argv: readonly string[], host: Host): Prom
   const snapshot = request.diff ? workspace.snapshot : fixResult.snapshot
   const run: CheckRun = { request, workspace, snapshot, fixCount: fixResult.fixCount, host, formatPath }
   const findings = selectFindings(run, isSelected)
-  const text = request.diff ? escapeCiCommands(printDiff(fixResult.changes, formatPath)) : printFindings(findings, run)
+  const text = request.diff
+    ? escapeCiCommands(printFixesAsUnifiedDiff(fixResult.changes, formatPath))
+    : printFindings(findings, run)
   const failedWrites = fixResult.failedWrites + (writeReport(text, request.outputFile, host) ? 1 : 0)
   const emptyError = checkForEmptyRun(run)
   if (emptyError !== undefined) host.writeStderr(`foretell: ${emptyError}\n`)
   const hasInternalErrors = reportInternalErrors(findings, run)
   if (workspace.incomplete || failedWrites > 0 || emptyError !== undefined || hasInternalErrors) return 2
-  return findings.some(({ severity }) => meetsThreshold(severity, request.failOn)) ? 1 : 0
+  return findings.some(({ severity }) => meetsSeverityThreshold(severity, request.failOn)) ? 1 : 0
 }
 
-async function loadCheckWorkspace(request: CheckRequest, host: Host): Promise<LoadedWorkspace> {
+async function loadCheckWorkspace(request: CheckRequest, host: CliHost): Promise<LoadedWorkspace> {
   const { paths, cassandra, config, isolated, stdinFilename } = request
   const overlay =
     stdinFilename === undefined
@@ -133,7 +135,7 @@ function updateBaseline(
  * Returns the reason why the baseline must not be written, if any. A path from the repository may point outside it, so
  * it is validated. A path from the command line is trusted.
  */
-function validateBaselinePath(path: string, { root, snapshot }: LoadedWorkspace, host: Host): string | undefined {
+function validateBaselinePath(path: string, { root, snapshot }: LoadedWorkspace, host: CliHost): string | undefined {
   const problems = snapshot.configs.all.flatMap(config => config.problems)
   const baselineError = problems.find(problem => 'setting' in problem && problem.setting === 'baseline')
   const reference = listConfiguredBaselines(snapshot).find(file => file.path === path)
@@ -154,9 +156,9 @@ function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | 
 function reportInternalErrors(findings: readonly Finding[], { snapshot, workspace, host }: CheckRun): boolean {
   const { failedRules } = snapshot
   const failedFixes = [...new Set([...workspace.snapshot.failedFixes, ...snapshot.failedFixes])]
-  if (failedRules.length > 0 && !findings.some(({ rule }) => rule === failedRuleId))
+  if (failedRules.length > 0 && !findings.some(({ rule }) => rule === internalErrorRuleId))
     host.writeStderr(
-      `foretell: ${failedRuleId}: The results are incomplete because of a bug in Foretell. ` +
+      `foretell: ${internalErrorRuleId}: The results are incomplete because of a bug in Foretell. ` +
         `These checks crashed: ${failedRules.join(', ')}\n`,
     )
   if (failedFixes.length > 0)
@@ -175,7 +177,7 @@ function findConfiguredBaseline({ snapshot }: LoadedWorkspace): string | undefin
   return baselines.length === 1 ? baselines[0]!.path : undefined
 }
 
-function readBaseline(path: string, host: Host): SourceFile {
+function readBaseline(path: string, host: CliHost): SourceFile {
   const result = host.readFile('', path)
   if (!result.ok)
     throw new UsageError(

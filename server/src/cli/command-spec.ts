@@ -10,7 +10,7 @@ interface FlagSpec extends CommonOptionSpec {
   readonly type: 'boolean'
 }
 
-export interface ValueOptionSpec extends CommonOptionSpec {
+export interface CliValueOptionSpec extends CommonOptionSpec {
   readonly type: 'string'
   /** Stands for the value in help, such as `FILE`. */
   readonly placeholder: string
@@ -26,9 +26,9 @@ export interface ValueOptionSpec extends CommonOptionSpec {
 }
 
 /** `type`, `short` and `multiple` mean what they mean to `parseArgs`, which receives the specs as they are. */
-export type OptionSpec = FlagSpec | ValueOptionSpec
+export type CliOptionSpec = FlagSpec | CliValueOptionSpec
 
-export type OptionSpecs = Readonly<Record<string, OptionSpec>>
+export type CliOptionSpecs = Readonly<Record<string, CliOptionSpec>>
 
 export interface CommandSpec {
   /** What follows the command name in the usage line. */
@@ -43,7 +43,7 @@ export interface CommandSpec {
   readonly listFirstArguments?: () => readonly string[]
   /** Sections of the help page that follow the options. */
   readonly listSections?: () => readonly HelpSection[]
-  readonly options: OptionSpecs
+  readonly options: CliOptionSpecs
   readonly examples: readonly string[]
 }
 
@@ -66,7 +66,8 @@ type OptionValue<Spec> = Spec extends FlagSpec
       ? SingleValue<Spec>
       : SingleValue<Spec> | undefined
 
-export type OptionValues<Specs extends OptionSpecs> = { readonly [Name in keyof Specs]: OptionValue<Specs[Name]> }
+export type CliOptionValues<Specs extends CliOptionSpecs> = { readonly [Name in keyof Specs]: OptionValue<Specs[Name]> }
 
 /** Returns the values that help lists and shells complete. Empty if the option takes a path or free text. */
-export const listOptionValues = (spec: ValueOptionSpec): readonly string[] => spec.choices ?? spec.suggestions ?? []
+export const listCliOptionValues = (spec: CliValueOptionSpec): readonly string[] =>
+  spec.choices ?? spec.suggestions ?? []

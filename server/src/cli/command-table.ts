@@ -3,11 +3,11 @@ import { calculationNames, describeCalculations } from '../core/calculator/run-c
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { listRuleEntries } from '../core/help/rule-list.ts'
 import { allProcedures } from '../core/plans/all-procedures.ts'
-import type { CommandSpec, HelpSection, OptionSpecs } from './command-spec.ts'
+import type { CliOptionSpecs, CommandSpec, HelpSection } from './command-spec.ts'
 
 /** Severities from most to least severe, then `never`. */
 export const severityThresholds = ['error', 'warning', 'info', 'hint', 'never'] as const
-export const shells = ['bash', 'zsh', 'fish'] as const
+export const completionShells = ['bash', 'zsh', 'fish'] as const
 export const defaultBaselinePath = '.foretell-baseline.json'
 
 const flag = (description: string) => ({ type: 'boolean', description }) as const
@@ -32,7 +32,7 @@ const workspaceOptions = {
   },
   config: value('FILE', 'Use this foretell.yaml instead of searching for one'),
   cluster: value('NAME', 'Only this cluster'),
-} as const satisfies OptionSpecs
+} as const satisfies CliOptionSpecs
 
 export const scenarioOptions = {
   replication: value('SPEC', 'Override the replication in the schema, as dc1:3,dc2:2 or 3 or SimpleStrategy:3'),
@@ -46,7 +46,7 @@ export const scenarioOptions = {
   verbose: flag('Show all consistency levels, keyspaces and clients'),
   format: format('pretty', 'json', 'markdown'),
   ...workspaceOptions,
-} as const satisfies OptionSpecs
+} as const satisfies CliOptionSpecs
 
 const checkSections: readonly HelpSection[] = [
   {
@@ -320,10 +320,10 @@ export const commandTable = {
   completion: {
     synopsis: 'SHELL',
     summary: 'Print a shell completion script',
-    description: `Prints a completion script for a shell: ${shells.join(', ')}. Its header says where to save it.`,
+    description: `Prints a completion script for a shell: ${completionShells.join(', ')}. Its header says where to save it.`,
     maxPositionals: 1,
     requiredArgument: 'shell',
-    listFirstArguments: () => shells,
+    listFirstArguments: () => completionShells,
     options: {},
     examples: ['source <(foretell completion bash)'],
   },
@@ -347,8 +347,8 @@ export const commandTable = {
   },
 } as const satisfies Readonly<Record<string, CommandSpec>>
 
-export type Command = keyof typeof commandTable
+export type CliCommandName = keyof typeof commandTable
 
-export const commands = Object.keys(commandTable) as readonly Command[]
+export const cliCommands = Object.keys(commandTable) as readonly CliCommandName[]
 
-export const isCommand = (name: string): name is Command => Object.hasOwn(commandTable, name)
+export const isCliCommandName = (name: string): name is CliCommandName => Object.hasOwn(commandTable, name)

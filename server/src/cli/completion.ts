@@ -1,14 +1,14 @@
 /** `foretell completion SHELL`: completion scripts for bash, zsh and fish, generated from the command table. */
-import { parseArguments } from './arguments.ts'
-import { type CommandSpec, listOptionValues, type OptionSpec } from './command-spec.ts'
-import { commands, commandTable, shells } from './command-table.ts'
-import type { Host } from './host.ts'
-import { createUnknownNameError } from './usage.ts'
+import { parseCliArguments } from './arguments.ts'
+import { type CliOptionSpec, type CommandSpec, listCliOptionValues } from './command-spec.ts'
+import { cliCommands, commandTable, completionShells } from './command-table.ts'
+import type { CliHost } from './host.ts'
+import { createUnknownNameUsageError } from './usage.ts'
 
-export async function runCompletionCommand(argv: readonly string[], host: Host): Promise<number> {
-  const [name = ''] = parseArguments('completion', argv).positionals
-  const shell = shells.find(shell => shell === name)
-  if (!shell) throw createUnknownNameError('shell', name, shells)
+export async function runCompletionCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const [name = ''] = parseCliArguments('completion', argv).positionals
+  const shell = completionShells.find(shell => shell === name)
+  if (!shell) throw createUnknownNameUsageError('shell', name, completionShells)
   const generate = { bash: generateBash, zsh: generateZsh, fish: generateFish }[shell]
   host.write(`${generate(Object.entries(commandTable))}\n`)
   return 0
@@ -21,7 +21,7 @@ const quote = (text: string) => `'${text.replaceAll("'", "'\\''")}'`
 function generateBash(entries: CommandEntries): string {
   const cases = entries.flatMap(([command, { options, listFirstArguments }]) => {
     const valueCases = Object.entries(options).flatMap(([name, spec]) => {
-      const values = spec.type === 'string' ? listOptionValues(spec) : []
+      const values = spec.type === 'string' ? listCliOptionValues(spec) : []
       return values.length > 0 ? [`      --${name}) words='${values.join(' ')}' ;;`] : []
     })
     const names = Object.keys(options).map(name => `--${name}`)
@@ -39,7 +39,7 @@ function generateBash(entries: CommandEntries): string {
 _foretell() {
   local current=\${COMP_WORDS[COMP_CWORD]} previous=\${COMP_WORDS[COMP_CWORD-1]} words=
   if [ "$COMP_CWORD" -eq 1 ]; then
-    words='${commands.join(' ')}'
+    words='${cliCommands.join(' ')}'
   else
   case \${COMP_WORDS[1]} in
 ${cases.join('\n')}
@@ -52,10 +52,10 @@ ${cases.join('\n')}
 complete -o default -F _foretell foretell`
 }
 
-function formatZshOption(name: string, spec: OptionSpec): string {
+function formatZshOption(name: string, spec: CliOptionSpec): string {
   const option = `*--${name}[${spec.description.replace(/[[\]:]/g, '\\$&')}]`
   if (spec.type === 'boolean') return option
-  const values = listOptionValues(spec)
+  const values = listCliOptionValues(spec)
   return `${option}:${spec.placeholder}:${values.length > 0 ? `(${values.join(' ')})` : '_files'}`
 }
 
@@ -88,10 +88,10 @@ ${cases.join('\n')}
 if [ "$funcstack[1]" = _foretell ]; then _foretell "$@"; else compdef _foretell foretell; fi`
 }
 
-function formatFishOption(name: string, spec: OptionSpec): string {
+function formatFishOption(name: string, spec: CliOptionSpec): string {
   const option = `-l ${name} -d ${quote(spec.description)}`
   if (spec.type === 'boolean') return option
-  const values = listOptionValues(spec)
+  const values = listCliOptionValues(spec)
   return values.length > 0 ? `${option} -x -a ${quote(values.join(' '))}` : `${option} -r`
 }
 

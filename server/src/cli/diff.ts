@@ -6,22 +6,22 @@ import { isEmptyChangeReport, summarizeChangeReport } from '../core/change-revie
 import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReport, type ChangeReport } from '../core/change-review/change-report.ts'
 import { escapeCiCommands, stringifyCiSafeJson } from '../core/format/escape.ts'
-import { type CommandOptions, parseArguments } from './arguments.ts'
-import { meetsThreshold } from './check-request.ts'
-import type { Host } from './host.ts'
+import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
+import { meetsSeverityThreshold } from './check-request.ts'
+import type { CliHost } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { printChanges } from './print-changes.ts'
-import { type ChangeOutputContext, changeReportToJson } from './print-changes-json.ts'
+import { changeReportToJson, type DiffOutputContext } from './print-changes-json.ts'
 import { printGithub } from './print-review-formats.ts'
 import { printSarif } from './print-sarif.ts'
-import { createLayout, sanitize } from './terminal-text.ts'
+import { createTerminalLayout, replaceControlCharacters } from './terminal-text.ts'
 import { UsageError } from './usage.ts'
 import { writeReport } from './write-report.ts'
 
-export async function runDiffCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = parseArguments('diff', argv)
+export async function runDiffCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('diff', argv)
   const { base, format, 'fail-on': failOn } = values
-  const { report, formatPath, missing, incomplete } = compareWithBase(base, positionals[0], values, host)
+  const { report, formatPath, missing, incomplete } = compareDirectoryWithBase(base, positionals[0], values, host)
   // Empty output means no pull request comment, so the summary goes to standard error, which programs do not read.
   const isSilent = isEmptyChangeReport(report) && (format === 'pretty' || format === 'markdown')
   if (isSilent) host.writeStderr(`${summarizeChangeReport(report)}\n`)
@@ -30,15 +30,15 @@ export async function runDiffCommand(argv: readonly string[], host: Host): Promi
   const safeText = format === 'github' ? text : escapeCiCommands(text)
   const writeFailed = writeReport(safeText, values['output-file'], host)
   if (incomplete || writeFailed) return 2
-  return report.added.some(({ severity }) => meetsThreshold(severity, failOn)) ? 1 : 0
+  return report.added.some(({ severity }) => meetsSeverityThreshold(severity, failOn)) ? 1 : 0
 }
 
 /** Compares a directory with `base`. Throws a UsageError if either side cannot be opened. */
-export function compareWithBase(
+export function compareDirectoryWithBase(
   base: string,
   directory: string | undefined,
   { cassandra, config }: { readonly cassandra?: string | undefined; readonly config?: string | undefined },
-  host: Host,
+  host: CliHost,
 ) {
   const comparison = host.openComparison(base, directory ?? '.')
   if (!comparison.ok) throw new UsageError(`--base ${comparison.error.path}: ${comparison.error.reason}`)
@@ -55,22 +55,22 @@ export function compareWithBase(
   }
 }
 
-interface DiffOutput extends Pick<ChangeOutputContext, 'base' | 'missing'> {
+interface DiffOutput extends Pick<DiffOutputContext, 'base' | 'missing'> {
   readonly report: ChangeReport
-  readonly format: CommandOptions<'diff'>['format']
+  readonly format: CliCommandOptions<'diff'>['format']
 }
 
 function printInFormat(
   { report, base, missing, format }: DiffOutput,
   formatPath: (path: string) => string,
-  host: Host,
+  host: CliHost,
 ): string {
   const findings = report.added
   switch (format) {
     case 'json':
       return `${stringifyCiSafeJson(changeReportToJson(report, { base, missing, formatPath }))}\n`
     case 'markdown':
-      return sanitize(renderChangeMarkdown(report, formatPath))
+      return replaceControlCharacters(renderChangeMarkdown(report, formatPath))
     case 'sarif':
       return printSarif({
         findings,
@@ -82,6 +82,6 @@ function printInFormat(
     case 'github':
       return printGithub(findings, formatPath)
     case 'pretty':
-      return printChanges(report, formatPath, createLayout(host.terminal))
+      return printChanges(report, formatPath, createTerminalLayout(host.terminal))
   }
 }

@@ -1,21 +1,21 @@
 /** `foretell explain RULE`: prints the documentation of a rule, or finds the rules for an error message. */
 import { type ErrorMatch, findRulesByError } from '../core/help/error-search.ts'
 import { buildRulePage, findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
-import { type Block, buildListBlock, renderMarkdown } from '../core/reports/document.ts'
+import { buildReportListBlock, type ReportBlock, renderMarkdown } from '../core/reports/document.ts'
 import { findClosestName } from '../core/strings/closest-name.ts'
-import { parseArguments } from './arguments.ts'
-import type { Host } from './host.ts'
-import { printDocument } from './print-document.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
+import { renderTerminalDocument } from './print-document.ts'
 import { printRulePage } from './print-rule-page.ts'
-import { createLayout } from './terminal-text.ts'
+import { createTerminalLayout } from './terminal-text.ts'
 import { UsageError } from './usage.ts'
 
-export async function runExplainCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = parseArguments('explain', argv)
+export async function runExplainCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('explain', argv)
   const [query] = positionals
   if (query === undefined) throw new UsageError('Missing rule. Example: foretell explain seeds/too-few')
   const isMarkdown = values.format === 'markdown'
-  const layout = createLayout(host.terminal)
+  const layout = createTerminalLayout(host.terminal)
   const rule = findRuleById(query)
   if (rule) {
     host.write(
@@ -26,18 +26,18 @@ export async function runExplainCommand(argv: readonly string[], host: Host): Pr
   const errorMatches = findRulesByError(query)
   if (errorMatches.length === 0) throw createUnknownRuleError(query)
   const document = buildSearchDocument(query, errorMatches)
-  host.write(isMarkdown ? renderMarkdown(document) : printDocument(document, layout))
+  host.write(isMarkdown ? renderMarkdown(document) : renderTerminalDocument(document, layout))
   return 0
 }
 
-function buildSearchDocument(query: string, errorMatches: readonly ErrorMatch[]): readonly Block[] {
+function buildSearchDocument(query: string, errorMatches: readonly ErrorMatch[]): readonly ReportBlock[] {
   const otherMatches = findRulesByName(query).filter(({ id }) => !errorMatches.some(match => match.id === id))
   return [
-    ...buildListBlock(
+    ...buildReportListBlock(
       'Rules with a matching error message',
       errorMatches.map(({ id, title, message }) => `${id}: ${title} ("${message}")`),
     ),
-    ...buildListBlock(
+    ...buildReportListBlock(
       'Rules with a matching id or title',
       otherMatches.map(({ id, title }) => `${id}: ${title}`),
     ),

@@ -4,11 +4,11 @@ import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import { applyEdits } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import type { Host } from './host.ts'
+import type { CliHost } from './host.ts'
 import type { LoadedWorkspace } from './load-workspace.ts'
 
 /** A file before and after fixes. */
-export interface FileChange {
+export interface FixedFileChange {
   readonly before: SourceFile
   readonly after: SourceFile
 }
@@ -19,7 +19,7 @@ export interface FixResult {
   readonly fixCount: number
   /** The number of files that could not be written. These errors have already been printed. */
   readonly failedWrites: number
-  readonly changes: readonly FileChange[]
+  readonly changes: readonly FixedFileChange[]
 }
 
 /** Fixes that need more passes than this are only undoing each other. */
@@ -32,7 +32,7 @@ const maxPasses = 20
 export function applySafeFixes(
   workspace: LoadedWorkspace,
   isSelected: (finding: Finding) => boolean,
-  host: Host,
+  host: CliHost,
   write: boolean,
 ): FixResult {
   let { snapshot } = workspace
@@ -75,7 +75,7 @@ function computeFixedFiles(findings: readonly Finding[], { isRequested }: Loaded
  * Writes the changed files, and continues after printing an error. Returns the number of files that could not be
  * written.
  */
-function writeChanges(changes: readonly FileChange[], { root }: LoadedWorkspace, host: Host): number {
+function writeChanges(changes: readonly FixedFileChange[], { root }: LoadedWorkspace, host: CliHost): number {
   let failedWrites = 0
   for (const { before, after } of changes) {
     const writeError = host.writeFile(root, after.path, after.text, before.text)

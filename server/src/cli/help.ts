@@ -1,8 +1,8 @@
 /** The `--help` pages, generated from the command table. */
 import { getOnlineUrl } from '../core/help/documentation-url.ts'
-import { type CommandSpec, type HelpSection, listOptionValues, type OptionSpec } from './command-spec.ts'
-import { type Command, commands, commandTable } from './command-table.ts'
-import { formatLabeled, wordWrap } from './terminal-text.ts'
+import { type CliOptionSpec, type CommandSpec, type HelpSection, listCliOptionValues } from './command-spec.ts'
+import { type CliCommandName, cliCommands, commandTable } from './command-table.ts'
+import { formatLabeledLines, wordWrap } from './terminal-text.ts'
 
 const pageWidth = 80
 
@@ -10,8 +10,8 @@ const introduction =
   'Foretell checks the configuration of Apache Cassandra clusters and the WireGuard mesh between their datacenters, ' +
   'and simulates failures.'
 
-export function formatOverview(): string {
-  const rows = commands.map(command => [`foretell ${command}`, commandTable[command].summary] as const)
+export function formatCliHelpOverview(): string {
+  const rows = cliCommands.map(command => [`foretell ${command}`, commandTable[command].summary] as const)
   const documentation = getOnlineUrl('docs') ?? 'the docs folder of the foretell package'
   return joinParagraphs([
     wordWrap(introduction, pageWidth),
@@ -31,7 +31,7 @@ export function formatOverview(): string {
   ])
 }
 
-export function formatCommandHelp(command: Command): string {
+export function formatCommandHelp(command: CliCommandName): string {
   const { description, options, listSections, examples }: CommandSpec = commandTable[command]
   const rows = Object.entries(options).map(
     ([name, spec]) => [formatOptionLabel(name, spec), describeOption(spec)] as const,
@@ -44,18 +44,18 @@ export function formatCommandHelp(command: Command): string {
   ])
 }
 
-export function formatUsage(command: Command): string {
+export function formatUsage(command: CliCommandName): string {
   return `Usage: foretell ${command} ${commandTable[command].synopsis}`.trimEnd()
 }
 
-function formatOptionLabel(name: string, spec: OptionSpec): string {
+function formatOptionLabel(name: string, spec: CliOptionSpec): string {
   const short = spec.short === undefined ? '' : `-${spec.short}, `
   return `${short}--${name}${spec.type === 'string' ? ` ${spec.placeholder}` : ''}`
 }
 
-function describeOption(spec: OptionSpec): string {
+function describeOption(spec: CliOptionSpec): string {
   if (spec.type === 'boolean') return spec.description
-  const values = listOptionValues(spec)
+  const values = listCliOptionValues(spec)
   return [
     spec.description,
     values.length > 0 ? `: ${values.join(', ')}` : '',
@@ -69,7 +69,7 @@ function formatSection({ title, rows }: HelpSection): readonly string[] {
   if (rows.length === 0) return []
   const labelWidth = Math.max(...rows.map(([label]) => label.length)) + 2
   const column = { width: pageWidth, labelWidth, paint: (label: string) => label }
-  return [`${title}:`, ...rows.flatMap(([label, text]) => formatLabeled(label, text, column))]
+  return [`${title}:`, ...rows.flatMap(([label, text]) => formatLabeledLines(label, text, column))]
 }
 
 function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {

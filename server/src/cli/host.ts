@@ -6,7 +6,7 @@ import type { Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 
 /** A path that could not be read or written, with a reason for the user. */
-export interface PathError {
+export interface FileAccessError {
   readonly path: string
   readonly reason: string
   /** The file could be opened, but is too large to be a configuration file. */
@@ -17,19 +17,19 @@ export interface ReadPathsResult {
   /** Paths are relative to the requested root and use `/`. */
   readonly files: readonly SourceFile[]
   /** Paths that could not be opened. */
-  readonly openErrors: readonly PathError[]
+  readonly openErrors: readonly FileAccessError[]
   /** Files that were left out because they are too large to be configuration, or their name is not valid text. */
-  readonly unreadable: readonly PathError[]
+  readonly unreadable: readonly FileAccessError[]
   /**
    * Files and directories that the walk found but did not read, because git ignores them or foretell.yaml excludes
    * them.
    */
-  readonly skipped: readonly PathError[]
+  readonly skipped: readonly FileAccessError[]
   /** Files that were named individually. They are analyzed even if they are excluded. */
   readonly explicitFiles: ReadonlySet<string>
 }
 
-export interface Host {
+export interface CliHost {
   readonly version: string
   write(text: string): void
   writeStderr(text: string): void
@@ -46,7 +46,7 @@ export interface Host {
    */
   readPaths(root: string, paths: readonly string[], exclude: (path: string) => boolean): ReadPathsResult
   /** Reads one file, whatever its name. `path` is relative to `root`. */
-  readFile(root: string, path: string): Result<SourceFile, PathError>
+  readFile(root: string, path: string): Result<SourceFile, FileAccessError>
   /**
    * Returns the reason why a path named in foretell.yaml must not be read or written, or undefined if it is allowed. An
    * allowed path is inside `directory` (relative to `root`), passes through no symbolic link, and is a regular file if
@@ -54,7 +54,7 @@ export interface Host {
    */
   validateConfiguredPath(root: string, directory: string, path: string): string | undefined
   /** Writes a file atomically. If `expectedText` is given, writes only if the file still contains that text. */
-  writeFile(root: string, path: string, text: string, expectedText?: string): PathError | undefined
+  writeFile(root: string, path: string, text: string, expectedText?: string): FileAccessError | undefined
   /**
    * Returns the workspace that a path is analyzed in, relative to the working directory. That is the nearest parent
    * directory with a foretell.yaml, or else the working directory if it contains the path, or else the path itself or
@@ -74,7 +74,7 @@ export interface Host {
    * Creates hosts for the two sides of a comparison: `base`, which is a directory or a git revision, and the current
    * state of `path`. Each host sees its side as the working directory.
    */
-  openComparison(base: string, path: string): Result<ComparisonHosts, PathError>
+  openComparison(base: string, path: string): Result<ComparisonCliHosts, FileAccessError>
   /** Runs the language server on standard input and output. Resolves when the client disconnects. */
   startLanguageServer(): Promise<void>
   /** Reads the assets of the what-if page, which the build puts beside the CLI bundle. Throws if they are missing. */
@@ -83,9 +83,9 @@ export interface Host {
   startMcpServer(directory: string): Promise<void>
 }
 
-export interface ComparisonHosts {
-  readonly before: Host
-  readonly after: Host
+export interface ComparisonCliHosts {
+  readonly before: CliHost
+  readonly after: CliHost
   /** Files of the revision whose contents are unavailable. Neither they nor their current versions can be assessed. */
-  readonly missing: readonly PathError[]
+  readonly missing: readonly FileAccessError[]
 }

@@ -1,13 +1,13 @@
 /** `foretell init [PATH]`: generates a foretell.yaml from the clusters that were found, for the user to complete. */
 import { pluralize } from '../core/format/text-format.ts'
 import { generateInitialForetellYaml } from '../core/help/initial-foretell-yaml.ts'
-import { parseArguments } from './arguments.ts'
-import type { Host } from './host.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { UsageError } from './usage.ts'
 
-export async function runInitCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = parseArguments('init', argv)
+export async function runInitCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('init', argv)
   const { snapshot } = loadWorkspace({ paths: positionals, cassandra: values.cassandra, config: undefined }, host)
   const text = generateInitialForetellYaml(snapshot)
   if (!values.write) {

@@ -11,11 +11,11 @@ import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace, type Workspace, type WorkspaceChange } from '../core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
-import { parseCassandraOption } from './arguments.ts'
-import type { Host, PathError, ReadPathsResult } from './host.ts'
-import { createUnknownNameError, UsageError } from './usage.ts'
+import { parseCassandraVersionOption } from './arguments.ts'
+import type { CliHost, FileAccessError, ReadPathsResult } from './host.ts'
+import { createUnknownNameUsageError, UsageError } from './usage.ts'
 
-export interface WorkspaceRequest {
+export interface WorkspaceLoadOptions {
   readonly paths: readonly string[]
   readonly cassandra: string | undefined
   readonly config: string | undefined
@@ -38,7 +38,7 @@ export interface LoadedWorkspace {
   readonly options: WorkspaceOptions
   readonly files: readonly SourceFile[]
   /** Paths that were not read at all, with the reasons. The snapshot separately lists the files that it left out. */
-  readonly skipped: readonly PathError[]
+  readonly skipped: readonly FileAccessError[]
   /** Returns whether a path, relative to the root, is one of the requested paths or is below one. */
   isRequested(path: string): boolean
   /** A requested path could not be opened or read. The error has already been printed, and the exit status is 2. */
@@ -48,8 +48,8 @@ export interface LoadedWorkspace {
 }
 
 /** Reads and analyzes a workspace. Throws a UsageError if the requested paths cannot be opened. */
-export function loadWorkspace(request: WorkspaceRequest, host: Host): LoadedWorkspace {
-  const version: CassandraVersion | undefined = parseCassandraOption(request.cassandra)
+export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspace {
+  const version: CassandraVersion | undefined = parseCassandraVersionOption(request.cassandra)
   const isolated = request.isolated === true
   const requestedPaths = request.paths.length === 0 ? [request.overlay?.path ?? '.'] : request.paths
   const paths = isolated && request.overlay ? request.paths : listPathsToRead(requestedPaths, request, host)
@@ -121,7 +121,7 @@ interface ResolvedConfig {
   readonly baseDirectory: string
 }
 
-function resolveConfig(request: WorkspaceRequest, paths: readonly string[], host: Host): ResolvedConfig {
+function resolveConfig(request: WorkspaceLoadOptions, paths: readonly string[], host: CliHost): ResolvedConfig {
   const explicitFile = request.config === undefined ? undefined : readConfigFile(request.config, host)
   const nearest =
     explicitFile || request.isolated
@@ -148,7 +148,11 @@ function resolveConfig(request: WorkspaceRequest, paths: readonly string[], host
  * Returns the workspaces that contain the requested paths, plus the paths themselves, so that a named file is read
  * whatever its name.
  */
-function listPathsToRead(requestedPaths: readonly string[], request: WorkspaceRequest, host: Host): readonly string[] {
+function listPathsToRead(
+  requestedPaths: readonly string[],
+  request: WorkspaceLoadOptions,
+  host: CliHost,
+): readonly string[] {
   if (!request.includeWorkspace) return requestedPaths
   const workspaceRoots = requestedPaths.map(path => host.resolveWorkspaceRoot(path) || '.')
   return [...new Set([...workspaceRoots, ...request.paths])]
@@ -160,9 +164,9 @@ function listPathsToRead(requestedPaths: readonly string[], request: WorkspaceRe
  */
 function reportReadErrors(
   { openErrors, unreadable }: ReadPathsResult,
-  { paths }: WorkspaceRequest,
+  { paths }: WorkspaceLoadOptions,
   isRequested: (path: string) => boolean,
-  host: Host,
+  host: CliHost,
 ): boolean {
   const requestedErrors = openErrors.filter(({ path }) => paths.includes(path))
   if (requestedErrors.length > 0 && requestedErrors.length === new Set(paths).size)
@@ -176,8 +180,8 @@ function reportReadErrors(
 function collectFiles(
   readResult: ReadPathsResult,
   { root, discoveredFile, explicitFile }: ResolvedConfig,
-  request: WorkspaceRequest,
-  host: Host,
+  request: WorkspaceLoadOptions,
+  host: CliHost,
 ): readonly SourceFile[] {
   const files = new Map(readResult.files.map(file => [file.path, file]))
   // Reusing the same object means that the file is parsed only once.
@@ -204,8 +208,8 @@ const isForetellFile = ({ path }: SourceFile) => baseName(path) === 'foretell.ya
 function readReferencedFiles(
   configFile: SourceFile,
   root: string,
-  { skipBaseline }: WorkspaceRequest,
-  host: Host,
+  { skipBaseline }: WorkspaceLoadOptions,
+  host: CliHost,
 ): readonly SourceFile[] {
   const references = loadProjectConfig(configFile).files.filter(
     ({ purpose }) => purpose !== 'baseline' || !skipBaseline,
@@ -217,7 +221,7 @@ function readReferencedFiles(
   })
 }
 
-function readConfigFile(path: string, host: Host): SourceFile {
+function readConfigFile(path: string, host: CliHost): SourceFile {
   const result = host.readFile('', path)
   if (!result.ok) throw new UsageError(`Cannot read --config ${path}: ${result.error.reason}`)
   return result.value
@@ -235,7 +239,7 @@ export function selectClusters(snapshot: Snapshot, name: string | undefined): re
   if (name === undefined) return snapshot.clusters
   const matches = snapshot.clusters.filter(cluster => cluster.name === name)
   if (matches.length === 0)
-    throw createUnknownNameError(
+    throw createUnknownNameUsageError(
       'cluster',
       name,
       snapshot.clusters.map(cluster => cluster.name),

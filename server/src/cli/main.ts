@@ -1,14 +1,14 @@
 /** Dispatches a command line to its command and returns the exit status. */
 import { escapeCiCommands } from '../core/format/escape.ts'
-import { parseArguments } from './arguments.ts'
+import { parseCliArguments } from './arguments.ts'
 import { runCalculateCommand } from './calculate.ts'
 import { runCheckCommand } from './check.ts'
-import { type Command, commands, isCommand } from './command-table.ts'
+import { type CliCommandName, cliCommands, isCliCommandName } from './command-table.ts'
 import { runCompletionCommand } from './completion.ts'
 import { runDiffCommand } from './diff.ts'
 import { runExplainCommand } from './explain.ts'
-import { formatCommandHelp, formatOverview } from './help.ts'
-import type { Host } from './host.ts'
+import { formatCliHelpOverview, formatCommandHelp } from './help.ts'
+import type { CliHost } from './host.ts'
 import { runInitCommand } from './init.ts'
 import { runNodesCommand } from './nodes.ts'
 import { runPlanCommand } from './plan.ts'
@@ -18,60 +18,66 @@ import { runResilienceCommand } from './resilience.ts'
 import { runRulesCommand } from './rules.ts'
 import { runSchemaCommand } from './schema.ts'
 import { runSimulateCommand } from './simulate.ts'
-import { sanitize } from './terminal-text.ts'
+import { replaceControlCharacters } from './terminal-text.ts'
 import { runTokensCommand } from './tokens.ts'
-import { createUnknownNameError, UsageError } from './usage.ts'
+import { createUnknownNameUsageError, UsageError } from './usage.ts'
 
-const commandHandlers: { readonly [C in Command]: (argv: readonly string[], host: Host) => Promise<number> } = {
-  check: runCheckCommand,
-  nodes: runNodesCommand,
-  simulate: runSimulateCommand,
-  resilience: runResilienceCommand,
-  replicas: runReplicasCommand,
-  plan: runPlanCommand,
-  tokens: runTokensCommand,
-  diff: runDiffCommand,
-  calculate: runCalculateCommand,
-  report: runReportCommand,
-  explain: runExplainCommand,
-  rules: runRulesCommand,
-  schema: runSchemaCommand,
-  init: runInitCommand,
-  completion: runCompletionCommand,
-  // Editors append arguments of their own, such as --clientProcessId, so these are not validated.
-  lsp: async (_, host) => {
-    await host.startLanguageServer()
-    return 0
-  },
-  mcp: async (argv, host) => {
-    const [directory = '.'] = parseArguments('mcp', argv).positionals
-    if (host.readPaths('', [directory], () => true).openErrors.length > 0)
-      throw new UsageError(`Cannot open the directory ${directory}.`)
-    await host.startMcpServer(directory)
-    return 0
-  },
-}
+const commandHandlers: { readonly [C in CliCommandName]: (argv: readonly string[], host: CliHost) => Promise<number> } =
+  {
+    check: runCheckCommand,
+    nodes: runNodesCommand,
+    simulate: runSimulateCommand,
+    resilience: runResilienceCommand,
+    replicas: runReplicasCommand,
+    plan: runPlanCommand,
+    tokens: runTokensCommand,
+    diff: runDiffCommand,
+    calculate: runCalculateCommand,
+    report: runReportCommand,
+    explain: runExplainCommand,
+    rules: runRulesCommand,
+    schema: runSchemaCommand,
+    init: runInitCommand,
+    completion: runCompletionCommand,
+    // Editors append arguments of their own, such as --clientProcessId, so these are not validated.
+    lsp: async (_, host) => {
+      await host.startLanguageServer()
+      return 0
+    },
+    mcp: async (argv, host) => {
+      const [directory = '.'] = parseCliArguments('mcp', argv).positionals
+      if (host.readPaths('', [directory], () => true).openErrors.length > 0)
+        throw new UsageError(`Cannot open the directory ${directory}.`)
+      await host.startMcpServer(directory)
+      return 0
+    },
+  }
 
 /**
  * Runs one command. Returns exit status 2 and prints the reason to standard error for invalid usage, an unknown name,
  * or a path that cannot be opened.
  */
-export async function runCommandLine(argv: readonly string[], baseHost: Host): Promise<number> {
-  const host: Host = { ...baseHost, writeStderr: text => baseHost.writeStderr(sanitize(escapeCiCommands(text))) }
+export async function runCommandLine(argv: readonly string[], baseHost: CliHost): Promise<number> {
+  const host: CliHost = {
+    ...baseHost,
+    writeStderr: text => baseHost.writeStderr(replaceControlCharacters(escapeCiCommands(text))),
+  }
   const [first, ...rest] = argv
   try {
     if (first === undefined || first === '--help' || first === '-h' || first === 'help') {
-      host.write(`${rest[0] !== undefined && isCommand(rest[0]) ? formatCommandHelp(rest[0]) : formatOverview()}\n`)
+      host.write(
+        `${rest[0] !== undefined && isCliCommandName(rest[0]) ? formatCommandHelp(rest[0]) : formatCliHelpOverview()}\n`,
+      )
       return first === undefined ? 2 : 0
     }
     if (first === '--version' || first === '-V') {
       host.write(`foretell ${host.version}\n`)
       return 0
     }
-    if (!isCommand(first))
+    if (!isCliCommandName(first))
       throw first.startsWith('-')
         ? new UsageError(`Unknown option "${first}". Run "foretell --help" to list the commands.`)
-        : createUnknownNameError('command', first, commands)
+        : createUnknownNameUsageError('command', first, cliCommands)
     if (rest.includes('--help') || rest.includes('-h')) {
       host.write(`${formatCommandHelp(first)}\n`)
       return 0

@@ -5,15 +5,15 @@ import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { buildNodesDocument } from '../core/reports/nodes-document.ts'
 import { buildNodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
-import { parseArguments } from './arguments.ts'
-import type { Host } from './host.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
 import { loadWorkspace, selectClusters } from './load-workspace.ts'
-import { printDocument } from './print-document.ts'
-import { createLayout } from './terminal-text.ts'
-import { createUnknownNameError } from './usage.ts'
+import { renderTerminalDocument } from './print-document.ts'
+import { createTerminalLayout } from './terminal-text.ts'
+import { createUnknownNameUsageError } from './usage.ts'
 
-export async function runNodesCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = parseArguments('nodes', argv)
+export async function runNodesCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('nodes', argv)
   const { format } = values
   const settings = parseSettingNames(values.settings)
   const { snapshot, skipped, incomplete, root } = loadWorkspace(
@@ -30,7 +30,7 @@ export async function runNodesCommand(argv: readonly string[], host: Host): Prom
   else {
     const wireguardFileCount = [...snapshot.parsed.values()].filter(({ kind }) => kind === 'wireguard').length
     const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount })
-    host.write(printDocument(document, createLayout(host.terminal)))
+    host.write(renderTerminalDocument(document, createTerminalLayout(host.terminal)))
   }
   return incomplete ? 2 : 0
 }
@@ -44,7 +44,11 @@ function parseSettingNames(lists: readonly string[]): readonly string[] {
   for (const name of names) {
     const topLevelName = name.split('.')[0]!
     if (listSeriesWithSetting(topLevelName).length === 0)
-      throw createUnknownNameError('setting', topLevelName, new Set(allVersionSeries.flatMap(listTopLevelSettings)))
+      throw createUnknownNameUsageError(
+        'setting',
+        topLevelName,
+        new Set(allVersionSeries.flatMap(listTopLevelSettings)),
+      )
   }
   return names
 }

@@ -6,20 +6,20 @@ import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
 import { buildPlanReport } from '../core/plans/plan-report.ts'
 import { toPlanRequest } from '../core/plans/plan-request.ts'
-import { parseArguments } from './arguments.ts'
-import type { Host } from './host.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
 import { loadWorkspace, printReportJson, selectClusters } from './load-workspace.ts'
 import { printPlan } from './print-plan.ts'
-import { createLayout } from './terminal-text.ts'
-import { createUnknownNameError, requireOk, UsageError } from './usage.ts'
+import { createTerminalLayout } from './terminal-text.ts'
+import { createUnknownNameUsageError, requireOk, UsageError } from './usage.ts'
 
-export async function runPlanCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = parseArguments('plan', argv)
+export async function runPlanCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('plan', argv)
   const { format } = values
   const [name = '', ...paths] = positionals
   const names = allProcedures.map(candidate => candidate.name)
   const procedure = allProcedures.find(candidate => candidate.name === name)
-  if (!procedure) throw createUnknownNameError('procedure', name, names)
+  if (!procedure) throw createUnknownNameUsageError('procedure', name, names)
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths, cassandra: values.cassandra, config: values.config },
     host,
@@ -34,6 +34,6 @@ export async function runPlanCommand(argv: readonly string[], host: Host): Promi
   const plan = requireOk(generatePlan(procedure, request, { snapshot, cluster }))
   if (format === 'json') host.write(`${printReportJson(buildPlanReport(plan), path => host.formatPath(root, path))}\n`)
   else if (format === 'markdown') host.write(renderPlanMarkdown(buildPlanPage(plan)))
-  else host.write(printPlan(buildPlanPage(plan), createLayout(host.terminal)))
+  else host.write(printPlan(buildPlanPage(plan), createTerminalLayout(host.terminal)))
   return incomplete ? 2 : 0
 }

@@ -1,20 +1,20 @@
 /** JSON output of `foretell diff`, version 1. Scripts rely on this format, so any change to it needs a new version. */
 
 import type { ChangeReport } from '../core/change-review/change-report.ts'
-import type { Change } from '../core/changes/change.ts'
+import type { RevisionChange } from '../core/changes/change.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
-import type { PathError } from './host.ts'
+import type { FileAccessError } from './host.ts'
 import { findingToJson } from './print-json.ts'
 
-export interface ChangeOutputContext {
+export interface DiffOutputContext {
   /** The base as the user specified it. */
   readonly base: string
   /** Files of the base that cannot be read. */
-  readonly missing: readonly PathError[]
+  readonly missing: readonly FileAccessError[]
   formatPath(path: string): string
 }
 
-export function changeReportToJson(report: ChangeReport, { base, missing, formatPath }: ChangeOutputContext) {
+export function changeReportToJson(report: ChangeReport, { base, missing, formatPath }: DiffOutputContext) {
   const toJson = (findings: ChangeReport['added']) => findings.map(finding => findingToJson(finding, formatPath))
   return {
     version: 1,
@@ -42,7 +42,7 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
   }
 }
 
-function changeToJson(change: Change, formatPath: ChangeOutputContext['formatPath']) {
+function changeToJson(change: RevisionChange, formatPath: DiffOutputContext['formatPath']) {
   const { kind, nodes, key, before = null, after = null, takesEffect, command, override, span, side } = change
   return {
     kind,

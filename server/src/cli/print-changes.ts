@@ -2,7 +2,7 @@
 
 import {
   type ChangeGroup,
-  type ChangeRow,
+  type ChangeReportRow,
   describeStreamedAmount,
   groupChanges,
   summarizeChangeReport,
@@ -13,7 +13,7 @@ import { pluralize } from '../core/format/text-format.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
-import { formatLabeled, sanitize, type TerminalLayout, wordWrap } from './terminal-text.ts'
+import { formatLabeledLines, replaceControlCharacters, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
 export function printChanges(
   report: ChangeReport,
@@ -22,9 +22,9 @@ export function printChanges(
 ): string {
   const { paint } = layout
   const formatLocation = (span: Span) =>
-    sanitize(`${formatPath(span.file.path)}:${offsetToPosition(span.file, span.start).line + 1}`)
+    replaceControlCharacters(`${formatPath(span.file.path)}:${offsetToPosition(span.file, span.start).line + 1}`)
   const lines = [
-    paint.bold(sanitize(summarizeChangeReport(report))),
+    paint.bold(replaceControlCharacters(summarizeChangeReport(report))),
     ...groupChanges(report).flatMap(group => ['', ...printGroup(group, formatLocation, layout)]),
     ...printFooter(report, layout),
   ]
@@ -38,11 +38,11 @@ function printGroup({ title, rows }: ChangeGroup, formatLocation: LocationFormat
 }
 
 function printRow(
-  { finding, text, span }: ChangeRow,
+  { finding, text, span }: ChangeReportRow,
   formatLocation: LocationFormatter,
   { paint, width }: TerminalLayout,
 ): string[] {
-  const textLines = wordWrap(sanitize(text), width - 4).map(line => `    ${line}`)
+  const textLines = wordWrap(replaceControlCharacters(text), width - 4).map(line => `    ${line}`)
   if (!finding) return [`  ${paint.faint(formatLocation(span))}`, ...textLines]
   const { severity, rule, occurrences } = finding
   const color = { error: paint.red, warning: paint.yellow, info: paint.blue, hint: paint.cyan }[severity]
@@ -58,23 +58,27 @@ function printFooter(
   const toleranceChanges = summarizeToleranceChanges(resilience)
   const lines = [
     ...procedures.flatMap(({ title, explanation }) =>
-      formatLabeled('Procedure', sanitize(`${title}. ${explanation}`), column),
+      formatLabeledLines('Procedure', replaceControlCharacters(`${title}. ${explanation}`), column),
     ),
     ...toleranceChanges
       .slice(0, maxToleranceLines)
       .flatMap(line =>
-        formatLabeled(line.isRegression ? 'Worse' : 'Better', sanitize(describeToleranceChange(line)), column),
+        formatLabeledLines(
+          line.isRegression ? 'Worse' : 'Better',
+          replaceControlCharacters(describeToleranceChange(line)),
+          column,
+        ),
       ),
     ...(toleranceChanges.length > maxToleranceLines
-      ? formatLabeled('', `… and ${toleranceChanges.length - maxToleranceLines} more`, column)
+      ? formatLabeledLines('', `… and ${toleranceChanges.length - maxToleranceLines} more`, column)
       : []),
     ...moved.flatMap(movement => {
       const amount = describeStreamedAmount(movement)
       if (amount === undefined) return []
       const text = `Keyspace ${code(movement.keyspace)} has to stream ${amount}.`
-      return formatLabeled('Streaming', sanitize(text), column)
+      return formatLabeledLines('Streaming', replaceControlCharacters(text), column)
     }),
-    ...(fixed.length > 0 ? formatLabeled('Fixed', pluralize(fixed.length, 'finding'), column) : []),
+    ...(fixed.length > 0 ? formatLabeledLines('Fixed', pluralize(fixed.length, 'finding'), column) : []),
   ]
   return lines.length === 0 ? [] : ['', ...lines]
 }

@@ -6,7 +6,7 @@ import type { Severity } from '../core/rules/rule.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import type { CheckRequest } from './check-request.ts'
 import { severityThresholds } from './command-table.ts'
-import { sanitize } from './terminal-text.ts'
+import { replaceControlCharacters } from './terminal-text.ts'
 
 type PathFormatter = (path: string) => string
 
@@ -20,12 +20,12 @@ function formatMoreLocations({ occurrences }: Finding): string {
 }
 
 /** Prints one line per finding, as `path:line:column: severity rule message`. */
-export function printConcise(findings: readonly Finding[], formatPath: PathFormatter): string {
+export function printConciseFindings(findings: readonly Finding[], formatPath: PathFormatter): string {
   return findings
     .map(finding => {
       const { severity, rule, message } = finding
       const line = `${formatLocation(finding, formatPath)}: ${severity} ${rule} ${message}${formatMoreLocations(finding)}`
-      return `${sanitize(line).replaceAll('\n', ' ')}\n`
+      return `${replaceControlCharacters(line).replaceAll('\n', ' ')}\n`
     })
     .join('')
 }
@@ -82,7 +82,7 @@ ${testCases.join('')}  </testsuite>
 }
 
 function escapeXml(text: string): string {
-  return sanitize(text)
+  return replaceControlCharacters(text)
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')

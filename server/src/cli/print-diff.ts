@@ -4,13 +4,16 @@
  * A patch cannot redact its lines, so the context stops before a line with a secret, and a change to such a line is
  * reported without its text. The `diff` package's own formatter cannot vary the context, so hunks are built here.
  */
-import { findReplacements, type LineReplacement, splitLinesWithBreaks } from '../core/source/line-diff.ts'
+import { findLineReplacements, type LineDiffHunk, splitLinesWithBreaks } from '../core/source/line-diff.ts'
 import { containsSecret } from '../core/source/redact-secrets.ts'
-import type { FileChange } from './fix-files.ts'
+import type { FixedFileChange } from './fix-files.ts'
 
 const contextLines = 3
 
-export function printDiff(changes: readonly FileChange[], formatPath: (path: string) => string): string {
+export function printFixesAsUnifiedDiff(
+  changes: readonly FixedFileChange[],
+  formatPath: (path: string) => string,
+): string {
   return changes
     .map(({ before, after }) => {
       const path = formatPath(after.path)
@@ -20,8 +23,8 @@ export function printDiff(changes: readonly FileChange[], formatPath: (path: str
 }
 
 function buildHunks(before: readonly string[], after: readonly string[]): string[] {
-  const groups: LineReplacement[][] = []
-  for (const replacement of findReplacements(before, after)) {
+  const groups: LineDiffHunk[][] = []
+  for (const replacement of findLineReplacements(before, after)) {
     const lastGroup = groups.at(-1)
     const between = lastGroup ? before.slice(lastGroup.at(-1)!.to, replacement.from) : []
     if (lastGroup && between.length <= 2 * contextLines && !between.some(containsSecret)) lastGroup.push(replacement)

@@ -1,8 +1,20 @@
 /** Renders a report for a terminal: aligned tables, wrapped text and colored statuses. */
 
 import { escapeControlCharacters } from '../core/format/escape.ts'
-import { type Block, type Cell, getCellText, type Status, type StatusLine } from '../core/reports/document.ts'
-import { getTextWidth, type Painter, sanitize, type TerminalLayout, wordWrap } from './terminal-text.ts'
+import {
+  getCellText,
+  type ReportBlock,
+  type ReportStatus,
+  type ReportStatusLine,
+  type ReportTableCell,
+} from '../core/reports/document.ts'
+import {
+  getTextWidth,
+  replaceControlCharacters,
+  type TerminalLayout,
+  type TerminalPainter,
+  wordWrap,
+} from './terminal-text.ts'
 
 const indent = '  '
 const columnGap = 2
@@ -10,11 +22,11 @@ const columnGap = 2
 /** The last column of a table wraps, unless that would leave it narrower than this. */
 const minWrappedWidth = 24
 
-export function printDocument(blocks: readonly Block[], layout: TerminalLayout): string {
+export function renderTerminalDocument(blocks: readonly ReportBlock[], layout: TerminalLayout): string {
   return `${blocks.map(block => printBlock(block, layout).join('\n')).join('\n\n')}\n`
 }
 
-const sanitizeLine = (text: string): string => sanitize(escapeControlCharacters(text))
+const sanitizeLine = (text: string): string => replaceControlCharacters(escapeControlCharacters(text))
 
 /** Stands in for a space at which no line may break. Sanitized text cannot contain it. */
 const nonBreakingSpace = '\u0001'
@@ -27,7 +39,7 @@ export function wrapText(text: string, width: number): readonly string[] {
   return wordWrap(protectedText, width).map(line => line.replaceAll(nonBreakingSpace, ' '))
 }
 
-function printBlock(block: Block, layout: TerminalLayout): readonly string[] {
+function printBlock(block: ReportBlock, layout: TerminalLayout): readonly string[] {
   const { paint, width } = layout
   const printHeading = (text: string) => wrapText(text, width).map(paint.bold)
   switch (block.kind) {
@@ -57,7 +69,7 @@ export function printItems(items: readonly string[], width: number): readonly st
   return items.flatMap(item => printWithHangingIndent(`${indent}- `, indent.length + 2, item, width))
 }
 
-function printStatusLines(lines: readonly StatusLine[], { paint, width }: TerminalLayout): readonly string[] {
+function printStatusLines(lines: readonly ReportStatusLine[], { paint, width }: TerminalLayout): readonly string[] {
   const labelWidth = Math.max(4, ...lines.map(({ status }) => status.length)) + columnGap
   return lines.flatMap(({ status, text }) => {
     const label = paint.bold(getStatusColor(status, paint)(status)) + ' '.repeat(labelWidth - status.length)
@@ -65,13 +77,13 @@ function printStatusLines(lines: readonly StatusLine[], { paint, width }: Termin
   })
 }
 
-function getStatusColor(status: Status, paint: Painter): (text: string) => string {
+function getStatusColor(status: ReportStatus, paint: TerminalPainter): (text: string) => string {
   return { FAIL: paint.red, WARN: paint.yellow, UNKNOWN: paint.blue, OK: paint.green, NOTE: paint.cyan }[status]
 }
 
 function printTable(
   header: readonly string[] | undefined,
-  body: readonly (readonly Cell[])[],
+  body: readonly (readonly ReportTableCell[])[],
   { paint, width }: TerminalLayout,
 ): readonly string[] {
   const rows = header ? [header, ...body] : body
@@ -83,7 +95,7 @@ function printTable(
   const lastColumnStart = widths.reduce((sum, columnWidth) => sum + columnWidth + columnGap, indent.length)
   const lastWidth = width - lastColumnStart < minWrappedWidth ? Number.POSITIVE_INFINITY : width - lastColumnStart
   return rows.flatMap(row => {
-    const colorCell = (cell: Cell, text: string) => {
+    const colorCell = (cell: ReportTableCell, text: string) => {
       if (row === header) return paint.faint(text)
       return typeof cell === 'string' ? text : getStatusColor(cell.status, paint)(text)
     }

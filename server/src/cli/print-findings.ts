@@ -4,10 +4,10 @@ import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape
 import { listConfigurationPaths } from '../core/workspace/snapshot.ts'
 import type { CheckRun } from './check-run.ts'
 import { selectClusters } from './load-workspace.ts'
-import { printConcise, printGitlab, printJunit } from './print-ci-formats.ts'
-import { type CheckSummary, printJson } from './print-json.ts'
-import { printPretty } from './print-pretty.ts'
-import { printGithub, printMarkdown } from './print-review-formats.ts'
+import { printConciseFindings, printGitlab, printJunit } from './print-ci-formats.ts'
+import { type CheckSummary, printJsonFindings } from './print-json.ts'
+import { printPrettyReport } from './print-pretty.ts'
+import { printGithub, printMarkdownFindings } from './print-review-formats.ts'
 import { printSarif } from './print-sarif.ts'
 
 export function printFindings(findings: readonly Finding[], run: CheckRun): string {
@@ -23,7 +23,7 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
   const summary = buildSummary(run)
   switch (request.format) {
     case 'json':
-      return printJson(findings, summary, host.version, formatPath)
+      return printJsonFindings(findings, summary, host.version, formatPath)
     case 'sarif':
       return printSarif({
         findings,
@@ -39,12 +39,12 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
     case 'junit':
       return printJunit(findings, request.failOn, formatPath)
     case 'concise':
-      return printConcise(findings, formatPath)
+      return printConciseFindings(findings, formatPath)
     case 'markdown':
-      return printMarkdown(findings, summary, formatPath)
+      return printMarkdownFindings(findings, summary, formatPath)
     case 'pretty': {
       const terminal = request.outputFile === undefined ? host.terminal : { colors: false, columns: 100 }
-      return printPretty({ findings, ...summary, fixCount, ...terminal, quiet: request.quiet, formatPath })
+      return printPrettyReport({ findings, ...summary, fixCount, ...terminal, quiet: request.quiet, formatPath })
     }
   }
 }

@@ -20,7 +20,7 @@ export interface CheckSummary {
 
 type PathFormatter = (path: string) => string
 
-export function printJson(
+export function printJsonFindings(
   findings: readonly Finding[],
   summary: CheckSummary,
   version: string,

@@ -12,7 +12,14 @@ import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
 import { describeCheckScope } from './print-json.ts'
 import { printSourceExcerpt } from './source-excerpt.ts'
-import { createLayout, formatLabeled, type Painter, sanitize, type TerminalLayout, wordWrap } from './terminal-text.ts'
+import {
+  createTerminalLayout,
+  formatLabeledLines,
+  replaceControlCharacters,
+  type TerminalLayout,
+  type TerminalPainter,
+  wordWrap,
+} from './terminal-text.ts'
 
 export interface PrettyReport {
   readonly findings: readonly Finding[]
@@ -38,8 +45,8 @@ const maxListedLocations = 5
 
 const severityOrder: readonly Severity[] = ['error', 'warning', 'info', 'hint']
 
-export function printPretty(report: PrettyReport): string {
-  const layout = createLayout(report)
+export function printPrettyReport(report: PrettyReport): string {
+  const layout = createTerminalLayout(report)
   const lines: string[] = []
   const byRule = new Map<string, Finding[]>()
   for (const severity of severityOrder)
@@ -62,7 +69,7 @@ export function printPretty(report: PrettyReport): string {
   return `${lines.join('\n')}\n`
 }
 
-function getSeverityColor(severity: Severity, paint: Painter): (text: string) => string {
+function getSeverityColor(severity: Severity, paint: TerminalPainter): (text: string) => string {
   return { error: paint.red, warning: paint.yellow, info: paint.blue, hint: paint.cyan }[severity]
 }
 
@@ -73,7 +80,7 @@ function printFinding(finding: Finding, explain: boolean, report: PrettyReport, 
   const lines = [
     `${color(paint.bold(finding.severity))} ${paint.bold(finding.rule)}  ${paint.faint(formatLocation(finding.span, report))}`,
   ]
-  lines.push(...wordWrap(sanitize(finding.message), width - 2).map(line => `  ${line}`))
+  lines.push(...wordWrap(replaceControlCharacters(finding.message), width - 2).map(line => `  ${line}`))
   if (finding.span.file.text.trim() !== '') lines.push('', ...printSourceExcerpt(finding.span, width, paint, color))
   const notes = printNotes(finding, explain, report, layout)
   return notes.length === 0 ? lines : [...lines, '', ...notes]
@@ -83,7 +90,8 @@ function printFinding(finding: Finding, explain: boolean, report: PrettyReport, 
 function printNotes(finding: Finding, explain: boolean, report: PrettyReport, layout: TerminalLayout): string[] {
   const notes: string[] = []
   const column = { width: layout.width, labelWidth: 11, paint: layout.paint.faint }
-  const addNote = (label: string, text: string) => notes.push(...formatLabeled(label, sanitize(text), column))
+  const addNote = (label: string, text: string) =>
+    notes.push(...formatLabeledLines(label, replaceControlCharacters(text), column))
   const rule = explain ? findRuleById(finding.rule) : undefined
   if (rule) {
     addNote('Why', rule.rationale)
@@ -118,7 +126,10 @@ function printRemainingFindings(
     const location =
       formatLocation(span, report) +
       (occurrences.length > 1 ? ` and ${pluralize(occurrences.length - 1, 'more location')}` : '')
-    lines.push(`  ${paint.faint(location)}`, ...wordWrap(sanitize(message), width - 4).map(line => `    ${line}`))
+    lines.push(
+      `  ${paint.faint(location)}`,
+      ...wordWrap(replaceControlCharacters(message), width - 4).map(line => `    ${line}`),
+    )
   }
   if (findings.length > 20) lines.push(`  … and ${findings.length - 20} more`)
   return lines
@@ -126,10 +137,10 @@ function printRemainingFindings(
 
 function formatLocation(span: Span, report: PrettyReport): string {
   const { line, column } = offsetToPosition(span.file, span.start)
-  return sanitize(`${report.formatPath(span.file.path)}:${line + 1}:${column + 1}`)
+  return replaceControlCharacters(`${report.formatPath(span.file.path)}:${line + 1}:${column + 1}`)
 }
 
-function printSummary(report: PrettyReport, paint: Painter): string[] {
+function printSummary(report: PrettyReport, paint: TerminalPainter): string[] {
   const counts = severityOrder.map(severity => report.findings.filter(finding => finding.severity === severity).length)
   const totals = severityOrder.flatMap((severity, i) =>
     counts[i]! > 0 ? [getSeverityColor(severity, paint)(pluralize(counts[i]!, severity))] : [],

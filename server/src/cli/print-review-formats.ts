@@ -8,7 +8,7 @@ import { renderMarkdown } from '../core/reports/document.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import { type CheckSummary, describeCheckScope } from './print-json.ts'
-import { sanitize } from './terminal-text.ts'
+import { replaceControlCharacters } from './terminal-text.ts'
 
 const workflowCommands: { readonly [S in Severity]: string } = {
   error: 'error',
@@ -30,16 +30,16 @@ export function printGithub(findings: readonly Finding[], formatPath: (path: str
         ...(start.line === end.line ? [`col=${start.column}`, `endColumn=${end.column}`] : []),
         `title=${escapeWorkflowProperty(rule)}`,
       ]
-      return `::${workflowCommands[severity]} ${properties.join(',')}::${escapeWorkflowData(sanitize(message))}\n`
+      return `::${workflowCommands[severity]} ${properties.join(',')}::${escapeWorkflowData(replaceControlCharacters(message))}\n`
     })
     .join('')
 }
 
 /** Renders a message like the text of a report: code in backticks stays code, and everything else is escaped. */
 const renderMessage = (message: string): string =>
-  renderMarkdown([{ kind: 'footnote', text: sanitize(message) }]).trimEnd()
+  renderMarkdown([{ kind: 'footnote', text: replaceControlCharacters(message) }]).trimEnd()
 
-export function printMarkdown(
+export function printMarkdownFindings(
   findings: readonly Finding[],
   summary: CheckSummary,
   formatPath: (path: string) => string,

@@ -2,7 +2,7 @@
 import type { CodeLine, PageBlock } from '../core/help/page-blocks.ts'
 import type { RulePage } from '../core/help/rule-page.ts'
 import { printItems, wrapText } from './print-document.ts'
-import { getTextWidth, sanitize, type TerminalLayout, wordWrap } from './terminal-text.ts'
+import { getTextWidth, replaceControlCharacters, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
 const indent = '  '
 
@@ -35,7 +35,7 @@ function printBlock(block: PageBlock, layout: TerminalLayout): readonly string[]
 /** Prints a line of code. A marked line is never wrapped, so that the carets stay under the reported text. */
 function printCode({ text, marks }: CodeLine, { paint, width }: TerminalLayout): readonly string[] {
   const addGutter = (content: string) => `${indent}${paint.faint('│')} ${content}`.trimEnd()
-  const line = sanitize(text)
+  const line = replaceControlCharacters(text)
   const maxWidth = width - indent.length - 2
   if (marks.length === 0 && getTextWidth(line) > maxWidth) {
     const margin = ' '.repeat(Math.max(0, line.search(/\S/)))

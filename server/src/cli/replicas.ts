@@ -7,14 +7,14 @@ import {
   type ReplicaRange,
   type ReplicaReport,
 } from '../core/reports/replica-report.ts'
-import { parseArguments } from './arguments.ts'
-import type { Host } from './host.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
 import { loadWorkspace, printReportJson } from './load-workspace.ts'
-import { createPainter, formatLabeled, type Painter, type TerminalLayout } from './terminal-text.ts'
+import { createPainter, formatLabeledLines, type TerminalLayout, type TerminalPainter } from './terminal-text.ts'
 import { requireOk, UsageError } from './usage.ts'
 
-export async function runReplicasCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = parseArguments('replicas', argv)
+export async function runReplicasCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('replicas', argv)
   const { format, key: keys, type: types } = values
   if (keys.length !== types.length) {
     const counts = `${pluralize(keys.length, 'key')} and ${pluralize(types.length, 'type')}`
@@ -40,7 +40,7 @@ export async function runReplicasCommand(argv: readonly string[], host: Host): P
 
 const maxRanges = 200
 
-function printReplicaReport(report: ReplicaReport, host: Host): string {
+function printReplicaReport(report: ReplicaReport, host: CliHost): string {
   if (report.clusters.length === 0) return 'No keyspace was found. Run `foretell nodes` to see which files were read.\n'
   const layout: TerminalLayout = { paint: createPainter(host.terminal.colors), width: host.terminal.columns }
   return `${report.clusters.map(placement => printKeyspace(placement, layout).join('\n')).join('\n\n')}\n`
@@ -50,7 +50,7 @@ function printKeyspace(placement: KeyspaceReplicas, { paint, width }: TerminalLa
   const header = [
     `${paint.bold(`Keyspace ${placement.keyspace}`)} ${paint.faint(`in cluster ${placement.cluster}`)}`,
     ...(placement.unknown ?? []).flatMap(({ fact, why: reason }) =>
-      formatLabeled('Unknown', `${fact}: ${reason}`, { width, labelWidth: 10, paint: paint.faint }),
+      formatLabeledLines('Unknown', `${fact}: ${reason}`, { width, labelWidth: 10, paint: paint.faint }),
     ),
   ]
   if (placement.basis === 'unknown') return header
@@ -60,7 +60,7 @@ function printKeyspace(placement: KeyspaceReplicas, { paint, width }: TerminalLa
 }
 
 /** Prints one line per range, as `(after, upTo]  nodes`, with the tokens aligned. */
-function printRanges(ranges: readonly ReplicaRange[], paint: Painter): readonly string[] {
+function printRanges(ranges: readonly ReplicaRange[], paint: TerminalPainter): readonly string[] {
   const digits = Math.max(...ranges.flatMap(({ after, upTo }) => [after.length, upTo.length]), 0)
   const lines = ranges.slice(0, maxRanges).map(({ after, upTo, replicas }) => {
     const [open, comma, close] = [paint.faint('('), paint.faint(','), paint.faint(']')]

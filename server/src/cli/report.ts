@@ -14,11 +14,11 @@ import { precomputeSimulations } from '../core/reports/precomputed-simulations.t
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
-import { countChecked } from '../core/workspace/snapshot.ts'
-import { parseArguments } from './arguments.ts'
+import { countCheckedSubjects } from '../core/workspace/snapshot.ts'
+import { parseCliArguments } from './arguments.ts'
 import { severityThresholds } from './command-table.ts'
-import { compareWithBase } from './diff.ts'
-import type { Host } from './host.ts'
+import { compareDirectoryWithBase } from './diff.ts'
+import type { CliHost } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { changeReportToJson } from './print-changes-json.ts'
 import { buildCheckReport, type CheckReport } from './print-json.ts'
@@ -27,16 +27,17 @@ import { requireOk, UsageError } from './usage.ts'
 /** The number of failure targets per cluster for which the page has precomputed results. */
 const maxFailureTargets = 60
 
-export async function runReportCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = parseArguments('report', argv)
+export async function runReportCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('report', argv)
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const check = buildCheckReport(snapshot.findings, countChecked(snapshot), host.version, path =>
+  const check = buildCheckReport(snapshot.findings, countCheckedSubjects(snapshot), host.version, path =>
     host.formatPath(root, path),
   )
-  const comparison = values.base === undefined ? undefined : compareWithBase(values.base, positionals[0], values, host)
+  const comparison =
+    values.base === undefined ? undefined : compareDirectoryWithBase(values.base, positionals[0], values, host)
   const assertions = buildAssertionReport(snapshot)
   const simulations = precomputeSimulations(snapshot, maxFailureTargets)
   const maps = buildClusterMaps(snapshot)
@@ -94,7 +95,7 @@ function renderRuleReference(ruleId: string): string {
     : `<a href="${escapeHtml(url)}">${ruleId}</a>`
 }
 
-function renderChangesSection({ base, report, formatPath }: ReturnType<typeof compareWithBase>): string {
+function renderChangesSection({ base, report, formatPath }: ReturnType<typeof compareDirectoryWithBase>): string {
   const renderSubsection = (title: string, items: readonly string[]) =>
     items.length > 0 ? `<h3>${title}</h3><ol>${items.join('')}</ol>` : ''
   const renderItem = (kind: string, text: string, locationHtml = '') =>
@@ -153,7 +154,7 @@ interface ReportPage {
  * only the one script, by its hash.
  */
 function renderReportPage(
-  { style, script }: ReturnType<Host['readPageAssets']>,
+  { style, script }: ReturnType<CliHost['readPageAssets']>,
   { title, body, initialState, data }: ReportPage,
 ): string {
   const toEscapedJson = (value: unknown) => JSON.stringify(value).replaceAll('<', '\\u003c')

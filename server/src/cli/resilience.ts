@@ -3,15 +3,15 @@
 import { renderMarkdown } from '../core/reports/document.ts'
 import { buildResilienceDocument } from '../core/reports/resilience-document.ts'
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'
-import { parseArguments, toScenarioRequest } from './arguments.ts'
-import type { Host } from './host.ts'
+import { parseCliArguments, toScenarioRequest } from './arguments.ts'
+import type { CliHost } from './host.ts'
 import { loadWorkspace, printReportJson } from './load-workspace.ts'
-import { printDocument } from './print-document.ts'
-import { createLayout } from './terminal-text.ts'
+import { renderTerminalDocument } from './print-document.ts'
+import { createTerminalLayout } from './terminal-text.ts'
 import { requireOk } from './usage.ts'
 
-export async function runResilienceCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = parseArguments('resilience', argv)
+export async function runResilienceCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('resilience', argv)
   const { format } = values
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
@@ -21,7 +21,11 @@ export async function runResilienceCommand(argv: readonly string[], host: Host):
   if (format === 'json') host.write(`${printReportJson(report, path => host.formatPath(root, path))}\n`)
   else {
     const document = buildResilienceDocument(pages, values.verbose)
-    host.write(format === 'markdown' ? renderMarkdown(document) : printDocument(document, createLayout(host.terminal)))
+    host.write(
+      format === 'markdown'
+        ? renderMarkdown(document)
+        : renderTerminalDocument(document, createTerminalLayout(host.terminal)),
+    )
   }
   return incomplete ? 2 : 0
 }

@@ -3,15 +3,15 @@
 import { escapeMarkdownText } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { getRuleDocsLocation, getRuleDocsUrl, getRuleGroup } from '../core/help/documentation-url.ts'
-import { listRuleEntries, type RuleEntry } from '../core/help/rule-list.ts'
+import { listRuleEntries, type RuleListEntry } from '../core/help/rule-list.ts'
 import { certaintyLabels } from '../core/help/rule-page.ts'
 import { renderMarkdownTable } from '../core/reports/document.ts'
-import { parseArguments } from './arguments.ts'
-import type { Host } from './host.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
 import { createPainter } from './terminal-text.ts'
 
-export async function runRulesCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values } = parseArguments('rules', argv)
+export async function runRulesCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values } = parseCliArguments('rules', argv)
   const entries = listRuleEntries()
   switch (values.format) {
     case 'json':
@@ -27,14 +27,14 @@ export async function runRulesCommand(argv: readonly string[], host: Host): Prom
   return 0
 }
 
-function printRulesJson(entries: readonly RuleEntry[]): string {
+function printRulesJson(entries: readonly RuleListEntry[]): string {
   const rules = entries.map(entry => ({ ...entry, docs: getRuleDocsLocation(entry.id) }))
   return `${JSON.stringify({ version: 1, rules }, undefined, 2)}\n`
 }
 
 const explainHint = 'Run `foretell explain RULE` to read about a rule.'
 
-function printRulesMarkdown(entries: readonly RuleEntry[]): string {
+function printRulesMarkdown(entries: readonly RuleListEntry[]): string {
   const rows = entries.map(({ id, severities, certainty, title }) => {
     const url = getRuleDocsUrl(id)
     const rule = url === undefined ? id : `[${id}](${url})`
@@ -43,7 +43,7 @@ function printRulesMarkdown(entries: readonly RuleEntry[]): string {
   return `${renderMarkdownTable(['Rule', 'Severity', 'Basis', 'Title'], rows)}\n\n${explainHint}\n`
 }
 
-function printRuleList(entries: readonly RuleEntry[], host: Host): string {
+function printRuleList(entries: readonly RuleListEntry[], host: CliHost): string {
   const paint = createPainter(host.terminal.colors)
   const width = Math.max(...entries.map(({ id }) => id.length))
   const lines: string[] = []

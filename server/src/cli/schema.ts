@@ -3,12 +3,12 @@ import { isVersionSeries } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { buildSettingsSchema } from '../core/editor/cassandra-yaml/json-schema.ts'
 import { getForetellSchema } from '../core/help/foretell-schema.ts'
-import { parseArguments } from './arguments.ts'
-import type { Host } from './host.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
 import { UsageError } from './usage.ts'
 
-export async function runSchemaCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { positionals } = parseArguments('schema', argv)
+export async function runSchemaCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { positionals } = parseCliArguments('schema', argv)
   const [series] = positionals
   if (series === undefined || series === 'foretell.yaml') {
     host.write(`${JSON.stringify(getForetellSchema(), undefined, 2)}\n`)

@@ -4,25 +4,29 @@ import { renderMarkdown } from '../core/reports/document.ts'
 import { buildFailureDocument } from '../core/reports/failure-document.ts'
 import { buildFailureReport } from '../core/reports/failure-report.ts'
 import {
-  createInvalidValueError,
-  parseArguments,
+  createInvalidCliValueError,
+  parseCliArguments,
   parseDurationOption,
   rejectExtraPositionals,
   toScenarioRequest,
 } from './arguments.ts'
 import { scenarioOptions } from './command-table.ts'
-import type { Host } from './host.ts'
+import type { CliHost } from './host.ts'
 import { loadWorkspace, printReportJson } from './load-workspace.ts'
-import { printDocument } from './print-document.ts'
-import { createLayout } from './terminal-text.ts'
+import { renderTerminalDocument } from './print-document.ts'
+import { createTerminalLayout } from './terminal-text.ts'
 import { requireOk } from './usage.ts'
 
-export async function runSimulateCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = parseArguments('simulate', argv)
+export async function runSimulateCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('simulate', argv)
   const { format } = values
   const forSeconds = parseDurationOption('for', values.for)
   if (values.operation === 'truncate')
-    throw createInvalidValueError('operation', 'truncate', `one of ${scenarioOptions.operation.suggestions.join(', ')}`)
+    throw createInvalidCliValueError(
+      'operation',
+      'truncate',
+      `one of ${scenarioOptions.operation.suggestions.join(', ')}`,
+    )
   // In `--lose node:db1 rack:dc1/r1`, an argument with a prefix is another target rather than a path.
   const targetPrefix = /^(?:node|rack|dc|tunnel|gateway):/
   const moreTargets = values.lose.length > 0 ? positionals.filter(argument => targetPrefix.test(argument)) : []
@@ -37,7 +41,11 @@ export async function runSimulateCommand(argv: readonly string[], host: Host): P
   if (format === 'json') host.write(`${printReportJson(result.report, path => host.formatPath(root, path))}\n`)
   else {
     const document = buildFailureDocument(result, values.verbose)
-    host.write(format === 'markdown' ? renderMarkdown(document) : printDocument(document, createLayout(host.terminal)))
+    host.write(
+      format === 'markdown'
+        ? renderMarkdown(document)
+        : renderTerminalDocument(document, createTerminalLayout(host.terminal)),
+    )
   }
   return incomplete ? 2 : 0
 }

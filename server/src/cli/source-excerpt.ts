@@ -3,7 +3,7 @@
 import { getLineStarts, getLineText, offsetToPosition } from '../core/source/line-index.ts'
 import { redactLine, redactLineInContext } from '../core/source/redact-secrets.ts'
 import type { Span } from '../core/source/span.ts'
-import { getTextWidth, type Painter, sanitize } from './terminal-text.ts'
+import { getTextWidth, replaceControlCharacters, type TerminalPainter } from './terminal-text.ts'
 
 const maxLineLength = 20_000
 
@@ -14,7 +14,7 @@ const maxLineLength = 20_000
 export function printSourceExcerpt(
   span: Span,
   width: number,
-  paint: Painter,
+  paint: TerminalPainter,
   highlight: (text: string) => string,
 ): string[] {
   const { line, column } = offsetToPosition(span.file, span.start)
@@ -74,7 +74,7 @@ function cropLine(
   const scanStart = Math.max(0, offset - 4000)
   const redacted = redactedLine ?? redactLine(text.slice(scanStart, offset + 400)).slice(offset - scanStart)
   const expanded = expandTabs(redacted, start - offset, end - offset)
-  const line = sanitize(expanded.line)
+  const line = replaceControlCharacters(expanded.line)
   if (getTextWidth(line) <= maxWidth && !isVeryLong)
     return {
       visibleText: line,

@@ -1,7 +1,7 @@
 /** Terminal text formatting: colors, sanitizing, display width and word wrapping. It is independent of the content. */
 import { eastAsianWidth } from 'get-east-asian-width'
 
-export interface Painter {
+export interface TerminalPainter {
   bold(text: string): string
   faint(text: string): string
   red(text: string): string
@@ -15,7 +15,7 @@ const ansiStyle = (on: number, off: number) => (text: string) =>
   text === '' ? '' : `\u001b[${on}m${text}\u001b[${off}m`
 const plain = (text: string) => text
 
-export function createPainter(colors: boolean): Painter {
+export function createPainter(colors: boolean): TerminalPainter {
   return colors
     ? {
         bold: ansiStyle(1, 22),
@@ -33,7 +33,7 @@ export function createPainter(colors: boolean): Painter {
  * Replaces control characters with a visible symbol, because a file could use them to move the cursor and deceive the
  * reader.
  */
-export function sanitize(text: string): string {
+export function replaceControlCharacters(text: string): string {
   return text.replace(
     /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/g,
     '\ufffd',
@@ -118,7 +118,7 @@ export interface LabelColumn {
 const indent = 2
 
 /** Formats a label in its own column, with the text wrapped beside it. */
-export function formatLabeled(label: string, text: string, { width, labelWidth, paint }: LabelColumn): string[] {
+export function formatLabeledLines(label: string, text: string, { width, labelWidth, paint }: LabelColumn): string[] {
   const paddedLabel = paint(label) + ' '.repeat(Math.max(1, labelWidth - getTextWidth(label)))
   const padding = ' '.repeat(labelWidth)
   return wordWrap(text, Math.max(20, width - indent - labelWidth)).map((line, i) =>
@@ -128,13 +128,13 @@ export function formatLabeled(label: string, text: string, { width, labelWidth, 
 
 /** The colors and the width of terminal output. */
 export interface TerminalLayout {
-  readonly paint: Painter
+  readonly paint: TerminalPainter
   readonly width: number
 }
 
 /** Longer lines are hard to read, however wide the terminal is. */
 const maxLineWidth = 100
 
-export function createLayout(terminal: { readonly colors: boolean; readonly columns: number }): TerminalLayout {
+export function createTerminalLayout(terminal: { readonly colors: boolean; readonly columns: number }): TerminalLayout {
   return { paint: createPainter(terminal.colors), width: Math.min(terminal.columns, maxLineWidth) }
 }

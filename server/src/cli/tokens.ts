@@ -3,12 +3,12 @@
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { formatPercent } from '../core/format/percent.ts'
 import { buildTokenPlan, type TokenPlan } from '../core/reports/token-plan.ts'
-import { parseArguments } from './arguments.ts'
-import type { Host } from './host.ts'
-import { createPainter, formatLabeled } from './terminal-text.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
+import { createPainter, formatLabeledLines } from './terminal-text.ts'
 
-export async function runTokensCommand(argv: readonly string[], host: Host): Promise<number> {
-  const { values } = parseArguments('tokens', argv)
+export async function runTokensCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values } = parseCliArguments('tokens', argv)
   const { nodes, factor: replicationFactor, racks = Math.min(replicationFactor, nodes), seed, format } = values
   const plan = buildTokenPlan({
     nodes,
@@ -22,7 +22,7 @@ export async function runTokensCommand(argv: readonly string[], host: Host): Pro
   return 0
 }
 
-function printTokenPlan(plan: TokenPlan, host: Host): string {
+function printTokenPlan(plan: TokenPlan, host: CliHost): string {
   const { colors, columns: width } = host.terminal
   const paint = createPainter(colors)
   const lines: string[] = []
@@ -30,8 +30,8 @@ function printTokenPlan(plan: TokenPlan, host: Host): string {
     const ownership = share === null ? '' : `  owns ${formatPercent(share)} of the ring`
     lines.push(`${paint.bold(node)} ${paint.faint(`${plan.datacenter}/${rack}`)}${ownership}`)
     if (rejection === undefined)
-      lines.push(...formatLabeled('', tokens.join(', '), { width, labelWidth: 0, paint: paint.faint }))
-    else lines.push(...formatLabeled('Will not start', rejection, { width, labelWidth: 16, paint: paint.red }))
+      lines.push(...formatLabeledLines('', tokens.join(', '), { width, labelWidth: 0, paint: paint.faint }))
+    else lines.push(...formatLabeledLines('Will not start', rejection, { width, labelWidth: 16, paint: paint.red }))
   }
   const { busiest, idlest } = plan
   if (busiest !== null && idlest !== null)

@@ -12,6 +12,6 @@ export function requireOk<T>(result: Result<T>): T {
 }
 
 /** Creates an error that suggests the closest known name, or else lists the known names. */
-export function createUnknownNameError(kind: string, name: string, knownNames: Iterable<string>): UsageError {
+export function createUnknownNameUsageError(kind: string, name: string, knownNames: Iterable<string>): UsageError {
   return new UsageError(formatUnknownName(kind, name, knownNames))
 }

@@ -1,8 +1,8 @@
 /** Writes a report to standard output, or to the file given by `--output-file`. */
-import type { Host } from './host.ts'
+import type { CliHost } from './host.ts'
 
 /** Writes the report. If the file cannot be written, prints an error and returns true. */
-export function writeReport(text: string, outputFile: string | undefined, host: Host): boolean {
+export function writeReport(text: string, outputFile: string | undefined, host: CliHost): boolean {
   if (outputFile === undefined) {
     host.write(text)
     return false

@@ -5,7 +5,7 @@
 import { BrowserMessageReader, BrowserMessageWriter, createConnection } from 'vscode-languageserver/browser'
 import { shouldReadFile } from '../core/syntax/file-kind.ts'
 import { dropCancelledRequests } from '../lsp/cancellation.ts'
-import { serve } from '../lsp/serve.ts'
+import { serveLsp } from '../lsp/serve.ts'
 import { createClientFileAccess } from './client-files.ts'
 
 const worker = self as unknown as DedicatedWorkerGlobalScope
@@ -15,7 +15,7 @@ const connection = createConnection(
   dropCancelledRequests,
 )
 
-serve(connection, () => ({
+serveLsp(connection, () => ({
   ...createClientFileAccess(connection),
   isRelevantPath: shouldReadFile,
   schedule: (milliseconds, run) => {

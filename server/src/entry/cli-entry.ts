@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import { runCommandLine } from '../cli/main.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { enableCompileCache } from './compile-cache.ts'
-import { createNodeHost } from './node-host.ts'
-import { createSandboxedRunner } from './sandboxed-host.ts'
-import { getStderr, getStdout, getTerminalStream, writeOutput } from './standard-streams.ts'
+import { createNodeJsCliHost } from './node-host.ts'
+import { createSandboxedCliRunner } from './sandboxed-host.ts'
+import { getStderr, getStdout, getTerminalStream, writeStdout } from './standard-streams.ts'
 
 function shouldUseColors(): boolean {
   const { NO_COLOR, FORCE_COLOR, TERM } = process.env
@@ -38,7 +38,7 @@ function loadServer(file: string): unknown {
   return createRequire(join(import.meta.dirname, 'cli.cjs'))(file)
 }
 
-const host = createNodeHost(process.cwd(), {
+const host = createNodeJsCliHost(process.cwd(), {
   write: text => {
     output.push(text)
   },
@@ -53,14 +53,14 @@ const host = createNodeHost(process.cwd(), {
   },
   startMcpServer: folder => {
     const { serveTools } = loadServer('./mcp.cjs') as typeof import('./mcp.ts')
-    return serveTools(toolVersion, createSandboxedRunner(realpathSync(folder)))
+    return serveTools(toolVersion, createSandboxedCliRunner(realpathSync(folder)))
   },
 })
 
 runCommandLine(process.argv.slice(2), host).then(
   status => {
     process.exitCode = status
-    if (output.length > 0) writeOutput(output.join(''))
+    if (output.length > 0) writeStdout(output.join(''))
   },
   (error: unknown) => {
     process.exitCode = 2

@@ -5,11 +5,11 @@ import type { Connection } from 'vscode-languageserver'
 import { fileNotFoundError } from '../core/source/source-file.ts'
 import { type ListFilesParams, listFilesRequest, type ReadFileParams, readFileRequest } from '../lsp/custom-requests.ts'
 import { configFilesGlob, excludedFoldersGlob, schemaCandidatesGlob } from '../lsp/file-globs.ts'
-import type { ServerHost } from '../lsp/host.ts'
+import type { LanguageServerHost } from '../lsp/host.ts'
 
 export function createClientFileAccess(
   connection: Connection,
-): Pick<ServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> {
+): Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> {
   const read = async (uri: string, isNamed: boolean) => {
     const params: ReadFileParams = { uri, isNamed }
     try {

@@ -7,14 +7,14 @@
 
 import { lstatSync, readdirSync, type Stats, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
-import type { PathError, ReadPathsResult } from '../cli/host.ts'
+import type { FileAccessError, ReadPathsResult } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { fileNotFoundError, type SourceFile } from '../core/source/source-file.ts'
 import { compareStrings } from '../core/strings/compare-strings.ts'
 import { isIrrelevantFile, isSchemaCandidate, isWellKnownConfigName, shouldReadFile } from '../core/syntax/file-kind.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
 import { type IgnoreFile, isIgnored, parseIgnoreFile } from './ignore-file.ts'
-import { fileMentionsSchema } from './schema-scan.ts'
+import { fileMentionsCqlSchema } from './schema-scan.ts'
 
 const skippedFolderNames = new Set(['.git', 'node_modules'])
 
@@ -29,16 +29,16 @@ export function relativePath(base: string, path: string): string {
  * Reads the files at `paths`, which are relative to `workingFolder`. The returned paths are relative to `base`. Never
  * throws.
  */
-export function readPaths(
+export function readFilesAtPaths(
   workingFolder: string,
   base: string,
   paths: readonly string[],
   exclude: (path: string) => boolean,
 ): ReadPathsResult {
   const files = new Map<string, SourceFile>()
-  const openErrors: PathError[] = []
-  const unreadable: PathError[] = []
-  const skipped: PathError[] = []
+  const openErrors: FileAccessError[] = []
+  const unreadable: FileAccessError[] = []
+  const skipped: FileAccessError[] = []
   const explicitFiles = new Set<string>()
 
   const addFile = (absolute: string, path: string) => {
@@ -170,7 +170,7 @@ function findSkipReason(
  * reported only if it mentions a schema.
  */
 function isWorthReading(name: string, path: string): boolean {
-  return isSchemaCandidate(name) ? fileMentionsSchema(path) : shouldReadFile(toForwardSlashes(path))
+  return isSchemaCandidate(name) ? fileMentionsCqlSchema(path) : shouldReadFile(toForwardSlashes(path))
 }
 
 function statEntry(folder: string, name: string): DirectoryEntry | undefined {
@@ -187,7 +187,7 @@ function hasUndecodableName(name: string, path: string): boolean {
 }
 
 /** Reads a file. `path` becomes the path of the result. */
-export function readSourceFile(absolute: string, path: string): Result<SourceFile, PathError> {
+export function readSourceFile(absolute: string, path: string): Result<SourceFile, FileAccessError> {
   try {
     return ok({ path, ...decodeFileText(readBytes(absolute), absolute) })
   } catch (error) {
@@ -203,7 +203,7 @@ export function readSourceFile(absolute: string, path: string): Result<SourceFil
  * Returns the reason why a path that foretell.yaml references must not be used, or undefined if it is allowed. Both
  * arguments are absolute.
  */
-export function validateConfiguredPath(folder: string, path: string): string | undefined {
+export function validateProjectConfigPath(folder: string, path: string): string | undefined {
   const error = validateInsideFolder(folder, path)
   if (error !== undefined || path === folder) return error
   const stats = lstatSync(path, { throwIfNoEntry: false })

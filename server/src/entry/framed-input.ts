@@ -9,7 +9,7 @@ import { type Readable, Transform } from 'node:stream'
 /** A valid header is two short lines. */
 const maxHeaderLength = 4096
 
-export function validateFraming(input: Readable): Readable {
+export function validateLspFraming(input: Readable): Readable {
   let header = Buffer.alloc(0)
   let remainingBodyLength = 0
   const validator = new Transform({

@@ -7,7 +7,7 @@
 
 import { spawnSync } from 'node:child_process'
 import { dirname } from 'node:path'
-import type { PathError } from '../cli/host.ts'
+import type { FileAccessError } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import { decodeFileText, maxFileSize } from './file-text.ts'
@@ -21,7 +21,7 @@ export interface GitRevision {
    */
   readonly objects: ReadonlyMap<string, string>
   /** Reads files in the given order. A file whose contents are unavailable gives an error. */
-  readonly read: (paths: readonly string[]) => readonly Result<SourceFile, PathError>[]
+  readonly read: (paths: readonly string[]) => readonly Result<SourceFile, FileAccessError>[]
 }
 
 export function openGitRevision(folder: string, name: string): Result<GitRevision> {

@@ -3,12 +3,12 @@
  * protocol, and the command line handles the tool calls.
  */
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
-import { type CommandResult, createMcpServer } from '../mcp/mcp-server.ts'
+import { type CliCommandResult, createMcpServer } from '../mcp/mcp-server.ts'
 
 /** Serves requests until the client disconnects. `runCommand` runs a CLI command with the given arguments. */
 export async function serveTools(
   version: string,
-  runCommand: (argv: readonly string[]) => Promise<CommandResult>,
+  runCommand: (argv: readonly string[]) => Promise<CliCommandResult>,
 ): Promise<void> {
   await createMcpServer(version, runCommand).connect(new StdioServerTransport())
   await new Promise(resolve => process.stdin.once('close', resolve))

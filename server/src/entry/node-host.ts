@@ -2,20 +2,20 @@
 
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import type { Host } from '../cli/host.ts'
+import type { CliHost } from '../cli/host.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { err, ok } from '../core/control-flow/result.ts'
 import {
   findForetellFileAbove,
   isFolder,
-  readPaths,
+  readFilesAtPaths,
   readSourceFile,
   relativePath,
   resolveWorkspaceRoot,
-  validateConfiguredPath,
+  validateProjectConfigPath,
 } from './disk-files.ts'
-import { replaceFile } from './replace-file.ts'
-import { createRevisionHosts } from './revision-host.ts'
+import { replaceDiskFile } from './replace-file.ts'
+import { createGitComparisonHosts } from './revision-host.ts'
 import { today } from './today.ts'
 
 /**
@@ -23,19 +23,19 @@ import { today } from './today.ts'
  * use them.
  */
 export type ProcessIo = Pick<
-  Host,
+  CliHost,
   'write' | 'writeStderr' | 'terminal' | 'readStdin' | 'startLanguageServer' | 'startMcpServer'
 >
 
-export function createNodeHost(workingFolder: string, io: ProcessIo): Host {
+export function createNodeJsCliHost(workingFolder: string, io: ProcessIo): CliHost {
   return {
     ...io,
     openComparison: (base, path) => {
       const currentFolder = resolve(workingFolder, path)
-      const after = createNodeHost(currentFolder, io)
+      const after = createNodeJsCliHost(currentFolder, io)
       const baseFolder = resolve(workingFolder, base)
-      if (isFolder(baseFolder)) return ok({ before: createNodeHost(baseFolder, io), after, missing: [] })
-      const compared = createRevisionHosts(base, currentFolder, after)
+      if (isFolder(baseFolder)) return ok({ before: createNodeJsCliHost(baseFolder, io), after, missing: [] })
+      const compared = createGitComparisonHosts(base, currentFolder, after)
       return compared.ok ? compared : err({ path: base, reason: compared.error })
     },
     version: toolVersion,
@@ -44,14 +44,14 @@ export function createNodeHost(workingFolder: string, io: ProcessIo): Host {
       const readAsset = (name: string) => readFileSync(join(import.meta.dirname, 'panel', name), 'utf8')
       return { style: readAsset('what-if.css'), script: readAsset('what-if.js') }
     },
-    readPaths: (root, paths, exclude) => readPaths(workingFolder, resolve(workingFolder, root), paths, exclude),
+    readPaths: (root, paths, exclude) => readFilesAtPaths(workingFolder, resolve(workingFolder, root), paths, exclude),
     readFile: (root, path) => readSourceFile(resolve(workingFolder, root, path), path),
     writeFile: (root, path, text, expectedText) => {
-      const reason = replaceFile(resolve(workingFolder, root, path), text, expectedText)
+      const reason = replaceDiskFile(resolve(workingFolder, root, path), text, expectedText)
       return reason === undefined ? undefined : { path, reason }
     },
     validateConfiguredPath: (root, baseFolder, path) =>
-      validateConfiguredPath(resolve(workingFolder, root, baseFolder), resolve(workingFolder, root, path)),
+      validateProjectConfigPath(resolve(workingFolder, root, baseFolder), resolve(workingFolder, root, path)),
     resolveWorkspaceRoot: path => relativePath(workingFolder, resolveWorkspaceRoot(workingFolder, path)),
     findForetellFileAbove: path => {
       const configPath = findForetellFileAbove(workingFolder, path)

@@ -12,16 +12,16 @@ import { lazy } from '../core/cache/memoize.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { shouldReadFile } from '../core/syntax/file-kind.ts'
 import { dropCancelledRequests } from '../lsp/cancellation.ts'
-import type { FileText, RevisionFiles, ServerHost } from '../lsp/host.ts'
-import { serve } from '../lsp/serve.ts'
+import type { FileText, LanguageServerHost, RevisionFiles } from '../lsp/host.ts'
+import { serveLsp } from '../lsp/serve.ts'
 import { createClientFileAccess } from './client-files.ts'
-import { describeFileError, listFiles, validateConfiguredPath } from './disk-files.ts'
+import { describeFileError, listFiles, validateProjectConfigPath } from './disk-files.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
-import { validateFraming } from './framed-input.ts'
+import { validateLspFraming } from './framed-input.ts'
 import { readFilesAtRevision } from './revision-host.ts'
 import { today } from './today.ts'
 
-const diskFileAccess: Pick<ServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> = {
+const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> = {
   async listFiles(folder, scope = folder) {
     try {
       return listFiles(fileURLToPath(folder), fileURLToPath(scope)).map(path => pathToFileURL(path).href)
@@ -34,7 +34,7 @@ const diskFileAccess: Pick<ServerHost, 'listFiles' | 'readFile' | 'readReference
     return file.readError === undefined ? file : undefined
   },
   async readReferencedFile(uri, folder) {
-    const error = validateConfiguredPath(fileURLToPath(folder), fileURLToPath(uri))
+    const error = validateProjectConfigPath(fileURLToPath(folder), fileURLToPath(uri))
     return error === undefined ? readRegularFile(uri) : { text: '', readError: error }
   },
 }
@@ -84,12 +84,12 @@ const usesStdio = !process.argv.some(argument => otherTransports.some(transport 
 
 function connect(): Connection {
   if (!usesStdio) return createConnection(ProposedFeatures.all, dropCancelledRequests)
-  const input = validateFraming(process.stdin)
+  const input = validateLspFraming(process.stdin)
   input.on('error', error => process.stderr.write(`foretell: ${error.message}\n`))
   return createConnection(ProposedFeatures.all, input, process.stdout, dropCancelledRequests)
 }
 
-serve(connect(), (connection, client) => {
+serveLsp(connect(), (connection, client) => {
   const clientFileAccess = client.clientFiles ? createClientFileAccess(connection) : undefined
   const getFileAccess = (uri: string) =>
     uri.startsWith('file:') || !clientFileAccess ? diskFileAccess : clientFileAccess

@@ -11,7 +11,7 @@ import { decodeFileText, encodeFileText } from './file-text.ts'
  * Replaces a file. Returns an error message, or undefined on success. With `expectedText`, the file is replaced only if
  * it still contains that text.
  */
-export function replaceFile(path: string, text: string, expectedText?: string): string | undefined {
+export function replaceDiskFile(path: string, text: string, expectedText?: string): string | undefined {
   try {
     const target = pathExists(path) ? realpathSync(path) : path
     const oldBytes = expectedText === undefined ? undefined : readFileSync(target)

@@ -5,15 +5,15 @@
  */
 
 import { join, resolve } from 'node:path'
-import type { ComparisonHosts, Host, PathError } from '../cli/host.ts'
+import type { CliHost, ComparisonCliHosts, FileAccessError } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { fileNotFoundError, isInFolder, type SourceFile } from '../core/source/source-file.ts'
 import { isIrrelevantFile, isSchemaCandidate, shouldReadFile } from '../core/syntax/file-kind.ts'
 import { createIgnoreMatcher, isSkippedByWalk, listFiles, readSourceFile, relativePath } from './disk-files.ts'
 import { type GitRevision, openGitRevision } from './git-revision.ts'
-import { fileMentionsSchema } from './schema-scan.ts'
+import { fileMentionsCqlSchema } from './schema-scan.ts'
 
-type FileResult = Result<SourceFile, PathError>
+type FileResult = Result<SourceFile, FileAccessError>
 
 /** The files of a revision below a folder, and the files that git currently ignores there. */
 interface RevisionContents {
@@ -50,7 +50,7 @@ function* readSchemaCandidates(revision: GitRevision, paths: readonly string[]):
   for (let start = 0; start < paths.length; start += candidatesPerBatch)
     for (const result of revision.read(paths.slice(start, start + candidatesPerBatch))) {
       // A file that a partial clone lacks matters only if it has a schema now.
-      if (result.ok ? !isIrrelevantFile(result.value) : fileMentionsSchema(join(revision.root, result.error.path)))
+      if (result.ok ? !isIrrelevantFile(result.value) : fileMentionsCqlSchema(join(revision.root, result.error.path)))
         yield result
     }
 }
@@ -70,7 +70,11 @@ export function readFilesAtRevision(name: string, folder: string): Result<readon
  * Creates the hosts for comparing a revision with the working tree. `currentHost` reads the folder in its current
  * state.
  */
-export function createRevisionHosts(name: string, folder: string, currentHost: Host): Result<ComparisonHosts> {
+export function createGitComparisonHosts(
+  name: string,
+  folder: string,
+  currentHost: CliHost,
+): Result<ComparisonCliHosts> {
   const loaded = loadRevision(name, folder)
   if (!loaded.ok) return loaded
   const { revision, texts, ignored } = loaded.value
@@ -97,7 +101,7 @@ export function createRevisionHosts(name: string, folder: string, currentHost: H
       if (current === '') return undefined
     }
   }
-  const before: Host = {
+  const before: CliHost = {
     ...currentHost,
     readPaths: (root, _, exclude) => {
       const base = resolve(folder, root)
@@ -124,7 +128,7 @@ export function createRevisionHosts(name: string, folder: string, currentHost: H
         : { root: relativePath(folder, configFolder), name: 'foretell.yaml' }
     },
   }
-  const after: Host = {
+  const after: CliHost = {
     ...currentHost,
     // Leave out the files whose contents at the revision are unavailable, so that nothing is reported about them.
     readPaths: (root, paths, exclude) => {

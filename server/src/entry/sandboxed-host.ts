@@ -1,17 +1,17 @@
 /** A read-only command line host that is confined to one folder. The MCP server runs its commands with it. */
 
 import { resolve } from 'node:path'
-import type { Host, PathError } from '../cli/host.ts'
+import type { CliHost, FileAccessError } from '../cli/host.ts'
 import { runCommandLine } from '../cli/main.ts'
 import { err } from '../core/control-flow/result.ts'
 import { validateInsideFolder } from './disk-files.ts'
-import { createNodeHost } from './node-host.ts'
+import { createNodeJsCliHost } from './node-host.ts'
 
 /**
  * Returns a function that runs a CLI command and captures its output. The command can read only below `root`, which
  * must be an absolute path without symbolic links.
  */
-export const createSandboxedRunner = (root: string) => async (argv: readonly string[]) => {
+export const createSandboxedCliRunner = (root: string) => async (argv: readonly string[]) => {
   let output = ''
   let errorOutput = ''
   const host = createSandboxedHost(root, {
@@ -26,15 +26,15 @@ export const createSandboxedRunner = (root: string) => async (argv: readonly str
   return { status, output, errorOutput }
 }
 
-function createSandboxedHost(root: string, streams: Pick<Host, 'write' | 'writeStderr'>): Host {
-  const host = createNodeHost(root, {
+function createSandboxedHost(root: string, streams: Pick<CliHost, 'write' | 'writeStderr'>): CliHost {
+  const host = createNodeJsCliHost(root, {
     ...streams,
     terminal: { colors: false, columns: 100 },
     readStdin: async () => '',
     startLanguageServer: async () => undefined,
     startMcpServer: async () => undefined,
   })
-  const validatePath = (base: string, path: string): PathError | undefined => {
+  const validatePath = (base: string, path: string): FileAccessError | undefined => {
     const reason = validateInsideFolder(root, resolve(root, base, path))
     return reason === undefined ? undefined : { path, reason }
   }

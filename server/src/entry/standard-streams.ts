@@ -28,7 +28,7 @@ export const getTerminalStream = lazy(() =>
 )
 
 /** Writes to standard output. Exits the process if the text cannot be written. */
-export function writeOutput(text: string): void {
+export function writeStdout(text: string): void {
   let remaining = Buffer.from(text)
   try {
     while (!getTerminalStream() && remaining.length > 0) remaining = remaining.subarray(writeSync(1, remaining))

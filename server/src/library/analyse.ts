@@ -7,7 +7,7 @@
 
 import { buildCheckReport, type CheckReport } from '../cli/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
-import { parseVersion } from '../core/catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import type { Result } from '../core/control-flow/result.ts'
 import { buildFailureReport, type FailureReport, type FailureRequest } from '../core/reports/failure-report.ts'
@@ -17,7 +17,7 @@ import {
   type ResilienceReport,
   type ResilienceRequest,
 } from '../core/reports/resilience-report.ts'
-import { countChecked } from '../core/workspace/snapshot.ts'
+import { countCheckedSubjects } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { today } from '../entry/today.ts'
 
@@ -61,7 +61,7 @@ export interface Analysis {
  * contents.
  */
 export function analyse(files: Iterable<File>, options: Options = {}): Analysis {
-  const version = options.cassandra === undefined ? undefined : parseVersion(options.cassandra)
+  const version = options.cassandra === undefined ? undefined : parseCassandraVersion(options.cassandra)
   if (options.cassandra !== undefined && !version)
     throw new RangeError(
       `Unknown Cassandra version "${options.cassandra}". ` +
@@ -75,7 +75,7 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
   const snapshot = workspace.snapshot()
   const { clusters, findings } = snapshot
   return {
-    check: buildCheckReport(findings, countChecked(snapshot), toolVersion, path => path),
+    check: buildCheckReport(findings, countCheckedSubjects(snapshot), toolVersion, path => path),
     nodes: (settings = []) => prepareNodesReportForOutput(buildNodesReport(snapshot, clusters, settings), path => path),
     simulate: request => unwrapReport(buildFailureReport(snapshot, request)),
     resilience: (request = {}) => unwrapReport(buildResilienceReport(snapshot, request)),

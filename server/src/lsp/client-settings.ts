@@ -1,28 +1,29 @@
 /** The user's editor settings. They are untrusted input, so an unexpected value falls back to the default. */
-import { type CassandraVersion, parseVersion } from '../core/catalog/cassandra-version.ts'
+import { type CassandraVersion, parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { isRecord } from './from-lsp.ts'
 import type { WorkspaceRoot } from './uri-paths.ts'
 
-export interface ClientSettings {
+export interface EditorSettings {
   /** From `foretell.cassandraRelease`. Not set if the version should be inferred from the files. */
   readonly versionOverride?: CassandraVersion
   readonly codeLenses: boolean
   readonly inlayHints: boolean
 }
 
-export interface SettingsByFolder {
-  readonly settings: ClientSettings
+export interface ClientSettingsByFolder {
+  readonly settings: EditorSettings
   /** The settings of the workspace folders that have their own, by URI. */
-  readonly folderSettings: ReadonlyMap<string, ClientSettings>
+  readonly folderSettings: ReadonlyMap<string, EditorSettings>
 }
 
-export const defaultSettings: ClientSettings = { codeLenses: true, inlayHints: true }
+export const defaultEditorSettings: EditorSettings = { codeLenses: true, inlayHints: true }
 
 /** Parses the response to `workspace/configuration` for the section `foretell`. */
-export function parseSettings(section: unknown): ClientSettings {
-  if (!isRecord(section)) return defaultSettings
-  const version = typeof section.cassandraRelease === 'string' ? parseVersion(section.cassandraRelease) : undefined
+export function parseEditorSettings(section: unknown): EditorSettings {
+  if (!isRecord(section)) return defaultEditorSettings
+  const version =
+    typeof section.cassandraRelease === 'string' ? parseCassandraVersion(section.cassandraRelease) : undefined
   return {
     ...(version ? { versionOverride: version } : {}),
     codeLenses: isEnabled(section.codeLenses),
@@ -35,8 +36,8 @@ function isEnabled(value: unknown): boolean {
 }
 
 /** Converts the version settings to workspace options, with an override for each folder that has its own settings. */
-export function toVersionOptions(
-  state: SettingsByFolder & { readonly roots: readonly WorkspaceRoot[] },
+export function toWorkspaceVersionOptions(
+  state: ClientSettingsByFolder & { readonly roots: readonly WorkspaceRoot[] },
 ): WorkspaceOptions {
   const { versionOverride } = state.settings
   const folderOverrides = state.roots.flatMap(({ uri, prefix }) => {

@@ -11,8 +11,8 @@ import { describeNodeLocation } from '../core/reports/failure-target-list.ts'
 import { summarizeKeyspaceTolerance } from '../core/reports/keyspace-hover.ts'
 import type { Span } from '../core/source/span.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import type { ClusterTreeNode, ClusterTreeResponse, FileLocation } from './custom-requests.ts'
-import { toLocation, type UriResolver } from './to-lsp.ts'
+import type { ClusterTreeNode, ClusterTreeResponse, LspFileLocation } from './custom-requests.ts'
+import { toLspLocation, type UriResolver } from './to-lsp.ts'
 
 export function buildClusterTree(snapshot: Snapshot, toUri: UriResolver): ClusterTreeResponse {
   return { clusters: snapshot.clusters.map(cluster => buildClusterItem(cluster, toUri)) }
@@ -94,7 +94,7 @@ function buildNodeItem(node: Node, cluster: Cluster, toUri: UriResolver): Cluste
   }
 }
 
-function toLocationField(span: Span, toUri: UriResolver): { readonly at?: FileLocation } {
-  const location = toLocation(span, toUri)
+function toLocationField(span: Span, toUri: UriResolver): { readonly at?: LspFileLocation } {
+  const location = toLspLocation(span, toUri)
   return location ? { at: location } : {}
 }

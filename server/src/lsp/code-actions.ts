@@ -5,12 +5,12 @@
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
 import { collectSafeFixEdits, getQuickFixes, getSuppressionActions } from '../core/editor/quick-fix.ts'
 import type { Span } from '../core/source/span.ts'
-import type { RequestContext } from './session.ts'
+import type { LspRequestContext } from './session.ts'
 import { toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'
 
 /** Lists the code actions for a range. `canExplain` says whether the client has the command `foretell.explainRule`. */
 export function getCodeActions(
-  { findings, snapshot, file, toUri, getDocsUrl }: RequestContext,
+  { findings, snapshot, file, toUri, getDocsUrl }: LspRequestContext,
   range: Span,
   context: CodeActionContext,
   canExplain: boolean,

@@ -13,29 +13,35 @@ import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
-import { toVersionOptions } from './client-settings.ts'
+import { toWorkspaceVersionOptions } from './client-settings.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
 import { groupDiagnosticsByUri } from './diagnostics.ts'
-import { getCurrentSnapshot, type Session, setBase } from './session.ts'
-import { toLocation, toWorkspaceEdit } from './to-lsp.ts'
-import { createRoots, uriToPath } from './uri-paths.ts'
+import { getCurrentSnapshot, type LanguageServerSession, setComparisonBase } from './session.ts'
+import { toLspLocation, toWorkspaceEdit } from './to-lsp.ts'
+import { createWorkspaceRoots, uriToPath } from './uri-paths.ts'
 
 export const emptyCompareResponse: CompareResponse = { markdown: '', verdict: '', files: [], groups: [], lenses: [] }
 
 /**
  * Loads the base revision for subsequent comparisons. On failure, returns an error message and keeps the previous base.
  */
-export async function loadBase(session: Session, { base, folder, again }: CompareParams): Promise<string | undefined> {
-  if (base === undefined) return void setBase(session, undefined)
+export async function loadBaseRevision(
+  session: LanguageServerSession,
+  { base, folder, again }: CompareParams,
+): Promise<string | undefined> {
+  if (base === undefined) return void setComparisonBase(session, undefined)
   if (again && session.base?.name === base) return undefined
   const files = folder === undefined ? await readRevisionFiles(session, base) : await readFolderCopy(session, folder)
   if (!files.ok) return files.error
-  const workspace = createWorkspace({ today: session.host.today(), ...toVersionOptions(session) })
+  const workspace = createWorkspace({ today: session.host.today(), ...toWorkspaceVersionOptions(session) })
   workspace.apply({ set: files.value })
-  return void setBase(session, { name: base, workspace })
+  return void setComparisonBase(session, { name: base, workspace })
 }
 
-async function readRevisionFiles({ host, roots }: Session, revision: string): Promise<Result<readonly SourceFile[]>> {
+async function readRevisionFiles(
+  { host, roots }: LanguageServerSession,
+  revision: string,
+): Promise<Result<readonly SourceFile[]>> {
   if (!host.readRevision) return err('Git revisions cannot be read in the browser. Compare with a folder instead.')
   const files: SourceFile[] = []
   for (const root of roots) {
@@ -49,9 +55,12 @@ async function readRevisionFiles({ host, roots }: Session, revision: string): Pr
   return ok(files)
 }
 
-async function readFolderCopy({ host, roots }: Session, folder: string): Promise<Result<readonly SourceFile[]>> {
+async function readFolderCopy(
+  { host, roots }: LanguageServerSession,
+  folder: string,
+): Promise<Result<readonly SourceFile[]>> {
   if (roots.length !== 1) return err('To compare with a folder, the workspace must have exactly one root folder.')
-  const copyRoots = createRoots([{ uri: folder, name: '' }])
+  const copyRoots = createWorkspaceRoots([{ uri: folder, name: '' }])
   const files: SourceFile[] = []
   for (const uri of await host.listFiles(folder)) {
     const path = uriToPath(copyRoots, uri)
@@ -61,7 +70,7 @@ async function readFolderCopy({ host, roots }: Session, folder: string): Promise
   return files.length > 0 ? ok(files) : err('That folder contains no Cassandra or WireGuard configuration.')
 }
 
-export function compareWithBase(session: Session): CompareResponse {
+export function compareWithBaseRevision(session: LanguageServerSession): CompareResponse {
   const { host, base, main, options } = session
   if (!base) return emptyCompareResponse
   const snapshot = getCurrentSnapshot(session)
@@ -69,7 +78,7 @@ export function compareWithBase(session: Session): CompareResponse {
   const groups = groupChanges(report)
   // A span in the base's text of a file does not match the current lines.
   const isInCurrentText = ({ file }: Span) => snapshot.parsed.get(file.path)?.file.text === file.text
-  const findLocation = (span: Span) => (isInCurrentText(span) ? toLocation(span, main.toUri) : undefined)
+  const findLocation = (span: Span) => (isInCurrentText(span) ? toLspLocation(span, main.toUri) : undefined)
   // Findings about the current state are already published as ordinary diagnostics.
   const changeFindings = report.added.filter(({ rule, span }) => rule.startsWith('change/') && isInCurrentText(span))
   return {

@@ -8,7 +8,7 @@ import type { ClientCapabilities, CompletionItem, CompletionList } from 'vscode-
 import type * as editor from '../core/editor/editor-types.ts'
 import { matchesSubsequence } from '../core/editor/workspace-symbols.ts'
 import { getSpanText } from '../core/source/span.ts'
-import type { DocumentContext } from './request-runner.ts'
+import type { LspDocumentContext } from './request-runner.ts'
 import { toCompletionItem } from './to-lsp.ts'
 
 /**
@@ -20,7 +20,7 @@ const maxItemsWithOwnRange = 85
 
 export function toCompletionList(
   candidates: readonly editor.CompletionItem[],
-  { file, offset }: DocumentContext,
+  { file, offset }: LspDocumentContext,
   capabilities: ClientCapabilities | undefined,
 ): CompletionList {
   const support = capabilities?.textDocument?.completion

@@ -4,7 +4,7 @@ import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import { findSmallestFailure } from '../core/reports/smallest-failure.ts'
 import { buildClusterTree } from './cluster-tree-handler.ts'
-import { compareWithBase, emptyCompareResponse, loadBase } from './compare-handler.ts'
+import { compareWithBaseRevision, emptyCompareResponse, loadBaseRevision } from './compare-handler.ts'
 import {
   type ClusterMapsResponse,
   type ClusterTreeResponse,
@@ -17,7 +17,7 @@ import {
   type FailureTargetItem,
   failureTargetsRequest,
   type MigrateResponse,
-  migrateRequest,
+  migrateToVersionRequest,
   type PlanResponse,
   planRequest,
   type RestartPlanResponse,
@@ -27,17 +27,17 @@ import {
   simulateRequest,
   smallestFailureRequest,
 } from './custom-requests.ts'
-import { runPageCommand } from './editor-commands.ts'
+import { runLspPageCommand } from './editor-commands.ts'
 import {
-  findStringProperty,
-  fromCompareParams,
-  fromPlanParams,
-  fromSimulateParams,
-  fromSmallestFailureParams,
+  findJsonStringProperty,
+  parseCompareParams,
+  parsePlanParams,
+  parseSimulateParams,
+  parseSmallestFailureParams,
 } from './from-lsp.ts'
 import { failedMigrateResponse, handleMigrate } from './migrate-handler.ts'
-import { failedPlanResponse, handlePlan } from './plan-handler.ts'
-import type { RequestRunner } from './request-runner.ts'
+import { failedPlanResponse, handlePlanRequest } from './plan-handler.ts'
+import type { LspRequestRunner } from './request-runner.ts'
 import { getCurrentSnapshot } from './session.ts'
 import { handleSimulate, listFailureTargetItems, renderRestartPlan } from './simulate-handler.ts'
 import { pathToUri } from './uri-paths.ts'
@@ -47,7 +47,7 @@ const failedSimulateResponse: SimulateResponse = {
   markdown: '',
 }
 
-export function registerCustomHandlers(connection: Connection, runner: RequestRunner): void {
+export function registerCustomHandlers(connection: Connection, runner: LspRequestRunner): void {
   const { withSession } = runner
   connection.onRequest(failureTargetsRequest, (): FailureTargetItem[] =>
     withSession('failure targets', [], session => listFailureTargetItems(getCurrentSnapshot(session))),
@@ -56,7 +56,7 @@ export function registerCustomHandlers(connection: Connection, runner: RequestRu
     runner.withProgress('simulate', failedSimulateResponse, {
       params,
       token,
-      handler: session => handleSimulate(getCurrentSnapshot(session), fromSimulateParams(params), session.base),
+      handler: session => handleSimulate(getCurrentSnapshot(session), parseSimulateParams(params), session.base),
     }),
   )
   connection.onRequest(
@@ -77,7 +77,7 @@ export function registerCustomHandlers(connection: Connection, runner: RequestRu
     smallestFailureRequest,
     (params: unknown): SmallestFailureResponse =>
       withSession('smallest failing set', { sets: [], says: failedSimulateResponse.problem! }, session =>
-        findSmallestFailure(getCurrentSnapshot(session), fromSmallestFailureParams(params)),
+        findSmallestFailure(getCurrentSnapshot(session), parseSmallestFailureParams(params)),
       ),
   )
   connection.onRequest(
@@ -88,20 +88,20 @@ export function registerCustomHandlers(connection: Connection, runner: RequestRu
       })),
   )
   connection.onRequest(explainRuleRequest, (params: unknown): ExplainRuleResponse => {
-    const rule = findRuleById(findStringProperty(params, 'rule') ?? '')
+    const rule = findRuleById(findJsonStringProperty(params, 'rule') ?? '')
     return { markdown: rule ? renderRulePage(rule) : '', rules: listRuleTitles() }
   })
   connection.onRequest(
-    migrateRequest,
-    (params: unknown): MigrateResponse => runMigrateRequest(runner, findStringProperty(params, 'release') ?? ''),
+    migrateToVersionRequest,
+    (params: unknown): MigrateResponse => runMigrateRequest(runner, findJsonStringProperty(params, 'release') ?? ''),
   )
   connection.onRequest(
     planRequest,
     (params: unknown): PlanResponse =>
       withSession('plan', failedPlanResponse, session =>
-        handlePlan(
+        handlePlanRequest(
           getCurrentSnapshot(session),
-          fromPlanParams(params),
+          parsePlanParams(params),
           path => session.main.toUri(path) ?? pathToUri(session.roots, path),
         ),
       ),
@@ -110,37 +110,37 @@ export function registerCustomHandlers(connection: Connection, runner: RequestRu
   connection.onExecuteCommand(params => runCommand(connection, runner, params))
 }
 
-function registerCompareHandler(connection: Connection, { withSession }: RequestRunner): void {
+function registerCompareHandler(connection: Connection, { withSession }: LspRequestRunner): void {
   connection.onRequest(compareRequest, async (params: unknown): Promise<CompareResponse> => {
     const errorMessage = 'The comparison failed. See the Foretell log for details.'
     const problem = await withSession<Promise<string | undefined>>(
       'reading a revision',
       Promise.resolve(errorMessage),
-      session => loadBase(session, fromCompareParams(params)),
+      session => loadBaseRevision(session, parseCompareParams(params)),
     )
     if (problem !== undefined) return { ...emptyCompareResponse, problem }
-    return withSession('comparison', { ...emptyCompareResponse, problem: errorMessage }, compareWithBase)
+    return withSession('comparison', { ...emptyCompareResponse, problem: errorMessage }, compareWithBaseRevision)
   })
 }
 
-function runMigrateRequest({ withSession }: RequestRunner, version: string): MigrateResponse {
+function runMigrateRequest({ withSession }: LspRequestRunner, version: string): MigrateResponse {
   return withSession('migration', failedMigrateResponse, session =>
     handleMigrate(getCurrentSnapshot(session), version, session.host.today(), session.main.toUri),
   )
 }
 
 /** Handles `workspace/executeCommand` for editors without the Foretell extension. */
-async function runCommand(connection: Connection, runner: RequestRunner, params: ExecuteCommandParams) {
+async function runCommand(connection: Connection, runner: LspRequestRunner, params: ExecuteCommandParams) {
   const firstArgument: unknown = params.arguments?.[0]
   if (params.command === 'foretell.migrateToRelease')
     return applyMigration(connection, runner, typeof firstArgument === 'string' ? firstArgument : '')
-  return (await runPageCommand(connection, runner, params)) ?? null
+  return (await runLspPageCommand(connection, runner, params)) ?? null
 }
 
 /** Applies a migration like the extension's command, but without prompting the user or updating the version setting. */
 async function applyMigration(
   connection: Connection,
-  runner: RequestRunner,
+  runner: LspRequestRunner,
   version: string,
 ): Promise<MigrateResponse> {
   const response = runMigrateRequest(runner, version)

@@ -19,7 +19,7 @@ export const restartPlanRequest = 'foretell/restartPlan'
 export const clusterTreeRequest = 'foretell/clusterTree'
 export const clusterMapsRequest = 'foretell/clusterMaps'
 export const smallestFailureRequest = 'foretell/smallestLoss'
-export const migrateRequest = 'foretell/migrateToRelease'
+export const migrateToVersionRequest = 'foretell/migrateToRelease'
 export const planRequest = 'foretell/plan'
 export const compareRequest = 'foretell/compare'
 /** Server → client. */
@@ -27,7 +27,7 @@ export const listFilesRequest = 'foretell/listFiles'
 export const readFileRequest = 'foretell/readFile'
 export const statusNotification = 'foretell/status'
 
-export interface FileLocation {
+export interface LspFileLocation {
   readonly uri: string
   readonly range: {
     readonly start: { line: number; character: number }
@@ -159,9 +159,9 @@ export interface CompareResponse {
 }
 export interface ChangeGroupItem extends Pick<ChangeGroup, 'kind' | 'title'> {
   /** `at` is the row's location. It is not set for something that exists only in the base. */
-  readonly rows: readonly { readonly text: string; readonly at?: FileLocation }[]
+  readonly rows: readonly { readonly text: string; readonly at?: LspFileLocation }[]
 }
-export interface ChangeLensItem extends FileLocation {
+export interface ChangeLensItem extends LspFileLocation {
   readonly title: string
   readonly rule: string
   readonly fixes: readonly { readonly title: string; readonly edit: WorkspaceEdit }[]
@@ -188,7 +188,7 @@ export interface ClusterTreeNode {
   /** The id that simulates this item's failure. Not set for an item that cannot fail. */
   readonly loseId?: string
   readonly cluster: string
-  readonly at?: FileLocation
+  readonly at?: LspFileLocation
   readonly children: readonly ClusterTreeNode[]
 }
 export interface ClusterTreeResponse {

@@ -13,8 +13,8 @@ import { getLinkedEditingRanges } from '../core/editor/linked-editing.ts'
 import { getSelectionRanges } from '../core/editor/selection-ranges.ts'
 import { getSemanticTokens } from '../core/editor/semantic-tokens.ts'
 import type { Span } from '../core/source/span.ts'
-import type { DocumentContext, DocumentParams, RequestRunner } from './request-runner.ts'
-import { createResolveCache } from './resolve-cache.ts'
+import type { DocumentParams, LspDocumentContext, LspRequestRunner } from './request-runner.ts'
+import { createLspResolveCache } from './resolve-cache.ts'
 import { createSemanticTokensCache } from './semantic-tokens-cache.ts'
 import {
   toCodeLens,
@@ -22,12 +22,12 @@ import {
   toDocumentSymbol,
   toFoldingRange,
   toInlayHint,
-  toRange,
+  toLspRange,
   toSemanticTokens,
   toTextEdit,
 } from './to-lsp.ts'
 
-export function registerDocumentHandlers(connection: Connection, runner: RequestRunner): void {
+export function registerDocumentHandlers(connection: Connection, runner: LspRequestRunner): void {
   registerAnnotationHandlers(connection, runner)
   registerStructureHandlers(connection, runner)
   registerSemanticTokenHandlers(connection, runner)
@@ -35,10 +35,10 @@ export function registerDocumentHandlers(connection: Connection, runner: Request
 }
 
 /** Registers code lenses and inlay hints. Their contents are computed or sent only when they become visible. */
-function registerAnnotationHandlers(connection: Connection, runner: RequestRunner): void {
+function registerAnnotationHandlers(connection: Connection, runner: LspRequestRunner): void {
   const { withDocument, getCapabilities, getSettings, withFallback, hasClientCommands } = runner
-  const lenses = createResolveCache<CodeLens>()
-  const hints = createResolveCache<InlayHint>()
+  const lenses = createLspResolveCache<CodeLens>()
+  const hints = createLspResolveCache<InlayHint>()
   connection.onCodeLens(params => {
     const isLazy = getCapabilities()?.textDocument?.codeLens?.resolveSupport?.properties.includes('command') === true
     const items = withDocument('code lens', params, [], ({ snapshot, path, toUri }) =>
@@ -61,7 +61,7 @@ function registerAnnotationHandlers(connection: Connection, runner: RequestRunne
 }
 
 /** Registers the handlers for a document's structure. */
-function registerStructureHandlers(connection: Connection, { withDocument }: RequestRunner): void {
+function registerStructureHandlers(connection: Connection, { withDocument }: LspRequestRunner): void {
   connection.onDocumentSymbol(params =>
     withDocument('document symbols', params, [], ({ snapshot, path }) =>
       getDocumentSymbols(snapshot, path).map(toDocumentSymbol),
@@ -93,7 +93,7 @@ function registerStructureHandlers(connection: Connection, { withDocument }: Req
   connection.languages.onLinkedEditingRange(params =>
     withDocument('linked editing', params, null, ({ snapshot, path, offset }) => {
       const names = getLinkedEditingRanges(snapshot, path, offset)
-      return names.length > 0 ? { ranges: names.map(toRange) } : null
+      return names.length > 0 ? { ranges: names.map(toLspRange) } : null
     }),
   )
 }
@@ -101,15 +101,15 @@ function registerStructureHandlers(connection: Connection, { withDocument }: Req
 /** Chains the spans into one selection range, in which each range has the enclosing one as its parent. */
 function toSelectionRanges(spans: readonly Span[]): SelectionRange[] {
   const innermost = spans.reduceRight<SelectionRange | undefined>(
-    (parent, span) => ({ range: toRange(span), ...(parent ? { parent } : {}) }),
+    (parent, span) => ({ range: toLspRange(span), ...(parent ? { parent } : {}) }),
     undefined,
   )
   return innermost ? [innermost] : []
 }
 
-function registerSemanticTokenHandlers(connection: Connection, { withDocument, getEncoding }: RequestRunner): void {
+function registerSemanticTokenHandlers(connection: Connection, { withDocument, getEncoding }: LspRequestRunner): void {
   const tokenCache = createSemanticTokensCache()
-  const encodeTokens = (params: DocumentParams, shouldInclude: (span: Span, context: DocumentContext) => boolean) =>
+  const encodeTokens = (params: DocumentParams, shouldInclude: (span: Span, context: LspDocumentContext) => boolean) =>
     withDocument<number[]>('semantic tokens', params, [], context =>
       toSemanticTokens(
         getSemanticTokens(context.snapshot, context.path).filter(({ span }) => shouldInclude(span, context)),
@@ -127,7 +127,7 @@ function registerSemanticTokenHandlers(connection: Connection, { withDocument, g
   }))
 }
 
-function registerFormattingHandlers(connection: Connection, { withDocument }: RequestRunner): void {
+function registerFormattingHandlers(connection: Connection, { withDocument }: LspRequestRunner): void {
   connection.onDocumentFormatting(params =>
     withDocument('formatting', params, [], ({ snapshot, path }) => getFormattingEdits(snapshot, path).map(toTextEdit)),
   )

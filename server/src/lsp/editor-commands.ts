@@ -13,9 +13,9 @@ import {
 } from 'vscode-languageserver'
 import { runToCompletion } from '../core/control-flow/task.ts'
 import { findRuleById, renderRulePage } from '../core/help/rule-page.ts'
-import { fromSimulateParams } from './from-lsp.ts'
-import type { RequestRunner } from './request-runner.ts'
-import { getCurrentSnapshot, type Session } from './session.ts'
+import { parseSimulateParams } from './from-lsp.ts'
+import type { LspRequestRunner } from './request-runner.ts'
+import { getCurrentSnapshot, type LanguageServerSession } from './session.ts'
 import { handleSimulate, renderRestartPlan } from './simulate-handler.ts'
 
 /** The result of a command. It is returned whether or not the editor can show the page. */
@@ -24,7 +24,7 @@ interface PageResult {
   readonly problem?: string
 }
 
-type PageRenderer = (session: Session, argument: unknown) => PageResult
+type PageRenderer = (session: LanguageServerSession, argument: unknown) => PageResult
 
 const pageRenderers: Readonly<Record<string, PageRenderer>> = {
   'foretell.simulate': renderSimulationPage,
@@ -38,19 +38,19 @@ const pageRenderers: Readonly<Record<string, PageRenderer>> = {
   },
 }
 
-export const pageCommands: readonly string[] = Object.keys(pageRenderers)
+export const reportPageCommands: readonly string[] = Object.keys(pageRenderers)
 
-function renderSimulationPage(session: Session, argument: unknown): PageResult {
+function renderSimulationPage(session: LanguageServerSession, argument: unknown): PageResult {
   const { problem, markdown } = runToCompletion(
-    handleSimulate(getCurrentSnapshot(session), fromSimulateParams(argument)),
+    handleSimulate(getCurrentSnapshot(session), parseSimulateParams(argument)),
   )
   return { markdown, ...(problem === undefined ? {} : { problem }) }
 }
 
 /** Runs a command and shows its page. Returns undefined if the command is not one that renders a page. */
-export async function runPageCommand(
+export async function runLspPageCommand(
   connection: Connection,
-  runner: RequestRunner,
+  runner: LspRequestRunner,
   { command, arguments: args }: ExecuteCommandParams,
 ): Promise<PageResult | undefined> {
   const render = Object.hasOwn(pageRenderers, command) ? pageRenderers[command] : undefined
@@ -62,7 +62,12 @@ export async function runPageCommand(
   return result
 }
 
-async function showPage(connection: Connection, runner: RequestRunner, name: string, markdown: string): Promise<void> {
+async function showPage(
+  connection: Connection,
+  runner: LspRequestRunner,
+  name: string,
+  markdown: string,
+): Promise<void> {
   const canShow = runner.getCapabilities()?.window?.showDocument?.support === true
   const uri = canShow
     ? await runner.withSession<Promise<string | undefined>>(

@@ -12,27 +12,27 @@ import type {
 } from './custom-requests.ts'
 
 /** Converts a position to an offset, clamped to the text. */
-export function fromPosition(file: SourceFile, { line, character }: Position): number {
+export function fromLspPosition(file: SourceFile, { line, character }: Position): number {
   return positionToOffset(file, { line, column: character })
 }
 
-export function fromRange(file: SourceFile, { start, end }: Range): Span {
-  const startOffset = fromPosition(file, start)
-  return createSpan(file, startOffset, Math.max(startOffset, fromPosition(file, end)))
+export function fromLspRange(file: SourceFile, { start, end }: Range): Span {
+  const startOffset = fromLspPosition(file, start)
+  return createSpan(file, startOffset, Math.max(startOffset, fromLspPosition(file, end)))
 }
 
-export function fromInitializationOptions(value: unknown): InitializationOptions {
+export function parseInitializationOptions(value: unknown): InitializationOptions {
   if (!isRecord(value)) return {}
   const isTrue = (name: string) => value[name] === true
   return {
     clientCommands: isTrue('clientCommands'),
-    rulePageScheme: findStringProperty(value, 'rulePageScheme'),
+    rulePageScheme: findJsonStringProperty(value, 'rulePageScheme'),
     clientFiles: isTrue('clientFiles'),
     pullDiagnostics: isTrue('pullDiagnostics'),
   }
 }
 
-export function fromSimulateParams(value: unknown): SimulateParams {
+export function parseSimulateParams(value: unknown): SimulateParams {
   if (!isRecord(value)) return { lose: [] }
   const { lose, cluster, keyspace, replication } = value
   return {
@@ -43,20 +43,20 @@ export function fromSimulateParams(value: unknown): SimulateParams {
   }
 }
 
-export function fromSmallestFailureParams(value: unknown): SmallestFailureParams {
-  const getString = (name: string) => findStringProperty(value, name) ?? ''
+export function parseSmallestFailureParams(value: unknown): SmallestFailureParams {
+  const getString = (name: string) => findJsonStringProperty(value, name) ?? ''
   return {
     cluster: getString('cluster'),
     keyspace: getString('keyspace'),
     operation: getString('operation'),
     level: getString('level'),
     clientDatacenter: getString('clientDatacenter'),
-    replication: findStringProperty(value, 'replication'),
+    replication: findJsonStringProperty(value, 'replication'),
   }
 }
 
-export function fromCompareParams(value: unknown): CompareParams {
-  const [base, folder] = ['base', 'folder'].map(key => findStringProperty(value, key))
+export function parseCompareParams(value: unknown): CompareParams {
+  const [base, folder] = ['base', 'folder'].map(key => findJsonStringProperty(value, key))
   return {
     ...(base === undefined ? {} : { base }),
     ...(folder === undefined ? {} : { folder }),
@@ -64,8 +64,8 @@ export function fromCompareParams(value: unknown): CompareParams {
   }
 }
 
-export function fromPlanParams(value: unknown): PlanParams {
-  const [name, options, cluster] = ['name', 'options', 'cluster'].map(key => findStringProperty(value, key))
+export function parsePlanParams(value: unknown): PlanParams {
+  const [name, options, cluster] = ['name', 'options', 'cluster'].map(key => findJsonStringProperty(value, key))
   return {
     ...(name === undefined ? {} : { name }),
     ...(options === undefined ? {} : { options }),
@@ -74,7 +74,7 @@ export function fromPlanParams(value: unknown): PlanParams {
 }
 
 /** Returns a property of a JSON object if it is a string. */
-export function findStringProperty(value: unknown, name: string): string | undefined {
+export function findJsonStringProperty(value: unknown, name: string): string | undefined {
   const property = isRecord(value) ? value[name] : undefined
   return typeof property === 'string' ? property : undefined
 }

@@ -10,7 +10,7 @@ export type FileText = Omit<SourceFile, 'path'>
 
 export type RevisionFiles = readonly (FileText & { readonly uri: string })[]
 
-export interface ServerHost {
+export interface LanguageServerHost {
   /** Checks whether some parser is interested in a file with this name. */
   isRelevantPath(path: string): boolean
   /**

@@ -18,12 +18,12 @@ import { getCodeActions } from './code-actions.ts'
 import { toCompletionList } from './completion-list.ts'
 import { registerDocumentHandlers } from './document-features.ts'
 import { registerRenameHandlers } from './rename-handlers.ts'
-import { type DocumentParams, logError, type RequestRunner } from './request-runner.ts'
-import { createResolveCache } from './resolve-cache.ts'
+import { type DocumentParams, type LspRequestRunner, logError } from './request-runner.ts'
+import { createLspResolveCache } from './resolve-cache.ts'
 import { getCurrentSnapshot } from './session.ts'
-import { toHover, toLocations, toRange, toSignatureHelp, toWorkspaceSymbol } from './to-lsp.ts'
+import { toLocations, toLspHover, toLspRange, toSignatureHelp, toWorkspaceSymbol } from './to-lsp.ts'
 
-export function registerLanguageFeatures(connection: Connection, runner: RequestRunner): void {
+export function registerLanguageFeatures(connection: Connection, runner: LspRequestRunner): void {
   registerCursorHandlers(connection, runner)
   registerNavigationHandlers(connection, runner)
   registerDocumentHandlers(connection, runner)
@@ -34,13 +34,13 @@ export function registerLanguageFeatures(connection: Connection, runner: Request
 /** Registers hover, completion and signature help. */
 function registerCursorHandlers(
   connection: Connection,
-  { withDocument, getCapabilities, withFallback }: RequestRunner,
+  { withDocument, getCapabilities, withFallback }: LspRequestRunner,
 ): void {
-  const completions = createResolveCache<CompletionItem>()
+  const completions = createLspResolveCache<CompletionItem>()
   connection.onHover(params =>
     withDocument('hover', params, null, ({ snapshot, path, offset }) => {
       const hover = getHover(snapshot, path, offset)
-      return hover ? toHover(hover) : null
+      return hover ? toLspHover(hover) : null
     }),
   )
   connection.onCompletion(params => {
@@ -63,7 +63,7 @@ function registerCursorHandlers(
 /** Registers definitions, references, highlights and workspace symbols. */
 function registerNavigationHandlers(
   connection: Connection,
-  { withDocument, withSession, getCapabilities, withFallback }: RequestRunner,
+  { withDocument, withSession, getCapabilities, withFallback }: LspRequestRunner,
 ): void {
   const findDefinitions = (params: DocumentParams) =>
     withDocument('definition', params, [], ({ snapshot, path, offset, toUri }) =>
@@ -81,10 +81,10 @@ function registerNavigationHandlers(
   )
   connection.onDocumentHighlight(params =>
     withDocument('highlights', params, [], ({ snapshot, path, offset }) =>
-      getDocumentHighlights(snapshot, path, offset).map(span => ({ range: toRange(span) })),
+      getDocumentHighlights(snapshot, path, offset).map(span => ({ range: toLspRange(span) })),
     ),
   )
-  const symbols = createResolveCache<WorkspaceSymbol>()
+  const symbols = createLspResolveCache<WorkspaceSymbol>()
   connection.onWorkspaceSymbol(({ query }, _, __, partialResults) => {
     const matches = withSession('workspace symbols', [], session =>
       getWorkspaceSymbols(getCurrentSnapshot(session), query).flatMap(
@@ -129,9 +129,9 @@ function sendPartialResults<T>(items: T[], partialResults: ResultProgressReporte
 /** Registers code actions, whose edits the editor applies. */
 function registerCodeActionHandlers(
   connection: Connection,
-  { withDocument, getCapabilities, hasClientCommands, withFallback }: RequestRunner,
+  { withDocument, getCapabilities, hasClientCommands, withFallback }: LspRequestRunner,
 ): void {
-  const actions = createResolveCache<CodeAction>()
+  const actions = createLspResolveCache<CodeAction>()
   connection.onCodeAction(params => {
     const items = withDocument('code actions', params, [], context => {
       const codeActions = getCodeActions(context, context.range, params.context, hasClientCommands())

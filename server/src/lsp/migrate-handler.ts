@@ -2,9 +2,9 @@
  * Handler for `foretell/migrateToRelease`, which computes the edits that migrate the workspace to another Cassandra
  * version.
  */
-import { parseVersion } from '../core/catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
-import { computeMigration, renderMigrationReport } from '../core/editor/cassandra-yaml/version-migration.ts'
+import { computeVersionMigration, renderMigrationReport } from '../core/editor/cassandra-yaml/version-migration.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { MigrateResponse } from './custom-requests.ts'
@@ -26,13 +26,13 @@ export function handleMigrate(
   today: string,
   toUri: UriResolver,
 ): MigrateResponse {
-  const version = parseVersion(requestedVersion)
+  const version = parseCassandraVersion(requestedVersion)
   if (!version)
     return {
       ...failedMigrateResponse,
       problem: `Unknown Cassandra version "${requestedVersion}". Choose from: ${allVersionSeries.join(', ')}`,
     }
-  const migration = computeMigration(snapshot, version, today)
+  const migration = computeVersionMigration(snapshot, version, today)
   const edit = migration.edits.length > 0 ? toWorkspaceEdit(migration.edits, toUri) : undefined
   return {
     release: version.series,

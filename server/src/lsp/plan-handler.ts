@@ -7,7 +7,7 @@ import { buildPlanPage } from '../core/plans/plan-page.ts'
 import { parsePlanRequest } from '../core/plans/plan-request.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { PlanParams, PlanResponse } from './custom-requests.ts'
-import { toRange, type UriResolver } from './to-lsp.ts'
+import { toLspRange, type UriResolver } from './to-lsp.ts'
 
 export const failedPlanResponse: PlanResponse = {
   problem: 'The plan could not be generated. See the Foretell log for details.',
@@ -17,7 +17,7 @@ export const failedPlanResponse: PlanResponse = {
 }
 
 /** Generates a plan, skipping the parts that are already done. Without a name, only lists the procedures. */
-export function handlePlan(
+export function handlePlanRequest(
   snapshot: Snapshot,
   { name, options = '', cluster: clusterName }: PlanParams,
   toUri: UriResolver,
@@ -58,7 +58,7 @@ function toPlanEdit(files: readonly PlannedFile[], toUri: UriResolver): Workspac
     else if (before)
       documentChanges.push({
         textDocument,
-        edits: edits.map(({ span, newText }) => ({ range: toRange(span), newText })),
+        edits: edits.map(({ span, newText }) => ({ range: toLspRange(span), newText })),
       })
     else
       documentChanges.push(

@@ -19,7 +19,7 @@ export function choosePositionEncoding(offered: readonly string[] | undefined): 
 }
 
 /** Returns the text of a line of a file, or undefined if there is none. */
-export type LineLookup = (uri: string, line: number) => string | undefined
+export type LineTextLookup = (uri: string, line: number) => string | undefined
 
 interface Position {
   readonly line: number
@@ -58,11 +58,11 @@ function countCodeUnits(char: string, encoding: PositionEncoding): number {
  * Converts every position in a response to the client's encoding. `uri` is the file of the positions that do not name
  * one.
  */
-export function encodePositions<A>(encoding: PositionEncoding, response: A, getLine: LineLookup, uri = ''): A {
+export function encodeLspPositions<A>(encoding: PositionEncoding, response: A, getLine: LineTextLookup, uri = ''): A {
   return encoding === 'utf-16' ? response : (encodeValue(response, uri, encoding, getLine) as A)
 }
 
-function encodeValue(value: unknown, uri: string, encoding: PositionEncoding, getLine: LineLookup): unknown {
+function encodeValue(value: unknown, uri: string, encoding: PositionEncoding, getLine: LineTextLookup): unknown {
   if (Array.isArray(value)) return value.map(item => encodeValue(item, uri, encoding, getLine))
   if (!isRecord(value)) return value
   const { line, character } = value
@@ -90,7 +90,7 @@ function findUri({ uri }: Record<string, unknown>): string | undefined {
  * Creates a `TextDocuments` configuration that applies changes in the client's encoding. `getEncoding` is called for
  * each change, because the encoding is not known before initialization.
  */
-export function createDocumentsConfiguration(getEncoding: () => PositionEncoding) {
+export function createTextDocumentsConfig(getEncoding: () => PositionEncoding) {
   return {
     create: TextDocument.create,
     update(document: TextDocument, changes: TextDocumentContentChangeEvent[], version: number): TextDocument {

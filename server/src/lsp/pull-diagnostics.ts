@@ -8,7 +8,7 @@ import type {
 } from 'vscode-languageserver'
 import type { InitializationOptions } from './custom-requests.ts'
 import { toDiagnostics } from './diagnostics.ts'
-import type { RequestRunner } from './request-runner.ts'
+import type { LspRequestRunner } from './request-runner.ts'
 import { getAllDiagnostics } from './session.ts'
 
 /**
@@ -20,7 +20,10 @@ export function shouldUsePullDiagnostics(capabilities: ClientCapabilities, optio
   return diagnostic !== undefined && (options.pullDiagnostics === true || publishDiagnostics === undefined)
 }
 
-export function registerDiagnosticHandlers(connection: Connection, { withDocument, withSession }: RequestRunner): void {
+export function registerDiagnosticHandlers(
+  connection: Connection,
+  { withDocument, withSession }: LspRequestRunner,
+): void {
   const buildReport = createReportBuilder()
   connection.languages.diagnostics.on(({ textDocument, previousResultId }) =>
     withDocument('diagnostics', { textDocument }, { kind: 'full', items: [] }, ({ findings, toUri, getDocsUrl }) =>

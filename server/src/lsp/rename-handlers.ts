@@ -17,14 +17,14 @@ import {
 import type { Task } from '../core/control-flow/task.ts'
 import { type FileMove, getFileMoveEdits } from '../core/editor/rename/moved-files.ts'
 import { computeRename, prepareRename, type RenameResult } from '../core/editor/rename/rename.ts'
-import type { RequestRunner } from './request-runner.ts'
-import { findRequestContext, getCurrentSnapshot, type Session } from './session.ts'
-import { toRange, toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
+import type { LspRequestRunner } from './request-runner.ts'
+import { findLspRequestContext, getCurrentSnapshot, type LanguageServerSession } from './session.ts'
+import { toLspRange, toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
 import { uriToPath, type WorkspaceRoot } from './uri-paths.ts'
 
 export function registerRenameHandlers(
   connection: Connection,
-  { withDocument, withSession, getCapabilities, withProgress }: RequestRunner,
+  { withDocument, withSession, getCapabilities, withProgress }: LspRequestRunner,
 ): void {
   connection.workspace.onWillRenameFiles(({ files }) =>
     withSession<WorkspaceEdit | null>('moving files', null, session => {
@@ -37,7 +37,7 @@ export function registerRenameHandlers(
       const target = prepareRename(snapshot, path, offset)
       if (!target) return null
       if (!target.ok) throw createRequestFailedError(target.error)
-      return { range: toRange(target.value.span), placeholder: target.value.name }
+      return { range: toLspRange(target.value.span), placeholder: target.value.name }
     }),
   )
   connection.onRenameRequest((params, token) => {
@@ -46,14 +46,14 @@ export function registerRenameHandlers(
     // preview.
     const warn = (message: string) =>
       void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
-    const handler = (session: Session) =>
+    const handler = (session: LanguageServerSession) =>
       handleRename(session, params, offset, { capabilities: getCapabilities(), warn })
     return withProgress<WorkspaceEdit | null>('rename', null, { params, token, handler })
   })
 }
 
 function* handleRename(
-  session: Session,
+  session: LanguageServerSession,
   { textDocument, newName }: RenameParams,
   offset: number,
   {
@@ -61,7 +61,7 @@ function* handleRename(
     warn,
   }: { readonly capabilities: ClientCapabilities | undefined; readonly warn: (message: string) => void },
 ): Task<WorkspaceEdit | null> {
-  const context = findRequestContext(session, textDocument.uri)
+  const context = findLspRequestContext(session, textDocument.uri)
   if (!context) return null
   const { snapshot, file, toUri } = context
   const result = yield* computeRename(snapshot, file.path, offset, newName)
@@ -69,7 +69,7 @@ function* handleRename(
   if (!result.ok) throw createRequestFailedError(result.error)
   const renaming = result.value
   // If the user has typed in the meantime, the spans are outdated.
-  if (findRequestContext(session, textDocument.uri)?.snapshot !== snapshot)
+  if (findLspRequestContext(session, textDocument.uri)?.snapshot !== snapshot)
     throw new ResponseError(LSPErrorCodes.ContentModified, 'The files changed during the rename. Try again.')
   if (renaming.warning !== undefined) warn(renaming.warning)
   const { documentChanges, changeAnnotationSupport } = capabilities?.workspace?.workspaceEdit ?? {}

@@ -18,10 +18,10 @@ import {
 import type { Task } from '../core/control-flow/task.ts'
 import { getLineText } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
-import type { ClientSettings } from './client-settings.ts'
-import { fromRange } from './from-lsp.ts'
-import { encodePositions, type LineLookup, type PositionEncoding, toUtf16Position } from './position-encoding.ts'
-import { findRequestContext, type RequestContext, type Session } from './session.ts'
+import type { EditorSettings } from './client-settings.ts'
+import { fromLspRange } from './from-lsp.ts'
+import { encodeLspPositions, type LineTextLookup, type PositionEncoding, toUtf16Position } from './position-encoding.ts'
+import { findLspRequestContext, type LanguageServerSession, type LspRequestContext } from './session.ts'
 
 /** The parameters of a request about a document, often with a position or range in it. */
 export interface DocumentParams {
@@ -31,7 +31,7 @@ export interface DocumentParams {
 }
 
 /** The document of a request, with the requested offset and range. Both default to the start of the file. */
-export interface DocumentContext extends RequestContext {
+export interface LspDocumentContext extends LspRequestContext {
   readonly path: string
   readonly offset: number
   readonly range: Span
@@ -41,43 +41,48 @@ export interface DocumentContext extends RequestContext {
  * Runs request handlers. In each method, `label` names the request in the log, and `fallback` is the response if the
  * handler throws.
  */
-export interface RequestRunner {
+export interface LspRequestRunner {
   /** Runs a handler for one document. */
-  withDocument<A>(label: string, params: DocumentParams, fallback: A, handler: (context: DocumentContext) => A): A
+  withDocument<A>(label: string, params: DocumentParams, fallback: A, handler: (context: LspDocumentContext) => A): A
   /** Runs a handler that resolves an item of an earlier response. */
   withFallback<A>(label: string, fallback: A, handler: () => A): A
   /** Runs a handler for the whole workspace. */
-  withSession<A>(label: string, fallback: A, handler: (session: Session) => A): A
+  withSession<A>(label: string, fallback: A, handler: (session: LanguageServerSession) => A): A
   /** Runs a handler for the whole workspace as a cancellable task. Other requests are handled between its steps. */
-  withProgress<A>(label: string, fallback: A, request: TaskRequest<A>): Promise<A>
+  withProgress<A>(label: string, fallback: A, request: LspTaskRequest<A>): Promise<A>
   getCapabilities(): ClientCapabilities | undefined
   getEncoding(): PositionEncoding
   /** Whether the client implements the commands of the Foretell extension. */
   hasClientCommands(): boolean
-  getSettings(): ClientSettings | undefined
+  getSettings(): EditorSettings | undefined
 }
 
-export interface TaskRequest<A> {
+export interface LspTaskRequest<A> {
   /** The request parameters, which may contain a progress token. */
   readonly params: unknown
   readonly token: CancellationToken
-  readonly handler: (session: Session) => Task<A>
+  readonly handler: (session: LanguageServerSession) => Task<A>
 }
 
 /** The state of the client, which is known after `initialize`. */
-export interface ClientState {
-  readonly session: Session | undefined
+export interface LspClientState {
+  readonly session: LanguageServerSession | undefined
   readonly capabilities: ClientCapabilities | undefined
   readonly hasCommands: boolean
   readonly encoding: PositionEncoding
 }
 
 /** Creates the runner for a connection. `getClient` is called again for every request. */
-export function createRequestRunner(connection: Connection, getClient: () => ClientState): RequestRunner {
-  const runSafely = <A>(label: string, fallback: A, handler: (session: Session) => A, uri?: string): A => {
+export function createLspRequestRunner(connection: Connection, getClient: () => LspClientState): LspRequestRunner {
+  const runSafely = <A>(
+    label: string,
+    fallback: A,
+    handler: (session: LanguageServerSession) => A,
+    uri?: string,
+  ): A => {
     const session = requireSession(getClient())
     try {
-      return encodePositions(getClient().encoding, handler(session), createLineLookup(session), uri)
+      return encodeLspPositions(getClient().encoding, handler(session), createLineLookup(session), uri)
     } catch (error) {
       // A `ResponseError` is a deliberate rejection, and is sent to the client.
       if (error instanceof ResponseError) throw error
@@ -90,8 +95,8 @@ export function createRequestRunner(connection: Connection, getClient: () => Cli
       // The parameters are untrusted.
       const rawUri: unknown = params.textDocument?.uri
       const uri = typeof rawUri === 'string' ? rawUri : ''
-      const handleDocument = (session: Session) => {
-        const context = uri === '' ? undefined : findRequestContext(session, uri)
+      const handleDocument = (session: LanguageServerSession) => {
+        const context = uri === '' ? undefined : findLspRequestContext(session, uri)
         return context ? handler(createDocumentContext(context, params, getClient().encoding)) : fallback
       }
       return runSafely(label, fallback, handleDocument, uri)
@@ -109,7 +114,7 @@ export function createRequestRunner(connection: Connection, getClient: () => Cli
     withProgress: async (label, fallback, request) => {
       const session = requireSession(getClient())
       try {
-        return encodePositions(
+        return encodeLspPositions(
           getClient().encoding,
           await runWithProgress(connection, session, label, request),
           createLineLookup(session),
@@ -128,15 +133,15 @@ export function createRequestRunner(connection: Connection, getClient: () => Cli
 }
 
 function createDocumentContext(
-  context: RequestContext,
+  context: LspRequestContext,
   { position, range }: DocumentParams,
   encoding: PositionEncoding,
-): DocumentContext {
+): LspDocumentContext {
   const { snapshot, parsed, file, toUri, getDocsUrl } = context
   const toInternal = (clientPosition: Position) =>
     toUtf16Position(clientPosition, getLineText(file, clientPosition.line), encoding)
   const start = position ?? range?.start ?? { line: 0, character: 0 }
-  const span = fromRange(file, { start: toInternal(start), end: toInternal(range?.end ?? start) })
+  const span = fromLspRange(file, { start: toInternal(start), end: toInternal(range?.end ?? start) })
   return {
     snapshot,
     parsed,
@@ -153,15 +158,15 @@ function createDocumentContext(
 }
 
 /** Returns a function that looks up lines in the current text of the files. */
-export function createLineLookup(session: Session): LineLookup {
+export function createLineLookup(session: LanguageServerSession): LineTextLookup {
   return (uri, line) => {
-    const file = findRequestContext(session, uri)?.file
+    const file = findLspRequestContext(session, uri)?.file
     return file && getLineText(file, line)
   }
 }
 
 /** Returns the session. Before `initialize` and after `shutdown`, the protocol requires an error response instead. */
-function requireSession({ session }: ClientState): Session {
+function requireSession({ session }: LspClientState): LanguageServerSession {
   if (!session) throw new ResponseError(ErrorCodes.ServerNotInitialized, 'The server is not initialized.')
   if (session.stopped) throw new ResponseError(ErrorCodes.InvalidRequest, 'The server has been shut down.')
   return session
@@ -169,9 +174,9 @@ function requireSession({ session }: ClientState): Session {
 
 async function runWithProgress<A>(
   connection: Connection,
-  session: Session,
+  session: LanguageServerSession,
   label: string,
-  { params, token, handler }: TaskRequest<A>,
+  { params, token, handler }: LspTaskRequest<A>,
 ): Promise<A> {
   const progress = connection.window.attachWorkDoneProgress(findProgressToken(params))
   progress.begin(`Foretell: ${label}`, undefined, undefined, true)

@@ -11,14 +11,14 @@ const maxCachedLists = 4
 /** Exceeds the length of any list, so that one number can encode both a list and an index. */
 const idsPerList = 100_000
 
-export interface ResolveCache<T> {
+export interface LspResolveCache<T> {
   /** Returns the items without the deferred properties. Each gets an id in `data` by which it is resolved. */
   defer(items: readonly T[], deferred: readonly (keyof T & string)[]): T[]
   /** Returns the item with its deferred properties, or unchanged if its list has been evicted. */
   resolve(item: T): T
 }
 
-export function createResolveCache<T extends { data?: unknown }>(): ResolveCache<T> {
+export function createLspResolveCache<T extends { data?: unknown }>(): LspResolveCache<T> {
   const lists = new Map<number, { readonly items: readonly T[]; readonly deferred: readonly (keyof T)[] }>()
   let lastListId = 0
   return {

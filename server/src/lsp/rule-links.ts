@@ -2,13 +2,16 @@
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
 import { getRuleDocsPath, getRuleDocsUrl, isInternalError } from '../core/help/documentation-url.ts'
 import type { InitializationOptions } from './custom-requests.ts'
-import type { ServerHost } from './host.ts'
+import type { LanguageServerHost } from './host.ts'
 
 /**
  * Links to the repository if there is one. Otherwise a client that serves the pages itself gets its own scheme, and any
  * other client gets the page in the installed package.
  */
-export function createRuleUrlResolver({ rulePageScheme }: InitializationOptions, host: ServerHost): RuleUrlResolver {
+export function createRuleUrlResolver(
+  { rulePageScheme }: InitializationOptions,
+  host: LanguageServerHost,
+): RuleUrlResolver {
   const resolveLocally = (ruleId: string) => {
     if (rulePageScheme === undefined) return findPageUri(host, ruleId)
     return isInternalError(ruleId) ? undefined : `${rulePageScheme}:/${ruleId}.md`
@@ -20,7 +23,7 @@ export function createRuleUrlResolver({ rulePageScheme }: InitializationOptions,
   }
 }
 
-function findPageUri(host: ServerHost, ruleId: string): string | undefined {
+function findPageUri(host: LanguageServerHost, ruleId: string): string | undefined {
   const [path = '', anchor] = getRuleDocsPath(ruleId).split('#')
   const uri = host.findPackageFile?.(path)
   return uri === undefined ? undefined : `${uri}#${anchor}`

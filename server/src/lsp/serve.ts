@@ -19,56 +19,56 @@ import {
 } from 'vscode-languageserver'
 import { baseName } from '../core/source/source-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { parseSettings } from './client-settings.ts'
+import { parseEditorSettings } from './client-settings.ts'
 import { registerCustomHandlers } from './custom-handlers.ts'
 import { type InitializationOptions, statusNotification } from './custom-requests.ts'
 import { configFilesGlob, schemaCandidatesGlob } from './file-globs.ts'
-import { fromInitializationOptions } from './from-lsp.ts'
-import type { ServerHost } from './host.ts'
+import { parseInitializationOptions } from './from-lsp.ts'
+import type { LanguageServerHost } from './host.ts'
 import { registerLanguageFeatures } from './language-features.ts'
 import {
   choosePositionEncoding,
-  createDocumentsConfiguration,
-  encodePositions,
+  createTextDocumentsConfig,
+  encodeLspPositions,
   type PositionEncoding,
 } from './position-encoding.ts'
 import { registerDiagnosticHandlers, shouldUsePullDiagnostics } from './pull-diagnostics.ts'
-import { createLineLookup, createRequestRunner, logError } from './request-runner.ts'
+import { createLineLookup, createLspRequestRunner, logError } from './request-runner.ts'
 import { createRuleUrlResolver } from './rule-links.ts'
 import { buildServerCapabilities } from './server-capabilities.ts'
 import {
-  createSession,
+  createLanguageServerSession,
   handleDiskChanges,
   handleDocumentChange,
   handleDocumentClose,
-  type Session,
-  setFolders,
-  setSettings,
-  stopSession,
+  type LanguageServerSession,
+  setClientSettings,
+  setWorkspaceFolders,
+  stopLspSession,
 } from './session.ts'
-import type { SessionOutput } from './session-output.ts'
-import { computeStatus } from './simulate-handler.ts'
+import type { LspSessionOutput } from './session-output.ts'
+import { computeWorkspaceStatus } from './simulate-handler.ts'
 
-export interface ServeOptions {
+export interface LspServeOptions {
   /** The delay between an edit and its diagnostics, in milliseconds. The default is 150. */
   readonly debounce?: number
   readonly version?: string
 }
 
 /** Creates the host once the client's capabilities are known. */
-export type HostFactory = (connection: Connection, client: InitializationOptions) => ServerHost
+export type LanguageServerHostFactory = (connection: Connection, client: InitializationOptions) => LanguageServerHost
 
 /** A connection and the state of its client. */
 interface Server {
   readonly connection: Connection
-  readonly createHost: HostFactory
-  readonly options: ServeOptions
+  readonly createHost: LanguageServerHostFactory
+  readonly options: LspServeOptions
   /** From the `initialize` request. Empty until then. */
   client: InitializationOptions
   initializeParams: InitializeParams | undefined
   encoding: PositionEncoding
   usesPullDiagnostics: boolean
-  session: Session | undefined
+  session: LanguageServerSession | undefined
   /** The progress that the client shows until the first diagnostics are ready. */
   startupProgress: Promise<WorkDoneProgressReporter> | undefined
   folders: readonly WorkspaceFolder[]
@@ -77,7 +77,11 @@ interface Server {
 }
 
 /** Registers all handlers on a connection and starts listening. */
-export function serve(connection: Connection, createHost: HostFactory, options: ServeOptions = {}): void {
+export function serveLsp(
+  connection: Connection,
+  createHost: LanguageServerHostFactory,
+  options: LspServeOptions = {},
+): void {
   const server: Server = {
     connection,
     createHost,
@@ -91,7 +95,7 @@ export function serve(connection: Connection, createHost: HostFactory, options: 
     folders: [],
     referencedFilesWatcher: undefined,
   }
-  const runner = createRequestRunner(connection, () => ({
+  const runner = createLspRequestRunner(connection, () => ({
     session: server.session,
     capabilities: server.initializeParams?.capabilities,
     hasCommands: server.client.clientCommands === true,
@@ -102,7 +106,7 @@ export function serve(connection: Connection, createHost: HostFactory, options: 
   registerLanguageFeatures(connection, runner)
   registerDiagnosticHandlers(connection, runner)
   registerCustomHandlers(connection, runner)
-  const documents = new TextDocuments(createDocumentsConfiguration(() => server.encoding))
+  const documents = new TextDocuments(createTextDocumentsConfig(() => server.encoding))
   documents.onDidChangeContent(({ document: { uri, languageId }, document }) => {
     if (server.session) handleDocumentChange(server.session, { uri, text: document.getText(), languageId })
   })
@@ -119,13 +123,13 @@ function registerLifecycleHandlers(server: Server): void {
   connection.onInitialize((params): InitializeResult => {
     if (server.session) throw new ResponseError(ErrorCodes.InvalidRequest, 'The server is already initialized.')
     server.initializeParams = params
-    server.client = fromInitializationOptions(params.initializationOptions)
+    server.client = parseInitializationOptions(params.initializationOptions)
     const { capabilities } = params
     server.encoding = choosePositionEncoding(capabilities.general?.positionEncodings)
     server.usesPullDiagnostics = shouldUsePullDiagnostics(capabilities, server.client)
     const { debounce = 150, version } = options
     const host = server.createHost(connection, server.client)
-    server.session = createSession(host, createSessionOutput(server), {
+    server.session = createLanguageServerSession(host, createSessionOutput(server), {
       debounce,
       getDocsUrl: createRuleUrlResolver(server.client, host),
     })
@@ -136,7 +140,7 @@ function registerLifecycleHandlers(server: Server): void {
   })
   connection.onInitialized(() => runInBackground(server, 'starting', () => start(server)))
   connection.onShutdown(() => {
-    if (server.session) stopSession(server.session)
+    if (server.session) stopLspSession(server.session)
   })
 }
 
@@ -146,8 +150,8 @@ function registerChangeHandlers(server: Server): void {
     if (getWorkspaceCapabilities(server).configuration)
       runInBackground(server, 'reading settings', () => readConfiguration(server))
     else if (server.session)
-      setSettings(server.session, {
-        settings: parseSettings((settings as { foretell?: unknown } | undefined)?.foretell),
+      setClientSettings(server.session, {
+        settings: parseEditorSettings((settings as { foretell?: unknown } | undefined)?.foretell),
         folderSettings: new Map(),
       })
   })
@@ -182,12 +186,12 @@ function runInBackground({ connection }: Server, label: string, work: () => Prom
   void work().catch((error: unknown) => logError(connection, label, error))
 }
 
-function createSessionOutput(server: Server): SessionOutput {
+function createSessionOutput(server: Server): LspSessionOutput {
   const { connection } = server
   return {
     publish: (uri, diagnostics) => {
       if (server.usesPullDiagnostics || !server.session) return
-      const encoded = encodePositions(server.encoding, [...diagnostics], createLineLookup(server.session), uri)
+      const encoded = encodeLspPositions(server.encoding, [...diagnostics], createLineLookup(server.session), uri)
       void connection.sendDiagnostics({ uri, diagnostics: encoded })
     },
     onRefreshed: snapshot => notifyRefreshed(server, snapshot),
@@ -202,7 +206,7 @@ function notifyRefreshed(server: Server, snapshot: Snapshot): void {
   void server.startupProgress?.then(progress => progress.done()).catch(() => undefined)
   server.startupProgress = undefined
   const { codeLens, inlayHint, diagnostics } = getWorkspaceCapabilities(server)
-  void connection.sendNotification(statusNotification, computeStatus(snapshot))
+  void connection.sendNotification(statusNotification, computeWorkspaceStatus(snapshot))
   if (codeLens?.refreshSupport) void connection.sendRequest(CodeLensRefreshRequest.type).catch(() => undefined)
   if (server.usesPullDiagnostics && diagnostics?.refreshSupport)
     void connection.languages.diagnostics.refresh().catch(() => undefined)
@@ -251,7 +255,7 @@ async function readFolders(server: Server): Promise<void> {
   const root = rootUri ? [{ uri: rootUri, name: '' }] : []
   server.folders = folders ?? initializeParams?.workspaceFolders ?? root
   await readConfiguration(server)
-  if (session) await setFolders(session, server.folders)
+  if (session) await setWorkspaceFolders(session, server.folders)
 }
 
 async function readConfiguration(server: Server): Promise<void> {
@@ -262,9 +266,9 @@ async function readConfiguration(server: Server): Promise<void> {
   const scopes = folders.length > 1 ? folders.map(({ uri }) => ({ section, scopeUri: uri })) : []
   const [globalSection, ...folderSections] = await connection.workspace.getConfiguration([{ section }, ...scopes])
   if (session)
-    setSettings(session, {
-      settings: parseSettings(globalSection),
-      folderSettings: new Map(scopes.map(({ scopeUri }, i) => [scopeUri, parseSettings(folderSections[i])])),
+    setClientSettings(session, {
+      settings: parseEditorSettings(globalSection),
+      folderSettings: new Map(scopes.map(({ scopeUri }, i) => [scopeUri, parseEditorSettings(folderSections[i])])),
     })
 }
 

@@ -2,10 +2,10 @@
 import { CodeActionKind, type ServerCapabilities, TextDocumentSyncKind } from 'vscode-languageserver'
 import { formatTriggerCharacter } from '../core/editor/formatting.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
-import { pageCommands } from './editor-commands.ts'
+import { reportPageCommands } from './editor-commands.ts'
 import type { PositionEncoding } from './position-encoding.ts'
 
-export interface ClientProfile {
+export interface LspClientProfile {
   /** The client has the Foretell extension and its commands. Other clients ask the server to execute them. */
   readonly hasCommands: boolean
   readonly encoding: PositionEncoding
@@ -20,7 +20,7 @@ export function buildServerCapabilities({
   hasCommands,
   encoding,
   usesPullDiagnostics,
-}: ClientProfile): ServerCapabilities {
+}: LspClientProfile): ServerCapabilities {
   return {
     positionEncoding: encoding,
     textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: false },
@@ -59,7 +59,7 @@ export function buildServerCapabilities({
       ? {}
       : {
           executeCommandProvider: {
-            commands: [...pageCommands, 'foretell.migrateToRelease'],
+            commands: [...reportPageCommands, 'foretell.migrateToRelease'],
           },
         }),
     workspace: {

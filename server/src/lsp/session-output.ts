@@ -2,7 +2,7 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 
-export interface SessionOutput {
+export interface LspSessionOutput {
   publish(uri: string, diagnostics: readonly Diagnostic[]): void
   /** Called after every full pass, whether or not any diagnostics were published. */
   onRefreshed(snapshot: Snapshot): void

@@ -13,28 +13,39 @@ import type { SourceFile } from '../core/source/source-file.ts'
 import type { ParsedFile } from '../core/syntax/parsed-file.ts'
 import { listReferencedPaths } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { createWorkspace, isUnrelatedCandidate, type Workspace } from '../core/workspace/workspace.ts'
-import { type ClientSettings, defaultSettings, type SettingsByFolder, toVersionOptions } from './client-settings.ts'
+import { createWorkspace, isNonSchemaCandidate, type Workspace } from '../core/workspace/workspace.ts'
+import {
+  type ClientSettingsByFolder,
+  defaultEditorSettings,
+  type EditorSettings,
+  toWorkspaceVersionOptions,
+} from './client-settings.ts'
 import { computeDebounceDelay } from './debounce-delay.ts'
 import { groupDiagnosticsByUri, toDiagnostics } from './diagnostics.ts'
 import { createDiagnosticsPublisher, type DiagnosticsPublisher } from './diagnostics-publisher.ts'
-import type { FileText, ServerHost } from './host.ts'
-import type { SessionOutput } from './session-output.ts'
+import type { FileText, LanguageServerHost } from './host.ts'
+import type { LspSessionOutput } from './session-output.ts'
 import { createSyncedWorkspace, type SyncedWorkspace, syncWorkspace } from './synced-workspace.ts'
 import type { UriResolver } from './to-lsp.ts'
 import {
   canonicalizeUri,
-  createRoots,
+  createWorkspaceRoots,
   findRootUri,
   pathToUri,
   toStandalonePath,
   uriToPath,
   type WorkspaceRoot,
 } from './uri-paths.ts'
-import { clearDiskFiles, closeDocument, openDocument, removeFolder, setDiskFile } from './workspace-files.ts'
+import {
+  clearDiskFiles,
+  closeDocument,
+  openDocument,
+  removeFolderFromWorkspace,
+  setDiskFile,
+} from './workspace-files.ts'
 
 /** The file that a request is about, in the current snapshot. */
-export interface RequestContext {
+export interface LspRequestContext {
   readonly snapshot: Snapshot
   readonly parsed: ParsedFile
   readonly file: SourceFile
@@ -43,7 +54,7 @@ export interface RequestContext {
   readonly getDocsUrl: RuleUrlResolver
 }
 
-export interface SessionOptions {
+export interface LspSessionOptions {
   /** The delay between an edit and the full pass in a small workspace, in milliseconds. */
   readonly debounce: number
   readonly getDocsUrl: RuleUrlResolver
@@ -57,10 +68,10 @@ interface OpenDocument {
 }
 
 /** The session state. Only the functions in this file modify it. */
-export interface Session extends SettingsByFolder {
-  readonly host: ServerHost
-  readonly output: SessionOutput
-  readonly options: SessionOptions
+export interface LanguageServerSession extends ClientSettingsByFolder {
+  readonly host: LanguageServerHost
+  readonly output: LspSessionOutput
+  readonly options: LspSessionOptions
   /** The files under the client's folders, which form one workspace. */
   readonly main: SyncedWorkspace
   /** The files outside the client's folders, each checked in isolation. */
@@ -71,8 +82,8 @@ export interface Session extends SettingsByFolder {
   roots: readonly WorkspaceRoot[]
   /** The paths that foretell.yaml references, whatever their names are. */
   referencedPaths: ReadonlySet<string>
-  settings: ClientSettings
-  folderSettings: ReadonlyMap<string, ClientSettings>
+  settings: EditorSettings
+  folderSettings: ReadonlyMap<string, EditorSettings>
   /** The workspaces have not received the current settings or date yet. */
   areOptionsStale: boolean
   /** The date that the workspaces last received. Empty before the first check. */
@@ -91,7 +102,11 @@ export interface Session extends SettingsByFolder {
   cancelIncrementalCheck: (() => void) | undefined
 }
 
-export function createSession(host: ServerHost, output: SessionOutput, options: SessionOptions): Session {
+export function createLanguageServerSession(
+  host: LanguageServerHost,
+  output: LspSessionOutput,
+  options: LspSessionOptions,
+): LanguageServerSession {
   return {
     host,
     output,
@@ -102,7 +117,7 @@ export function createSession(host: ServerHost, output: SessionOutput, options: 
     documents: new Map(),
     roots: [],
     referencedPaths: new Set(),
-    settings: defaultSettings,
+    settings: defaultEditorSettings,
     folderSettings: new Map(),
     areOptionsStale: true,
     lastCheckDate: '',
@@ -117,8 +132,8 @@ export function createSession(host: ServerHost, output: SessionOutput, options: 
 }
 
 /** Sets the workspace folders, reads all files below them, and publishes diagnostics. */
-export async function setFolders(
-  session: Session,
+export async function setWorkspaceFolders(
+  session: LanguageServerSession,
   folders: readonly { readonly uri: string; readonly name: string }[],
 ): Promise<void> {
   const generation = ++session.folderGeneration
@@ -128,7 +143,7 @@ export async function setFolders(
     clearDiskFiles(session.main.files)
     session.referencedPaths = new Set()
     session.base = undefined
-    session.roots = createRoots(folders)
+    session.roots = createWorkspaceRoots(folders)
     session.areOptionsStale = true
     for (const { uri, text, languageId } of documents) syncDocument(session, uri, text, languageId)
     for (const root of session.roots) await readFiles(session, await session.host.listFiles(root.uri), generation)
@@ -136,7 +151,10 @@ export async function setFolders(
   if (generation === session.folderGeneration) runFullPass(session)
 }
 
-export function setSettings(session: Session, { settings, folderSettings }: SettingsByFolder): void {
+export function setClientSettings(
+  session: LanguageServerSession,
+  { settings, folderSettings }: ClientSettingsByFolder,
+): void {
   session.settings = settings
   session.folderSettings = folderSettings
   session.areOptionsStale = true
@@ -144,7 +162,7 @@ export function setSettings(session: Session, { settings, folderSettings }: Sett
 }
 
 /** Records the text of a document that was opened or edited. */
-export function handleDocumentChange(session: Session, { uri, text, languageId }: OpenDocument): void {
+export function handleDocumentChange(session: LanguageServerSession, { uri, text, languageId }: OpenDocument): void {
   if (!session.documents.has(canonicalizeUri(uri))) session.publisher.invalidate(uri)
   session.documents.set(canonicalizeUri(uri), { uri, text, languageId })
   syncDocument(session, uri, text, languageId)
@@ -156,7 +174,7 @@ export function handleDocumentChange(session: Session, { uri, text, languageId }
   })
 }
 
-export function handleDocumentClose(session: Session, uri: string): void {
+export function handleDocumentClose(session: LanguageServerSession, uri: string): void {
   const document = session.documents.get(canonicalizeUri(uri))
   session.documents.delete(canonicalizeUri(uri))
   syncDocument(session, uri, undefined, document?.languageId ?? '')
@@ -165,7 +183,7 @@ export function handleDocumentClose(session: Session, uri: string): void {
 
 /** Handles files or folders that were created, deleted or changed on disk. */
 export async function handleDiskChanges(
-  session: Session,
+  session: LanguageServerSession,
   changes: readonly { readonly uri: string; readonly isDeleted: boolean }[],
 ): Promise<void> {
   const generation = session.folderGeneration
@@ -177,7 +195,7 @@ export async function handleDiskChanges(
       if (path === undefined) continue
       // Forget the file. It is read again if it still exists and is relevant.
       setDiskFile(files, path, uri, undefined)
-      if (isDeleted) removeFolder(files, path)
+      if (isDeleted) removeFolderFromWorkspace(files, path)
       if (session.referencedPaths.has(path)) urisToRead.push(uri)
       else if (!isDeleted)
         for (const fileUri of await session.host.listFiles(findRootUri(session.roots, uri)!, uri))
@@ -189,13 +207,13 @@ export async function handleDiskChanges(
 }
 
 /** Returns the current snapshot of the workspace folders, including pending edits. */
-export function getCurrentSnapshot(session: Session): Snapshot {
+export function getCurrentSnapshot(session: LanguageServerSession): Snapshot {
   applyChanges(session)
   return session.main.workspace.snapshot()
 }
 
 /** Returns the context for a request about a file, or undefined if the file is not analyzed. */
-export function findRequestContext(session: Session, uri: string): RequestContext | undefined {
+export function findLspRequestContext(session: LanguageServerSession, uri: string): LspRequestContext | undefined {
   applyChanges(session)
   const path = uriToPath(session.roots, uri)
   const { workspace, toUri } = path === undefined ? session.standalone : session.main
@@ -216,23 +234,23 @@ export function findRequestContext(session: Session, uri: string): RequestContex
   }
 }
 
-export function setBase(session: Session, base: Session['base']): void {
+export function setComparisonBase(session: LanguageServerSession, base: LanguageServerSession['base']): void {
   session.base = base
 }
 
-export function stopSession(session: Session): void {
+export function stopLspSession(session: LanguageServerSession): void {
   session.stopped = true
   session.cancelPass?.()
   session.cancelIncrementalCheck?.()
 }
 
 /** Applies the pending changes to the workspaces. */
-function applyChanges(session: Session): void {
+function applyChanges(session: LanguageServerSession): void {
   const today = session.host.today()
   // Suppressions expire at midnight, with or without an edit.
   if (today !== session.lastCheckDate) session.areOptionsStale = true
   session.lastCheckDate = today
-  const options = session.areOptionsStale ? { today, ...toVersionOptions(session) } : undefined
+  const options = session.areOptionsStale ? { today, ...toWorkspaceVersionOptions(session) } : undefined
   session.areOptionsStale = false
   syncWorkspace(session.main, options)
   if (options) session.base?.workspace.apply({ options })
@@ -240,7 +258,7 @@ function applyChanges(session: Session): void {
 }
 
 /** Publishes the diagnostics of the edited files from an incremental check, long before the next full pass. */
-function publishIncrementally(session: Session): void {
+function publishIncrementally(session: LanguageServerSession): void {
   if (session.stopped || session.pendingReads > 0) return
   const { main, options, output, publisher } = session
   try {
@@ -258,7 +276,7 @@ function publishIncrementally(session: Session): void {
  * Runs a full pass and publishes its diagnostics. Messages are processed between its steps, and an edit restarts the
  * pass.
  */
-function runFullPass(session: Session): void {
+function runFullPass(session: LanguageServerSession): void {
   if (session.stopped || session.pendingReads > 0) return
   // This pass replaces any pending one.
   session.cancelPass?.()
@@ -285,18 +303,18 @@ function runFullPass(session: Session): void {
 }
 
 /** Returns the diagnostics of every file that has any, by URI. */
-export function getAllDiagnostics(session: Session): ReadonlyMap<string, readonly Diagnostic[]> {
+export function getAllDiagnostics(session: LanguageServerSession): ReadonlyMap<string, readonly Diagnostic[]> {
   return collectDiagnostics(session, getCurrentSnapshot(session))
 }
 
-function collectDiagnostics({ main, standalone, options }: Session, snapshot: Snapshot) {
+function collectDiagnostics({ main, standalone, options }: LanguageServerSession, snapshot: Snapshot) {
   return new Map([
     ...groupDiagnosticsByUri(snapshot.findings, main.toUri, options.getDocsUrl),
     ...groupDiagnosticsByUri(standalone.workspace.snapshot().findings, standalone.toUri, options.getDocsUrl),
   ])
 }
 
-function publishAll(session: Session, snapshot: Snapshot): void {
+function publishAll(session: LanguageServerSession, snapshot: Snapshot): void {
   const { output, publisher } = session
   session.nodeCount = snapshot.nodes.length
   publisher.update(collectDiagnostics(session, snapshot))
@@ -308,7 +326,7 @@ function publishAll(session: Session, snapshot: Snapshot): void {
  * Starts reading the files that foretell.yaml newly references, and returns whether there are any. The pass restarts
  * once they are read.
  */
-function loadReferencedFiles(session: Session, snapshot: Snapshot): boolean {
+function loadReferencedFiles(session: LanguageServerSession, snapshot: Snapshot): boolean {
   const { host, referencedPaths, roots, folderGeneration } = session
   const paths = [...new Set(snapshot.configs.all.flatMap(listReferencedPaths))]
   const newPaths = paths.filter(path => !referencedPaths.has(path))
@@ -322,12 +340,12 @@ function loadReferencedFiles(session: Session, snapshot: Snapshot): boolean {
   return true
 }
 
-function shouldLoad({ host, referencedPaths }: Session, path: string): boolean {
+function shouldLoad({ host, referencedPaths }: LanguageServerSession, path: string): boolean {
   return host.isRelevantPath(path) || referencedPaths.has(path)
 }
 
 /** Debounces the full pass. */
-function scheduleFullPass(session: Session): void {
+function scheduleFullPass(session: LanguageServerSession): void {
   session.cancelPass?.()
   session.cancelPass = session.host.schedule(computeDebounceDelay(session.options.debounce, session.nodeCount), () => {
     session.cancelPass = undefined
@@ -335,7 +353,7 @@ function scheduleFullPass(session: Session): void {
   })
 }
 
-async function trackRead(session: Session, work: () => Promise<void>): Promise<void> {
+async function trackRead(session: LanguageServerSession, work: () => Promise<void>): Promise<void> {
   session.pendingReads++
   try {
     await work()
@@ -352,7 +370,11 @@ const maxConcurrentReads = 16
 const parseBatchSize = 8
 
 /** Reads files from disk. Stops if the folders change after `folderGeneration`. */
-async function readFiles(session: Session, uris: readonly string[], folderGeneration: number): Promise<void> {
+async function readFiles(
+  session: LanguageServerSession,
+  uris: readonly string[],
+  folderGeneration: number,
+): Promise<void> {
   const queue = uris.filter(uri => {
     const path = uriToPath(session.roots, uri)
     return path !== undefined && shouldLoad(session, path)
@@ -364,7 +386,7 @@ async function readFiles(session: Session, uris: readonly string[], folderGenera
       const contents = await readFromHost(session, uri)
       const path = uriToPath(session.roots, uri)
       if (path === undefined || folderGeneration !== session.folderGeneration) continue
-      if (contents && !session.referencedPaths.has(path) && isUnrelatedCandidate({ path, ...contents })) continue
+      if (contents && !session.referencedPaths.has(path) && isNonSchemaCandidate({ path, ...contents })) continue
       setDiskFile(session.main.files, path, uri, contents)
       // Parse files while reading, so that their texts can be released.
       if (session.main.files.dirtyPaths.size >= parseBatchSize) applyChanges(session)
@@ -373,7 +395,10 @@ async function readFiles(session: Session, uris: readonly string[], folderGenera
   await Promise.all(Array.from({ length: Math.min(maxConcurrentReads, queue.length) }, worker))
 }
 
-async function readFromHost({ host, roots, referencedPaths }: Session, uri: string): Promise<FileText | undefined> {
+async function readFromHost(
+  { host, roots, referencedPaths }: LanguageServerSession,
+  uri: string,
+): Promise<FileText | undefined> {
   const path = uriToPath(roots, uri)
   return path !== undefined && referencedPaths.has(path)
     ? host.readReferencedFile(uri, findRootUri(roots, uri)!)
@@ -384,7 +409,7 @@ async function readFromHost({ host, roots, referencedPaths }: Session, uri: stri
  * Adds an open document to the workspace that it belongs to under the current folders. Without a text, removes the
  * document.
  */
-function syncDocument(session: Session, uri: string, text: string | undefined, languageId: string): void {
+function syncDocument(session: LanguageServerSession, uri: string, text: string | undefined, languageId: string): void {
   const path = uriToPath(session.roots, uri)
   // Ignore old revisions and other virtual views of a file.
   if (path === undefined && !/^(?:file|untitled):/.test(uri)) return

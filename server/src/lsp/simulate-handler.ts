@@ -16,7 +16,7 @@ import { buildResilienceTables, buildRestartDocument } from '../core/reports/res
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'
 import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { FailureTargetItem, SimulateParams, SimulateResponse, WorkspaceStatus } from './custom-requests.ts'
-import type { Session } from './session.ts'
+import type { LanguageServerSession } from './session.ts'
 
 export function listFailureTargetItems(snapshot: Snapshot): FailureTargetItem[] {
   return listFailureTargets(snapshot).map(({ span: _, ...target }) => target)
@@ -29,7 +29,7 @@ export function listFailureTargetItems(snapshot: Snapshot): FailureTargetItem[] 
 export function* handleSimulate(
   snapshot: Snapshot,
   params: SimulateParams,
-  base?: Session['base'],
+  base?: LanguageServerSession['base'],
 ): Task<SimulateResponse> {
   const { lose, cluster, keyspace, replication } = params
   const selectedKeyspace =
@@ -72,7 +72,7 @@ export function renderRestartPlan({ clusters }: Snapshot): string {
   return `# Rolling restart\n\n${renderMarkdown(buildRestartDocument(clusters))}`
 }
 
-export function computeStatus(snapshot: Snapshot): WorkspaceStatus {
+export function computeWorkspaceStatus(snapshot: Snapshot): WorkspaceStatus {
   const counts = { error: 0, warning: 0, info: 0, hint: 0 }
   for (const finding of snapshot.findings) counts[finding.severity]++
   const versions = new Set(snapshot.clusters.map(({ version }) => `${version.series}${version.stated ? '' : '?'}`))

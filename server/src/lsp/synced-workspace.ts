@@ -5,10 +5,10 @@
 import type { Workspace } from '../core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import type { UriResolver } from './to-lsp.ts'
-import { createWorkspaceFiles, takeChange, type WorkspaceFiles } from './workspace-files.ts'
+import { createWorkspaceFiles, type LspWorkspaceFiles, takePendingFileChanges } from './workspace-files.ts'
 
 export interface SyncedWorkspace {
-  readonly files: WorkspaceFiles
+  readonly files: LspWorkspaceFiles
   readonly workspace: Workspace
   readonly toUri: UriResolver
 }
@@ -20,6 +20,6 @@ export function createSyncedWorkspace(workspace: Workspace): SyncedWorkspace {
 
 /** Applies the pending file changes, and the new options if there are any, to the workspace. */
 export function syncWorkspace({ files, workspace }: SyncedWorkspace, options: WorkspaceOptions | undefined): void {
-  const change = takeChange(files)
+  const change = takePendingFileChanges(files)
   if (change || options) workspace.apply({ ...change, ...(options ? { options } : {}) })
 }

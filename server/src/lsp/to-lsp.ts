@@ -38,7 +38,7 @@ import { type PositionEncoding, toClientColumn } from './position-encoding.ts'
 /** Returns the URI of a workspace file, or undefined if the client cannot open it. */
 export type UriResolver = (path: string) => string | undefined
 
-export function toRange(span: Span): Range {
+export function toLspRange(span: Span): Range {
   return { start: toPosition(span.file, span.start), end: toPosition(span.file, Math.max(span.start, span.end)) }
 }
 
@@ -47,13 +47,13 @@ function toPosition(file: SourceFile, offset: number): Range['start'] {
   return { line, character: column }
 }
 
-export function toLocation(span: Span, toUri: UriResolver): Location | undefined {
+export function toLspLocation(span: Span, toUri: UriResolver): Location | undefined {
   const uri = toUri(span.file.path)
-  return uri === undefined ? undefined : { uri, range: toRange(span) }
+  return uri === undefined ? undefined : { uri, range: toLspRange(span) }
 }
 
 export function toLocations(spans: readonly Span[], toUri: UriResolver): Location[] {
-  return spans.flatMap(span => toLocation(span, toUri) ?? [])
+  return spans.flatMap(span => toLspLocation(span, toUri) ?? [])
 }
 
 const severities: { readonly [S in Severity]: DiagnosticSeverity } = {
@@ -72,13 +72,13 @@ export function toDiagnostic(
   getDocsUrl: RuleUrlResolver,
 ): Diagnostic {
   const related = [...finding.related, ...listOtherOccurrences(finding)].flatMap(({ span, message }) => {
-    const location = toLocation(span, toUri)
+    const location = toLspLocation(span, toUri)
     return location ? [{ location, message }] : []
   })
   const tags = getDiagnosticTags(finding)
   const href = getDocsUrl(finding.rule)
   return {
-    range: toRange(finding.span),
+    range: toLspRange(finding.span),
     severity: severities[finding.severity],
     source: 'foretell',
     code: finding.rule,
@@ -115,8 +115,8 @@ function getDiagnosticTags({ rule, effect }: Finding): DiagnosticTag[] {
   return []
 }
 
-export function toHover(hover: editor.Hover): Hover {
-  return { contents: { kind: MarkupKind.Markdown, value: hover.markdown }, range: toRange(hover.span) }
+export function toLspHover(hover: editor.Hover): Hover {
+  return { contents: { kind: MarkupKind.Markdown, value: hover.markdown }, range: toLspRange(hover.span) }
 }
 
 const completionKinds: { readonly [K in editor.CompletionKind]: CompletionItemKind } = {
@@ -135,7 +135,7 @@ export function toCompletionItem(item: editor.CompletionItem, supportsSnippets: 
     label: item.label,
     kind: completionKinds[item.kind],
     ...(isSnippet ? { insertTextFormat: InsertTextFormat.Snippet } : {}),
-    textEdit: { range: toRange(item.replace), newText },
+    textEdit: { range: toLspRange(item.replace), newText },
     ...(item.detail === undefined ? {} : { detail: item.detail }),
     ...(item.documentation === undefined
       ? {}
@@ -157,7 +157,7 @@ export function stripTabStops(snippet: string): string {
 
 /** Converts a code lens. Its command is computed lazily. */
 export function toCodeLens(lens: editor.CodeLens, toUri: UriResolver, hasClientCommands: boolean): CodeLens {
-  const range = toRange(lens.span)
+  const range = toLspRange(lens.span)
   return {
     range,
     get command() {
@@ -199,8 +199,8 @@ export function toDocumentSymbol(symbol: editor.DocumentSymbol): DocumentSymbol 
     // VS Code discards the whole response if a name is empty.
     name: symbol.name.trim() || '(no name)',
     kind: symbolKinds[symbol.kind],
-    range: toRange(symbol.span),
-    selectionRange: toRange(symbol.nameSpan),
+    range: toLspRange(symbol.span),
+    selectionRange: toLspRange(symbol.nameSpan),
     children: symbol.children.map(toDocumentSymbol),
     ...(symbol.detail === undefined ? {} : { detail: symbol.detail }),
   }
@@ -208,13 +208,13 @@ export function toDocumentSymbol(symbol: editor.DocumentSymbol): DocumentSymbol 
 
 /** Converts an edit of the requested document. */
 export function toTextEdit({ span, newText }: TextEdit): { readonly range: Range; readonly newText: string } {
-  return { range: toRange(span), newText }
+  return { range: toLspRange(span), newText }
 }
 
 /** Returns undefined if the client cannot open the link's target. */
 export function toDocumentLink(link: editor.DocumentLink, toUri: UriResolver): DocumentLink | undefined {
   const target = link.url ?? (link.path === undefined ? undefined : toUri(link.path))
-  return target === undefined ? undefined : { range: toRange(link.span), target, tooltip: link.tooltip }
+  return target === undefined ? undefined : { range: toLspRange(link.span), target, tooltip: link.tooltip }
 }
 
 /** Returns undefined if one of the edited files has no URI. */
@@ -225,7 +225,7 @@ export function toWorkspaceEdit(edits: readonly TextEdit[], toUri: UriResolver):
     if (uri === undefined) return undefined
     let list = changes[uri]
     if (!list) changes[uri] = list = []
-    list.push({ range: toRange(span), newText })
+    list.push({ range: toLspRange(span), newText })
   }
   return { changes }
 }
@@ -248,7 +248,7 @@ export function toCodeAction(
 
 /** Converts a folding range without its columns, because editors fold whole lines. */
 export function toFoldingRange({ span, kind }: editor.FoldingRange): FoldingRange {
-  const { start, end } = toRange(span)
+  const { start, end } = toLspRange(span)
   return {
     startLine: start.line,
     endLine: end.line,
@@ -281,7 +281,7 @@ export function toSemanticTokens(tokens: readonly editor.SemanticToken[], encodi
   let line = 0
   let column = 0
   for (const { span, kind } of tokens) {
-    const { start, end } = toRange(span)
+    const { start, end } = toLspRange(span)
     if (start.line !== end.line) continue
     const text = encoding === 'utf-16' ? '' : getLineText(span.file, start.line)
     const [startColumn, endColumn] = [
@@ -307,6 +307,6 @@ export function toWorkspaceSymbol(
   { name, kind, container, span }: editor.WorkspaceSymbol,
   toUri: UriResolver,
 ): (WorkspaceSymbol & { readonly location: Location }) | undefined {
-  const location = toLocation(span, toUri)
+  const location = toLspLocation(span, toUri)
   return location ? { name, kind: symbolKinds[kind], location, containerName: container } : undefined
 }

@@ -46,7 +46,7 @@ export function canonicalizeUri(uri: string): string {
  * Creates the roots for the client's folders. Several roots are distinguished by their folder names, with a number for
  * duplicates.
  */
-export function createRoots(
+export function createWorkspaceRoots(
   folders: readonly { readonly uri: string; readonly name: string }[],
 ): readonly WorkspaceRoot[] {
   if (folders.length === 1)

@@ -8,7 +8,7 @@ import { createFileInterner, type FileInterner } from '../core/source/file-inter
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { FileText } from './host.ts'
 
-export interface WorkspaceFiles {
+export interface LspWorkspaceFiles {
   /** The files on disk, by path. */
   readonly disk: Map<string, SourceFile>
   readonly intern: FileInterner
@@ -16,9 +16,9 @@ export interface WorkspaceFiles {
   readonly documents: Map<string, string>
   /** The URI of each path, as the client or the host spelled it. */
   readonly uris: Map<string, string>
-  /** The files as of the last `takeChange`, by path. */
+  /** The files as of the last `takePendingFileChanges`, by path. */
   readonly synced: Map<string, SourceFile>
-  /** The paths that may have changed since the last `takeChange`. */
+  /** The paths that may have changed since the last `takePendingFileChanges`. */
   readonly dirtyPaths: Set<string>
 }
 
@@ -27,7 +27,7 @@ export interface FilesChange {
   readonly remove: readonly string[]
 }
 
-export function createWorkspaceFiles(): WorkspaceFiles {
+export function createWorkspaceFiles(): LspWorkspaceFiles {
   return {
     disk: new Map(),
     intern: createFileInterner(),
@@ -38,19 +38,19 @@ export function createWorkspaceFiles(): WorkspaceFiles {
   }
 }
 
-export function openDocument(files: WorkspaceFiles, path: string, uri: string, text: string): void {
+export function openDocument(files: LspWorkspaceFiles, path: string, uri: string, text: string): void {
   files.uris.set(path, uri)
   files.documents.set(path, text)
   files.dirtyPaths.add(path)
 }
 
-export function closeDocument(files: WorkspaceFiles, path: string): void {
+export function closeDocument(files: LspWorkspaceFiles, path: string): void {
   files.documents.delete(path)
   files.dirtyPaths.add(path)
 }
 
 /** Records the contents of a file on disk. Undefined contents mean that the file was deleted. */
-export function setDiskFile(files: WorkspaceFiles, path: string, uri: string, contents: FileText | undefined): void {
+export function setDiskFile(files: LspWorkspaceFiles, path: string, uri: string, contents: FileText | undefined): void {
   if (!files.documents.has(path)) files.uris.set(path, uri)
   if (contents === undefined) files.disk.delete(path)
   else files.disk.set(path, files.intern({ path, ...contents }))
@@ -58,7 +58,7 @@ export function setDiskFile(files: WorkspaceFiles, path: string, uri: string, co
 }
 
 /** Removes a folder that was deleted from disk, with all its files. */
-export function removeFolder({ disk, dirtyPaths }: WorkspaceFiles, folder: string): void {
+export function removeFolderFromWorkspace({ disk, dirtyPaths }: LspWorkspaceFiles, folder: string): void {
   for (const path of [...disk.keys()]) {
     if (!path.startsWith(`${folder}/`)) continue
     disk.delete(path)
@@ -66,13 +66,18 @@ export function removeFolder({ disk, dirtyPaths }: WorkspaceFiles, folder: strin
   }
 }
 
-export function clearDiskFiles({ disk, dirtyPaths }: WorkspaceFiles): void {
+export function clearDiskFiles({ disk, dirtyPaths }: LspWorkspaceFiles): void {
   for (const path of disk.keys()) dirtyPaths.add(path)
   disk.clear()
 }
 
 /** Returns the changes since the last call, or undefined if there are none. */
-export function takeChange({ disk, documents, synced, dirtyPaths }: WorkspaceFiles): FilesChange | undefined {
+export function takePendingFileChanges({
+  disk,
+  documents,
+  synced,
+  dirtyPaths,
+}: LspWorkspaceFiles): FilesChange | undefined {
   const set: SourceFile[] = []
   const remove: string[] = []
   for (const path of dirtyPaths) {

@@ -1,6 +1,6 @@
 /** Model Context Protocol (MCP) server, which lets a client list and call the tools. */
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js'
-import { tools } from './tools.ts'
+import { mcpTools } from './tools.ts'
 
 /** The maximum number of characters in a response. Clients truncate or reject longer ones. */
 const maxResponseLength = 60_000
@@ -14,7 +14,7 @@ const instructions = [
 ].join(' ')
 
 /** The result of a CLI command: its exit status, standard output and standard error. */
-export interface CommandResult {
+export interface CliCommandResult {
   readonly status: number
   readonly output: string
   readonly errorOutput: string
@@ -23,10 +23,10 @@ export interface CommandResult {
 /** Creates a server that has no transport yet. `runCommand` runs a CLI command with the given arguments. */
 export function createMcpServer(
   version: string,
-  runCommand: (argv: readonly string[]) => Promise<CommandResult>,
+  runCommand: (argv: readonly string[]) => Promise<CliCommandResult>,
 ): McpServer {
   const server = new McpServer({ name: 'foretell', title: 'Foretell', version }, { instructions })
-  for (const { name, title, description, input, toArgv } of tools)
+  for (const { name, title, description, input, toArgv } of mcpTools)
     server.registerTool(
       name,
       {

@@ -85,7 +85,7 @@ function toStringArray(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.map(String) : [String(value)]
 }
 
-export const tools: readonly ToolDefinition[] = [
+export const mcpTools: readonly ToolDefinition[] = [
   {
     name: 'check',
     title: 'Check configuration',

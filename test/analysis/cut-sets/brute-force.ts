@@ -6,11 +6,14 @@ import {
   formatTunnelName,
   listGateways,
   listUsedTunnels,
-  type Network,
+  type NetworkModel,
 } from '../../../server/src/core/analysis/network/reachability.ts'
 import { placeReplicas } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
-import type { ConsistencyLevel, Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
-import { getRequirements } from '../../../server/src/core/analysis/requests/request-requirements.ts'
+import type {
+  ConsistencyLevel,
+  RequestOperation,
+} from '../../../server/src/core/analysis/requests/consistency-level.ts'
+import { getRequestRequirements } from '../../../server/src/core/analysis/requests/request-requirements.ts'
 import { evaluateRequirements } from '../../../server/src/core/analysis/requests/request-result.ts'
 import type { ClusterTopology, RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import type { TokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
@@ -24,7 +27,7 @@ interface FailureUnit {
 export function listFailureUnits(
   kind: FailureUnitKind,
   topology: ClusterTopology,
-  network: Network | undefined,
+  network: NetworkModel | undefined,
   clientDatacenter: string,
 ): FailureUnit[] {
   const groupNodes = (getGroupName: (i: number) => string | undefined) => {
@@ -63,10 +66,10 @@ export function listFailureUnits(
  */
 export function isCutSet(
   ring: TokenRing,
-  network: Network | undefined,
+  network: NetworkModel | undefined,
   replication: RingReplication,
   clientDatacenter: string,
-  { operation, level }: { readonly operation: Operation; readonly level: ConsistencyLevel },
+  { operation, level }: { readonly operation: RequestOperation; readonly level: ConsistencyLevel },
   units: readonly FailureUnit[],
 ): boolean {
   const { topology } = ring
@@ -76,7 +79,7 @@ export function isCutSet(
   }
   const coordinators = topology.nodes.flatMap((node, i) => (node.datacenter === clientDatacenter ? [i] : []))
   const liveCoordinators = coordinators.filter(node => !failure.hosts.has(node))
-  const requirements = getRequirements({ operation, level, datacenter: clientDatacenter }, replication, '5.0')
+  const requirements = getRequestRequirements({ operation, level, datacenter: clientDatacenter }, replication, '5.0')
   if (requirements.kind === 'refused') throw new Error(requirements.reason)
   const placement = placeReplicas(ring, replication)
   const computeView = (from: number) => {

@@ -1,7 +1,7 @@
 /** Tests the lower bound on cut set sizes in a mesh with gaps, where no two nodes reach the same set of nodes. */
 import { expect, test } from 'vitest'
 import { computeResilienceRows } from '../../../server/src/core/analysis/cut-sets/resilience-rows.ts'
-import { type Network, routeKind } from '../../../server/src/core/analysis/network/reachability.ts'
+import { type NetworkModel, routeCodes } from '../../../server/src/core/analysis/network/reachability.ts'
 import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 
@@ -15,9 +15,9 @@ test('bounds the size of minimal cut sets by counting when reachability varies t
   const topology = createTopology(nodes)
   // Each node cannot reach one node of the other datacenter, and that node is different for each.
   const routes = Int32Array.from({ length: 24 * 24 }, (_, i) =>
-    Math.abs(Math.floor(i / 24) - (i % 24)) === 12 ? routeKind.none : routeKind.underlay,
+    Math.abs(Math.floor(i / 24) - (i % 24)) === 12 ? routeCodes.none : routeCodes.underlay,
   )
-  const network: Network = {
+  const network: NetworkModel = {
     hosts: nodes.map(({ name }) => name),
     routes: createPairwiseRoutes(routes),
     chains: [],

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { failureUnitKinds } from '../../../server/src/core/analysis/cut-sets/failure-units.ts'
 import { computeResilienceRows } from '../../../server/src/core/analysis/cut-sets/resilience-rows.ts'
-import { type Network, routeKind } from '../../../server/src/core/analysis/network/reachability.ts'
+import { type NetworkModel, routeCodes } from '../../../server/src/core/analysis/network/reachability.ts'
 import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
 import type { ConsistencyLevel } from '../../../server/src/core/analysis/requests/consistency-level.ts'
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
@@ -178,10 +178,10 @@ describe('minimal cut sets', () => {
     }))
     const topology = createTopology(nodes)
     const rfByDatacenter = new Map(topology.datacenters.map(name => [name, { total: 3, transient: 0 }]))
-    const routes = new Int32Array(81).fill(routeKind.tunnel)
+    const routes = new Int32Array(81).fill(routeCodes.tunnel)
     // n5 and n9 do not list each other as peers.
-    routes[4 * 9 + 8] = routes[8 * 9 + 4] = routeKind.none
-    const network: Network = {
+    routes[4 * 9 + 8] = routes[8 * 9 + 4] = routeCodes.none
+    const network: NetworkModel = {
       hosts: nodes.map(node => node.name),
       routes: createPairwiseRoutes(routes),
       chains: [],
@@ -208,8 +208,8 @@ describe('minimal cut sets', () => {
       { name: 'd', datacenter: 'dc2', rack: 'r', tokens: [], tokenCount: 0, coordinates: false as const },
     ]
     const topology = createTopology(nodes)
-    const routes = new Int32Array(9).fill(routeKind.tunnel)
-    const network: Network = {
+    const routes = new Int32Array(9).fill(routeCodes.tunnel)
+    const network: NetworkModel = {
       hosts: ['a', 'b', 'd'],
       routes: createPairwiseRoutes(routes),
       chains: [],
@@ -238,7 +238,7 @@ describe('minimal cut sets', () => {
     const chains = nodes.flatMap((_, a) =>
       nodes.map((_, b) => ({ via: [size + a, size + b], tunnels: [false, true, false] })),
     )
-    const network: Network = {
+    const network: NetworkModel = {
       hosts: [...nodes.map(node => node.name), ...nodes.map(node => `gw-${node.name}`)],
       routes: createPairwiseRoutes(Int32Array.from({ length: size * size }, (_, i) => i)),
       chains,
@@ -264,11 +264,11 @@ describe('minimal cut sets', () => {
       })),
     )
     const size = topology.nodes.length
-    const network: Network = {
+    const network: NetworkModel = {
       hosts: [...topology.nodes.map(node => node.name), 'gw1', 'gw2'],
       routes: createPairwiseRoutes(
         Int32Array.from({ length: size * size }, (_, i) =>
-          Math.floor(i / size) < 5 === i % size < 5 ? routeKind.underlay : Math.floor(i / size) < 5 ? 0 : 1,
+          Math.floor(i / size) < 5 === i % size < 5 ? routeCodes.underlay : Math.floor(i / size) < 5 ? 0 : 1,
         ),
       ),
       chains: [

@@ -1,12 +1,15 @@
 /** Tests restart batches. According to the simulator, every workload must succeed while one batch is down. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { listDefaultWorkloads, planRestartBatches } from '../../../server/src/core/analysis/cut-sets/restart-batches.ts'
+import {
+  listDefaultRestartWorkloads,
+  planRestartBatches,
+} from '../../../server/src/core/analysis/cut-sets/restart-batches.ts'
 import type { SimulatedCluster } from '../../../server/src/core/analysis/failure/simulated-cluster.ts'
 import {
   createFullMesh,
   resolveFailureUnits,
-  routeKind,
+  routeCodes,
 } from '../../../server/src/core/analysis/network/reachability.ts'
 import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
@@ -96,7 +99,9 @@ describe('restart batches', () => {
     // With d down, e cannot reach the ranges whose only replicas are c and d.
     const isCut = (from: number, to: number) => (from === c && to === e) || (from === e && to === c)
     const routes = createPairwiseRoutes(
-      Int32Array.from({ length: 25 }, (_, i) => (isCut(Math.floor(i / 5), i % 5) ? routeKind.none : routeKind.tunnel)),
+      Int32Array.from({ length: 25 }, (_, i) =>
+        isCut(Math.floor(i / 5), i % 5) ? routeCodes.none : routeCodes.tunnel,
+      ),
     )
     const cluster: SimulatedCluster = { topology, partitioner: 'murmur3', version: '5.0', network: { ...mesh, routes } }
     const replication = createNtsReplication({ dc1: 1, dc2: 1 })
@@ -130,7 +135,7 @@ describe('restart batches', () => {
           const plan = planRestartBatches(cluster, keyspaces)
           expect(plan.batches.flat().sort()).toEqual(nodes.map(node => node.name).sort())
           const unprotected = new Set(plan.interruptedWorkloads.map(workload => JSON.stringify(workload)))
-          const protectedWorkloads = listDefaultWorkloads(cluster, keyspaces).filter(
+          const protectedWorkloads = listDefaultRestartWorkloads(cluster, keyspaces).filter(
             workload => !unprotected.has(JSON.stringify(workload)),
           )
           for (const batch of plan.batches) {

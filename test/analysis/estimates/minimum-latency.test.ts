@@ -6,8 +6,8 @@ import { expect, test } from 'vitest'
 import {
   computeMinLatency,
   type LatencyModel,
+  latencyModelOperations,
   type TimedRequest,
-  timedOperations,
 } from '../../../server/src/core/analysis/estimates/minimum-latency.ts'
 
 const names = ['dc1', 'dc2', 'dc3']
@@ -37,7 +37,7 @@ function createDistances(
 }
 
 const randomRequest = fc.record({
-  operation: fc.constantFrom(...timedOperations),
+  operation: fc.constantFrom(...latencyModelOperations),
   level: fc.constantFrom('ONE', 'QUORUM', 'LOCAL_QUORUM', 'EACH_QUORUM', 'ALL'),
   serial: fc.constantFrom('SERIAL', 'LOCAL_SERIAL'),
   paxos: fc.constantFrom('v1', 'v2'),

@@ -15,7 +15,7 @@ import {
   computeStaleReadProbability,
   summarizeQuorum,
 } from '../../../server/src/core/analysis/failure/outage-probability.ts'
-import { buildTimeline } from '../../../server/src/core/analysis/failure/timeline.ts'
+import { listFailureTimelineEvents } from '../../../server/src/core/analysis/failure/timeline.ts'
 
 describe('vnodes and outages (Lynch and Snyder 2018)', () => {
   it.each([
@@ -109,17 +109,17 @@ describe('quorums in a single datacenter', () => {
 
 describe('outage timeline', () => {
   it('lists failure detection, the end of the hint window, and the expiry of tombstones and hints', () => {
-    const timeline = buildTimeline({})
+    const timeline = listFailureTimelineEvents({})
     expect(timeline.map(({ after, event }) => [Math.round(after * 10) / 10, event])).toEqual([
       [18.4, 'convicted'],
       [10800, 'hints-stop'],
       [864000, 'tombstones-expire'],
       [864000, 'hints-expire'],
     ])
-    expect(buildTimeline({}, 3600).map(entry => entry.event)).toEqual(['convicted'])
+    expect(listFailureTimelineEvents({}, 3600).map(entry => entry.event)).toEqual(['convicted'])
   })
   it('hints expire early when gc_grace_seconds is short', () => {
-    const timeline = buildTimeline({
+    const timeline = listFailureTimelineEvents({
       tables: [
         { name: 'shop.carts', gcGraceSeconds: 3600 },
         { name: 'shop.users', gcGraceSeconds: 864000 },

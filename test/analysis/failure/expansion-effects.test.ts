@@ -1,6 +1,6 @@
 /** Tests the effect on failure tolerance of adding a node, a rack or a replica. */
 import { describe, expect, it } from 'vitest'
-import { evaluateExpansions } from '../../../server/src/core/analysis/failure/expansion-effects.ts'
+import { evaluateClusterExpansions } from '../../../server/src/core/analysis/failure/expansion-effects.ts'
 import { createTopology } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 
 describe('adding a node, rack or replica', () => {
@@ -8,7 +8,7 @@ describe('adding a node, rack or replica', () => {
     Array.from({ length: 6 }, (_, i) => ({ name: `n${i}`, datacenter: 'dc1', rack: `r${i % 2}`, tokenCount: 16 })),
   )
   it('a third rack lets LOCAL_QUORUM tolerate a rack failure, but another node or a fourth replica does not', () => {
-    const effects = evaluateExpansions(
+    const effects = evaluateClusterExpansions(
       topology,
       { kind: 'networkTopology', rfByDatacenter: new Map([['dc1', { total: 3, transient: 0 }]]) },
       { operation: 'read', level: 'LOCAL_QUORUM', datacenter: 'dc1' },
@@ -34,7 +34,7 @@ describe('adding a node, rack or replica', () => {
     const fiveNodes = createTopology(
       Array.from({ length: 5 }, (_, i) => ({ name: `n${i}`, datacenter: 'dc1', rack: `r${i}`, tokenCount: 16 })),
     )
-    const effects = evaluateExpansions(
+    const effects = evaluateClusterExpansions(
       fiveNodes,
       { kind: 'networkTopology', rfByDatacenter: new Map([['dc1', { total: 4, transient: 0 }]]) },
       { operation: 'write', level: 'LOCAL_QUORUM', datacenter: 'dc1' },

@@ -11,15 +11,15 @@ import {
   listUsedTunnels,
   resolveFailureUnits,
 } from '../../../server/src/core/analysis/network/reachability.ts'
-import type { Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
+import type { RequestOperation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
 import { createTopology } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import type { Outcome } from '../../../server/src/core/simulation/simulate-failure.ts'
+import type { ExplainedOutcome } from '../../../server/src/core/simulation/simulate-failure.ts'
 import { simulateFailure } from '../../../server/src/core/simulation/simulate-failure.ts'
 import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
 
-const operations: Operation[] = ['read', 'write', 'lwt', 'counter', 'batch', 'scan', 'truncate']
-const getOutcomeKey = (outcome: Outcome) =>
+const operations: RequestOperation[] = ['read', 'write', 'lwt', 'counter', 'batch', 'scan', 'truncate']
+const getOutcomeKey = (outcome: ExplainedOutcome) =>
   [outcome.operation, outcome.level, outcome.commitLevel, outcome.clientDatacenter].join(' ')
 
 describe('failure simulation', () => {

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import type { SimulatedCluster } from '../../../server/src/core/analysis/failure/simulated-cluster.ts'
 import {
   type FailureUnit,
-  type Network,
+  type NetworkModel,
   resolveFailureUnits,
-  routeKind,
+  routeCodes,
 } from '../../../server/src/core/analysis/network/reachability.ts'
 import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
 import {
@@ -66,12 +66,12 @@ describe('failure simulation', () => {
 
   it('isolates a datacenter when the tunnel between the gateways is down', () => {
     const size = nodes.length
-    const network: Network = {
+    const network: NetworkModel = {
       hosts: [...nodes.map(node => node.name), 'gw1', 'gw2'],
       routes: createPairwiseRoutes(
         Int32Array.from({ length: size * size }, (_, i) =>
           nodes[Math.floor(i / size)]!.datacenter === nodes[i % size]!.datacenter
-            ? routeKind.underlay
+            ? routeCodes.underlay
             : Math.floor(i / size) < 3
               ? 0
               : 1,
@@ -121,10 +121,10 @@ describe('failure simulation', () => {
 
   it('depends on the coordinator when only some coordinators reach a replica', () => {
     const size = nodes.length
-    const routes = new Int32Array(size * size).fill(routeKind.underlay)
+    const routes = new Int32Array(size * size).fill(routeCodes.underlay)
     // db1 is the only node of dc1 that reaches dc2.
-    for (const a of [1, 2]) for (const b of [3, 4, 5]) routes[a * size + b] = routes[b * size + a] = routeKind.none
-    const network: Network = {
+    for (const a of [1, 2]) for (const b of [3, 4, 5]) routes[a * size + b] = routes[b * size + a] = routeCodes.none
+    const network: NetworkModel = {
       hosts: nodes.map(node => node.name),
       routes: createPairwiseRoutes(routes),
       chains: [],
@@ -211,9 +211,9 @@ describe('failure simulation', () => {
 
   it('states the assumption that one replica forwards a write in a remote datacenter', () => {
     const size = nodes.length
-    const routes = new Int32Array(size * size).fill(routeKind.underlay)
-    routes[3 * size + 4] = routes[4 * size + 3] = routeKind.none
-    const network: Network = {
+    const routes = new Int32Array(size * size).fill(routeCodes.underlay)
+    routes[3 * size + 4] = routes[4 * size + 3] = routeCodes.none
+    const network: NetworkModel = {
       hosts: nodes.map(node => node.name),
       routes: createPairwiseRoutes(routes),
       chains: [],
@@ -236,10 +236,10 @@ describe('failure simulation', () => {
 
   it('evaluates a counter write from the local replica that leads it', () => {
     const size = nodes.length
-    const routes = new Int32Array(size * size).fill(routeKind.underlay)
+    const routes = new Int32Array(size * size).fill(routeCodes.underlay)
     // db3 reaches both db1 and db2, so it can coordinate a write to these two replicas.
-    routes[1] = routes[size] = routeKind.none
-    const network: Network = {
+    routes[1] = routes[size] = routeCodes.none
+    const network: NetworkModel = {
       hosts: nodes.map(node => node.name),
       routes: createPairwiseRoutes(routes),
       chains: [],
@@ -259,8 +259,8 @@ describe('failure simulation', () => {
 
   it('fails a write that no replica in a remote datacenter can forward to enough others', () => {
     const size = nodes.length
-    const routes = new Int32Array(size * size).fill(routeKind.underlay)
-    const network: Network = {
+    const routes = new Int32Array(size * size).fill(routeCodes.underlay)
+    const network: NetworkModel = {
       hosts: nodes.map(node => node.name),
       routes: createPairwiseRoutes(routes),
       chains: [],
@@ -286,7 +286,7 @@ describe('failure simulation', () => {
       [4, 5],
       [3, 5],
     ] as const)
-      routes[a * size + b] = routes[b * size + a] = routeKind.none
+      routes[a * size + b] = routes[b * size + a] = routeCodes.none
     const partitioned = { ...cluster, network: { ...network } }
     const expectedFailures = ['write ALL fails', 'counter ALL fails', 'batch ALL fails']
     expect(listVerdicts(partitioned).filter(text => !text.endsWith('survives'))).toEqual(expectedFailures)

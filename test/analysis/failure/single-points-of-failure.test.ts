@@ -12,7 +12,7 @@ import type {
 } from '../../../server/src/core/analysis/failure/single-points-of-failure.ts'
 import { type FailureUnit, resolveFailureUnits } from '../../../server/src/core/analysis/network/reachability.ts'
 import type { ConsistencyLevel } from '../../../server/src/core/analysis/requests/consistency-level.ts'
-import { getRequirements } from '../../../server/src/core/analysis/requests/request-requirements.ts'
+import { getRequestRequirements } from '../../../server/src/core/analysis/requests/request-requirements.ts'
 import {
   type ClusterTopology,
   createTopology,
@@ -41,7 +41,11 @@ function createQuery(
   level: ConsistencyLevel,
   clientDatacenter: string,
 ): SingleFailureQuery {
-  const requirements = getRequirements({ operation: 'read', level, datacenter: clientDatacenter }, replication, '5.0')
+  const requirements = getRequestRequirements(
+    { operation: 'read', level, datacenter: clientDatacenter },
+    replication,
+    '5.0',
+  )
   return {
     topology,
     ring,

@@ -10,7 +10,7 @@ import {
   computeMaxTunnelMtu,
   computeOuterPacketLength,
   computePathMtuForUnequalEnds,
-  computeSafeSegmentSize,
+  computeSafeTcpSegmentSize,
   loopbackDeviceMtu,
   minIpv6Mtu,
 } from '../../../server/src/core/analysis/network/tunnel-mtu.ts'
@@ -79,7 +79,7 @@ describe('measured MTUs', () => {
 
   test('leaves room for padding with MSS clamping and with unequal MTUs', () => {
     // Measurement P5: an MSS clamp of 1280 works on a path MTU of 1400. Its packets are 1320 bytes, padded to 1328.
-    expect(computeSafeSegmentSize(1400, 4, 4)).toBe(1288)
+    expect(computeSafeTcpSegmentSize(1400, 4, 4)).toBe(1288)
     expect(computeOuterPacketLength(1288 + 40, 1420, 4)).toBeLessThanOrEqual(1400)
     expect(computeOuterPacketLength(1289 + 40, 1420, 4)).toBeGreaterThan(1400)
     // P11: MTUs of 1420 and 1340 stall on a path MTU of 1400. P10: MTUs of 1420 and 1380 work on 1500.

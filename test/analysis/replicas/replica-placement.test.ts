@@ -3,14 +3,14 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   computeEffectiveOwnership,
-  getPositionReplicas,
+  getReplicasAtRingPosition,
   listReplicatedRanges,
   placeReplicas,
 } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import {
   buildTokenRing,
-  findTokenPosition,
+  findRingPosition,
   resolveTokenRing,
   type TokenRing,
 } from '../../../server/src/core/analysis/ring/token-ring.ts'
@@ -44,7 +44,7 @@ describe('replica placement', () => {
         const ring = buildTokenRing(topology)
         const placement = placeReplicas(ring, replication)
         for (let i = 0; i < ring.owners.length; i++)
-          expect(getPositionReplicas(placement, i)).toEqual(computeExpectedReplicas(ring, replication, i))
+          expect(getReplicasAtRingPosition(placement, i)).toEqual(computeExpectedReplicas(ring, replication, i))
       }),
       { numRuns: 500 },
     )
@@ -110,7 +110,7 @@ describe('token ring', () => {
     const ring = buildTokenRing(createTopology(nodes))
     expect([...ring.owners]).toEqual([1, 3, 0, 2])
     expect(ring.shares!.reduce((a, b) => a + b)).toBeCloseTo(1, 12)
-    expect([-5n, -1n, 0n, 8n].map(token => findTokenPosition(ring, token))).toEqual([1, 1, 2, 3])
+    expect([-5n, -1n, 0n, 8n].map(token => findRingPosition(ring, token))).toEqual([1, 1, 2, 3])
     expect(
       [...listReplicatedRanges(placeReplicas(ring, { kind: 'simple', rf: { total: 1, transient: 0 } }))][0],
     ).toEqual({

@@ -3,13 +3,13 @@
  */
 import { expect, test } from 'vitest'
 import { getLiveCoordinators } from '../../../server/src/core/analysis/failure/live-coordinators.ts'
-import { type Network, noFailure, routeKind } from '../../../server/src/core/analysis/network/reachability.ts'
+import { type NetworkModel, noFailure, routeCodes } from '../../../server/src/core/analysis/network/reachability.ts'
 import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
 import { computeRangeStates } from '../../../server/src/core/analysis/replicas/range-states.ts'
 import { getPlacementParts } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
-import { condenseRanges } from '../../../server/src/core/analysis/requests/condensed-ranges.ts'
-import { evaluateRanges } from '../../../server/src/core/analysis/requests/range-evaluation.ts'
-import { getRequirements } from '../../../server/src/core/analysis/requests/request-requirements.ts'
+import { condenseTokenRanges } from '../../../server/src/core/analysis/requests/condensed-ranges.ts'
+import { evaluateRequestOnRanges } from '../../../server/src/core/analysis/requests/range-evaluation.ts'
+import { getRequestRequirements } from '../../../server/src/core/analysis/requests/request-requirements.ts'
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { createSplitMix64 } from '../../../server/src/core/analysis/ring/sampled-rings.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
@@ -43,10 +43,10 @@ test.each([
         tokens: Array.from({ length: 4 }, next),
       })),
     )
-    const routes = new Int32Array(1600).fill(routeKind.tunnel)
+    const routes = new Int32Array(1600).fill(routeCodes.tunnel)
     for (let a = 0; a < 40; a++)
-      for (let b = 0; b < a; b++) if (random() > density) routes[a * 40 + b] = routes[b * 40 + a] = routeKind.none
-    const network: Network = {
+      for (let b = 0; b < a; b++) if (random() > density) routes[a * 40 + b] = routes[b * 40 + a] = routeCodes.none
+    const network: NetworkModel = {
       hosts: topology.nodes.map(({ name }) => name),
       routes: createPairwiseRoutes(routes),
       chains: [],
@@ -63,15 +63,15 @@ test.each([
       }
       for (const operation of ['read', 'write', 'batch'] as const)
         for (const level of ['ONE', 'QUORUM', 'LOCAL_QUORUM', 'ALL'] as const) {
-          const resolved = getRequirements({ operation, level, datacenter: 'dc1' }, replication, '5.0')
+          const resolved = getRequestRequirements({ operation, level, datacenter: 'dc1' }, replication, '5.0')
           if (resolved.kind !== 'checks') continue
           const request = { operation, requirements: resolved.requirements }
           const groups = operation === 'read' ? direct : forwarding
           const states = operation === 'read' ? statesByMode.direct : statesByMode.passing
-          const condensed = condenseRanges(ring, parts, { groups }, request)!
+          const condensed = condenseTokenRanges(ring, parts, { groups }, request)!
           expect(condensed.states.length).toBeLessThanOrEqual(states.length)
-          const actual = evaluateRanges(topology, condensed.states, condensed.groups, request)
-          const expected = evaluateRanges(topology, states, groups, request)
+          const actual = evaluateRequestOnRanges(topology, condensed.states, condensed.groups, request)
+          const expected = evaluateRequestOnRanges(topology, states, groups, request)
           expect([actual.verdict, actual.dependsOnCoordinator, actual.worst.required]).toEqual([
             expected.verdict,
             expected.dependsOnCoordinator,
@@ -95,11 +95,11 @@ test('gives the same result after a failure with and without reusing the healthy
       tokens: Array.from({ length: 4 }, next),
     })),
   )
-  const routes = new Int32Array(size * size).fill(routeKind.none)
+  const routes = new Int32Array(size * size).fill(routeCodes.none)
   for (let a = 0; a < size; a++)
-    for (const b of [(a + 1) % size, (a + 2) % size]) routes[a * size + b] = routes[b * size + a] = routeKind.tunnel
+    for (const b of [(a + 1) % size, (a + 2) % size]) routes[a * size + b] = routes[b * size + a] = routeCodes.tunnel
   const hosts = topology.nodes.map(({ name }) => name)
-  const network: Network = { hosts, routes: createPairwiseRoutes(routes), chains: [], assumptions: [] }
+  const network: NetworkModel = { hosts, routes: createPairwiseRoutes(routes), chains: [], assumptions: [] }
   const replication: RingReplication = {
     kind: 'networkTopology',
     rfByDatacenter: new Map([
@@ -118,13 +118,13 @@ test('gives the same result after a failure with and without reusing the healthy
   ]
   for (const failure of failures)
     for (const operation of ['read', 'write'] as const) {
-      const resolved = getRequirements({ operation, level: 'QUORUM', datacenter: 'dc1' }, replication, '5.0')
+      const resolved = getRequestRequirements({ operation, level: 'QUORUM', datacenter: 'dc1' }, replication, '5.0')
       if (resolved.kind !== 'checks') throw new Error('QUORUM is refused')
       const groups = getLiveCoordinators({ topology, network }, failure, 'dc1')
-      const condense = (coordinators: Parameters<typeof condenseRanges>[2]) => {
+      const condense = (coordinators: Parameters<typeof condenseTokenRanges>[2]) => {
         // Results are cached per ring, so a copy starts with an empty cache.
         const ringCopy = { ...ring }
-        return condenseRanges(ringCopy, getPlacementParts(ringCopy, replication), coordinators, {
+        return condenseTokenRanges(ringCopy, getPlacementParts(ringCopy, replication), coordinators, {
           operation,
           ...resolved,
         })

@@ -8,7 +8,7 @@ import {
   type ConsistencyLevel,
   computeBlockFor,
   consistencyLevels,
-  getLevelClauses,
+  getLiveReplicaConditions,
   isStronglyConsistent,
   listAllowedLevels,
 } from '../../../server/src/core/analysis/requests/consistency-level.ts'
@@ -38,8 +38,8 @@ describe('consistency levels', () => {
       LOCAL_SERIAL: 2,
       LOCAL_ONE: 1,
     })
-    expect(getLevelClauses('LOCAL_QUORUM', replication, 'dc3')).toEqual([{ datacenter: 'dc3', needed: 1 }])
-    expect(getLevelClauses('EACH_QUORUM', { kind: 'simple', rf: { total: 3, transient: 0 } }, 'dc1')).toEqual([
+    expect(getLiveReplicaConditions('LOCAL_QUORUM', replication, 'dc3')).toEqual([{ datacenter: 'dc3', needed: 1 }])
+    expect(getLiveReplicaConditions('EACH_QUORUM', { kind: 'simple', rf: { total: 3, transient: 0 } }, 'dc1')).toEqual([
       { datacenter: null, needed: 2 },
     ])
   })
@@ -58,7 +58,7 @@ function listSatisfyingSets(
   localDatacenter: string,
 ): number[] {
   const nonSerialLevel = level === 'SERIAL' ? 'QUORUM' : level === 'LOCAL_SERIAL' ? 'LOCAL_QUORUM' : level
-  const clauses = getLevelClauses(nonSerialLevel, createNtsReplication(factors), localDatacenter)
+  const clauses = getLiveReplicaConditions(nonSerialLevel, createNtsReplication(factors), localDatacenter)
   const total = factors.dc1 + factors.dc2
   const getMask = (dc: string | null) =>
     dc === null ? (1 << total) - 1 : dc === 'dc1' ? (1 << factors.dc1) - 1 : ((1 << factors.dc2) - 1) << factors.dc1

@@ -5,17 +5,17 @@ import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  computeKeyToken,
+  computePartitionKeyToken,
   encodeJavaUtf8,
-  type KeyType,
-  keyTypes,
-  serializeColumn,
+  type PartitionKeyType,
+  partitionKeyTypes,
   serializePartitionKey,
+  serializePartitionKeyColumn,
 } from '../../../server/src/core/analysis/ring/partition-key.ts'
 import { computeRandomPartitionerToken } from '../../../server/src/core/analysis/ring/random-partitioner-token.ts'
 
-const serializeToHex = (type: KeyType, value: string) => {
-  const column = serializeColumn({ type, value })
+const serializeToHex = (type: PartitionKeyType, value: string) => {
+  const column = serializePartitionKeyColumn({ type, value })
   return column.kind === 'bytes' ? Buffer.from(column.bytes).toString('hex') : column.reason
 }
 
@@ -49,14 +49,14 @@ describe('partition keys', () => {
     ['varint', '1.5'],
     ['decimal', '.'],
   ] as const)('rejects the %s value %s', (type, value) => {
-    expect(computeKeyToken([{ type, value }])).toEqual({
+    expect(computePartitionKeyToken([{ type, value }])).toEqual({
       kind: 'refused',
       reason: `${JSON.stringify(value)} is not a valid ${type} value.`,
     })
   })
   it('serializes or rejects any text without throwing', () => {
     fc.assert(
-      fc.property(fc.constantFrom(...keyTypes), fc.string(), (type, value) =>
+      fc.property(fc.constantFrom(...partitionKeyTypes), fc.string(), (type, value) =>
         ['bytes', 'refused'].includes(
           serializePartitionKey([
             { type, value },
@@ -86,7 +86,7 @@ describe('RandomPartitioner', () => {
   })
   it('uses the absolute value of the digest', () => {
     expect(computeRandomPartitionerToken(new Uint8Array())).toBe(-1n)
-    expect(computeKeyToken([{ type: 'text', value: 'key' }], 'random')).toEqual({
+    expect(computePartitionKeyToken([{ type: 'text', value: 'key' }], 'random')).toEqual({
       kind: 'token',
       token: 0x3c6e0b8a9c15224a8228b9a98ca1531dn,
     })

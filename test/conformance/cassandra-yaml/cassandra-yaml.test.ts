@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { findLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
+import { findSettingLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
 import { validateStartup } from '../../../server/src/core/validation/cassandra-yaml/startup/validate-startup.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { describeCorpus } from '../../corpus-suites.ts'
@@ -21,7 +21,7 @@ import {
 /** Returns the predicted result: L (rejected while loading), S (rejected at startup) or A (accepted). */
 function predictVerdict(text: string, series: VersionSeries): string {
   const yaml = parseCassandraYaml({ path: 'cassandra.yaml', text })
-  if (yaml.problems.length > 0 || findLoadErrors(yaml, series).length > 0) return 'L'
+  if (yaml.problems.length > 0 || findSettingLoadErrors(yaml, series).length > 0) return 'L'
   return validateStartup(yaml, series).some(error => !error.isLateCheck) ? 'S' : 'A'
 }
 

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { isVersionSeries } from '../../../server/src/core/catalog/cassandra-version.ts'
-import { findConfigProperty, rootConfigClass } from '../../../server/src/core/catalog/settings-catalog.ts'
+import { findConfigClassProperty, rootConfigClass } from '../../../server/src/core/catalog/settings-catalog.ts'
 import { findFirstPatchWithSetting } from '../../../server/src/core/catalog/settings-since-patch.ts'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 
@@ -25,7 +25,7 @@ const changedSince = new Map([
 ])
 
 function classifyKey(series: VersionSeries, key: string): string {
-  const property = findConfigProperty(series, rootConfigClass, key)
+  const property = findConfigClassProperty(series, rootConfigClass, key)
   if (!property) return 'REFUSED'
   return property.renamed && property.name !== key ? `alias->${property.name}` : 'accepted'
 }

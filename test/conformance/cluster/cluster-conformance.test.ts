@@ -5,14 +5,20 @@
 
 import { describe, expect, it } from 'vitest'
 import { getTokenReplicas, placeReplicas } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
-import type { ConsistencyLevel, Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
-import { getRequirements, type Requirement } from '../../../server/src/core/analysis/requests/request-requirements.ts'
+import type {
+  ConsistencyLevel,
+  RequestOperation,
+} from '../../../server/src/core/analysis/requests/consistency-level.ts'
+import {
+  getRequestRequirements,
+  type RequestRequirement,
+} from '../../../server/src/core/analysis/requests/request-requirements.ts'
 import {
   type CoordinatorView,
   evaluateRequirements,
   type RequestResult,
 } from '../../../server/src/core/analysis/requests/request-result.ts'
-import { computeKeyToken } from '../../../server/src/core/analysis/ring/partition-key.ts'
+import { computePartitionKeyToken } from '../../../server/src/core/analysis/ring/partition-key.ts'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { readRecording, recordedCluster, ring, topology, toRingReplication } from './recorded-cluster.ts'
 
@@ -35,7 +41,7 @@ function createCoordinatorView(
   }
 }
 
-const operationsByRecordedName: Record<string, Operation> = {
+const operationsByRecordedName: Record<string, RequestOperation> = {
   read: 'read',
   write: 'write',
   lwt_update: 'lwt',
@@ -57,7 +63,7 @@ function formatResponse(response: RequestResult): string {
  * Lists all acceptable responses. When several datacenters lack replicas, EACH_QUORUM names an arbitrary one, so any
  * clause may come first.
  */
-function listPossibleResponses(requirements: readonly Requirement[], view: CoordinatorView): Set<string> {
+function listPossibleResponses(requirements: readonly RequestRequirement[], view: CoordinatorView): Set<string> {
   const responses = new Set([formatResponse(evaluateRequirements(requirements, view))])
   for (const requirement of requirements) {
     if (requirement.kind !== 'replicas') continue
@@ -92,7 +98,7 @@ describe('replica placement in the recorded cluster', () => {
   it('computes the recorded tokens of int keys', () => {
     for (const key of recordedCluster.keys) {
       if (key.table === 't')
-        expect(computeKeyToken([{ type: 'int', value: String(key.key) }])).toEqual({
+        expect(computePartitionKeyToken([{ type: 'int', value: String(key.key) }])).toEqual({
           kind: 'token',
           token: BigInt(key.token),
         })
@@ -134,7 +140,7 @@ for (const version of ['3.11.19', '4.1.10', '5.0.9']) {
                   ...(commitLevel ? { commitLevel } : {}),
                   ...(variant ? { paxos: variant as 'v2' } : {}),
                 }
-                const resolved = getRequirements(request, replication, series)
+                const resolved = getRequestRequirements(request, replication, series)
                 for (const group of golden.results[result]!.split(' ; ')) {
                   const [expected, sets] = group.split('=') as [string, string]
                   for (const set of sets.split(',')) {

@@ -4,7 +4,10 @@
  */
 import { describe, expect, it } from 'vitest'
 import { resolveFailureUnits } from '../../../server/src/core/analysis/network/reachability.ts'
-import type { ConsistencyLevel, Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
+import type {
+  ConsistencyLevel,
+  RequestOperation,
+} from '../../../server/src/core/analysis/requests/consistency-level.ts'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { simulateFailure } from '../../../server/src/core/simulation/simulate-failure.ts'
 import { readRecording, recordedCluster, ring, topology, toRingReplication } from './recorded-cluster.ts'
@@ -13,7 +16,7 @@ const keyspaces = Object.entries(recordedCluster.keyspaces).map(([name, { replic
   name,
   replication: toRingReplication(replication),
 }))
-const operationsByRecordedName: Record<string, Operation> = {
+const operationsByRecordedName: Record<string, RequestOperation> = {
   read: 'read',
   write: 'write',
   lwt_update: 'lwt',

@@ -9,9 +9,12 @@ import { allVersionSeries, type VersionSeries } from '../../../server/src/core/c
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
 import type { CqlKeyspaceStatement } from '../../../server/src/core/syntax/cql/syntax-tree.ts'
 import { validateCqlText } from '../../../server/src/core/validation/cql/grammar/validate-syntax.ts'
-import type { Replication } from '../../../server/src/core/validation/cql/replication.ts'
-import { getEffectiveFactors, readReplication } from '../../../server/src/core/validation/cql/replication-map.ts'
-import { createDefaultServerState } from '../../../server/src/core/validation/cql/server-state.ts'
+import type { CqlReplication } from '../../../server/src/core/validation/cql/replication.ts'
+import {
+  getEffectiveReplicationFactors,
+  readReplication,
+} from '../../../server/src/core/validation/cql/replication-map.ts'
+import { createDefaultCqlServerState } from '../../../server/src/core/validation/cql/server-state.ts'
 import { validateKeyspaceStatement } from '../../../server/src/core/validation/cql/validate-keyspace.ts'
 import {
   findDeprecatedTableOptions,
@@ -64,7 +67,7 @@ const datacentersByLayout = {
  * Returns the replication that a keyspace had on the servers before the numbered statement ran. The recording created
  * these keyspaces first.
  */
-function getPriorReplication(statementNumber: number, name: string): Replication | 'none' | undefined {
+function getPriorReplication(statementNumber: number, name: string): CqlReplication | 'none' | undefined {
   const createSimpleStrategy = (factor: number) =>
     parseReplicationMap(`{'class': 'SimpleStrategy', 'replication_factor': ${factor}}`)
   const systemFactors: Record<string, number> = { system_auth: 1, system_distributed: 3, system_traces: 2 }
@@ -78,7 +81,7 @@ function getPriorReplication(statementNumber: number, name: string): Replication
   return 'none'
 }
 
-function parseReplicationMap(map: string): Replication {
+function parseReplicationMap(map: string): CqlReplication {
   const statement = parseCql({ path: 'a.cql', text: `CREATE KEYSPACE a WITH replication = ${map};` })
     .statements[0] as CqlKeyspaceStatement
   return readReplication(statement.properties[0], '4.0')!
@@ -102,14 +105,14 @@ function predictResponse([series, nodes, statementNumber, text]: ServerResponse)
     const datacenters = datacentersByLayout[nodes]
     const { errors, warnings, replication } = validateKeyspaceStatement(
       statement,
-      createDefaultServerState(
+      createDefaultCqlServerState(
         series,
         datacenters,
-        getPriorReplication(statementNumber, statement.name!.text) as Replication,
+        getPriorReplication(statementNumber, statement.name!.text) as CqlReplication,
       ),
     )
     if (errors.length > 0) return { answer: 'refused', warnings: 0 }
-    const factors = replication && getEffectiveFactors(replication, datacenters.keys(), series)
+    const factors = replication && getEffectiveReplicationFactors(replication, datacenters.keys(), series)
     return { answer: 'accepted', warnings: warnings.length, ...(factors ? { factors: getTotalFactors(factors) } : {}) }
   }
   if (statement.kind === 'create-table' || statement.kind === 'alter-table') {

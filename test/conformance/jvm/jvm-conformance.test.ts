@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { takesSeparateArgument, validateJavaOption } from '../../../server/src/core/validation/java/java-option.ts'
+import { javaOptionTakesArgument, validateJavaOption } from '../../../server/src/core/validation/java/java-option.ts'
 
 const { options }: { readonly options: Readonly<Record<string, string>> } = JSON.parse(
   readFileSync(join(import.meta.dirname, 'options.json'), 'utf8'),
@@ -21,7 +21,7 @@ const getPriorState = (option: string) => ({
 /** Splits an option at spaces, as Cassandra's start script does. */
 function splitArguments(option: string): readonly string[] {
   const [first = '', ...rest] = option.split(' ')
-  return takesSeparateArgument(first) ? [option] : [first, ...rest]
+  return javaOptionTakesArgument(first) ? [option] : [first, ...rest]
 }
 
 const results = Object.entries(options).flatMap(([option, verdicts]) =>

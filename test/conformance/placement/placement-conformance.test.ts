@@ -14,7 +14,7 @@ import {
   type RingReplication,
 } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { computeMurmur3Token } from '../../../server/src/core/analysis/ring/murmur3.ts'
-import { type KeyType, serializePartitionKey } from '../../../server/src/core/analysis/ring/partition-key.ts'
+import { type PartitionKeyType, serializePartitionKey } from '../../../server/src/core/analysis/ring/partition-key.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
 import { type GeneratedRing, generateRingNodes } from './generated-rings.ts'
 
@@ -92,7 +92,7 @@ describe('partition keys', () => {
     const keys: { type: string | string[]; value: string | string[]; hex: string; token: string }[] =
       readRecording('murmur3.json').keys
     for (const { type, value, hex, token } of keys) {
-      const types = [type].flat() as KeyType[]
+      const types = [type].flat() as PartitionKeyType[]
       const values = [value].flat()
       const key = serializePartitionKey(types.map((keyType, i) => ({ type: keyType, value: values[i]! })))
       if (key.kind === 'refused') throw new Error(`${types} ${values}: ${key.reason}`)

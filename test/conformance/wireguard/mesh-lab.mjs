@@ -69,7 +69,7 @@ async function foretold(root, scratch, files) {
   await build({
     stdin: {
       contents: `import { createWorkspace } from './server/src/core/workspace/workspace.ts'
-import { projectCluster } from './server/src/core/simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from './server/src/core/simulation/cluster-projection.ts'
 import { canNodesCommunicate } from './server/src/core/analysis/network/coordinator-groups.ts'
 import { noFailure } from './server/src/core/analysis/network/reachability.ts'
 import { getEffectiveMtu } from './server/src/core/model/mesh/mesh-mtu.ts'
@@ -78,7 +78,7 @@ export function foretell(set) {
   workspace.apply({ set })
   const { clusters } = workspace.snapshot()
   const cluster = clusters[0]
-  const { network, nodes } = projectCluster(cluster)
+  const { network, nodes } = getClusterAnalysisInput(cluster)
   const index = name => nodes.findIndex(node => node.name === name)
   return {
     talk: (a, b) => canNodesCommunicate({ network }, noFailure, index(a), index(b)),

@@ -6,12 +6,15 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { GenerationalCache } from '../../../server/src/core/cache/generational-cache.ts'
-import { findComposeProjects, loadProjectFiles } from '../../../server/src/core/deployments/compose/compose-projects.ts'
+import {
+  findComposeProjects,
+  loadComposeProjectFiles,
+} from '../../../server/src/core/deployments/compose/compose-projects.ts'
 import {
   collectComposeServices,
   getServiceScalar,
 } from '../../../server/src/core/deployments/compose/compose-service.ts'
-import { readServiceCommand } from '../../../server/src/core/deployments/compose/service-nodes.ts'
+import { readComposeServiceCommand } from '../../../server/src/core/deployments/compose/service-nodes.ts'
 import { readServiceVariables } from '../../../server/src/core/deployments/compose/service-variables.ts'
 import { isInFolder, type SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { generateComposeProject } from './random-project.ts'
@@ -39,13 +42,13 @@ function readServices(files: readonly SourceFile[]): Readonly<Record<string, Ser
   }
   const [project] = findComposeProjects(sources)
   if (!project) return {}
-  const services = collectComposeServices(sources, loadProjectFiles(sources, project))
+  const services = collectComposeServices(sources, loadComposeProjectFiles(sources, project))
   return Object.fromEntries(
     services.map(service => {
       const { variables } = readServiceVariables(sources, service, new Map())
       const environment = Object.fromEntries([...variables].map(([name, { value }]) => [name, value.text]))
       const [command, entrypoint] = (['command', 'entrypoint'] as const).map(key =>
-        readServiceCommand(service, key)?.map(word => word.text),
+        readComposeServiceCommand(service, key)?.map(word => word.text),
       )
       const replicas = (getServiceScalar(service, 'deploy', 'replicas') ?? getServiceScalar(service, 'scale'))?.text
       return [

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs'
 import type { CassandraContainer, Container } from '../../../server/src/core/deployments/image/container.ts'
 import { simulateContainerStart } from '../../../server/src/core/deployments/image/start-container.ts'
-import { wholeFileText } from '../../../server/src/core/source/mapped-text.ts'
+import { mapWholeFile } from '../../../server/src/core/source/mapped-text.ts'
 import { createSpan } from '../../../server/src/core/source/span.ts'
 import { parseYamlDocument } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 import { findYamlEntry } from '../../../server/src/core/syntax/yaml/yaml-tree.ts'
@@ -20,7 +20,7 @@ function simulateStartup({ yaml, rackdc, environment }: EntryPointInput): Cassan
   }
   const variables = Object.entries(environment).map(([name, text]) => {
     const file = { path: name, text }
-    return [name, { value: wholeFileText(file), name: createSpan(file, 0, 0) }] as const
+    return [name, { value: mapWholeFile(file), name: createSpan(file, 0, 0) }] as const
   })
   const container: Container = {
     path: 'compose.yaml/node',

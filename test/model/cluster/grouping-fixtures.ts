@@ -1,6 +1,6 @@
 /** Fixtures and summaries for the tests of how files become nodes and clusters. */
 import { expect } from 'vitest'
-import { getNodePath } from '../../../server/src/core/model/cluster/node-layout.ts'
+import { getNodeCassandraYamlPath } from '../../../server/src/core/model/cluster/node-layout.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
@@ -38,7 +38,7 @@ export function summarizeAtDepth(files: readonly SourceFile[], prefix: string) {
   const stripPrefix = (path: string) => path.replaceAll(prefix, '')
   return {
     clusters: clusters.map(({ nodes }) =>
-      nodes.map(node => [getNodePath(node), ...node.files.map(({ path }) => path)].map(stripPrefix)),
+      nodes.map(node => [getNodeCassandraYamlPath(node), ...node.files.map(({ path }) => path)].map(stripPrefix)),
     ),
     findings: findings.map(({ rule, severity, span }) => [rule, severity, stripPrefix(span.file.path), span.start]),
     leftOut: [...omitted.templates, ...omitted.notNodes, ...omitted.skipped].map(({ file }) => stripPrefix(file)),

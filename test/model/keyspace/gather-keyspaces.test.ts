@@ -2,7 +2,7 @@
  * Tests running schema files in order: the resulting keyspaces and tables, and the server's response to each statement.
  */
 import { describe, expect, test } from 'vitest'
-import { parseVersion } from '../../../server/src/core/catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../../../server/src/core/catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import type { Keyspace } from '../../../server/src/core/model/cluster/cluster.ts'
 import { gatherKeyspaces } from '../../../server/src/core/model/keyspace/gather-keyspaces.ts'
@@ -10,15 +10,15 @@ import { knownValue } from '../../../server/src/core/source/fact.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
 import type { CqlKeyspaceStatement } from '../../../server/src/core/syntax/cql/syntax-tree.ts'
-import { getEffectiveFactors } from '../../../server/src/core/validation/cql/replication-map.ts'
-import { createDefaultServerState } from '../../../server/src/core/validation/cql/server-state.ts'
+import { getEffectiveReplicationFactors } from '../../../server/src/core/validation/cql/replication-map.ts'
+import { createDefaultCqlServerState } from '../../../server/src/core/validation/cql/server-state.ts'
 import { validateKeyspaceStatement } from '../../../server/src/core/validation/cql/validate-keyspace.ts'
 
 const collect = (files: Record<string, string>, series: VersionSeries = '5.0') =>
   gatherKeyspaces(
     Object.entries(files).map(([path, text]) => parseCql({ path, text })),
     undefined,
-    parseVersion(series)!,
+    parseCassandraVersion(series)!,
   )
 const parseKeyspace = (text: string, series?: VersionSeries): Keyspace => collect({ 'schema.cql': text }, series)[0]!
 const getFactors = (
@@ -27,7 +27,10 @@ const getFactors = (
   datacenters: readonly string[] = ['dc1', 'dc2'],
 ) =>
   Object.fromEntries(
-    [...(getEffectiveFactors(replication, datacenters, series) ?? [])].map(([name, { total }]) => [name, total]),
+    [...(getEffectiveReplicationFactors(replication, datacenters, series) ?? [])].map(([name, { total }]) => [
+      name,
+      total,
+    ]),
   )
 
 const formatNtsMap = (rest: string) => `{'class': 'NetworkTopologyStrategy'${rest}}`
@@ -156,7 +159,7 @@ describe('keyspace statement validation', () => {
   const validate = (text: string, series: VersionSeries) =>
     validateKeyspaceStatement(
       parseCql({ path: 'a.cql', text }).statements[0] as CqlKeyspaceStatement,
-      createDefaultServerState(series, nodes, 'none'),
+      createDefaultCqlServerState(series, nodes, 'none'),
     )
   const listErrorKinds = (text: string, series: VersionSeries) => validate(text, series).errors.map(({ kind }) => kind)
 

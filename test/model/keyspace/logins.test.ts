@@ -1,6 +1,6 @@
 /** Tests the consistency level and keyspace that logins depend on, by version and setting. */
 import { expect, test } from 'vitest'
-import { findLogins } from '../../../server/src/core/model/keyspace/logins.ts'
+import { findLoginWorkload } from '../../../server/src/core/model/keyspace/logins.ts'
 import { buildSnapshot } from '../../check.ts'
 import { exampleCluster } from '../../example-cluster.ts'
 import { parseFixture } from '../../fixture.ts'
@@ -8,7 +8,7 @@ import { parseFixture } from '../../fixture.ts'
 function analyzeLogins(version: string, settings: Record<string, string> = {}, schema = '') {
   const node = { authenticator: 'PasswordAuthenticator', ...settings }
   const files = exampleCluster('1x2', { 'dc1/db1': node, 'dc1/db2': node }, schema && `#- schema.cql\n${schema}\n`)
-  return findLogins(buildSnapshot(parseFixture(`#- cassandra: ${version}\n${files}`)).clusters[0]!)
+  return findLoginWorkload(buildSnapshot(parseFixture(`#- cassandra: ${version}\n${files}`)).clusters[0]!)
 }
 
 test('there are no logins without authentication', () => {

@@ -4,25 +4,25 @@
  */
 import { describe, expect, test } from 'vitest'
 import { canNodesCommunicate } from '../../../server/src/core/analysis/network/coordinator-groups.ts'
-import { type Network, routeKind } from '../../../server/src/core/analysis/network/reachability.ts'
-import { getRoute } from '../../../server/src/core/analysis/network/route-table.ts'
-import { projectCluster } from '../../../server/src/core/simulation/cluster-projection.ts'
+import { type NetworkModel, routeCodes } from '../../../server/src/core/analysis/network/reachability.ts'
+import { getRouteBetweenNodes } from '../../../server/src/core/analysis/network/route-table.ts'
+import { getClusterAnalysisInput } from '../../../server/src/core/simulation/cluster-projection.ts'
 import { buildSnapshot } from '../../check.ts'
 import { exampleMesh } from '../../example-mesh.ts'
 import { healthyCluster, parseFixture } from '../../fixture.ts'
 
 function buildFixtureNetwork(text: string) {
   const [cluster] = buildSnapshot(parseFixture(text)).clusters
-  const { network, nodes } = projectCluster(cluster!)
+  const { network, nodes } = getClusterAnalysisInput(cluster!)
   const getNodeIndex = (name: string) => nodes.findIndex(node => node.name === name)
   return {
-    network: network as Network,
+    network: network as NetworkModel,
     canReach: (a: string, b: string) =>
       canNodesCommunicate({ network }, { hosts: new Set(), tunnels: new Set() }, getNodeIndex(a), getNodeIndex(b)),
     describeRoute: (a: string, b: string) => {
-      const routeId = getRoute(network!.routes, getNodeIndex(a), getNodeIndex(b))
+      const routeId = getRouteBetweenNodes(network!.routes, getNodeIndex(a), getNodeIndex(b))
       if (routeId >= 0) return network!.chains[routeId]!.via.map(host => network!.hosts[host]).join('>')
-      return Object.entries(routeKind).find(([, value]) => value === routeId)![0]
+      return Object.entries(routeCodes).find(([, value]) => value === routeId)![0]
     },
   }
 }

@@ -2,16 +2,16 @@
  * Tests that each snitch resolves the same datacenter and rack as Cassandra's own classes would from the same files.
  */
 import { expect, test } from 'vitest'
-import { type LocationInputs, resolveNodeLocation } from '../../../server/src/core/model/node/location.ts'
+import { resolveNodeLocation, type SnitchLocationInputs } from '../../../server/src/core/model/node/location.ts'
 import { absent, type Fact, known, unknown } from '../../../server/src/core/source/fact.ts'
 import { createSpan, located } from '../../../server/src/core/source/span.ts'
-import { parseProperties } from '../../../server/src/core/syntax/properties/properties.ts'
+import { parseSnitchProperties } from '../../../server/src/core/syntax/properties/properties.ts'
 
 const emptySpan = createSpan({ path: 'foretell.yaml', text: '' }, 0, 0)
-const rackdc = (text: string) => parseProperties({ path: 'cassandra-rackdc.properties', text }, 'rackdc')
-const topology = (text: string) => parseProperties({ path: 'cassandra-topology.properties', text }, 'topology')
+const rackdc = (text: string) => parseSnitchProperties({ path: 'cassandra-rackdc.properties', text }, 'rackdc')
+const topology = (text: string) => parseSnitchProperties({ path: 'cassandra-topology.properties', text }, 'topology')
 
-function locate(snitch: string | Fact<string>, inputs: Partial<LocationInputs> = {}): string {
+function locate(snitch: string | Fact<string>, inputs: Partial<SnitchLocationInputs> = {}): string {
   const { datacenter, rack, source } = resolveNodeLocation({
     snitch: typeof snitch === 'string' ? known(snitch) : snitch,
     locationProvider: absent,

@@ -2,14 +2,14 @@
 import { describe, expect, test } from 'vitest'
 import { getProjectConfig } from '../../../server/src/core/model/project-config/foretell-yaml.ts'
 import {
+  matchConfigGlobPattern,
   matchesAnyPathPattern,
-  matchPathPattern,
   parsePathPattern,
 } from '../../../server/src/core/model/project-config/path-pattern.ts'
 import { parseForetellYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 
 const getCaptures = (pattern: string, path: string) => {
-  const captures = matchPathPattern(parsePathPattern(pattern), path)
+  const captures = matchConfigGlobPattern(parsePathPattern(pattern), path)
   return captures && Object.fromEntries(captures)
 }
 

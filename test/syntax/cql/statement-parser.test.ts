@@ -11,7 +11,11 @@ import { tokenizeCql } from '../../../server/src/core/syntax/cql/lexer.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
 import { splitCqlStatements } from '../../../server/src/core/syntax/cql/statement-splitter.ts'
 import type { CqlKeyspaceStatement, CqlTableStatement } from '../../../server/src/core/syntax/cql/syntax-tree.ts'
-import { buildTokenTree, getGroupEnd, isOpeningBracket } from '../../../server/src/core/syntax/cql/token-tree.ts'
+import {
+  buildCqlTokenTree,
+  getCqlBracketGroupEnd,
+  isCqlOpeningBracket,
+} from '../../../server/src/core/syntax/cql/token-tree.ts'
 import { validateCqlSyntax, validateCqlText } from '../../../server/src/core/validation/cql/grammar/validate-syntax.ts'
 
 const parse = (text: string) => parseCql({ path: 'a.cql', text })
@@ -238,13 +242,13 @@ test('the tokenizer stops at the end offset, even inside a word or number', () =
 })
 
 describe('token trees', () => {
-  const buildTree = (text: string) => buildTokenTree(text, { from: 0, start: 0, end: text.length })
+  const buildTree = (text: string) => buildCqlTokenTree(text, { from: 0, start: 0, end: text.length })
   /** Returns the tokens of the group that the first bracket in the text opens, joined by spaces. */
   const firstGroup = (text: string) => {
     const { tokens } = buildTree(text)
-    const openIndex = tokens.findIndex(isOpeningBracket)
+    const openIndex = tokens.findIndex(isCqlOpeningBracket)
     return tokens
-      .slice(openIndex, getGroupEnd(tokens, openIndex))
+      .slice(openIndex, getCqlBracketGroupEnd(tokens, openIndex))
       .map(token => token.text)
       .join(' ')
   }

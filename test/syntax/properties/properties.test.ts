@@ -2,9 +2,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
-import { findPropertyEntry, parseProperties } from '../../../server/src/core/syntax/properties/properties.ts'
+import { findPropertyEntry, parseSnitchProperties } from '../../../server/src/core/syntax/properties/properties.ts'
 
-const parse = (text: string, path = 'db1/cassandra-rackdc.properties') => parseProperties({ path, text }, 'rackdc')
+const parse = (text: string, path = 'db1/cassandra-rackdc.properties') =>
+  parseSnitchProperties({ path, text }, 'rackdc')
 const parsePairs = (text: string) => parse(text).entries.map(entry => [entry.key, entry.value])
 
 test.each<[string, [string, string][]]>([

@@ -1,10 +1,10 @@
 /** Tests the shell lexer and the command parser. The expected word boundaries are those of Bash. */
 import { expect, test } from 'vitest'
-import { wholeFileText } from '../../../server/src/core/source/mapped-text.ts'
+import { mapWholeFile } from '../../../server/src/core/source/mapped-text.ts'
 import { parseEnvironmentScript } from '../../../server/src/core/syntax/jvm/environment-script.ts'
 import { parseShellCommands } from '../../../server/src/core/syntax/shell/shell-commands.ts'
 
-const parseCommands = (text: string) => parseShellCommands(wholeFileText({ path: 'script.sh', text }))
+const parseCommands = (text: string) => parseShellCommands(mapWholeFile({ path: 'script.sh', text }))
 const parseWords = (text: string) => parseCommands(text).map(({ words }) => words.map(word => word.text))
 
 test.each([

@@ -6,7 +6,7 @@ import { listTopLevelSettings } from '../../../server/src/core/catalog/settings-
 import { allVersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import {
-  checkAcrossCandidates,
+  checkAcrossCandidateVersions,
   inferVersion,
 } from '../../../server/src/core/validation/cassandra-yaml/infer-version.ts'
 
@@ -53,7 +53,7 @@ test('a series that has all the keys is always a candidate', () => {
 
 test('keeps only the results that hold for every candidate', () => {
   const version = infer('read_request_timeout: 5s\n')
-  const common = checkAcrossCandidates(
+  const common = checkAcrossCandidateVersions(
     version,
     series => (series === '4.1' ? ['a', 'b'] : ['b', 'c']),
     value => value,

@@ -7,27 +7,27 @@ import { describe, expect, test } from 'vitest'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import {
-  findLoadErrors,
+  findSettingLoadErrors,
   loadSettingEntries,
 } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
 import {
-  isLoadedBean,
-  type LoadedValue,
-  unknownValue,
+  isLoadedYamlBean,
+  type LoadedSettingValue,
+  unknownLoadedValue,
 } from '../../../server/src/core/validation/cassandra-yaml/load/loaded-value.ts'
 
 function load(text: string, series: VersionSeries, path = 'cassandra.yaml') {
   const yaml = parseCassandraYaml({ path, text: `${text}\n` })
-  return { ...loadSettingEntries(yaml.root?.entries ?? [], series), errors: findLoadErrors(yaml, series) }
+  return { ...loadSettingEntries(yaml.root?.entries ?? [], series), errors: findSettingLoadErrors(yaml, series) }
 }
 /** Returns the loaded value of the first key, and asserts that loading reported no errors. */
-function loadFirstValue(text: string, series: VersionSeries, path?: string): LoadedValue | undefined {
+function loadFirstValue(text: string, series: VersionSeries, path?: string): LoadedSettingValue | undefined {
   const { fields, errors } = load(text, series, path)
   expect(errors).toEqual([])
   return [...fields.values()][0]?.value
 }
-const getFieldValues = (value: LoadedValue | undefined) =>
-  isLoadedBean(value) ? Object.fromEntries([...value.fields].map(([name, field]) => [name, field.value])) : value
+const getFieldValues = (value: LoadedSettingValue | undefined) =>
+  isLoadedYamlBean(value) ? Object.fromEntries([...value.fields].map(([name, field]) => [name, field.value])) : value
 const listErrors = (text: string, series: VersionSeries) =>
   load(text, series).errors.map(({ kind, path }) => `${kind} ${path}`)
 
@@ -82,12 +82,12 @@ describe('a placeholder satisfies every type', () => {
     ['paxos_purge_grace_period: ["{{ amount }}", SECONDS]'],
     ['authenticator: ["{{ name }}", {a: b}]'],
     ['num_tokens: {{ tokens }}'],
-  ])('%s', text => expect(loadFirstValue(text, '5.0', 'cassandra.yaml.j2')).toBe(unknownValue))
+  ])('%s', text => expect(loadFirstValue(text, '5.0', 'cassandra.yaml.j2')).toBe(unknownLoadedValue))
   test('a placeholder for the parameters leaves the class name known', () => {
     const text = 'seed_provider: [{class_name: Own, parameters: "{{ parameters }}"}]'
     expect(getFieldValues(loadFirstValue(text, '5.0', 'cassandra.yaml.j2'))).toEqual({
       class_name: 'Own',
-      parameters: unknownValue,
+      parameters: unknownLoadedValue,
     })
   })
 })

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest'
 import { listTopLevelSettings } from '../../../server/src/core/catalog/settings-catalog.ts'
 import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
-import { type BlockCache, createBlockCache } from '../../../server/src/core/syntax/yaml/block-cache.ts'
+import { createYamlBlockCache, type YamlBlockCache } from '../../../server/src/core/syntax/yaml/block-cache.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { findLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
+import { findSettingLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
 import { validateStartup } from '../../../server/src/core/validation/cassandra-yaml/startup/validate-startup.ts'
 
 const validYaml = `commitlog_sync: periodic
@@ -17,15 +17,15 @@ seed_provider:
       - seeds: 10.0.0.1
 `
 
-function listErrors(text: string, series: VersionSeries, cache?: BlockCache): string[] {
+function listErrors(text: string, series: VersionSeries, cache?: YamlBlockCache): string[] {
   const yaml = parseCassandraYaml({ path: 'cassandra.yaml', text }, cache)
-  return [...findLoadErrors(yaml, series), ...validateStartup(yaml, series)].map(
+  return [...findSettingLoadErrors(yaml, series), ...validateStartup(yaml, series)].map(
     ({ kind, span }) => `${kind} ${span.start}`,
   )
 }
 
 test.each(allVersionSeries)('%s reports the same errors for a setting with and without cached results', series => {
-  const cache = createBlockCache(2)
+  const cache = createYamlBlockCache(2)
   expect(listErrors(validYaml, series)).toEqual([])
   for (const key of listTopLevelSettings(series))
     for (const value of ['-7', 'true', '0ms']) {

@@ -8,7 +8,7 @@ import {
   isLocalLevel,
   isSerialLevel,
   listAllowedLevels,
-  type Operation,
+  type RequestOperation,
 } from '../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
@@ -16,14 +16,14 @@ import { code } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
 import type { LocalityAssertion, SurvivalAssertion } from '../model/project-config/assertion.ts'
-import { operationNouns } from '../simulation/operation-nouns.ts'
+import { requestOperationNouns } from '../simulation/operation-nouns.ts'
 import {
-  type ClientLocations,
+  type ClientDatacenters,
   type ClientRequest,
   getDefaultCommitLevel,
   listReplicaDatacenters,
-  operationByUseKind,
-  resolveClientLocations,
+  requestOperationByUseKind,
+  resolveClientDatacenters,
 } from '../simulation/workload-requests.ts'
 
 /** The client requests that an assertion covers. */
@@ -37,7 +37,7 @@ export function listAssertedRequests(
   const requests = new Map<string, ClientRequest>()
   const located =
     workloads.length > 0
-      ? workloads.map(workload => ({ workload, where: resolveClientLocations(cluster, replication, workload) }))
+      ? workloads.map(workload => ({ workload, where: resolveClientDatacenters(cluster, replication, workload) }))
       : [{ workload: undefined, where: locateAnywhere(listReplicaDatacenters(cluster, replication)) }]
   for (const { workload, where: locations } of located) {
     const resolved = resolveClients(assertion, workload, locations)
@@ -63,11 +63,11 @@ export function listAssertedRequests(
     }
   }
   if (requests.size > 0) return ok([...requests.values()])
-  const operationClause = assertion.operation ? ` for ${operationNouns[assertion.operation]}` : ''
+  const operationClause = assertion.operation ? ` for ${requestOperationNouns[assertion.operation]}` : ''
   return err(`it names no consistency level, and keyspace ${code(keyspace)} has no known workload${operationClause}`)
 }
 
-const locateAnywhere = (datacenters: readonly string[]): ClientLocations => ({
+const locateAnywhere = (datacenters: readonly string[]): ClientDatacenters => ({
   clients: datacenters,
   failover: datacenters,
   clientsUnknown: false,
@@ -80,19 +80,19 @@ const locateAnywhere = (datacenters: readonly string[]): ClientLocations => ({
 function resolveClients(
   { clientDatacenters }: SurvivalAssertion | LocalityAssertion,
   workload: Workload | undefined,
-  locations: ClientLocations,
-): Pick<ClientLocations, 'clients' | 'failover'> {
+  locations: ClientDatacenters,
+): Pick<ClientDatacenters, 'clients' | 'failover'> {
   if (clientDatacenters.length === 0) return locations
   return { clients: clientDatacenters.map(({ value }) => value), failover: workload?.config ? locations.failover : [] }
 }
 
 interface OperationAtLevel {
-  readonly operation: Operation
+  readonly operation: RequestOperation
   readonly level: ConsistencyLevel
 }
 
 /** The kind of workload use that supplies the consistency level of each operation. */
-const useKindByOperation: { readonly [O in Operation]: WorkloadOperation } = {
+const useKindByOperation: { readonly [O in RequestOperation]: WorkloadOperation } = {
   read: 'read',
   scan: 'read',
   write: 'write',
@@ -107,14 +107,16 @@ function listOperations(
   workload: Workload | undefined,
 ): readonly OperationAtLevel[] {
   if (level) {
-    const defaults: readonly Operation[] = isSerialLevel(level) ? ['read', 'lwt'] : ['read', 'write']
+    const defaults: readonly RequestOperation[] = isSerialLevel(level) ? ['read', 'lwt'] : ['read', 'write']
     return (operation ? [operation] : defaults)
       .filter(candidate => listAllowedLevels(candidate).includes(level))
       .map(candidate => ({ operation: candidate, level }))
   }
   const uses = workload?.uses ?? []
   if (!operation)
-    return uses.flatMap(use => use.kinds.map(kind => ({ operation: operationByUseKind[kind], level: use.level })))
+    return uses.flatMap(use =>
+      use.kinds.map(kind => ({ operation: requestOperationByUseKind[kind], level: use.level })),
+    )
   const matchingUses = uses.filter(({ kinds }) => kinds.includes(useKindByOperation[operation]))
   // Lightweight transactions that foretell.yaml does not declare usually stay within one datacenter.
   if (matchingUses.length === 0 && operation === 'lwt' && workload) return [{ operation, level: 'LOCAL_SERIAL' }]

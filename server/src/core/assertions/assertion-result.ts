@@ -6,8 +6,8 @@ import type { FailureUnit } from '../analysis/network/reachability.ts'
 import { findSystemKeyspace } from '../catalog/cql-replication.ts'
 import { formatList } from '../format/text-format.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
-import type { AssertedUnit, ValidAssertion } from '../model/project-config/assertion.ts'
-import type { ClusterProjection } from '../simulation/cluster-projection.ts'
+import type { AssertedFailureUnit, ValidAssertion } from '../model/project-config/assertion.ts'
+import type { ClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import type { Span } from '../source/span.ts'
 
 export type AssertionResult =
@@ -26,11 +26,11 @@ export type AssertionResult =
   /** The assertion names an entity that is not in this cluster. */
   | { readonly kind: 'elsewhere' }
 
-export const passed: AssertionResult = { kind: 'holds' }
-export const undecided = (missing: string): AssertionResult => ({ kind: 'undecidable', missing })
+export const passedAssertionResult: AssertionResult = { kind: 'holds' }
+export const createUndecidedResult = (missing: string): AssertionResult => ({ kind: 'undecidable', missing })
 
 export interface AssertedEntity {
-  readonly unit: AssertedUnit | 'keyspace' | 'datacenter or node'
+  readonly unit: AssertedFailureUnit | 'keyspace' | 'datacenter or node'
   readonly name: string
   readonly span: Span
 }
@@ -95,7 +95,7 @@ export function listAssertableNames(cluster: Cluster, unit: AssertedEntity['unit
   }
 }
 
-export function toFailureUnit(unit: AssertedUnit, name: string): FailureUnit {
+export function toFailureUnit(unit: AssertedFailureUnit, name: string): FailureUnit {
   const slash = name.indexOf('/')
   if (unit === 'rack') return { kind: 'rack', datacenter: name.slice(0, slash), rack: name.slice(slash + 1) }
   if (unit === 'tunnel') return { kind: 'tunnel', between: [name.slice(0, slash), name.slice(slash + 1)] }
@@ -103,7 +103,11 @@ export function toFailureUnit(unit: AssertedUnit, name: string): FailureUnit {
 }
 
 /** Explains why the known counts of nodes and racks may not be the real ones. */
-export function describeMissingTopology(cluster: Cluster, projection: ClusterProjection, unit: AssertedUnit): string {
+export function describeMissingTopology(
+  cluster: Cluster,
+  projection: ClusterAnalysisInput,
+  unit: AssertedFailureUnit,
+): string {
   const template = cluster.templates[0]
   const [unknown] = projection.unknown.filter(({ fact }) => unit === 'rack' || !fact.startsWith('rack of'))
   if (unknown) return `the files do not show the ${unknown.fact} (${unknown.why})`
@@ -112,7 +116,7 @@ export function describeMissingTopology(cluster: Cluster, projection: ClusterPro
 }
 
 /** Explains why the token ring is unknown. */
-export function describeMissingTokens({ topology }: ClusterProjection): string {
+export function describeMissingRingTokens({ topology }: ClusterAnalysisInput): string {
   const names = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(({ name }) => name)
   if (names.length === 0) return 'Foretell cannot compute the token ring for this partitioner'
   const nodes = `${names.length === 1 ? 'node' : 'nodes'} ${formatList(names, 4)}`

@@ -10,20 +10,24 @@ import { code } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { SurvivalAssertion, ValidAssertion } from '../model/project-config/assertion.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { getOutageSettings } from '../simulation/failure-timeline.ts'
 import { listAssertedRequests } from './asserted-requests.ts'
 import {
   type AssertionResult,
   checkEntityExists,
+  createUndecidedResult,
   listAssertedEntities,
-  passed,
+  passedAssertionResult,
   toFailureUnit,
-  undecided,
 } from './assertion-result.ts'
-import { evaluateReachability } from './reachability-assertion.ts'
-import { evaluateSurvival } from './survival-assertion.ts'
-import { evaluateHintDelivery, evaluateLocality, evaluateRebuild } from './time-assertions.ts'
+import { evaluateReachabilityAssertion } from './reachability-assertion.ts'
+import { evaluateSurvivalAssertion } from './survival-assertion.ts'
+import {
+  evaluateHintDeliveryAssertion,
+  evaluateLocalityAssertion,
+  evaluateRebuildAssertion,
+} from './time-assertions.ts'
 
 const getResultCache: (cluster: Cluster) => Map<string, AssertionResult> = memoize(() => new Map())
 
@@ -41,18 +45,18 @@ function evaluateUncached(cluster: Cluster, assertion: ValidAssertion): Assertio
     entity => checkEntityExists(cluster, entity.unit, entity.name) !== 'yes',
   )
   if (hasForeignEntity) return { kind: 'elsewhere' }
-  if (assertion.kind === 'reaches') return evaluateReachability(cluster, assertion)
-  if (assertion.kind === 'delivered') return evaluateHintDelivery(cluster, assertion)
-  if (assertion.kind === 'rebuilt') return evaluateRebuild(cluster, assertion)
+  if (assertion.kind === 'reaches') return evaluateReachabilityAssertion(cluster, assertion)
+  if (assertion.kind === 'delivered') return evaluateHintDeliveryAssertion(cluster, assertion)
+  if (assertion.kind === 'rebuilt') return evaluateRebuildAssertion(cluster, assertion)
   const keyspaces = assertion.keyspace
     ? cluster.keyspaces.filter(({ name }) => name === assertion.keyspace!.value)
     : cluster.keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
-  if (keyspaces.length === 0) return undecided('these files define no keyspace')
+  if (keyspaces.length === 0) return createUndecidedResult('these files define no keyspace')
   return findWorstResult(
     keyspaces.map(keyspace =>
       assertion.kind === 'survives'
         ? evaluateKeyspace(cluster, keyspace, assertion)
-        : evaluateLocality(cluster, keyspace, assertion),
+        : evaluateLocalityAssertion(cluster, keyspace, assertion),
     ),
   )
 }
@@ -62,17 +66,20 @@ function findWorstResult(results: readonly AssertionResult[]): AssertionResult {
   let smallest: Extract<AssertionResult, { kind: 'failed' }> | undefined
   for (const result of results)
     if (result.kind === 'failed' && (!smallest || result.size < smallest.size)) smallest = result
-  return smallest ?? results.find(({ kind }) => kind === 'undecidable') ?? passed
+  return smallest ?? results.find(({ kind }) => kind === 'undecidable') ?? passedAssertionResult
 }
 
 function evaluateKeyspace(cluster: Cluster, keyspace: Keyspace, assertion: SurvivalAssertion): AssertionResult {
   const replication = getRingReplication(keyspace)
-  if (!replication) return undecided(`the replication of keyspace ${code(keyspace)} is unknown`)
+  if (!replication) return createUndecidedResult(`the replication of keyspace ${code(keyspace)} is unknown`)
   const requests = listAssertedRequests(cluster, keyspace, replication, assertion)
-  if (!requests.ok) return undecided(requests.error)
-  const projection = projectCluster(cluster)
+  if (!requests.ok) return createUndecidedResult(requests.error)
+  const projection = getClusterAnalysisInput(cluster)
   const results = requests.value.map(request =>
-    evaluateSurvival({ cluster, projection, replication, request, keyspace: keyspace.name }, assertion.failure),
+    evaluateSurvivalAssertion(
+      { cluster, projection, replication, request, keyspace: keyspace.name },
+      assertion.failure,
+    ),
   )
   return findWorstResult([...results, ...evaluateHintCoverage(cluster, keyspace, assertion)])
 }
@@ -87,7 +94,7 @@ function evaluateHintCoverage(
   { failure: asserted, outageSeconds }: SurvivalAssertion,
 ): readonly AssertionResult[] {
   if (outageSeconds === undefined) return []
-  const { topology, network } = projectCluster(cluster)
+  const { topology, network } = getClusterAnalysisInput(cluster)
   const named = asserted.named.map(({ unit, name: unitName }) => toFailureUnit(unit, unitName.value))
   // Hints may be disabled for any one datacenter, so each is checked.
   const failures =

@@ -8,37 +8,49 @@ import {
   type Failure,
   formatTunnelName,
   type GatewayChain,
-  getTunnelKey,
-  listChainTunnels,
-  type Network,
+  getTunnelId,
+  listGatewayChainTunnels,
+  type NetworkModel,
   noFailure,
   resolveFailureUnits,
-  routeKind,
+  routeCodes,
 } from '../analysis/network/reachability.ts'
-import { getRoute } from '../analysis/network/route-table.ts'
+import { getRouteBetweenNodes } from '../analysis/network/route-table.ts'
 import type { ClusterTopology } from '../analysis/ring/cluster-topology.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
-import type { AssertedEndpoint, AssertedUnit, ReachabilityAssertion } from '../model/project-config/assertion.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
-import { type AssertionResult, describeMissingTopology, passed, toFailureUnit, undecided } from './assertion-result.ts'
+import type {
+  AssertedFailureUnit,
+  AssertedReachabilitySide,
+  ReachabilityAssertion,
+} from '../model/project-config/assertion.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import {
+  type AssertionResult,
+  createUndecidedResult,
+  describeMissingTopology,
+  passedAssertionResult,
+  toFailureUnit,
+} from './assertion-result.ts'
 
 interface ClusterNetwork {
   readonly topology: ClusterTopology
-  readonly network: Network
+  readonly network: NetworkModel
 }
 
 /** Two node indexes. */
 type NodePair = readonly [number, number]
 
-export function evaluateReachability(cluster: Cluster, assertion: ReachabilityAssertion): AssertionResult {
-  const projection = projectCluster(cluster)
+export function evaluateReachabilityAssertion(cluster: Cluster, assertion: ReachabilityAssertion): AssertionResult {
+  const projection = getClusterAnalysisInput(cluster)
   const { topology, network } = projection
   const { any, named } = assertion.failure
   const units = any.map(({ unit }) => unit)
   if (!network) {
     const dependsOnMesh = units.length === 0 || units.some(unit => unit === 'tunnel' || unit === 'gateway')
-    return dependsOnMesh ? undecided('no WireGuard files were found for the cluster') : passed
+    return dependsOnMesh
+      ? createUndecidedResult('no WireGuard files were found for the cluster')
+      : passedAssertionResult
   }
   const namedUnits = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
   const { failure } = resolveFailureUnits(topology, network, namedUnits)
@@ -47,10 +59,12 @@ export function evaluateReachability(cluster: Cluster, assertion: ReachabilityAs
     const result = evaluatePair({ topology, network }, pair, failure, units)
     if (result) return result
   }
-  if (!isClusterComplete(cluster)) return undecided(describeMissingTopology(cluster, projection, 'node'))
-  if (projection.isNetworkKnown) return passed
+  if (!isClusterComplete(cluster)) return createUndecidedResult(describeMissingTopology(cluster, projection, 'node'))
+  if (projection.isNetworkKnown) return passedAssertionResult
   // The assumption is a whole sentence, and the caller adds the final period.
-  return undecided(joinSentences('the network is only partly known.', network.assumptions[0]).replace(/\.$/, ''))
+  return createUndecidedResult(
+    joinSentences('the network is only partly known.', network.assumptions[0]).replace(/\.$/, ''),
+  )
 }
 
 function* listNodePairs(
@@ -65,12 +79,12 @@ function* listNodePairs(
       if (a !== b && !(isCrossDatacenter && topology.datacenterByNode[a] === topology.datacenterByNode[b])) yield [a, b]
 }
 
-function isDatacenter(topology: ClusterTopology, end: AssertedEndpoint): boolean {
+function isDatacenter(topology: ClusterTopology, end: AssertedReachabilitySide): boolean {
   if (end.kind === 'every' || end.unit !== undefined) return end.unit === 'datacenter'
   return topology.datacenters.includes(end.name.value)
 }
 
-function resolveNodes(topology: ClusterTopology, end: AssertedEndpoint): readonly number[] {
+function resolveNodes(topology: ClusterTopology, end: AssertedReachabilitySide): readonly number[] {
   const indexes = topology.nodes.map((_, i) => i)
   if (end.kind === 'every') return indexes
   const datacenter = topology.datacenters.indexOf(end.name.value)
@@ -86,7 +100,7 @@ function evaluatePair(
   mesh: ClusterNetwork,
   [a, b]: NodePair,
   failure: Failure,
-  units: readonly AssertedUnit[],
+  units: readonly AssertedFailureUnit[],
 ): AssertionResult | undefined {
   const { topology } = mesh
   const [from, to] = [topology.nodes[a]!, topology.nodes[b]!]
@@ -111,16 +125,16 @@ function evaluatePair(
  */
 function findDisconnectingUnit(
   { topology, network }: ClusterNetwork,
-  unit: AssertedUnit,
+  unit: AssertedFailureUnit,
   [from, to]: NodePair,
 ): string | undefined {
-  const routeId = getRoute(network.routes, from, to)
+  const routeId = getRouteBetweenNodes(network.routes, from, to)
   const formatTunnel = (key: number) => formatTunnelName(network.hosts, key)
-  if (routeId === routeKind.tunnel && unit === 'tunnel')
-    return formatTunnel(getTunnelKey(network.hosts.length, from, to))
+  if (routeId === routeCodes.tunnel && unit === 'tunnel')
+    return formatTunnel(getTunnelId(network.hosts.length, from, to))
   const chain = routeId < 0 ? undefined : network.chains[routeId]
   if (!chain) return undefined
-  if (unit === 'tunnel') return listChainTunnels(network, chain, from, to).map(formatTunnel)[0]
+  if (unit === 'tunnel') return listGatewayChainTunnels(network, chain, from, to).map(formatTunnel)[0]
   if (unit === 'gateway') return chain.via.map(host => network.hosts[host]!)[0]
   return findTransitUnit(topology, unit, chain, [from, to])
 }
@@ -130,7 +144,7 @@ function findDisconnectingUnit(
  */
 function findTransitUnit(
   topology: ClusterTopology,
-  unit: AssertedUnit,
+  unit: AssertedFailureUnit,
   { via }: GatewayChain,
   pair: NodePair,
 ): string | undefined {

@@ -11,7 +11,7 @@ import {
   type ResilienceRow,
 } from '../analysis/cut-sets/resilience-rows.ts'
 import { findSinglePointsOfFailure } from '../analysis/failure/failure-point-search.ts'
-import { hasScatteredEmptyReplicas, resolveRequest } from '../analysis/failure/resolved-request.ts'
+import { hasScatteredEmptyReplicas, resolveClientRequest } from '../analysis/failure/resolved-request.ts'
 import type { SinglePointOfFailure } from '../analysis/failure/single-points-of-failure.ts'
 import {
   type FailureUnit,
@@ -21,26 +21,26 @@ import {
   noFailure,
   resolveFailureUnits,
 } from '../analysis/network/reachability.ts'
-import { getRequirements } from '../analysis/requests/request-requirements.ts'
+import { getRequestRequirements } from '../analysis/requests/request-requirements.ts'
 import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
 import { memoize } from '../cache/memoize.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
-import type { AssertedFailure, AssertedUnit } from '../model/project-config/assertion.ts'
-import type { ClusterProjection } from '../simulation/cluster-projection.ts'
+import type { AssertedFailure, AssertedFailureUnit } from '../model/project-config/assertion.ts'
+import type { ClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { findCriticalNetworkUnits } from '../simulation/critical-network-units.ts'
-import { operationNouns } from '../simulation/operation-nouns.ts'
+import { requestOperationNouns } from '../simulation/operation-nouns.ts'
 import { evaluateAvailability, type RequestInCluster } from '../simulation/request-availability.ts'
-import { describeShortage } from '../simulation/shortage-messages.ts'
+import { describeReplicaShortage } from '../simulation/shortage-messages.ts'
 import { buildFailureQuery } from '../simulation/workload-tolerance.ts'
 import {
   type AssertionResult,
-  describeMissingTokens,
+  createUndecidedResult,
+  describeMissingRingTokens,
   describeMissingTopology,
-  passed,
+  passedAssertionResult,
   toFailureUnit,
-  undecided,
 } from './assertion-result.ts'
 
 /** A request that an assertion covers, on one keyspace. */
@@ -51,10 +51,10 @@ export interface AssertedRequest extends RequestInCluster {
 
 type UnitAllowance = AssertedFailure['any'][number]
 
-export function evaluateSurvival(context: AssertedRequest, { any, named }: AssertedFailure): AssertionResult {
+export function evaluateSurvivalAssertion(context: AssertedRequest, { any, named }: AssertedFailure): AssertionResult {
   const units = [...any, ...named].map(({ unit }) => unit)
   if (!context.projection.network && units.some(unit => unit === 'tunnel' || unit === 'gateway'))
-    return undecided('no WireGuard files were found for the cluster')
+    return createUndecidedResult('no WireGuard files were found for the cluster')
   const fixed = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
   const [only] = any
   return only && any.length === 1 && fixed.length === 0
@@ -64,7 +64,7 @@ export function evaluateSurvival(context: AssertedRequest, { any, named }: Asser
 
 // Any N units of one kind: decided by minimal cut sets
 
-const unitKindByUnit: { readonly [U in AssertedUnit]: FailureUnitKind } = {
+const unitKindByUnit: { readonly [U in AssertedFailureUnit]: FailureUnitKind } = {
   node: 'nodes',
   rack: 'racks',
   datacenter: 'datacenters',
@@ -75,7 +75,7 @@ const unitKindByUnit: { readonly [U in AssertedUnit]: FailureUnitKind } = {
 function evaluateByCutSets(context: AssertedRequest, { count, unit }: UnitAllowance): AssertionResult {
   const { cluster, projection, request } = context
   const row = findResilienceRow(context)
-  if (!row) return undecided(`the files include no node of datacenter ${request.client}`)
+  if (!row) return createUndecidedResult(`the files include no node of datacenter ${request.client}`)
   const cutSets = row.smallestFatal[unitKindByUnit[unit]]
   const isFullyKnown = areUnitsKnown(cluster, unit)
   const clientUnits = listClientUnits(projection, request.client, unit)
@@ -90,7 +90,7 @@ function evaluateByCutSets(context: AssertedRequest, { count, unit }: UnitAllowa
     const result = evaluateByEnumeration(context, rest > 0 ? [{ count: rest, unit }] : [], clientUnits)
     if (result.kind !== 'holds') return result
   }
-  if (!isFullyKnown) return undecided(describeMissingTopology(cluster, projection, unit))
+  if (!isFullyKnown) return createUndecidedResult(describeMissingTopology(cluster, projection, unit))
   return evaluateSearchBounds(context, cutSets, { count, unit })
 }
 
@@ -101,7 +101,7 @@ function evaluateByCutSets(context: AssertedRequest, { count, unit }: UnitAllowa
 function evaluateCutSets(
   context: AssertedRequest,
   { size, sets }: MinimalCutSets & { readonly size: number },
-  unit: AssertedUnit,
+  unit: AssertedFailureUnit,
   clientUnits: readonly FailureUnit[] | undefined,
 ): AssertionResult {
   const [set] = sets
@@ -111,7 +111,7 @@ function evaluateCutSets(
       set.map(name => toFailureUnit(unit, name)),
     )
   const mayFailOver = context.request.failover.length > 0 && clientUnits !== undefined && clientUnits.length <= size
-  return mayFailOver ? passed : reportUnnamedCutSet(context, size, unit)
+  return mayFailOver ? passedAssertionResult : reportUnnamedCutSet(context, size, unit)
 }
 
 /** In larger clusters, simulating one failure takes too long to enumerate many of them. */
@@ -127,10 +127,10 @@ function evaluateSearchBounds(
   allowance: UnitAllowance,
 ): AssertionResult {
   const { topology } = context.projection
-  if (size !== null && size <= allowance.count) return undecided(describeMissingFact(context))
-  if (atLeast === undefined || atLeast > allowance.count) return passed
+  if (size !== null && size <= allowance.count) return createUndecidedResult(describeMissingFact(context))
+  if (atLeast === undefined || atLeast > allowance.count) return passedAssertionResult
   if (topology.nodes.length <= maxNodesToEnumerate) return evaluateByEnumeration(context, [allowance], [])
-  return undecided(
+  return createUndecidedResult(
     `${topology.nodes.length} nodes with different sets of tunnels can fail in too many ways to simulate`,
   )
 }
@@ -155,7 +155,7 @@ function findResilienceRow({ cluster, projection, replication, request }: Assert
 }
 
 /** Returns true if the known counts of nodes and racks are the real ones. */
-function areUnitsKnown(cluster: Cluster, unit: AssertedUnit): boolean {
+function areUnitsKnown(cluster: Cluster, unit: AssertedFailureUnit): boolean {
   return (
     isClusterComplete(cluster) && (unit !== 'rack' || !cluster.datacenters.some(({ racksUnknown }) => racksUnknown))
   )
@@ -165,10 +165,10 @@ function areUnitsKnown(cluster: Cluster, unit: AssertedUnit): boolean {
  * Finds a single unit whose failure breaks the request regardless of the rest of the cluster. The result is certain
  * even if the cluster is only partly known.
  */
-function findSingleCutUnit({ cluster, projection, replication, request }: AssertedRequest, unit: AssertedUnit) {
+function findSingleCutUnit({ cluster, projection, replication, request }: AssertedRequest, unit: AssertedFailureUnit) {
   const { operation, level, commitLevel, client } = request
   const { paxos, version } = projection.simulated
-  const resolved = getRequirements(
+  const resolved = getRequestRequirements(
     { operation, level, datacenter: client, ...(commitLevel ? { commitLevel } : {}), ...(paxos ? { paxos } : {}) },
     replication,
     version,
@@ -194,10 +194,10 @@ function reportSingleFailure(
     tunnel: `tunnel ${name} is down`,
     gateway: `gateway ${name} is down`,
   }[kind]
-  return createFailedResult(context, { size: 1, outage, reason: describeShortage(short) })
+  return createFailedResult(context, { size: 1, outage, reason: describeReplicaShortage(short) })
 }
 
-function reportUnnamedCutSet(context: AssertedRequest, size: number, unit: AssertedUnit): AssertionResult {
+function reportUnnamedCutSet(context: AssertedRequest, size: number, unit: AssertedFailureUnit): AssertionResult {
   return createFailedResult(context, {
     size,
     outage:
@@ -213,9 +213,9 @@ function reportUnnamedCutSet(context: AssertedRequest, size: number, unit: Asser
  * cannot cover all of those nodes.
  */
 function listClientUnits(
-  { topology, network }: ClusterProjection,
+  { topology, network }: ClusterAnalysisInput,
   client: string,
-  unit: AssertedUnit,
+  unit: AssertedFailureUnit,
 ): FailureUnit[] | undefined {
   const index = topology.datacenters.indexOf(client)
   const nodes = (topology.nodesByDatacenter[index] ?? []).map(node => topology.nodes[node]!)
@@ -245,7 +245,7 @@ function evaluateByEnumeration(
   const { cluster, projection } = context
   const unknownAllowance = allowances.find(({ unit }) => !areUnitsKnown(cluster, unit))
   if (unknownAllowance && unknownAllowance.unit !== 'datacenter')
-    return undecided(describeMissingTopology(cluster, projection, unknownAllowance.unit))
+    return createUndecidedResult(describeMissingTopology(cluster, projection, unknownAllowance.unit))
   const pools = allowances.map(({ count, unit }) => ({ number: count, units: listUnits(projection, unit) }))
   const maxSize = allowances.reduce((sum, { count }) => sum + count, 0)
   let tried = 0
@@ -253,15 +253,17 @@ function evaluateByEnumeration(
   for (let size = 0; size <= maxSize; size++)
     for (const chosen of enumerateChoices(pools, size)) {
       if (++tried > maxEnumeratedFailures)
-        return undecided(`more than ${maxEnumeratedFailures} combinations of failures would have to be simulated`)
+        return createUndecidedResult(
+          `more than ${maxEnumeratedFailures} combinations of failures would have to be simulated`,
+        )
       const result = evaluateFailure(context, [...fixed, ...chosen])
       if (result.kind === 'failed') return result
       if (result.kind === 'undecidable') firstUndecided ??= result
     }
-  return firstUndecided ?? passed
+  return firstUndecided ?? passedAssertionResult
 }
 
-function listUnits({ topology, network }: ClusterProjection, unit: AssertedUnit): readonly FailureUnit[] {
+function listUnits({ topology, network }: ClusterAnalysisInput, unit: AssertedFailureUnit): readonly FailureUnit[] {
   switch (unit) {
     case 'node':
       return topology.nodes.map(({ name }) => ({ kind: 'node', name }))
@@ -314,27 +316,27 @@ function evaluateFailure(context: AssertedRequest, units: readonly FailureUnit[]
   const { failure, unknownUnits } = resolveFailureUnits(projection.topology, projection.network, units)
   // The failure of a tunnel that carries no traffic has no effect.
   if (unknownUnits.some(({ kind }) => kind !== 'tunnel'))
-    return undecided(describeMissingTopology(cluster, projection, 'node'))
+    return createUndecidedResult(describeMissingTopology(cluster, projection, 'node'))
   const outcome = evaluateAvailability(context, failure)
-  if (outcome.kind === 'unknown') return undecided(describeMissingFact(context))
-  if (outcome.kind === 'served') return passed
+  if (outcome.kind === 'unknown') return createUndecidedResult(describeMissingFact(context))
+  if (outcome.kind === 'served') return passedAssertionResult
   // If nodes are missing from the files, a request that already fails with all nodes up proves nothing about this
   // failure.
   if (!isClusterComplete(cluster) && evaluateAvailability(context, noFailure).kind !== 'served')
-    return undecided(describeMissingTopology(cluster, projection, 'node'))
+    return createUndecidedResult(describeMissingTopology(cluster, projection, 'node'))
   return createFailedResult(context, { size: units.length, outage: describeOutage(units), reason: outcome.reason })
 }
 
 /** Describes the unknown fact that would decide whether the request succeeds. */
 function describeMissingFact({ projection, replication, request }: AssertedRequest): string {
   const { operation, level, client } = request
-  const read = resolveRequest(projection.simulated, replication, { operation, level, datacenter: client })
+  const read = resolveClientRequest(projection.simulated, replication, { operation, level, datacenter: client })
   if (read?.emptyRead || (read && hasScatteredEmptyReplicas(read)))
     return joinSentences(
       msg`[datacenter|datacenters] ${read.emptyDatacenters} [is|are] joining`,
       'and may answer reads without data until `nodetool rebuild` has finished',
     )
-  return describeMissingTokens(projection)
+  return describeMissingRingTokens(projection)
 }
 
 interface Counterexample {
@@ -349,7 +351,7 @@ function createFailedResult(
   { size, outage, reason }: Counterexample,
 ): AssertionResult {
   const { operation, level, client } = request
-  const requests = `${operationNouns[operation]} of keyspace ${code(keyspace)} at ${level} from datacenter ${client}`
+  const requests = `${requestOperationNouns[operation]} of keyspace ${code(keyspace)} at ${level} from datacenter ${client}`
   const condition = size === 0 ? 'even with all nodes up' : `while ${outage}`
   return {
     kind: 'failed',

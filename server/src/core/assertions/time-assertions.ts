@@ -13,14 +13,19 @@ import { formatList } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { HintDeliveryAssertion, LocalityAssertion, RebuildAssertion } from '../model/project-config/assertion.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { forecastHints } from '../simulation/estimates/hint-forecast.ts'
 import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
 import { forecastRebuild } from '../simulation/estimates/streaming-forecast.ts'
-import { operationNouns } from '../simulation/operation-nouns.ts'
+import { requestOperationNouns } from '../simulation/operation-nouns.ts'
 import type { ClientRequest } from '../simulation/workload-requests.ts'
 import { listAssertedRequests } from './asserted-requests.ts'
-import { type AssertionResult, passed, toFailureUnit, undecided } from './assertion-result.ts'
+import {
+  type AssertionResult,
+  createUndecidedResult,
+  passedAssertionResult,
+  toFailureUnit,
+} from './assertion-result.ts'
 
 const createFailedResult = (reason: string, datacenters: readonly string[], keyspace?: string): AssertionResult => ({
   kind: 'failed',
@@ -32,22 +37,22 @@ const createFailedResult = (reason: string, datacenters: readonly string[], keys
 
 const formatLowerBound = (seconds: number) => formatEstimate({ value: seconds, unit: 's', relation: 'atLeast' })
 
-export function evaluateHintDelivery(
+export function evaluateHintDeliveryAssertion(
   cluster: Cluster,
   { failure, outageSeconds, withinSeconds }: HintDeliveryAssertion,
 ): AssertionResult {
-  const { topology, network } = projectCluster(cluster)
+  const { topology, network } = getClusterAnalysisInput(cluster)
   const units = failure.named.map(({ unit, name }) => toFailureUnit(unit, name.value))
   const result = forecastHints(cluster, resolveFailureUnits(topology, network, units).failure, outageSeconds)
-  if (!result.ok) return undecided(`the files do not state ${formatList(result.error)}`)
+  if (!result.ok) return createUndecidedResult(`the files do not state ${formatList(result.error)}`)
   const forecast = result.value
-  if (!forecast) return undecided('no workload in foretell.yaml has writesPerSecond and meanWriteSize')
+  if (!forecast) return createUndecidedResult('no workload in foretell.yaml has writesPerSecond and meanWriteSize')
   const { backlog, datacenter } = forecast
   if (backlog.needsRepair)
     return createFailedResult('some writes during the outage will get no hints, so a repair will be needed', [
       datacenter,
     ])
-  if (backlog.rate === undefined) return undecided('the files state no limit on the speed of hint delivery')
+  if (backlog.rate === undefined) return createUndecidedResult('the files state no limit on the speed of hint delivery')
   const time = `hint delivery will take ${formatLowerBound(backlog.deliverySeconds)}`
   return backlog.deliverySeconds > withinSeconds
     ? createFailedResult(time, [datacenter])
@@ -60,14 +65,19 @@ const streamingLimitNames = {
   interface: 'network interfaces of the nodes',
 } as const
 
-export function evaluateRebuild(cluster: Cluster, { failure, withinSeconds }: RebuildAssertion): AssertionResult {
+export function evaluateRebuildAssertion(
+  cluster: Cluster,
+  { failure, withinSeconds }: RebuildAssertion,
+): AssertionResult {
   const name = failure.named[0]!.name.value
   const datacenter = cluster.datacenters.find(candidate => candidate.name === name)!
   const forecast = forecastRebuild(cluster, datacenter)
   if (!forecast)
-    return undecided(`foretell.yaml does not state the load of datacenter ${name}, or no other datacenter is known`)
+    return createUndecidedResult(
+      `foretell.yaml does not state the load of datacenter ${name}, or no other datacenter is known`,
+    )
   const { minSeconds, limitedBy } = forecast
-  if (limitedBy === 'nothing known') return undecided('the files state no limit on the speed of streaming')
+  if (limitedBy === 'nothing known') return createUndecidedResult('the files state no limit on the speed of streaming')
   const time = `the rebuild will take ${formatLowerBound(minSeconds)}, limited by the ${streamingLimitNames[limitedBy]}`
   return minSeconds > withinSeconds ? createFailedResult(time, [name]) : { kind: 'unrefuted', detail: time }
 }
@@ -76,15 +86,19 @@ export function evaluateRebuild(cluster: Cluster, { failure, withinSeconds }: Re
  * Evaluates an assertion that requests stay in the client's datacenter. Only local consistency levels guarantee that.
  * At other levels a coordinator may contact any replica.
  */
-export function evaluateLocality(cluster: Cluster, keyspace: Keyspace, assertion: LocalityAssertion): AssertionResult {
+export function evaluateLocalityAssertion(
+  cluster: Cluster,
+  keyspace: Keyspace,
+  assertion: LocalityAssertion,
+): AssertionResult {
   const replication = getRingReplication(keyspace)
-  if (!replication) return undecided(`the replication of keyspace ${code(keyspace)} is unknown`)
+  if (!replication) return createUndecidedResult(`the replication of keyspace ${code(keyspace)} is unknown`)
   const requests = listAssertedRequests(cluster, keyspace, replication, assertion)
-  if (!requests.ok) return undecided(requests.error)
-  if (cluster.datacenters.length === 1) return passed
+  if (!requests.ok) return createUndecidedResult(requests.error)
+  if (cluster.datacenters.length === 1) return passedAssertionResult
   const nonLocal = requests.value.find(request => !isLocalRequest(request))
-  if (!nonLocal) return passed
-  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  if (!nonLocal) return passedAssertionResult
+  const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
   const timed = toTimedRequest(nonLocal, paxos)
   const time =
     timed &&
@@ -93,10 +107,12 @@ export function evaluateLocality(cluster: Cluster, keyspace: Keyspace, assertion
       { replication, failedReplicas: new Map(), localMillis: 0, getRoundTrip: () => 1, tokenAware: true },
       timed,
     )
-  const description = `${operationNouns[nonLocal.operation]} at ${nonLocal.level} from datacenter ${nonLocal.client}`
+  const description = `${requestOperationNouns[nonLocal.operation]} at ${nonLocal.level} from datacenter ${nonLocal.client}`
   if (time && time.minMillis > 0)
     return createFailedResult(`${description} will wait for another datacenter`, [nonLocal.client], keyspace.name)
-  return undecided(`${description} may be answered by another datacenter (only LOCAL_* levels always stay local)`)
+  return createUndecidedResult(
+    `${description} may be answered by another datacenter (only LOCAL_* levels always stay local)`,
+  )
 }
 
 function isLocalRequest({ level, commitLevel }: ClientRequest): boolean {

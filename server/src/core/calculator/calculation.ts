@@ -48,43 +48,43 @@ export function defineCalculation<Shape extends z.core.$ZodLooseShape>(
   }
 }
 
-export const nonNegativeNumber = z.number('a number').check(z.minimum(0, 'a number that is 0 or greater'))
-export const positiveNumber = z.number('a number').check(z.positive('a number greater than 0'))
-export const nonNegativeInteger = z
+export const nonNegativeNumberSchema = z.number('a number').check(z.minimum(0, 'a number that is 0 or greater'))
+export const positiveNumberSchema = z.number('a number').check(z.positive('a number greater than 0'))
+export const nonNegativeIntegerSchema = z
   .number('an integer')
   .check(z.int('an integer'), z.minimum(0, 'a number that is 0 or greater'))
-export const positiveInteger = nonNegativeInteger.check(z.positive('a number greater than 0'))
-export const fractionInput = nonNegativeNumber.check(z.maximum(1, 'a fraction from 0 to 1'))
-export const booleanInput = z.boolean('true or false')
-export const nameInput = z.string('a name')
-export const countByDatacenter = z.record(
+export const positiveIntegerSchema = nonNegativeIntegerSchema.check(z.positive('a number greater than 0'))
+export const fractionInputSchema = nonNegativeNumberSchema.check(z.maximum(1, 'a fraction from 0 to 1'))
+export const booleanInputSchema = z.boolean('true or false')
+export const nameInputSchema = z.string('a name')
+export const countByDatacenterSchema = z.record(
   z.string(),
-  nonNegativeInteger,
+  nonNegativeIntegerSchema,
   'an object with a number for each datacenter, such as {"dc1": 3}',
 )
-export const versionInput = z._default(
+export const versionInputSchema = z._default(
   z.enum(allVersionSeries as unknown as [VersionSeries, ...VersionSeries[]], `one of ${allVersionSeries.join(', ')}`),
   latestStableSeries,
 )
-export const consistencyLevelInput = z.enum(consistencyLevels, `one of ${consistencyLevels.join(', ')}`)
+export const consistencyLevelInputSchema = z.enum(consistencyLevels, `one of ${consistencyLevels.join(', ')}`)
 
 /** Creates the schema of the Cassandra settings that the user may override. Each key includes its unit. */
-export const createSettingsInput = () =>
+export const createSettingOverridesSchema = () =>
   z._default(
     z.strictObject(
       {
-        hintThrottleKiB: z.optional(nonNegativeNumber),
-        hintThreads: z.optional(positiveInteger),
-        hintWindowS: z.optional(nonNegativeNumber),
-        hintsPerHostBytes: z.optional(nonNegativeNumber),
-        hintsEnabled: z.optional(booleanInput),
-        phi: z.optional(positiveNumber),
-        compactionMiBps: z.optional(nonNegativeNumber),
-        streamOutBps: z.optional(nonNegativeNumber),
-        interDcBps: z.optional(nonNegativeNumber),
-        entireBps: z.optional(nonNegativeNumber),
-        entireInterDcBps: z.optional(nonNegativeNumber),
-        writeTimeoutMs: z.optional(nonNegativeNumber),
+        hintThrottleKiB: z.optional(nonNegativeNumberSchema),
+        hintThreads: z.optional(positiveIntegerSchema),
+        hintWindowS: z.optional(nonNegativeNumberSchema),
+        hintsPerHostBytes: z.optional(nonNegativeNumberSchema),
+        hintsEnabled: z.optional(booleanInputSchema),
+        phi: z.optional(positiveNumberSchema),
+        compactionMiBps: z.optional(nonNegativeNumberSchema),
+        streamOutBps: z.optional(nonNegativeNumberSchema),
+        interDcBps: z.optional(nonNegativeNumberSchema),
+        entireBps: z.optional(nonNegativeNumberSchema),
+        entireInterDcBps: z.optional(nonNegativeNumberSchema),
+        writeTimeoutMs: z.optional(nonNegativeNumberSchema),
       },
       'an object',
     ),

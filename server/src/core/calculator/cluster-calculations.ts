@@ -4,7 +4,7 @@ import * as z from 'zod/mini'
 import { computeOwnershipAfterRemoval, computeReadLoad } from '../analysis/estimates/load-redistribution.ts'
 import {
   computeRepairMargin,
-  computeValidationRate,
+  computeRepairValidationRate,
   estimateRepairCycleSeconds,
 } from '../analysis/estimates/repair-cycle.ts'
 import {
@@ -17,19 +17,19 @@ import { buildTokenRing } from '../analysis/ring/token-ring.ts'
 import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import {
-  booleanInput,
+  booleanInputSchema,
   type CalculationStep,
   type CalculationValue,
-  consistencyLevelInput,
-  countByDatacenter,
-  createSettingsInput,
+  consistencyLevelInputSchema,
+  countByDatacenterSchema,
+  createSettingOverridesSchema,
   defineCalculation,
-  nameInput,
-  nonNegativeNumber,
-  positiveInteger,
-  positiveNumber,
+  nameInputSchema,
+  nonNegativeNumberSchema,
+  positiveIntegerSchema,
+  positiveNumberSchema,
   SettingDefaults,
-  versionInput,
+  versionInputSchema,
 } from './calculation.ts'
 
 const tokenInput = z.string('a decimal token as a string').check(z.refine(isDecimal, 'a decimal token as a string'))
@@ -40,19 +40,24 @@ function isDecimal(text: string): boolean {
   return digits.length > 0 && digits.length < 40 && [...digits].every(char => char >= '0' && char <= '9')
 }
 
-export const loadCalculation = defineCalculation(
+export const readLoadCalculation = defineCalculation(
   () => ({
     nodes: z.array(
       z.object(
-        { name: nameInput, dc: nameInput, rack: nameInput, tokens: z.array(tokenInput, 'a list of tokens') },
+        {
+          name: nameInputSchema,
+          dc: nameInputSchema,
+          rack: nameInputSchema,
+          tokens: z.array(tokenInput, 'a list of tokens'),
+        },
         'an object with name, dc, rack and tokens',
       ),
       'a list of nodes',
     ),
-    replication: countByDatacenter,
-    lost: z._default(z.array(nameInput, 'a list of node names'), []),
-    clientDatacenter: nameInput,
-    level: consistencyLevelInput,
+    replication: countByDatacenterSchema,
+    lost: z._default(z.array(nameInputSchema, 'a list of node names'), []),
+    clientDatacenter: nameInputSchema,
+    level: consistencyLevelInputSchema,
   }),
   inputs => {
     const nodes = inputs.nodes.map(
@@ -106,14 +111,14 @@ export const loadCalculation = defineCalculation(
 
 export const stalenessCalculation = defineCalculation(
   () => ({
-    n: positiveInteger,
-    r: positiveInteger,
-    w: positiveInteger,
+    n: positiveIntegerSchema,
+    r: positiveIntegerSchema,
+    w: positiveIntegerSchema,
     versions: z._default(
-      z.union([positiveInteger, z.array(positiveInteger)], 'a positive integer or a list of them'),
+      z.union([positiveIntegerSchema, z.array(positiveIntegerSchema)], 'a positive integer or a list of them'),
       [1, 2, 5],
     ),
-    roundTripMs: z.optional(nonNegativeNumber),
+    roundTripMs: z.optional(nonNegativeNumberSchema),
   }),
   ({ n, r, w, versions, roundTripMs }) => {
     const quorum = { replicas: n, read: Math.min(r, n), written: Math.min(w, n) }
@@ -148,8 +153,8 @@ export const stalenessCalculation = defineCalculation(
   },
 )
 
-export const skewCalculation = defineCalculation(
-  () => ({ skewMs: nonNegativeNumber, conflictingWritesPerS: z.optional(nonNegativeNumber) }),
+export const clockSkewCalculation = defineCalculation(
+  () => ({ skewMs: nonNegativeNumberSchema, conflictingWritesPerS: z.optional(nonNegativeNumberSchema) }),
   ({ skewMs, conflictingWritesPerS }) => {
     const atRisk = conflictingWritesPerS === undefined ? null : estimateMisorderedWrites(skewMs, conflictingWritesPerS)
     const steps: CalculationStep[] = [
@@ -169,16 +174,16 @@ export const skewCalculation = defineCalculation(
 
 export const repairCalculation = defineCalculation(
   () => ({
-    release: versionInput,
-    nodes: positiveInteger,
-    rf: positiveInteger,
-    dataBytes: nonNegativeNumber,
-    intervalS: z.optional(nonNegativeNumber),
-    gcGraceS: z._default(nonNegativeNumber, defaultGcGraceSeconds),
-    validationBps: z.optional(positiveNumber),
-    sequential: z._default(booleanInput, false),
-    primaryRange: z._default(booleanInput, true),
-    settings: createSettingsInput(),
+    release: versionInputSchema,
+    nodes: positiveIntegerSchema,
+    rf: positiveIntegerSchema,
+    dataBytes: nonNegativeNumberSchema,
+    intervalS: z.optional(nonNegativeNumberSchema),
+    gcGraceS: z._default(nonNegativeNumberSchema, defaultGcGraceSeconds),
+    validationBps: z.optional(positiveNumberSchema),
+    sequential: z._default(booleanInputSchema, false),
+    primaryRange: z._default(booleanInputSchema, true),
+    settings: createSettingOverridesSchema(),
   }),
   inputs => {
     const { intervalS, gcGraceS, settings: overrides } = inputs
@@ -188,7 +193,7 @@ export const repairCalculation = defineCalculation(
       nodes: inputs.nodes,
       rf: inputs.rf,
       bytesPerNode: inputs.dataBytes,
-      validationRate: computeValidationRate(
+      validationRate: computeRepairValidationRate(
         inputs.release,
         inputs.validationBps,
         defaults.getNumber(throughput, 'compaction_throughput'),

@@ -13,30 +13,30 @@ import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import {
   type CalculationStep,
-  countByDatacenter,
-  createSettingsInput,
+  countByDatacenterSchema,
+  createSettingOverridesSchema,
   defineCalculation,
-  nameInput,
-  nonNegativeNumber,
-  positiveInteger,
+  nameInputSchema,
+  nonNegativeNumberSchema,
+  positiveIntegerSchema,
   SettingDefaults,
-  versionInput,
+  versionInputSchema,
 } from './calculation.ts'
 
 export const hintsCalculation = defineCalculation(
   () => ({
-    release: versionInput,
-    nodes: countByDatacenter,
-    replication: countByDatacenter,
-    lost: countByDatacenter,
-    writeDatacenters: z.optional(z.array(nameInput, 'a list of datacenters')),
-    writesPerS: nonNegativeNumber,
-    mutationBytes: nonNegativeNumber,
-    outageS: nonNegativeNumber,
-    roundTripMs: z._default(nonNegativeNumber, 0),
-    gcGraceS: z._default(nonNegativeNumber, defaultGcGraceSeconds),
-    diskFreeBytes: z.optional(nonNegativeNumber),
-    settings: createSettingsInput(),
+    release: versionInputSchema,
+    nodes: countByDatacenterSchema,
+    replication: countByDatacenterSchema,
+    lost: countByDatacenterSchema,
+    writeDatacenters: z.optional(z.array(nameInputSchema, 'a list of datacenters')),
+    writesPerS: nonNegativeNumberSchema,
+    mutationBytes: nonNegativeNumberSchema,
+    outageS: nonNegativeNumberSchema,
+    roundTripMs: z._default(nonNegativeNumberSchema, 0),
+    gcGraceS: z._default(nonNegativeNumberSchema, defaultGcGraceSeconds),
+    diskFreeBytes: z.optional(nonNegativeNumberSchema),
+    settings: createSettingOverridesSchema(),
   }),
   inputs => {
     const { nodes, lost, outageS, gcGraceS, diskFreeBytes, settings: overrides } = inputs
@@ -142,7 +142,10 @@ function describeBacklog(backlog: HintBacklog): readonly CalculationStep[] {
 }
 
 export const hintSizeCalculation = defineCalculation(
-  () => ({ mutationBytes: nonNegativeNumber, gcGraceS: z._default(nonNegativeNumber, defaultGcGraceSeconds) }),
+  () => ({
+    mutationBytes: nonNegativeNumberSchema,
+    gcGraceS: z._default(nonNegativeNumberSchema, defaultGcGraceSeconds),
+  }),
   ({ mutationBytes, gcGraceS }) => {
     const bytes = computeHintBytes(mutationBytes, gcGraceS)
     return {
@@ -155,10 +158,10 @@ export const hintSizeCalculation = defineCalculation(
 
 export const batchlogCalculation = defineCalculation(
   () => ({
-    release: versionInput,
-    nodes: positiveInteger,
-    throttleKiB: z.optional(nonNegativeNumber),
-    settings: createSettingsInput(),
+    release: versionInputSchema,
+    nodes: positiveIntegerSchema,
+    throttleKiB: z.optional(nonNegativeNumberSchema),
+    settings: createSettingOverridesSchema(),
   }),
   ({ release: series, nodes, throttleKiB, settings: overrides }) => {
     const defaults = new SettingDefaults(series)

@@ -6,12 +6,12 @@ import * as z from 'zod/mini'
 import {
   computeDigestMismatchMillis,
   computeMinLatency,
-  getMillisWithinTimeout,
+  getMillisSubjectToTimeout,
   type LatencyModel,
+  latencyModelOperations,
   type MinLatency,
   sumRoundTrips,
   type TimedRequest,
-  timedOperations,
 } from '../analysis/estimates/minimum-latency.ts'
 import {
   computeConvictionSeconds,
@@ -21,37 +21,40 @@ import {
 } from '../analysis/failure/failure-detection.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import {
-  booleanInput,
+  booleanInputSchema,
   type CalculationStep,
-  consistencyLevelInput,
-  countByDatacenter,
+  consistencyLevelInputSchema,
+  countByDatacenterSchema,
   defineCalculation,
-  fractionInput,
-  nameInput,
-  nonNegativeNumber,
-  positiveNumber,
+  fractionInputSchema,
+  nameInputSchema,
+  nonNegativeNumberSchema,
+  positiveNumberSchema,
 } from './calculation.ts'
 
 const requestShape = {
-  replication: countByDatacenter,
+  replication: countByDatacenterSchema,
   links: z._default(
     z.array(
       z.object(
-        { between: z.tuple([nameInput, nameInput], 'a list of two datacenter names'), roundTripMs: nonNegativeNumber },
+        {
+          between: z.tuple([nameInputSchema, nameInputSchema], 'a list of two datacenter names'),
+          roundTripMs: nonNegativeNumberSchema,
+        },
         'an object with between and roundTripMs',
       ),
       'a list of links',
     ),
     [],
   ),
-  clientDatacenter: nameInput,
-  operation: z.enum(timedOperations, `one of ${timedOperations.join(', ')}`),
-  level: z.optional(consistencyLevelInput),
+  clientDatacenter: nameInputSchema,
+  operation: z.enum(latencyModelOperations, `one of ${latencyModelOperations.join(', ')}`),
+  level: z.optional(consistencyLevelInputSchema),
   serial: z.optional(z.enum(['SERIAL', 'LOCAL_SERIAL'], 'SERIAL or LOCAL_SERIAL')),
   paxos: z._default(z.enum(['v1', 'v2'], 'v1 or v2'), 'v1'),
-  intraMs: z._default(nonNegativeNumber, 0),
-  down: z._default(countByDatacenter, {}),
-  tokenAware: z._default(booleanInput, true),
+  intraMs: z._default(nonNegativeNumberSchema, 0),
+  down: z._default(countByDatacenterSchema, {}),
+  tokenAware: z._default(booleanInputSchema, true),
   readRepair: z._default(z.enum(['blocking', 'none'], 'blocking or none'), 'blocking'),
 }
 type RequestInputs = z.output<z.ZodMiniObject<typeof requestShape, z.core.$strip>>
@@ -138,7 +141,7 @@ export const latencyCalculation = defineCalculation(
 )
 
 export const timeoutCalculation = defineCalculation(
-  () => ({ ...requestShape, timeoutMs: nonNegativeNumber }),
+  () => ({ ...requestShape, timeoutMs: nonNegativeNumberSchema }),
   inputs => {
     const { timeoutMs } = inputs
     const request = toTimedRequest(inputs)
@@ -147,7 +150,7 @@ export const timeoutCalculation = defineCalculation(
       const values = { floorMs: null, timeoutMs, verdict: 'unavailable', headroomMs: null }
       return { values, steps: [unavailableStep], assumptions: [] }
     }
-    const floorMs = getMillisWithinTimeout(time, request)
+    const floorMs = getMillisSubjectToTimeout(time, request)
     const alwaysTimesOut = floorMs >= timeoutMs
     const latencyText = floorMs > 0 ? `${formatEstimate(atLeastMillis(floorMs))} of round trips` : noDelayText
     return {
@@ -168,7 +171,7 @@ export const timeoutCalculation = defineCalculation(
 )
 
 export const detourCalculation = defineCalculation(
-  () => ({ legsMs: z.array(nonNegativeNumber, 'a list of round-trip times') }),
+  () => ({ legsMs: z.array(nonNegativeNumberSchema, 'a list of round-trip times') }),
   ({ legsMs }) => {
     const roundTripMs = sumRoundTrips(legsMs)
     return {
@@ -181,11 +184,11 @@ export const detourCalculation = defineCalculation(
 
 export const failureDetectionCalculation = defineCalculation(
   () => ({
-    phi: z._default(positiveNumber, 8),
-    freshWindow: z._default(booleanInput, false),
-    requestsPerS: z.optional(nonNegativeNumber),
-    shareNeedingLost: z._default(fractionInput, 1),
-    timeoutMs: z.optional(nonNegativeNumber),
+    phi: z._default(positiveNumberSchema, 8),
+    freshWindow: z._default(booleanInputSchema, false),
+    requestsPerS: z.optional(nonNegativeNumberSchema),
+    shareNeedingLost: z._default(fractionInputSchema, 1),
+    timeoutMs: z.optional(nonNegativeNumberSchema),
   }),
   ({ phi, freshWindow, requestsPerS, shareNeedingLost, timeoutMs }) => {
     const convictedS = computeConvictionSeconds(phi)

@@ -9,7 +9,12 @@ import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import { findClosestName } from '../strings/closest-name.ts'
 import type { Calculation, CalculationResult } from './calculation.ts'
-import { loadCalculation, repairCalculation, skewCalculation, stalenessCalculation } from './cluster-calculations.ts'
+import {
+  clockSkewCalculation,
+  readLoadCalculation,
+  repairCalculation,
+  stalenessCalculation,
+} from './cluster-calculations.ts'
 import { batchlogCalculation, hintSizeCalculation, hintsCalculation } from './hint-calculations.ts'
 import {
   detourCalculation,
@@ -38,9 +43,9 @@ const calculations: { readonly [name: string]: Calculation & { readonly summary:
   streaming: { ...streamingCalculation, summary: 'Time to stream data to a node' },
   sources: { ...streamSourcesCalculation, summary: 'Maximum number of nodes that stream to a node' },
   disk: { ...diskUsageCalculation, summary: 'Disk usage of the remaining nodes after one leaves' },
-  load: { ...loadCalculation, summary: 'Read load on the remaining nodes during an outage' },
+  load: { ...readLoadCalculation, summary: 'Read load on the remaining nodes during an outage' },
   staleness: { ...stalenessCalculation, summary: 'Whether a read can miss the latest write' },
-  skew: { ...skewCalculation, summary: 'Writes that clock skew can put in the wrong order' },
+  skew: { ...clockSkewCalculation, summary: 'Writes that clock skew can put in the wrong order' },
   repair: { ...repairCalculation, summary: 'Whether a repair cycle finishes within gc_grace_seconds' },
 }
 

@@ -13,28 +13,28 @@ import {
 import { getTunnelOverhead } from '../analysis/network/tunnel-mtu.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import {
-  booleanInput,
+  booleanInputSchema,
   type CalculationStep,
-  createSettingsInput,
+  createSettingOverridesSchema,
   defineCalculation,
-  fractionInput,
-  nonNegativeInteger,
-  nonNegativeNumber,
-  positiveInteger,
-  positiveNumber,
+  fractionInputSchema,
+  nonNegativeIntegerSchema,
+  nonNegativeNumberSchema,
+  positiveIntegerSchema,
+  positiveNumberSchema,
   SettingDefaults,
-  versionInput,
+  versionInputSchema,
 } from './calculation.ts'
 
-const efficiencyInput = z._default(fractionInput.check(z.positive('a fraction greater than 0')), 1)
+const efficiencyInput = z._default(fractionInputSchema.check(z.positive('a fraction greater than 0')), 1)
 
 export const wanTrafficCalculation = defineCalculation(
   () => ({
-    writesPerS: nonNegativeNumber,
-    mutationBytes: nonNegativeNumber,
-    linkBps: z.optional(positiveNumber),
+    writesPerS: nonNegativeNumberSchema,
+    mutationBytes: nonNegativeNumberSchema,
+    linkBps: z.optional(positiveNumberSchema),
     linkEfficiency: efficiencyInput,
-    roundTripMs: z.optional(nonNegativeNumber),
+    roundTripMs: z.optional(nonNegativeNumberSchema),
   }),
   ({ writesPerS, mutationBytes, linkBps, linkEfficiency, roundTripMs }) => {
     const bytesPerS = computeWriteTraffic(writesPerS, mutationBytes, linkEfficiency)
@@ -70,8 +70,8 @@ export const wanTrafficCalculation = defineCalculation(
 export const tunnelEfficiencyCalculation = defineCalculation(
   () => ({
     mtu: z.number('an MTU in bytes').check(z.int('an integer'), z.minimum(576, 'an MTU of at least 576 bytes')),
-    v6: z._default(booleanInput, false),
-    timestamps: z._default(booleanInput, true),
+    v6: z._default(booleanInputSchema, false),
+    timestamps: z._default(booleanInputSchema, true),
   }),
   ({ mtu, v6, timestamps }) => {
     const value = computeTunnelEfficiency(mtu, getTunnelOverhead(v6 ? 6 : 4), timestamps)
@@ -96,17 +96,17 @@ const bottleneckLabels = {
 
 export const streamingCalculation = defineCalculation(
   () => ({
-    release: versionInput,
-    bytes: nonNegativeNumber,
-    senders: positiveInteger,
-    receivers: z._default(positiveInteger, 1),
-    interDatacenter: z._default(booleanInput, false),
-    entireFraction: z._default(fractionInput, 0),
-    linkBps: z.optional(positiveNumber),
+    release: versionInputSchema,
+    bytes: nonNegativeNumberSchema,
+    senders: positiveIntegerSchema,
+    receivers: z._default(positiveIntegerSchema, 1),
+    interDatacenter: z._default(booleanInputSchema, false),
+    entireFraction: z._default(fractionInputSchema, 0),
+    linkBps: z.optional(positiveNumberSchema),
     linkEfficiency: efficiencyInput,
-    nicBps: z.optional(positiveNumber),
-    windowS: z.optional(nonNegativeNumber),
-    settings: createSettingsInput(),
+    nicBps: z.optional(positiveNumberSchema),
+    windowS: z.optional(nonNegativeNumberSchema),
+    settings: createSettingOverridesSchema(),
   }),
   inputs => {
     const { settings: overrides, linkBps, windowS } = inputs
@@ -154,7 +154,11 @@ export const streamingCalculation = defineCalculation(
   },
 )
 
-const datacenterInputs = { racks: positiveInteger, nodesPerRack: positiveInteger, rf: positiveInteger }
+const datacenterInputs = {
+  racks: positiveIntegerSchema,
+  nodesPerRack: positiveIntegerSchema,
+  rf: positiveIntegerSchema,
+}
 
 export const streamSourcesCalculation = defineCalculation(
   () => ({
@@ -163,8 +167,8 @@ export const streamSourcesCalculation = defineCalculation(
       'bootstrap, replace, rebuild or decommission',
     ),
     ...datacenterInputs,
-    numTokens: z._default(positiveInteger, 16),
-    sourceNodes: z.optional(nonNegativeInteger),
+    numTokens: z._default(positiveIntegerSchema, 16),
+    sourceNodes: z.optional(nonNegativeIntegerSchema),
   }),
   ({ operation, racks, nodesPerRack, rf, numTokens, sourceNodes }) => {
     const senders = countMaxSenders(
@@ -183,9 +187,9 @@ export const streamSourcesCalculation = defineCalculation(
 export const diskUsageCalculation = defineCalculation(
   () => ({
     ...datacenterInputs,
-    dataBytes: nonNegativeNumber,
-    removed: z._default(nonNegativeInteger, 1),
-    volumeBytes: z.optional(positiveNumber),
+    dataBytes: nonNegativeNumberSchema,
+    removed: z._default(nonNegativeIntegerSchema, 1),
+    volumeBytes: z.optional(positiveNumberSchema),
   }),
   ({ racks, nodesPerRack, rf, dataBytes, removed, volumeBytes }) => {
     const bytesAfter = computeBytesAfterRemoval({ racks, nodesPerRack, rf }, dataBytes, removed)

@@ -8,7 +8,7 @@ import { isSince } from './cassandra-version.ts'
 import { getSettingsCatalog } from './settings-catalog.ts'
 import type { VersionSeries } from './versions/version-series.ts'
 
-export interface ClassSetting {
+export interface ClassSettingSpec {
   /** The Java type that the class must implement. The catalog lists bundled classes under this name. */
   readonly role: string
   /** The package in which Cassandra looks up an unqualified class name. */
@@ -32,9 +32,9 @@ export interface ClassSetting {
 const authPackage = 'org.apache.cassandra.auth.'
 const locatorPackage = 'org.apache.cassandra.locator.'
 const securityPackage = 'org.apache.cassandra.security.'
-const compressorSetting: ClassSetting = { role: 'ICompressor', package: 'org.apache.cassandra.io.compress.' }
+const compressorSetting: ClassSettingSpec = { role: 'ICompressor', package: 'org.apache.cassandra.io.compress.' }
 
-const classSettings: { readonly [setting: string]: ClassSetting } = {
+const classSettings: { readonly [setting: string]: ClassSettingSpec } = {
   partitioner: {
     role: 'IPartitioner',
     package: 'org.apache.cassandra.dht.',
@@ -93,17 +93,20 @@ const fixedClasses: { readonly [setting: string]: readonly string[] } = {
 }
 
 /** Returns the class requirements of a setting, or undefined if the setting does not name a class with a role. */
-export function findClassSetting(setting: string): ClassSetting | undefined {
+export function findClassSettingSpec(setting: string): ClassSettingSpec | undefined {
   return Object.hasOwn(classSettings, setting) ? classSettings[setting] : undefined
 }
 
 /** Returns the simple names of the bundled classes that a version series can instantiate for a setting. */
-export function listBundledClasses(series: VersionSeries, { role, uninstantiable }: ClassSetting): readonly string[] {
+export function listBundledClasses(
+  series: VersionSeries,
+  { role, uninstantiable }: ClassSettingSpec,
+): readonly string[] {
   return (getSettingsCatalog(series).bundled[role] ?? []).filter(name => !uninstantiable?.includes(name))
 }
 
 /** Returns whether a version series resolves a class by its simple name. */
-export function acceptsSimpleClassName(series: VersionSeries, { simpleNameSince }: ClassSetting): boolean {
+export function acceptsSimpleClassName(series: VersionSeries, { simpleNameSince }: ClassSettingSpec): boolean {
   return simpleNameSince === undefined || isSince(series, simpleNameSince)
 }
 
@@ -113,7 +116,7 @@ export function acceptsSimpleClassName(series: VersionSeries, { simpleNameSince 
  */
 export function listSuggestedClasses(series: VersionSeries, setting: string): readonly string[] {
   if (Object.hasOwn(fixedClasses, setting)) return fixedClasses[setting]!
-  const classSetting = findClassSetting(setting)
+  const classSetting = findClassSettingSpec(setting)
   if (!classSetting) return []
   return listBundledClasses(series, classSetting)
     .filter(name => !classSetting.internal?.includes(name))

@@ -43,13 +43,13 @@ export function isSince(series: VersionSeries, first: VersionSeries): boolean {
   return compareSeries(series, first) >= 0
 }
 
-export function isBefore(series: VersionSeries, end: VersionSeries): boolean {
+export function isSeriesBefore(series: VersionSeries, end: VersionSeries): boolean {
   return compareSeries(series, end) < 0
 }
 
 /** Returns whether `series` is in the range from `first` (inclusive) to `end` (exclusive). */
-export function isBetween(series: VersionSeries, first: VersionSeries, end: VersionSeries): boolean {
-  return isSince(series, first) && isBefore(series, end)
+export function isSeriesBetween(series: VersionSeries, first: VersionSeries, end: VersionSeries): boolean {
+  return isSince(series, first) && isSeriesBefore(series, end)
 }
 
 export function listSeriesSince(first: VersionSeries): readonly VersionSeries[] {
@@ -57,11 +57,11 @@ export function listSeriesSince(first: VersionSeries): readonly VersionSeries[] 
 }
 
 export function listSeriesBefore(end: VersionSeries): readonly VersionSeries[] {
-  return allVersionSeries.filter(series => isBefore(series, end))
+  return allVersionSeries.filter(series => isSeriesBefore(series, end))
 }
 
 export function listSeriesBetween(first: VersionSeries, end: VersionSeries): readonly VersionSeries[] {
-  return allVersionSeries.filter(series => isBetween(series, first, end))
+  return allVersionSeries.filter(series => isSeriesBetween(series, first, end))
 }
 
 /**
@@ -82,16 +82,16 @@ export function createSeriesLookup<T>(
 
 /** Returns whether every candidate series of a version is older than `end`. */
 export function isCertainlyBefore({ candidates }: CassandraVersion, end: VersionSeries): boolean {
-  return candidates.every(series => isBefore(series, end))
+  return candidates.every(series => isSeriesBefore(series, end))
 }
 
 /** Returns whether every candidate series of a version is `first` or newer. */
-export function isCertainlySince({ candidates }: CassandraVersion, first: VersionSeries): boolean {
+export function isVersionCertainlySince({ candidates }: CassandraVersion, first: VersionSeries): boolean {
   return candidates.every(series => isSince(series, first))
 }
 
 /** Parses a version such as `4.1`, `4.1.10` or `3.0`. Returns undefined if Foretell does not support its series. */
-export function parseVersion(text: string): CassandraVersion | undefined {
+export function parseCassandraVersion(text: string): CassandraVersion | undefined {
   const match = /^v?(\d+\.\d+)(?:\.(\d+))?(?:[-.].*)?$/.exec(text.trim())
   if (!match) return undefined
   const isLegacy = match[1] === legacyVersion.version

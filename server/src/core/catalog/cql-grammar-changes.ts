@@ -27,9 +27,9 @@ const removedIn = {
 } as const satisfies Record<string, VersionSeries>
 
 /** CHECK constraints that are compared with a value. */
-export const comparisonConstraints: ReadonlySet<string> = new Set(['length', 'octet_length', 'regexp'])
+export const cqlComparisonConstraints: ReadonlySet<string> = new Set(['length', 'octet_length', 'regexp'])
 /** CHECK constraints that take no comparison. */
-export const unaryConstraints: ReadonlySet<string> = new Set(['json', 'not_null'])
+export const unaryCqlConstraints: ReadonlySet<string> = new Set(['json', 'not_null'])
 
 export type CqlConstruct = keyof typeof addedIn | keyof typeof removedIn
 

@@ -9,7 +9,7 @@ import type { VersionSeries } from './versions/version-series.ts'
 export const locatorPackage = 'org.apache.cassandra.locator.'
 
 /** The status of a replication strategy class in CREATE KEYSPACE and ALTER KEYSPACE. */
-export type StrategyStatus =
+export type ReplicationStrategyStatus =
   | 'usable'
   | 'internal'
   | 'removed'
@@ -19,9 +19,9 @@ export type StrategyStatus =
   | 'not-found'
 
 interface StrategyHistory {
-  readonly status: StrategyStatus
+  readonly status: ReplicationStrategyStatus
   /** Later statuses, each with the version series from which it applies. */
-  readonly changes?: readonly (readonly [VersionSeries, StrategyStatus])[]
+  readonly changes?: readonly (readonly [VersionSeries, ReplicationStrategyStatus])[]
 }
 
 const strategies: Readonly<Record<string, StrategyHistory>> = {
@@ -36,7 +36,7 @@ const strategies: Readonly<Record<string, StrategyHistory>> = {
  * Strips Cassandra's locator package from a class name. Returns undefined for a class in another package, about which
  * nothing is known.
  */
-export function getSimpleStrategyName(className: string): string | undefined {
+export function stripLocatorPackage(className: string): string | undefined {
   if (!className.includes('.')) return className
   return className.startsWith(locatorPackage) ? className.slice(locatorPackage.length) : undefined
 }
@@ -45,8 +45,11 @@ export function getSimpleStrategyName(className: string): string | undefined {
  * Returns the status of a strategy class (simple or qualified name, case-sensitive) in a version series. The status is
  * `unknown` for classes outside the packages of Cassandra and Java.
  */
-export function getStrategyStatus(className: string, series: VersionSeries): StrategyStatus | 'unknown' {
-  const name = getSimpleStrategyName(className)
+export function getReplicationStrategyStatus(
+  className: string,
+  series: VersionSeries,
+): ReplicationStrategyStatus | 'unknown' {
+  const name = stripLocatorPackage(className)
   if (name === undefined) return /^java(?:x)?\./.test(className) ? 'no-strategy' : 'unknown'
   const history = Object.hasOwn(strategies, name) ? strategies[name] : undefined
   if (!history) return 'not-found'

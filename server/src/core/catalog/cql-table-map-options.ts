@@ -4,11 +4,11 @@
  *
  * Records which options and values each version accepts, according to the validators in its jars.
  */
-import { isBefore, isSince } from './cassandra-version.ts'
+import { isSeriesBefore, isSince } from './cassandra-version.ts'
 import type { VersionSeries } from './versions/version-series.ts'
 
 /** The type of an option's value. Cassandra's validators receive every value as a string. */
-export type MapOptionType =
+export type CqlMapOptionType =
   | {
       readonly kind: 'integer'
       readonly min: number
@@ -39,7 +39,7 @@ export type MapOptionType =
   | { readonly kind: 'any' }
 
 interface MapOption {
-  readonly value: MapOptionType
+  readonly value: CqlMapOptionType
   readonly since?: VersionSeries
   /** The first version series that no longer has the option. */
   readonly until?: VersionSeries
@@ -119,12 +119,12 @@ const strategies: Readonly<Record<string, MapOptions>> = {
   },
 }
 
-type OptionsBySeries = (series: VersionSeries) => ReadonlyMap<string, MapOptionType>
+type OptionsBySeries = (series: VersionSeries) => ReadonlyMap<string, CqlMapOptionType>
 
 /** Returns a memoized function that selects the options available in a version series. */
 function indexBySeries(options: MapOptions): OptionsBySeries {
   const isAvailable = ({ since, until }: MapOption, series: VersionSeries) =>
-    (!since || isSince(series, since)) && (!until || isBefore(series, until))
+    (!since || isSince(series, since)) && (!until || isSeriesBefore(series, until))
   const cache = new Map<VersionSeries, ReadonlyMap<string, MapOption['value']>>()
   const selectOptions = (series: VersionSeries) =>
     new Map(
@@ -144,7 +144,7 @@ const optionsByStrategy = new Map(
 )
 
 /** Returns the options, except `class`, of a bundled compaction strategy given by its simple name. */
-export function getCompactionOptions(strategy: string, series: VersionSeries): ReadonlyMap<string, MapOptionType> {
+export function getCompactionOptions(strategy: string, series: VersionSeries): ReadonlyMap<string, CqlMapOptionType> {
   return optionsByStrategy.get(strategy)!(series)
 }
 
@@ -152,11 +152,11 @@ export function getCompactionOptions(strategy: string, series: VersionSeries): R
 export const sizeTieredDefaults = { bucketLow: 0.5, bucketHigh: 1.5, minThreshold: 4, maxThreshold: 32 } as const
 
 /** The first version series that rejects options under which the size of a level in bytes overflows a Java long. */
-export const levelSizeCheckSince: VersionSeries = '5.0'
+export const lcsLevelSizeCheckSince: VersionSeries = '5.0'
 /** The exponent applied to `fanout_size` to compute the size of the highest level. */
 export const maxCompactionLevel = 8
 /** Returns the default of `sstable_size_in_mb` that the level size check assumes. */
-export const getLevelCheckSstableSize = (series: VersionSeries): number => (isSince(series, '6.0') ? 160 : 1)
+export const getLcsCheckDefaultSstableSize = (series: VersionSeries): number => (isSince(series, '6.0') ? 160 : 1)
 
 /** The default of `target_sstable_size`. `min_sstable_size` must be less than 70% of the target size. */
 export const defaultTargetSstableBytes = 1_073_741_824
@@ -211,7 +211,10 @@ const optionsByCompressor = new Map(
 )
 
 /** Returns the options, except `class`, of a bundled compressor given by its simple name. */
-export function getCompressionOptions(compressor: string, series: VersionSeries): ReadonlyMap<string, MapOptionType> {
+export function getCompressionOptions(
+  compressor: string,
+  series: VersionSeries,
+): ReadonlyMap<string, CqlMapOptionType> {
   return optionsByCompressor.get(compressor)!(series)
 }
 
@@ -245,7 +248,7 @@ export const getFastPathOptions = indexBySeries({
 })
 
 /** The fast path kinds that take no further options and do not check any. */
-export const optionlessFastPaths: ReadonlySet<string> = new Set(['simple', 'inherit_keyspace', 'up'])
+export const optionlessFastPathKinds: ReadonlySet<string> = new Set(['simple', 'inherit_keyspace', 'up'])
 
 /**
  * Returns the sub-options of a map-valued table option, or undefined if they depend on a class that is not bundled with
@@ -255,7 +258,7 @@ export function findTableMapOptions(
   option: string,
   className: string | undefined,
   series: VersionSeries,
-): ReadonlyMap<string, MapOptionType> | undefined {
+): ReadonlyMap<string, CqlMapOptionType> | undefined {
   const simpleName = className?.split('.').at(-1) ?? ''
   switch (option) {
     case 'compaction':

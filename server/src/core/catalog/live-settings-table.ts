@@ -2,9 +2,9 @@
  * Settings that can be changed on a running node, and the command for each. Generated from the source of each version
  * by `UPDATE=1 npm run conformance:live-settings`. Do not edit: corrections go into setting-activation-table.ts.
  */
-import type { ActivationTable } from './setting-activation-table.ts'
+import type { SettingActivationTable } from './setting-activation-table.ts'
 
-export const liveSettings: ActivationTable = {
+export const liveSettings: SettingActivationTable = {
   allow_filtering_enabled: { '4.1': 'GuardrailsMBean.setAllowFilteringEnabled' },
   alter_table_enabled: { '5.0': 'GuardrailsMBean.setAlterTableEnabled' },
   auto_optimise_full_repair_streams: { '4.0': 'StorageServiceMBean.setAutoOptimiseFullRepairStreams' },

@@ -300,7 +300,7 @@ function getOwn<T>(table: { readonly [name: string]: T }, name: string): T | und
 }
 
 /** Returns the description of an option in an options class. */
-export function findOptionDescription(className: string, key: string): string | undefined {
+export function findNestedSettingDescription(className: string, key: string): string | undefined {
   const outerClass = className.split('.')[0]!
   for (const name of [className, outerClass, ...(getOwn(baseClasses, className) ?? [])]) {
     const description = getOwn(getOwn(optionDescriptions, name) ?? {}, key)
@@ -310,7 +310,7 @@ export function findOptionDescription(className: string, key: string): string | 
 }
 
 /** Returns the description of a parameter, given the simple name of the class that reads it. */
-export function findParameterDescription(className: string, key: string): string | undefined {
+export function findClassParameterDescription(className: string, key: string): string | undefined {
   return getOwn(getOwn(parameterDescriptions, className) ?? {}, key)
 }
 
@@ -320,7 +320,7 @@ export function listClassParameters(className: string): readonly string[] {
 }
 
 /** Returns the description of a free-form key. */
-export function findPathDescription(path: readonly string[]): string | undefined {
+export function findFreeFormSettingDescription(path: readonly string[]): string | undefined {
   const withWildcard = (index: number) => path.map((key, i) => (i === index ? '*' : key)).join('.')
   for (const pattern of [path.join('.'), ...path.map((_, i) => withWildcard(i)).slice(1)]) {
     const description = getOwn(pathDescriptions, pattern)
@@ -330,7 +330,7 @@ export function findPathDescription(path: readonly string[]): string | undefined
 }
 
 /** Returns the documented free-form keys directly below a path. */
-export function listFreeFormKeys(path: readonly string[]): readonly string[] {
+export function listFreeFormSettingKeys(path: readonly string[]): readonly string[] {
   return Object.keys(pathDescriptions).flatMap(pattern => {
     const parts = pattern.split('.')
     const matches = parts.length === path.length + 1 && path.every((key, i) => parts[i] === key || parts[i] === '*')

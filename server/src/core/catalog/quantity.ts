@@ -62,13 +62,13 @@ export function findQuantityType(type: string): QuantityType | undefined {
 }
 
 /** Returns all units of a kind, in ascending order. */
-export function listUnits(kind: QuantityKind): readonly string[] {
+export function listQuantityUnits(kind: QuantityKind): readonly string[] {
   return Object.keys(unitSizes[kind])
 }
 
 /** Returns the units that a type accepts, in ascending order. */
-export function listAcceptedUnits(type: QuantityType): readonly string[] {
-  const units = listUnits(type.kind)
+export function listAcceptedQuantityUnits(type: QuantityType): readonly string[] {
+  const units = listQuantityUnits(type.kind)
   return units.slice(units.indexOf(type.minUnit))
 }
 
@@ -107,7 +107,7 @@ export function toBaseAmount(quantity: bigint, unit: string, kind: QuantityKind)
 export function formatQuantity(amount: number, type: QuantityType): string {
   const base = type.kind === 'duration' ? BigInt(Math.round(amount * 1e6)) : BigInt(Math.round(amount))
   const sizes = unitSizes[type.kind]
-  for (const unit of [...listAcceptedUnits(type)].reverse()) {
+  for (const unit of [...listAcceptedQuantityUnits(type)].reverse()) {
     const size = sizes[unit]!
     if (base !== 0n && base % size === 0n) return `${base / size}${unit}`
   }

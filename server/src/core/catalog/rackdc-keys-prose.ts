@@ -4,14 +4,14 @@
  * The wording is original to this project. It is based on the snitch classes and the comments in Cassandra's default
  * file.
  */
-export interface RackdcKey {
+export interface RackdcKeyDoc {
   readonly key: string
   readonly description: string
   /** The Cassandra classes that read the key. */
   readonly source: string
 }
 
-export const rackdcKeys: readonly RackdcKey[] = [
+export const rackdcKeys: readonly RackdcKeyDoc[] = [
   {
     key: 'dc',
     description:

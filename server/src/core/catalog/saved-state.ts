@@ -11,11 +11,13 @@ import type { VersionSeries } from './versions/version-series.ts'
  * `refuses`: the node will not start. `starts-empty`: it does not recognize any of its data. `keeps`: the change has no
  * effect.
  */
-export type MismatchBehavior = 'refuses' | 'starts-empty' | 'keeps'
+export type SavedStateMismatchBehavior = 'refuses' | 'starts-empty' | 'keeps'
 
-export type SavedProperty = 'cluster_name' | 'partitioner' | 'num_tokens' | 'datacenter' | 'rack'
+export type SavedStateProperty = 'cluster_name' | 'partitioner' | 'num_tokens' | 'datacenter' | 'rack'
 
-const behaviors: { readonly [F in SavedProperty]: (series: VersionSeries) => MismatchBehavior | undefined } = {
+const behaviors: {
+  readonly [F in SavedStateProperty]: (series: VersionSeries) => SavedStateMismatchBehavior | undefined
+} = {
   cluster_name: createSeriesLookup({ '3.11': 'refuses' }),
   partitioner: createSeriesLookup({ '3.11': 'refuses', '5.0': 'starts-empty', '6.0': 'refuses' }),
   num_tokens: createSeriesLookup({ '3.11': 'refuses', '6.0': 'keeps' }),
@@ -23,7 +25,10 @@ const behaviors: { readonly [F in SavedProperty]: (series: VersionSeries) => Mis
   rack: createSeriesLookup({ '3.11': 'refuses', '6.0': 'keeps' }),
 }
 
-export function getMismatchBehavior(series: VersionSeries, property: SavedProperty): MismatchBehavior {
+export function getSavedStateMismatchBehavior(
+  series: VersionSeries,
+  property: SavedStateProperty,
+): SavedStateMismatchBehavior {
   return behaviors[property](series)!
 }
 

@@ -23,9 +23,9 @@ type ActivationMethod =
  * Keyed by the latest setting name (dotted for nested settings), then by the version series from which the entry
  * applies.
  */
-export type ActivationTable = Readonly<Record<string, { readonly [L in VersionSeries]?: ActivationMethod }>>
+export type SettingActivationTable = Readonly<Record<string, { readonly [L in VersionSeries]?: ActivationMethod }>>
 
-export const activationOverrides: ActivationTable = {
+export const settingActivationOverrides: SettingActivationTable = {
   // These changes involve more than a restart of one node: they affect its data, its peers or its clients.
   allocate_tokens_for_keyspace: { '3.11': 'ignored' },
   allocate_tokens_for_local_replication_factor: { '4.0': 'ignored' },

@@ -2,7 +2,7 @@
 
 import { createSeriesLookup } from './cassandra-version.ts'
 import { liveSettings } from './live-settings-table.ts'
-import { activationOverrides } from './setting-activation-table.ts'
+import { settingActivationOverrides } from './setting-activation-table.ts'
 import { getLatestSettingName } from './settings-catalog.ts'
 import type { VersionSeries } from './versions/version-series.ts'
 
@@ -23,7 +23,7 @@ export function getSettingActivation(series: VersionSeries, name: string): Setti
   const generatedEntry = Object.hasOwn(liveSettings, dottedName) ? liveSettings[dottedName]! : {}
   const method =
     createSeriesLookup(
-      Object.hasOwn(activationOverrides, latestName) ? activationOverrides[latestName]! : generatedEntry,
+      Object.hasOwn(settingActivationOverrides, latestName) ? settingActivationOverrides[latestName]! : generatedEntry,
     )(series) ?? 'restart'
   switch (method) {
     case 'restart':

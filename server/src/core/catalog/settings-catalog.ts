@@ -6,7 +6,7 @@
  * queries.
  */
 import { isSince } from './cassandra-version.ts'
-import { catalogData } from './versions/all-catalogs.ts'
+import { settingsCatalogData } from './versions/all-catalogs.ts'
 import { allVersionSeries, type VersionSeries } from './versions/version-series.ts'
 
 export type CatalogValue =
@@ -17,7 +17,7 @@ export type CatalogValue =
   | readonly CatalogValue[]
   | { readonly [key: string]: CatalogValue }
 
-export interface PropertySchema {
+export interface SettingSchema {
   /** The simple name of the Java type. Nested option classes and enums use their names in the catalog. */
   readonly type: string
   /** The type arguments of a list, set or map, or the element type of an array. */
@@ -35,7 +35,7 @@ export interface PropertySchema {
   readonly setter?: true
 }
 
-export interface PropertyRename {
+export interface SettingReplacement {
   /** The current name. */
   readonly by: string
   /** Omitted if the type is the same as under the current name. */
@@ -50,8 +50,8 @@ export interface ClassSchema {
   readonly abstract?: true
   /** The class extends a map, so it accepts any key. */
   readonly map?: true
-  readonly properties: { readonly [name: string]: PropertySchema }
-  readonly replaced?: { readonly [oldName: string]: PropertyRename }
+  readonly properties: { readonly [name: string]: SettingSchema }
+  readonly replaced?: { readonly [oldName: string]: SettingReplacement }
 }
 
 export interface SettingsCatalog {
@@ -79,7 +79,7 @@ export interface SettingsCatalog {
   }
 }
 
-const catalogs = catalogData as unknown as { readonly [L in VersionSeries]: SettingsCatalog }
+const catalogs = settingsCatalogData as unknown as { readonly [L in VersionSeries]: SettingsCatalog }
 
 export function getSettingsCatalog(series: VersionSeries): SettingsCatalog {
   return catalogs[series]
@@ -106,28 +106,28 @@ export function acceptsDottedKeys(series: VersionSeries): boolean {
   return isSince(series, '4.1')
 }
 
-export interface ResolvedProperty {
+export interface ResolvedSettingSchema {
   /**
    * The name under which the version stores the value. It differs from the requested name only if that is a legacy
    * name.
    */
   readonly name: string
-  readonly property: PropertySchema
+  readonly property: SettingSchema
   /** The conversion from a legacy name's value to the current one. Omitted for a current name. */
-  readonly renamed?: PropertyRename
+  readonly renamed?: SettingReplacement
   /** The type that the value must have in the file. */
   readonly type: string
   readonly of?: readonly (string | null)[]
 }
 
-const propertyCache = new Map<VersionSeries, Map<string, Map<string, ResolvedProperty>>>()
+const propertyCache = new Map<VersionSeries, Map<string, Map<string, ResolvedSettingSchema>>>()
 
 /** Resolves a key of a class as the version's YAML loader does. Returns undefined if the loader rejects the key. */
-export function findConfigProperty(
+export function findConfigClassProperty(
   series: VersionSeries,
   className: string,
   key: string,
-): ResolvedProperty | undefined {
+): ResolvedSettingSchema | undefined {
   let classes = propertyCache.get(series)
   if (!classes) {
     classes = new Map()
@@ -141,12 +141,12 @@ export function findConfigProperty(
   return property
 }
 
-function resolveProperty(schema: ClassSchema, key: string): ResolvedProperty | undefined {
+function resolveProperty(schema: ClassSchema, key: string): ResolvedSettingSchema | undefined {
   const renamed = getOwn(schema.replaced, key)
   const name = renamed?.by ?? key
   const property = getOwn(schema.properties, name)
   if (!property) return undefined
-  const result: ResolvedProperty = { name, property, type: renamed?.type ?? property.type }
+  const result: ResolvedSettingSchema = { name, property, type: renamed?.type ?? property.type }
   if (property.of && !renamed) return { ...result, of: property.of }
   return renamed ? { ...result, renamed } : result
 }
@@ -155,11 +155,14 @@ function resolveProperty(schema: ClassSchema, key: string): ResolvedProperty | u
  * Resolves a top-level key to a path of properties, splitting it at dots if the series allows that. Returns undefined
  * if any segment is unknown.
  */
-export function findPropertyPath(series: VersionSeries, key: string): readonly ResolvedProperty[] | undefined {
-  const direct = findConfigProperty(series, rootConfigClass, key)
+export function findSettingSchemaPath(
+  series: VersionSeries,
+  key: string,
+): readonly ResolvedSettingSchema[] | undefined {
+  const direct = findConfigClassProperty(series, rootConfigClass, key)
   if (direct) return [direct]
   if (!key.includes('.') || !acceptsDottedKeys(series)) return undefined
-  const steps: ResolvedProperty[] = []
+  const steps: ResolvedSettingSchema[] = []
   let className = rootConfigClass
   for (const segment of splitLikeJava(key)) {
     // The loader does not resolve legacy names inside a dotted key.
@@ -180,7 +183,7 @@ function splitLikeJava(key: string): string[] {
 
 /** Returns whether a version series accepts a top-level key. */
 export function acceptsSetting(series: VersionSeries, key: string): boolean {
-  return findPropertyPath(series, key) !== undefined
+  return findSettingSchemaPath(series, key) !== undefined
 }
 
 /** Returns the version series that accept a top-level key, oldest first. */
@@ -190,7 +193,7 @@ export function listSeriesWithSetting(key: string): readonly VersionSeries[] {
 
 export interface LegacySettingName {
   readonly name: string
-  readonly renamed: PropertyRename
+  readonly renamed: SettingReplacement
   /** The first version series in which the name is a legacy name. */
   readonly since: VersionSeries
 }
@@ -266,7 +269,7 @@ function resolveSettingName(series: VersionSeries, name: string): string | undef
   const properties = catalogs[series].classes[rootConfigClass]?.properties
   return (
     names.find(alias => getOwn(properties, alias) !== undefined) ??
-    names.find(alias => findConfigProperty(series, rootConfigClass, alias) !== undefined)
+    names.find(alias => findConfigClassProperty(series, rootConfigClass, alias) !== undefined)
   )
 }
 

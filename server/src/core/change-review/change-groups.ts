@@ -4,10 +4,10 @@
  * with its old and new value.
  */
 
-import { type Change, type ChangeEffect, changeEffects } from '../changes/change.ts'
+import { type ChangeEffect, changeEffects, type RevisionChange } from '../changes/change.ts'
 import type { MovedData } from '../changes/moved-data.ts'
 import { groupBy } from '../collections/group-by.ts'
-import type { Finding, Occurrence } from '../findings/finding.ts'
+import type { Finding, FindingOccurrence } from '../findings/finding.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatDecimal } from '../format/text-format.ts'
 import type { Node } from '../model/node/node.ts'
@@ -17,7 +17,7 @@ import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ChangeReport } from './change-report.ts'
 
-export interface ChangeRow {
+export interface ChangeReportRow {
   /** Absent if no rule reports the change. */
   readonly finding?: Finding
   /** The finding's message, or else the difference: `phi_convict_threshold: 12 → 6 on db1 and db2`. */
@@ -29,7 +29,7 @@ export interface ChangeGroup {
   /** The `state` group holds findings that no change explains. */
   readonly kind: ChangeEffect | 'state'
   readonly title: string
-  readonly rows: readonly ChangeRow[]
+  readonly rows: readonly ChangeReportRow[]
 }
 
 const groupTitles: { readonly [T in ChangeEffect]: string } = {
@@ -47,8 +47,8 @@ const groupTitles: { readonly [T in ChangeEffect]: string } = {
  * last.
  */
 export function groupChanges({ changes, added }: ChangeReport): readonly ChangeGroup[] {
-  const reported = new Set<Change>()
-  const groups = new Map<ChangeEffect | 'state', ChangeRow[]>(
+  const reported = new Set<RevisionChange>()
+  const groups = new Map<ChangeEffect | 'state', ChangeReportRow[]>(
     [...changeEffects, 'state' as const].map(key => [key, []]),
   )
   const byLine = groupBy(changes, ({ span }) => getLineKey(span))
@@ -77,7 +77,7 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
   )
 }
 
-const sectionNames: { readonly [K in Change['kind']]?: string } = {
+const sectionNames: { readonly [K in RevisionChange['kind']]?: string } = {
   wireguard: 'WireGuard settings',
   'java-option': 'JVM options',
 }
@@ -86,7 +86,7 @@ const sectionNames: { readonly [K in Change['kind']]?: string } = {
  * Returns the top-level setting that contains a change, or the program that the change configures. Any other change is
  * its own section.
  */
-const getSection = ({ kind, key }: Change) =>
+const getSection = ({ kind, key }: RevisionChange) =>
   kind === 'setting' ? key.split('.')[0]! : (sectionNames[kind] ?? `${kind} ${key}`)
 
 function refersToNode({ rule, occurrences }: Finding, node: Node): boolean {
@@ -102,7 +102,7 @@ function listTopLevelSettings({ occurrences }: Finding): readonly string[] {
   return [...new Set(allEntities.flatMap(entity => (entity.kind === 'setting' ? [entity.name.split('.')[0]!] : [])))]
 }
 
-function chooseGroup({ rule, effect, severity }: Finding, change: Change | undefined): ChangeEffect | 'state' {
+function chooseGroup({ rule, effect, severity }: Finding, change: RevisionChange | undefined): ChangeEffect | 'state' {
   if (effect === 'refuses') return 'refused'
   if (!rule.startsWith('change/')) return 'state'
   if (effect === 'loses-data') return 'loses-data'
@@ -121,19 +121,19 @@ function getLineKey(span: Span): string {
  * Describes changes to one section on the same nodes. A single change is described in full, and several are listed by
  * name.
  */
-function describeChanges(changes: readonly Change[]): string {
-  const [first] = changes as readonly [Change]
+function describeChanges(changes: readonly RevisionChange[]): string {
+  const [first] = changes as readonly [RevisionChange]
   if (changes.length === 1) return describeChange(first)
   const names = changes.map(({ kind, key }) => (kind === 'setting' ? key.slice(key.indexOf('.') + 1) : key))
   return msg`Changes to ${getSection(first)}${formatOnNodes(first)}: ${names}.`
 }
 
-const formatOnNodes = ({ nodes }: Change): string => (nodes.length > 0 ? msg` on [node|nodes] ${nodes}` : '')
+const formatOnNodes = ({ nodes }: RevisionChange): string => (nodes.length > 0 ? msg` on [node|nodes] ${nodes}` : '')
 
 /**
  * Describes one change, such as `max_hint_window: 3h → 30m on db1 and 5 more`, with the command that applies it sooner.
  */
-function describeChange(change: Change): string {
+function describeChange(change: RevisionChange): string {
   const { kind, key, before, after, command } = change
   switch (kind) {
     case 'node-added':
@@ -151,7 +151,7 @@ function describeChange(change: Change): string {
   }
 }
 
-function describeValueChange(change: Change): string {
+function describeValueChange(change: RevisionChange): string {
   const { kind, before, after } = change
   const [subject, onNodes] = [formatChangeKey(change), formatOnNodes(change)]
   if (before === after) return `${subject} changes${onNodes}. The values are not shown.`
@@ -162,14 +162,14 @@ function describeValueChange(change: Change): string {
   return `${subject}: ${before ?? 'not set'} → ${after ?? 'not set'}${onNodes}.`
 }
 
-function formatChangeKey({ kind, key }: Change): string {
+function formatChangeKey({ kind, key }: RevisionChange): string {
   if (kind === 'release') return 'Cassandra version'
   if (kind !== 'table-option') return key
   const separator = key.lastIndexOf(' ')
   return `${key.slice(separator + 1)} of table ${code(key.slice(0, separator))}`
 }
 
-/** Describes how to use a `Change.command`, which is a nodetool command, a JMX operation or a CQL statement. */
+/** Describes how to use a `RevisionChange.command`, which is a nodetool command, a JMX operation or a CQL statement. */
 function describeLiveCommand(command: string): string {
   const jmxPrefix = 'JMX: '
   if (command.startsWith(jmxPrefix))
@@ -213,7 +213,7 @@ export function summarizeChangeReport(report: ChangeReport): string {
 }
 
 /** Lists the names of the nodes that the given occurrences of findings refer to. */
-export function listAffectedNodes(occurrences: readonly Occurrence[]): readonly string[] {
+export function listAffectedNodes(occurrences: readonly FindingOccurrence[]): readonly string[] {
   const allEntities = occurrences.flatMap(({ entities, relatedEntities }) => [...entities, ...relatedEntities])
   return [...new Set(allEntities.flatMap(entity => (entity.kind === 'node' ? [entity.name as string] : [])))]
 }

@@ -9,7 +9,7 @@ import { formatList, pluralize } from '../format/text-format.ts'
 import { formatRuleReference } from '../help/documentation-url.ts'
 import { summarizeToleranceChanges } from '../reports/tolerance-changes.ts'
 import { toOneBasedRange } from '../source/one-based-range.ts'
-import { type ChangeRow, describeStreamedAmount, groupChanges, summarizeChangeReport } from './change-groups.ts'
+import { type ChangeReportRow, describeStreamedAmount, groupChanges, summarizeChangeReport } from './change-groups.ts'
 import type { ChangeReport } from './change-report.ts'
 
 /** GitHub rejects comments of more than 65,536 characters. */
@@ -55,7 +55,7 @@ export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: st
 
 const escapeCell = (text: string) => renderMarkdownText(text)
 
-function renderRow({ finding, text, span }: ChangeRow, formatPath: (path: string) => string): string {
+function renderRow({ finding, text, span }: ChangeReportRow, formatPath: (path: string) => string): string {
   const occurrenceCount = finding ? finding.occurrences.length : 1
   const first = formatCodeSpan(`${formatPath(span.file.path)}:${toOneBasedRange(span).start.line}`)
   const location = occurrenceCount > 1 ? `${first} and ${occurrenceCount - 1} more` : first

@@ -4,20 +4,20 @@
  * that has to move.
  */
 
-import type { Change } from '../changes/change.ts'
-import { listChanges } from '../changes/list-changes.ts'
+import type { RevisionChange } from '../changes/change.ts'
+import { listRevisionChanges } from '../changes/list-changes.ts'
 import { computeMovedData, type MovedData } from '../changes/moved-data.ts'
 import { listResilienceChanges, type ResilienceChange } from '../changes/resilience-changes.ts'
 import type { Finding } from '../findings/finding.ts'
 import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
 import { getEffectOnRunningNode } from '../rules/effect-on-running-node.ts'
-import { type MissingFact, projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput, type MissingFact } from '../simulation/cluster-projection.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { compareRevisions } from '../workspace/compare-revisions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ChangeReport {
-  readonly changes: readonly Change[]
+  readonly changes: readonly RevisionChange[]
   readonly added: readonly Finding[]
   readonly fixed: readonly Finding[]
   readonly resilience: readonly ResilienceChange[]
@@ -32,7 +32,7 @@ export function buildChangeReport(before: Snapshot, after: Snapshot, today: stri
   const { comparison, added, fixed } = compareRevisions(before, after, today)
   const { clusters } = comparison
   return {
-    changes: listChanges(comparison).map(change => ({ ...change, span: resolveOrigin(change.span) })),
+    changes: listRevisionChanges(comparison).map(change => ({ ...change, span: resolveOrigin(change.span) })),
     added: added.map(finding => {
       const effect = getEffectOnRunningNode(finding)
       return effect === finding.effect ? finding : { ...finding, effect }
@@ -41,6 +41,6 @@ export function buildChangeReport(before: Snapshot, after: Snapshot, today: stri
     resilience: clusters.flatMap(listResilienceChanges),
     moved: clusters.flatMap(computeMovedData),
     procedures: recognizeProcedures(before, after, comparison),
-    unknown: clusters.flatMap(({ after: cluster }) => projectCluster(cluster).unknown),
+    unknown: clusters.flatMap(({ after: cluster }) => getClusterAnalysisInput(cluster).unknown),
   }
 }

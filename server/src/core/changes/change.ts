@@ -19,7 +19,7 @@ import type { Span } from '../source/span.ts'
 export const changeEffects = ['refused', 'loses-data', 'ordered', 'moves-data', 'restart', 'live', 'ignored'] as const
 export type ChangeEffect = (typeof changeEffects)[number]
 
-export type ChangeKind =
+export type RevisionChangeKind =
   /** A setting of cassandra.yaml. `key` is its newest name, with dots if it is nested. */
   | 'setting'
   /** The location of a node. `key` is `datacenter` or `rack`. */
@@ -39,8 +39,8 @@ export type ChangeKind =
   /** A key of an interface or a peer. Examples of `key`: `wg0 MTU`, `wg0 Endpoint of db2`, `wg0 peer db7`. */
   | 'wireguard'
 
-export interface Change {
-  readonly kind: ChangeKind
+export interface RevisionChange {
+  readonly kind: RevisionChangeKind
   /** The nodes in the new revision, or in the old revision if they were removed. */
   readonly nodes: readonly Node[]
   readonly key: string

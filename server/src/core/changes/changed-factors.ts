@@ -2,9 +2,9 @@
 
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
-import type { Pair } from './match-by-keys.ts'
+import type { BeforeAfter } from './match-by-keys.ts'
 
-export interface ChangedFactor {
+export interface ReplicationFactorChange {
   readonly datacenter: string
   /** 0 if the replication does not list the datacenter. */
   readonly before: number
@@ -15,7 +15,10 @@ export interface ChangedFactor {
  * Lists the datacenters whose replication factor changed. Returns undefined unless both revisions use
  * NetworkTopologyStrategy and all factors are known.
  */
-export function listChangedFactors({ before, after }: Pair<Keyspace>): readonly ChangedFactor[] | undefined {
+export function listReplicationFactorChanges({
+  before,
+  after,
+}: BeforeAfter<Keyspace>): readonly ReplicationFactorChange[] | undefined {
   if (before === after) return []
   if (before.replication.kind !== 'network-topology' || after.replication.kind !== 'network-topology') return undefined
   const [oldFactors, newFactors] = [getReplicationFactors(before), getReplicationFactors(after)]

@@ -8,11 +8,11 @@ import { groupBy } from '../collections/group-by.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
-import { type Matching, matchByKeys, type Pair } from './match-by-keys.ts'
-import { matchNodes } from './match-nodes.ts'
+import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys.ts'
+import { matchNodesAcrossRevisions } from './match-nodes.ts'
 
 /** The part of a model that a comparison uses. */
-export type Revision = Pick<Model, 'clusters' | 'nodes' | 'templates'>
+export type ModelRevision = Pick<Model, 'clusters' | 'nodes' | 'templates'>
 
 /** A cluster that exists in both revisions. It is the subject of the rules that check changes. */
 export interface ChangedCluster {
@@ -20,27 +20,27 @@ export interface ChangedCluster {
   readonly before: Cluster
   readonly after: Cluster
   /** In the node order of the new revision. */
-  readonly nodes: readonly Pair<Node>[]
+  readonly nodes: readonly BeforeAfter<Node>[]
   /** Nodes that have not joined the cluster yet. */
   readonly added: readonly Node[]
   /** Nodes of the old revision. They keep running even though the files no longer describe them. */
   readonly removed: readonly Node[]
-  readonly keyspaces: Matching<Keyspace>
+  readonly keyspaces: MatchResult<Keyspace>
 }
 
-export interface Comparison {
-  readonly before: Revision
-  readonly after: Revision
+export interface ModelComparison {
+  readonly before: ModelRevision
+  readonly after: ModelRevision
   readonly clusters: readonly ChangedCluster[]
   /** Clusters that exist in only one of the two revisions. */
   readonly addedClusters: readonly Cluster[]
   readonly removedClusters: readonly Cluster[]
   /** Files that stand for an unknown number of nodes. */
-  readonly templates: readonly Pair<Node>[]
+  readonly templates: readonly BeforeAfter<Node>[]
 }
 
-export function compareModels(before: Revision, after: Revision): Comparison {
-  const { pairs, added, removed } = matchNodes(before.nodes, after.nodes)
+export function compareModels(before: ModelRevision, after: ModelRevision): ModelComparison {
+  const { pairs, added, removed } = matchNodesAcrossRevisions(before.nodes, after.nodes)
   const oldClusterByNode = indexClustersByNode(before.clusters)
   const newClusterByNode = indexClustersByNode(after.clusters)
   const byCluster = groupBy(pairs, ({ after: node }) => newClusterByNode.get(node))
@@ -71,12 +71,12 @@ export function compareModels(before: Revision, after: Revision): Comparison {
     clusters,
     addedClusters: after.clusters.filter(cluster => !matchedAfter.has(cluster)),
     removedClusters: before.clusters.filter(cluster => !matchedBefore.has(cluster)),
-    templates: matchNodes(before.templates, after.templates).pairs,
+    templates: matchNodesAcrossRevisions(before.templates, after.templates).pairs,
   }
 }
 
 /** Finds the same node in the old revision. Returns undefined for an added node. */
-export function findPreviousNode(change: ChangedCluster, node: Node): Node | undefined {
+export function findNodeInOldRevision(change: ChangedCluster, node: Node): Node | undefined {
   return getPreviousNodes(change).get(node)
 }
 

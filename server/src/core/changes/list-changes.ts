@@ -8,17 +8,17 @@ import { getSettingActivation, type SettingActivation } from '../catalog/setting
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import type { Node } from '../model/node/node.ts'
-import type { Change, ChangeEffect } from './change.ts'
+import type { ChangeEffect, RevisionChange } from './change.ts'
 import { changeEffects } from './change.ts'
 import { listChangedInterfaces } from './changed-interfaces.ts'
-import type { ChangedCluster, Comparison } from './comparison.ts'
-import type { Pair } from './match-by-keys.ts'
+import type { ChangedCluster, ModelComparison } from './comparison.ts'
+import type { BeforeAfter } from './match-by-keys.ts'
 import { listJvmOptionChanges, listTableOptionChanges, listWireGuardChanges } from './option-changes.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from './saved-state.ts'
 import { listSettingChanges, type SettingChange } from './setting-changes.ts'
 
 /** Lists all changes, most severe first. Changes with the same effect are in file order. */
-export const listChanges: (comparison: Comparison) => readonly Change[] = memoize(comparison => {
+export const listRevisionChanges: (comparison: ModelComparison) => readonly RevisionChange[] = memoize(comparison => {
   const changes = [
     ...comparison.clusters.flatMap(listClusterChanges),
     ...mergeIdenticalChanges(comparison.templates.flatMap(listNodeChanges)),
@@ -27,7 +27,7 @@ export const listChanges: (comparison: Comparison) => readonly Change[] = memoiz
 })
 
 /** Lists the changes of one cluster. A change that several nodes share is listed once. */
-export const listClusterChanges: (cluster: ChangedCluster) => readonly Change[] = memoize(cluster => [
+export const listClusterChanges: (cluster: ChangedCluster) => readonly RevisionChange[] = memoize(cluster => [
   ...mergeIdenticalChanges(cluster.nodes.flatMap(listNodeChanges)),
   ...cluster.added.map(node => createMembershipChange('node-added', node)),
   ...cluster.removed.map(node => createMembershipChange('node-removed', node)),
@@ -35,7 +35,7 @@ export const listClusterChanges: (cluster: ChangedCluster) => readonly Change[] 
   ...mergeIdenticalChanges(listChangedInterfaces(cluster).flatMap(listWireGuardChanges)),
 ])
 
-function createMembershipChange(kind: 'node-added' | 'node-removed', node: Node): Change {
+function createMembershipChange(kind: 'node-added' | 'node-removed', node: Node): RevisionChange {
   const isAdded = kind === 'node-added'
   return {
     kind,
@@ -49,7 +49,7 @@ function createMembershipChange(kind: 'node-added' | 'node-removed', node: Node)
   }
 }
 
-function listNodeChanges(pair: Pair<Node>): readonly Change[] {
+function listNodeChanges(pair: BeforeAfter<Node>): readonly RevisionChange[] {
   if (pair.before === pair.after) return []
   const conflicts = findSavedStateConflicts(pair)
   const settings = listSettingChanges(pair).map(change => {
@@ -62,7 +62,7 @@ function listNodeChanges(pair: Pair<Node>): readonly Change[] {
   return [...diffVersion(pair), ...locations, ...settings, ...listJvmOptionChanges(pair)]
 }
 
-function toSettingChange(node: Node, change: SettingChange, conflict: SavedStateConflict | undefined): Change {
+function toSettingChange(node: Node, change: SettingChange, conflict: SavedStateConflict | undefined): RevisionChange {
   const activation = getSettingActivation(node.version.series, change.name)
   return {
     kind: 'setting',
@@ -94,7 +94,7 @@ function getConflictEffect({ reaction }: SavedStateConflict): ChangeEffect {
   }
 }
 
-function toLocationChange(node: Node, conflict: SavedStateConflict): Change {
+function toLocationChange(node: Node, conflict: SavedStateConflict): RevisionChange {
   return {
     kind: 'place',
     nodes: [node],
@@ -108,7 +108,7 @@ function toLocationChange(node: Node, conflict: SavedStateConflict): Change {
   }
 }
 
-function diffVersion({ before, after }: Pair<Node>): readonly Change[] {
+function diffVersion({ before, after }: BeforeAfter<Node>): readonly RevisionChange[] {
   if (!before.version.stated || !after.version.stated || before.version.series === after.version.series) return []
   return [
     {
@@ -124,8 +124,8 @@ function diffVersion({ before, after }: Pair<Node>): readonly Change[] {
   ]
 }
 
-function listKeyspaceChanges({ keyspaces }: ChangedCluster): readonly Change[] {
-  const createChange = (kind: 'keyspace-added' | 'keyspace-removed', keyspace: Keyspace): Change => {
+function listKeyspaceChanges({ keyspaces }: ChangedCluster): readonly RevisionChange[] {
+  const createChange = (kind: 'keyspace-added' | 'keyspace-removed', keyspace: Keyspace): RevisionChange => {
     const isAdded = kind === 'keyspace-added'
     const text = formatKeyspaceReplication(keyspace)
     return {
@@ -147,7 +147,7 @@ function listKeyspaceChanges({ keyspaces }: ChangedCluster): readonly Change[] {
   ]
 }
 
-function diffReplication({ before, after }: Pair<Keyspace>): readonly Change[] {
+function diffReplication({ before, after }: BeforeAfter<Keyspace>): readonly RevisionChange[] {
   const oldText = formatKeyspaceReplication(before)
   const newText = formatKeyspaceReplication(after)
   if (oldText === undefined || newText === undefined || oldText === newText) return []
@@ -191,8 +191,8 @@ export function formatKeyspaceReplication(keyspace: Keyspace): string | undefine
 }
 
 /** Merges identical changes on several nodes into one change, which keeps the span of the first. */
-function mergeIdenticalChanges(changes: readonly Change[]): readonly Change[] {
-  const byCause = new Map<string, Change & { readonly nodes: Node[] }>()
+function mergeIdenticalChanges(changes: readonly RevisionChange[]): readonly RevisionChange[] {
+  const byCause = new Map<string, RevisionChange & { readonly nodes: Node[] }>()
   for (const change of changes) {
     const { kind, key, before, after, takesEffect, side } = change
     const cause = JSON.stringify([kind, key, before ?? null, after ?? null, takesEffect, side])

@@ -1,13 +1,13 @@
 /** Matches the items of two lists, using the first key that is unique in both lists. */
 
-export interface Pair<T> {
+export interface BeforeAfter<T> {
   readonly before: T
   readonly after: T
 }
 
-export interface Matching<T> {
+export interface MatchResult<T> {
   /** In the order of the second list. */
-  readonly pairs: readonly Pair<T>[]
+  readonly pairs: readonly BeforeAfter<T>[]
   readonly added: readonly T[]
   readonly removed: readonly T[]
 }
@@ -20,7 +20,7 @@ export function matchByKeys<T>(
   before: readonly T[],
   after: readonly T[],
   keys: readonly ((item: T) => string | undefined)[],
-): Matching<T> {
+): MatchResult<T> {
   const oldItems = new Set(before)
   const oldByNew = new Map<T, T>(after.flatMap(item => (oldItems.has(item) ? [[item, item] as const] : [])))
   const matched = new Set<T>(oldByNew.values())

@@ -7,9 +7,9 @@
 import { isLoopback } from '../ip/ip-network.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
-import { type Matching, matchByKeys } from './match-by-keys.ts'
+import { type MatchResult, matchByKeys } from './match-by-keys.ts'
 
-export function matchNodes(before: readonly Node[], after: readonly Node[]): Matching<Node> {
+export function matchNodesAcrossRevisions(before: readonly Node[], after: readonly Node[]): MatchResult<Node> {
   return matchByKeys(before, after, [
     // Staging and production may have the same addresses.
     node => joinKey(getClusterName(node), getAddressKey(node), node.name),

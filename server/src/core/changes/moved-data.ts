@@ -4,10 +4,10 @@ import { getReplicationKey, type RingReplication } from '../analysis/ring/cluste
 import { ringWidth, type TokenRing } from '../analysis/ring/token-ring.ts'
 import { memoize } from '../cache/memoize.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { projectReplication } from '../simulation/cluster-projection.ts'
+import { toAnalysisReplication } from '../simulation/cluster-projection.ts'
 import type { ChangedCluster } from './comparison.ts'
-import type { Pair } from './match-by-keys.ts'
-import { buildRingChange, type RingChange } from './saved-tokens.ts'
+import type { BeforeAfter } from './match-by-keys.ts'
+import { buildRingsBeforeAndAfter, type RingsBeforeAndAfter } from './saved-tokens.ts'
 
 export interface MovedData {
   readonly keyspace: string
@@ -19,7 +19,7 @@ export interface MovedData {
 
 /** Computes the moved data of every keyspace that exists in both revisions and is replicated on the token ring. */
 export const computeMovedData: (change: ChangedCluster) => readonly MovedData[] = memoize(change => {
-  const rings = buildRingChange(change)
+  const rings = buildRingsBeforeAndAfter(change)
   const cache = new Map<string, Omit<MovedData, 'keyspace'>>()
   return change.keyspaces.pairs.flatMap(pair => {
     const replications = getRingReplications(pair)
@@ -34,8 +34,8 @@ export const computeMovedData: (change: ChangedCluster) => readonly MovedData[] 
   })
 })
 
-function getRingReplications(pair: Pair<Keyspace>): readonly [RingReplication, RingReplication] | undefined {
-  const [before, after] = [pair.before, pair.after].map(projectReplication)
+function getRingReplications(pair: BeforeAfter<Keyspace>): readonly [RingReplication, RingReplication] | undefined {
+  const [before, after] = [pair.before, pair.after].map(toAnalysisReplication)
   if (!before?.ok || !after?.ok) return undefined
   const [oldReplication, newReplication] = [before.value, after.value]
   if (oldReplication.kind !== 'simple' && oldReplication.kind !== 'networkTopology') return undefined
@@ -46,7 +46,7 @@ function getRingReplications(pair: Pair<Keyspace>): readonly [RingReplication, R
 
 /** Walks both rings together, from each token of either ring to the next. */
 function compareRings(
-  { before, after, previousIndexes }: RingChange,
+  { before, after, previousIndexes }: RingsBeforeAndAfter,
   oldReplication: RingReplication,
   newReplication: RingReplication,
 ) {

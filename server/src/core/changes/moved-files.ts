@@ -5,14 +5,14 @@
 import type { Node } from '../model/node/node.ts'
 import { baseName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { Comparison } from './comparison.ts'
-import { matchByKeys, type Pair } from './match-by-keys.ts'
+import type { ModelComparison } from './comparison.ts'
+import { type BeforeAfter, matchByKeys } from './match-by-keys.ts'
 
 type Files = ReadonlyMap<string, ParsedFile>
 
 /** Maps the old path of each moved file to its new path. */
 export function findMovedFiles(
-  { clusters, templates }: Comparison,
+  { clusters, templates }: ModelComparison,
   before: Files,
   after: Files,
 ): ReadonlyMap<string, string> {
@@ -29,7 +29,7 @@ export function findMovedFiles(
   return new Map(pairs.map(pair => [pair.before.file.path, pair.after.file.path]))
 }
 
-function pairNodePaths({ before, after }: Pair<Node>): readonly (readonly [string, string])[] {
+function pairNodePaths({ before, after }: BeforeAfter<Node>): readonly (readonly [string, string])[] {
   if (before === after) return []
   const listSingleFiles = (node: Node) => [node.yaml, node.rackdc, node.topology, node.environmentScript]
   const singles = listSingleFiles(before).map((file, index) => [file, listSingleFiles(after)[index]] as const)

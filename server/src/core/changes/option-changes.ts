@@ -13,9 +13,9 @@ import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import { containsSecret, redactLine } from '../source/redact-secrets.ts'
 import type { Span } from '../source/span.ts'
-import type { WireGuardKey, WireGuardSetting } from '../syntax/wireguard/syntax-tree.ts'
-import type { Change, ChangeEffect } from './change.ts'
-import { matchByKeys, type Pair } from './match-by-keys.ts'
+import type { WireGuardSetting, WireGuardSettingName } from '../syntax/wireguard/syntax-tree.ts'
+import type { ChangeEffect, RevisionChange } from './change.ts'
+import { type BeforeAfter, matchByKeys } from './match-by-keys.ts'
 
 interface OptionValue {
   /** Equal for values that are equivalent. */
@@ -24,9 +24,12 @@ interface OptionValue {
   readonly span: Span
 }
 
-type Difference = Pick<Change, 'key' | 'before' | 'after' | 'span' | 'side'>
+type Difference = Pick<RevisionChange, 'key' | 'before' | 'after' | 'span' | 'side'>
 
-function diffOptions<T>({ before, after }: Pair<T>, read: (item: T) => ReadonlyMap<string, OptionValue>): Difference[] {
+function diffOptions<T>(
+  { before, after }: BeforeAfter<T>,
+  read: (item: T) => ReadonlyMap<string, OptionValue>,
+): Difference[] {
   const [oldOptions, newOptions] = [read(before), read(after)]
   return [...new Set([...newOptions.keys(), ...oldOptions.keys()])].flatMap(key => {
     const [oldValue, newValue] = [oldOptions.get(key), newOptions.get(key)]
@@ -51,7 +54,7 @@ function diffOptions<T>({ before, after }: Pair<T>, read: (item: T) => ReadonlyM
   })
 }
 
-export function listJvmOptionChanges(pair: Pair<Node>): readonly Change[] {
+export function listJvmOptionChanges(pair: BeforeAfter<Node>): readonly RevisionChange[] {
   return diffOptions(pair, collectJvmOptions).map(difference => ({
     ...difference,
     kind: 'java-option',
@@ -86,7 +89,7 @@ function splitJvmFlag(flag: string): readonly [string, string] {
   return equals < 0 ? [flag, 'set'] : [flag.slice(0, equals), flag.slice(equals + 1)]
 }
 
-export function listTableOptionChanges({ before, after }: Pair<Keyspace>): readonly Change[] {
+export function listTableOptionChanges({ before, after }: BeforeAfter<Keyspace>): readonly RevisionChange[] {
   return matchByKeys(before.tables, after.tables, [({ name }) => name.value]).pairs.flatMap(pair =>
     diffOptions(pair, collectTableOptions).map(difference => ({
       ...difference,
@@ -123,7 +126,7 @@ function collectTableOptions({ options, gcGraceSeconds, name }: Table): Readonly
  * The effect of changing each WireGuard key. `ordered` means that the peer must be changed too. All other keys belong
  * to wg-quick, which reads them when the interface comes up.
  */
-const effectByWireGuardKey: { readonly [K in WireGuardKey]?: ChangeEffect } = {
+const effectByWireGuardKey: { readonly [K in WireGuardSettingName]?: ChangeEffect } = {
   PrivateKey: 'ordered',
   PublicKey: 'ordered',
   PresharedKey: 'ordered',
@@ -135,21 +138,23 @@ const effectByWireGuardKey: { readonly [K in WireGuardKey]?: ChangeEffect } = {
   PersistentKeepalive: 'live',
 }
 
-export function listWireGuardChanges(interfaces: Pair<MeshInterface>): readonly Change[] {
+export function listWireGuardChanges(interfaces: BeforeAfter<MeshInterface>): readonly RevisionChange[] {
   const { node, host, interfaceName } = interfaces.after
-  const toChange = (difference: Difference, suffix = ''): Change => ({
+  const toChange = (difference: Difference, suffix = ''): RevisionChange => ({
     ...difference,
     kind: 'wireguard',
     key: `${node ? '' : `${host.name} `}${interfaceName} ${difference.key}${suffix}`,
     nodes: node ? [node] : [],
     takesEffect:
-      difference.key === 'peer' ? 'ordered' : (effectByWireGuardKey[difference.key as WireGuardKey] ?? 'restart'),
+      difference.key === 'peer'
+        ? 'ordered'
+        : (effectByWireGuardKey[difference.key as WireGuardSettingName] ?? 'restart'),
   })
   const { pairs, added, removed } = matchByKeys(interfaces.before.peers, interfaces.after.peers, [
     ({ section }) => knownValue(section.publicKey),
     ({ section }) => section.allowedIps.map(formatIpPrefix).sort().join(),
   ])
-  const toPeerChange = (peer: MeshPeer, side: Change['side']) =>
+  const toPeerChange = (peer: MeshPeer, side: RevisionChange['side']) =>
     toChange(
       { key: 'peer', before: undefined, after: undefined, [side]: 'set', span: peer.section.header, side },
       ` ${getPeerName(peer)}`,

@@ -9,10 +9,10 @@ import {
 import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
 import { memoize } from '../cache/memoize.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { getDefaultCommitLevel } from '../simulation/workload-requests.ts'
 import type { ChangedCluster } from './comparison.ts'
-import { hasSameLayout, projectChangedCluster } from './saved-tokens.ts'
+import { hasSameRingAndNetwork, toSimulatedClusterAfterChange } from './saved-tokens.ts'
 
 export interface ResilienceChange {
   readonly keyspace: string
@@ -31,11 +31,11 @@ export interface ResilienceChange {
 }
 
 export const listResilienceChanges: (change: ChangedCluster) => readonly ResilienceChange[] = memoize(change => {
-  const previous = projectCluster(change.before)
-  const simulated = projectChangedCluster(change)
-  const keyspaces = projectCluster(change.after).keyspaces
+  const previous = getClusterAnalysisInput(change.before)
+  const simulated = toSimulatedClusterAfterChange(change)
+  const keyspaces = getClusterAnalysisInput(change.after).keyspaces
   const isSameNetwork = change.before.mesh === change.after.mesh
-  const isSameLayout = isSameNetwork && hasSameLayout(previous.simulated, simulated)
+  const isSameLayout = isSameNetwork && hasSameRingAndNetwork(previous.simulated, simulated)
   const names = new Set(
     change.keyspaces.pairs
       .map(({ after }) => after.name as string)

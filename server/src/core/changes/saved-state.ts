@@ -6,26 +6,26 @@
 
 import { memoize } from '../cache/memoize.ts'
 import {
-  getMismatchBehavior,
+  getSavedStateMismatchBehavior,
   locationStartupChecks,
-  type MismatchBehavior,
-  type SavedProperty,
+  type SavedStateMismatchBehavior,
+  type SavedStateProperty,
 } from '../catalog/saved-state.ts'
 import { getJvmFacts } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
 import { getBooleanSetting, getNumberSetting } from '../model/node/setting.ts'
 import { type Fact, known, knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
-import type { Pair } from './match-by-keys.ts'
+import type { BeforeAfter } from './match-by-keys.ts'
 import { listRunningSeries } from './running-series.ts'
 
 export interface SavedStateConflict {
-  readonly fact: SavedProperty
+  readonly fact: SavedStateProperty
   /** The value in the saved state, and the value that the files now have. */
   readonly saved: string
   readonly configured: string
   /** How the node reacts at startup. `accepted` means that an option lets it start despite the conflict. */
-  readonly reaction: MismatchBehavior | 'accepted'
+  readonly reaction: SavedStateMismatchBehavior | 'accepted'
   /** The spans of the new and the old value. Undefined for a default. */
   readonly span: Span | undefined
   readonly previousSpan: Span | undefined
@@ -33,7 +33,7 @@ export interface SavedStateConflict {
   readonly override: string | undefined
 }
 
-export const findSavedStateConflicts: (pair: Pair<Node>) => readonly SavedStateConflict[] = memoize(
+export const findSavedStateConflicts: (pair: BeforeAfter<Node>) => readonly SavedStateConflict[] = memoize(
   ({ before, after }) =>
     before === after
       ? []
@@ -47,15 +47,15 @@ export const findSavedStateConflicts: (pair: Pair<Node>) => readonly SavedStateC
 )
 
 function checkSavedFact(
-  fact: SavedProperty,
+  fact: SavedStateProperty,
   node: Node,
   saved: Fact<string | number>,
   configured: Fact<string | number>,
 ): readonly SavedStateConflict[] {
   if (saved.kind !== 'known' || configured.kind !== 'known' || saved.value === configured.value) return []
-  const reactions = new Set(listRunningSeries(node.version).map(series => getMismatchBehavior(series, fact)))
+  const reactions = new Set(listRunningSeries(node.version).map(series => getSavedStateMismatchBehavior(series, fact)))
   // If the candidate versions behave differently, use the version that is shown to the user.
-  const reaction = reactions.size === 1 ? [...reactions][0]! : getMismatchBehavior(node.version.series, fact)
+  const reaction = reactions.size === 1 ? [...reactions][0]! : getSavedStateMismatchBehavior(node.version.series, fact)
   const isOverridden = (fact === 'datacenter' || fact === 'rack') && isStartupCheckDisabled(node, fact)
   return [
     {

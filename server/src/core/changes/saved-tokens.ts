@@ -7,14 +7,14 @@ import { createTopology, type RingNode } from '../analysis/ring/cluster-topology
 import { resolveTokenRing, type TokenRing } from '../analysis/ring/token-ring.ts'
 import { memoize } from '../cache/memoize.ts'
 import type { Node } from '../model/node/node.ts'
-import { type ClusterProjection, projectCluster } from '../simulation/cluster-projection.ts'
-import { type ChangedCluster, findPreviousNode } from './comparison.ts'
+import { type ClusterAnalysisInput, getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { type ChangedCluster, findNodeInOldRevision } from './comparison.ts'
 
 /** Returns the new revision of the cluster as the analysis layer uses it, with the saved tokens of existing nodes. */
-export const projectChangedCluster: (change: ChangedCluster) => SimulatedCluster = memoize(change => {
-  const projection = projectCluster(change.after)
+export const toSimulatedClusterAfterChange: (change: ChangedCluster) => SimulatedCluster = memoize(change => {
+  const projection = getClusterAnalysisInput(change.after)
   const nodes = projection.topology.nodes.map((ringNode, index) => {
-    const before = findPreviousNode(change, projection.nodes[index]!)
+    const before = findNodeInOldRevision(change, projection.nodes[index]!)
     const saved = before === projection.nodes[index] ? undefined : before && findOwnTokens(before)
     return saved && ringNode.tokenCount > 0 ? { ...ringNode, tokens: saved, tokenCount: saved.length } : ringNode
   })
@@ -35,7 +35,7 @@ function findOwnTokens({ tokens, yamlIsShared, yaml }: Node): readonly bigint[] 
 }
 
 /** The token rings of all nodes before and after a change. Joining nodes are treated as if they had joined. */
-export interface RingChange {
+export interface RingsBeforeAndAfter {
   readonly before: TokenRing
   readonly after: TokenRing
   /** For each node index in the new topology, the index of the same node in the old one, or -1 for an added node. */
@@ -43,28 +43,28 @@ export interface RingChange {
 }
 
 /** Builds both rings. Returns undefined if the tokens or the location of any node are unknown. */
-export const buildRingChange: (change: ChangedCluster) => RingChange | undefined = memoize(change => {
-  const oldProjection = projectCluster(change.before)
-  const newProjection = projectCluster(change.after)
-  const hasAllNodes = ({ nodes }: ClusterProjection, allNodes: readonly Node[]) => nodes.length === allNodes.length
+export const buildRingsBeforeAndAfter: (change: ChangedCluster) => RingsBeforeAndAfter | undefined = memoize(change => {
+  const oldProjection = getClusterAnalysisInput(change.before)
+  const newProjection = getClusterAnalysisInput(change.after)
+  const hasAllNodes = ({ nodes }: ClusterAnalysisInput, allNodes: readonly Node[]) => nodes.length === allNodes.length
   if (!hasAllNodes(oldProjection, change.before.nodes) || !hasAllNodes(newProjection, change.after.nodes))
     return undefined
   const before = buildRing(oldProjection, node => findOwnTokens(node))
   const after = buildRing(newProjection, node => {
-    const previous = findPreviousNode(change, node)
+    const previous = findNodeInOldRevision(change, node)
     return (previous && findOwnTokens(previous)) ?? findOwnTokens(node)
   })
   if (!before?.shares || !after?.shares || before.partitioner !== after.partitioner) return undefined
   const oldIndexes = new Map(oldProjection.nodes.map((node, index) => [node, index]))
   const previousIndexes = Int32Array.from(
     newProjection.nodes,
-    node => oldIndexes.get(findPreviousNode(change, node)!) ?? -1,
+    node => oldIndexes.get(findNodeInOldRevision(change, node)!) ?? -1,
   )
   return { before, after, previousIndexes }
 })
 
 function buildRing(
-  { nodes, topology, simulated }: ClusterProjection,
+  { nodes, topology, simulated }: ClusterAnalysisInput,
   getTokens: (node: Node) => readonly bigint[] | undefined,
 ): TokenRing | undefined {
   const owners: RingNode[] = []
@@ -78,7 +78,7 @@ function buildRing(
 }
 
 /** Returns true if two clusters agree in everything that determines replica placement and reachability. */
-export function hasSameLayout(a: SimulatedCluster, b: SimulatedCluster): boolean {
+export function hasSameRingAndNetwork(a: SimulatedCluster, b: SimulatedCluster): boolean {
   if (a === b) return true
   const isSameNode = (left: RingNode, right: RingNode | undefined) =>
     left.datacenter === right?.datacenter &&

@@ -15,7 +15,7 @@ import type { ParsedCassandraYaml } from '../syntax/parsed-file.ts'
 import type { YamlEntry, YamlNode } from '../syntax/yaml/yaml-tree.ts'
 import { getEffectiveSetting, type SettingValue } from '../validation/cassandra-yaml/settings/effective-setting.ts'
 import { toSimpleClassName } from '../validation/cassandra-yaml/settings/raw-setting.ts'
-import type { Pair } from './match-by-keys.ts'
+import type { BeforeAfter } from './match-by-keys.ts'
 
 export interface SettingChange {
   /** The newest name of the setting, with dots if it is nested. */
@@ -29,7 +29,7 @@ export interface SettingChange {
 }
 
 /** Lists the changed settings in the order of the new file, followed by the removed settings. */
-export const listSettingChanges: (pair: Pair<Node>) => readonly SettingChange[] = memoize(pair => {
+export const listSettingChanges: (pair: BeforeAfter<Node>) => readonly SettingChange[] = memoize(pair => {
   const { before, after } = pair
   if (!before.yaml?.root || !after.yaml?.root) return []
   if (before.yaml === after.yaml && before.version === after.version) return []
@@ -56,7 +56,7 @@ interface EntryPair {
   readonly newEntry: YamlEntry | undefined
 }
 
-function isUnchanged({ before, after }: Pair<Node>, name: string, { oldEntry, newEntry }: EntryPair): boolean {
+function isUnchanged({ before, after }: BeforeAfter<Node>, name: string, { oldEntry, newEntry }: EntryPair): boolean {
   const [a, b] = [getSetting(before, name), getSetting(after, name)]
   if (a.kind !== 'unknown' && b.kind !== 'unknown') return isEqual(a, b, name)
   // A value that comes from a template is unchanged if the template text is unchanged.

@@ -7,13 +7,13 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { createSpan, type Span } from '../source/span.ts'
 import type { ChangedCluster } from './comparison.ts'
-import type { Pair } from './match-by-keys.ts'
+import type { BeforeAfter } from './match-by-keys.ts'
 
 export interface VersionChange {
   readonly before: VersionSeries
   readonly after: VersionSeries
   readonly isDowngrade: boolean
-  readonly nodes: readonly Pair<Node>[]
+  readonly nodes: readonly BeforeAfter<Node>[]
   readonly span: Span
 }
 
@@ -22,7 +22,7 @@ export interface VersionChange {
  * are skipped.
  */
 export function listVersionChanges({ after: cluster, nodes }: ChangedCluster): readonly VersionChange[] {
-  const groups = new Map<string, Pair<Node>[]>()
+  const groups = new Map<string, BeforeAfter<Node>[]>()
   for (const pair of nodes) {
     const [oldVersion, newVersion] = [pair.before.version, pair.after.version]
     if (!oldVersion.stated || !newVersion.stated || oldVersion.series === newVersion.series) continue
@@ -30,7 +30,7 @@ export function listVersionChanges({ after: cluster, nodes }: ChangedCluster): r
     addToGroup(groups, key, pair)
   }
   return [...groups.values()].map(pairs => {
-    const [{ before, after }] = pairs as [Pair<Node>]
+    const [{ before, after }] = pairs as [BeforeAfter<Node>]
     return {
       before: before.version.series,
       after: after.version.series,

@@ -7,7 +7,7 @@ import { readAnsibleDeployments } from './ansible/ansible-deployments.ts'
 import { readComposeDeployments } from './compose/compose-deployments.ts'
 import type { Deployment, DeploymentSources } from './deployment.ts'
 import { findEmbeddedSchemas } from './embedded-cql/embedded-schemas.ts'
-import { readScriptDeployments } from './embedded-cql/schemas-in-scripts.ts'
+import { readShellSchemaDeployments } from './embedded-cql/schemas-in-scripts.ts'
 import { readKubernetesDeployments } from './kubernetes/kubernetes-deployments.ts'
 import { TooManyNodesError } from './node-limit.ts'
 
@@ -15,7 +15,7 @@ const readers = [
   { kind: 'compose', scope: 'compose files', read: readComposeDeployments },
   { kind: 'kubernetes', scope: 'manifests', read: readKubernetesDeployments },
   { kind: 'ansible', scope: 'inventories', read: readAnsibleDeployments },
-  { kind: 'shell', scope: 'scripts', read: readScriptDeployments },
+  { kind: 'shell', scope: 'scripts', read: readShellSchemaDeployments },
   { kind: 'source', scope: 'source files', read: findEmbeddedSchemas },
 ] as const
 

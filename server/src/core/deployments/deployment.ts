@@ -21,7 +21,7 @@ export type DeploymentKind =
   | 'source'
 
 /** The place where a cassandra.yaml setting that is not set yet should be added. */
-export type SettingsLocation =
+export type SettingInsertionTarget =
   /** The mounted file or the template. */
   | { readonly kind: 'file'; readonly path: string }
   /**
@@ -70,7 +70,7 @@ export interface DeployedNode {
   readonly clientScope?: 'network' | 'machine'
   /** The image's handling of variables is unknown, so each variable is assumed to do what its name suggests. */
   readonly isAssumed?: boolean
-  readonly settingsLocation?: SettingsLocation
+  readonly settingsLocation?: SettingInsertionTarget
   /** The node is declared but not running, as with an operator's `stopped` field. */
   readonly isStopped?: boolean
   readonly faults?: readonly DeploymentFault[]
@@ -150,7 +150,7 @@ export type DeploymentFault =
     }
 
 /** A service or workload that is declared alongside the nodes but is not a Cassandra node. */
-export interface NonNode {
+export interface NonCassandraService {
   readonly name: string
   readonly span: Span
   /** A short phrase, such as `runs only cqlsh`. */
@@ -165,7 +165,7 @@ export interface Deployment {
    */
   readonly scope: string
   readonly nodes: readonly DeployedNode[]
-  readonly nonNodes: readonly NonNode[]
+  readonly nonNodes: readonly NonCassandraService[]
   /** CQL that runs on the nodes and is embedded in other files. */
   readonly schemas: readonly RenderedFile[]
   /**

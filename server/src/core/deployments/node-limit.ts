@@ -34,7 +34,7 @@ export function mapWithinNodeLimit<T, R>(
 }
 
 /** Like `mapWithinNodeLimit`, for results that have `nodes`. Undefined results are dropped. */
-export function readWithinNodeLimit<T, R extends { readonly nodes: readonly DeployedNode[] }>(
+export function readDeploymentsWithinNodeLimit<T, R extends { readonly nodes: readonly DeployedNode[] }>(
   declarations: readonly T[],
   read: (declaration: T) => R | undefined,
 ): R[] {

@@ -3,11 +3,11 @@
  * before the file reaches the nodes.
  */
 import { memoize } from '../cache/memoize.ts'
-import { wholeFileText } from '../source/mapped-text.ts'
+import { mapWholeFile } from '../source/mapped-text.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { parseShellCommands } from '../syntax/shell/shell-commands.ts'
 
-export interface Substitution {
+export interface SedOrPerlSubstitution {
   /** The longest literal text in the search pattern. */
   readonly literal: string
   /** The replacement contains a variable or a command, so it can differ between nodes. */
@@ -16,7 +16,7 @@ export interface Substitution {
 
 export interface ProvisioningScript {
   readonly file: SourceFile
-  readonly substitutions: readonly Substitution[]
+  readonly substitutions: readonly SedOrPerlSubstitution[]
   /** Paths of cassandra.yaml files as the script writes them, without a leading variable such as `$PWD/`. */
   readonly paths: readonly string[]
   /** The paths that the script mounts into several containers or copies to several hosts. */
@@ -29,7 +29,7 @@ const maxScriptLength = 200_000
 export const parseProvisioningScript = memoize((file: SourceFile): ProvisioningScript | undefined => {
   if (!/\.(?:sh|bash)$/i.test(file.path) || file.text.length > maxScriptLength) return undefined
   if (!/cassandra/i.test(file.text) || !/\.ya?ml/.test(file.text)) return undefined
-  const commands = parseShellCommands(wholeFileText(file)).map(({ words, inputFile }) => [
+  const commands = parseShellCommands(mapWholeFile(file)).map(({ words, inputFile }) => [
     ...words.map(word => word.text),
     ...(inputFile ? [inputFile.text] : []),
   ])
@@ -69,10 +69,10 @@ function findYamlPaths(words: readonly string[]): readonly string[] {
 }
 
 /** Finds the `s` commands of sed and perl, also inside a remote command such as `ssh host "sed …"`. */
-function findSubstitutions(words: readonly string[]): readonly Substitution[] {
+function findSubstitutions(words: readonly string[]): readonly SedOrPerlSubstitution[] {
   const text = words.join(' ')
   if (!/\b(?:sed|perl)\b/.test(text)) return []
-  const substitutions: Substitution[] = []
+  const substitutions: SedOrPerlSubstitution[] = []
   const startPattern = /(?<![\w./-])s([/|#@,!~%:])/g
   for (let match = startPattern.exec(text); match; match = startPattern.exec(text)) {
     const patternEnd = findDelimiter(text, match[1]!, startPattern.lastIndex)

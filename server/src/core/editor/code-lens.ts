@@ -5,7 +5,7 @@
 
 import { pluralize } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { getSeedMap } from '../model/cluster/seed-map.ts'
+import { getResolvedSeedMap } from '../model/cluster/seed-map.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import type { Node } from '../model/node/node.ts'
 import { summarizeKeyspaceTimes, summarizeKeyspaceTolerance } from '../reports/keyspace-hover.ts'
@@ -141,7 +141,7 @@ function createNodeLenses(
 
 /** Creates a lens that counts the seed lists that contain the node. */
 function createSeedLenses(cluster: Cluster, node: Node, span: Span): readonly CodeLens[] {
-  const entries = [...getSeedMap(cluster).editableLists.values()].flatMap(
+  const entries = [...getResolvedSeedMap(cluster).editableLists.values()].flatMap(
     list => list.find(({ target }) => target === node) ?? [],
   )
   if (entries.length === 0) return []

@@ -1,12 +1,12 @@
 /** Completion entry point: dispatches to the provider for each kind of file. */
 
-import { containsRedactedKey, redactKeysInName } from '../source/redact-secrets.ts'
+import { containsRedactedKey, redactWireGuardKeysInName } from '../source/redact-secrets.ts'
 import { mapEditToSource } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlCompletions } from './cassandra-yaml/completion.ts'
 import { getCqlCompletions } from './cql/completion.ts'
-import { getVariableCompletions } from './deployments/variable-completion.ts'
+import { getContainerVariableCompletions } from './deployments/variable-completion.ts'
 import type { CompletionItem } from './editor-types.ts'
 import { getProjectConfigCompletions } from './foretell-yaml/completion.ts'
 import { getJavaOptionCompletions } from './jvm/java-options.ts'
@@ -18,7 +18,7 @@ import { getWireGuardCompletions } from './wireguard/completion.ts'
 export function getCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
   // An incomplete `dc=` declares a datacenter with an empty name.
   return collectCompletions(snapshot, path, offset).filter(
-    ({ label }) => label !== '' && !containsRedactedKey(redactKeysInName(label)),
+    ({ label }) => label !== '' && !containsRedactedKey(redactWireGuardKeysInName(label)),
   )
 }
 
@@ -29,7 +29,10 @@ function collectCompletions(snapshot: Snapshot, path: string, offset: number): r
   const renderedItems = queryRenderedFiles(snapshot, path, offset, (file, renderedOffset) =>
     completeInRenderedFile(snapshot, file, renderedOffset),
   )
-  return renderedItems ?? (parsed?.kind === 'unrecognised' ? getVariableCompletions(snapshot, parsed.file, offset) : [])
+  return (
+    renderedItems ??
+    (parsed?.kind === 'unrecognised' ? getContainerVariableCompletions(snapshot, parsed.file, offset) : [])
+  )
 }
 
 /** Completes in a rendered file, and keeps only the items that replace text that appears verbatim in the workspace. */

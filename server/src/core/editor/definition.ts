@@ -5,7 +5,7 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { findTableOccurrences } from './cql/table-occurrences.ts'
 import type { Definition } from './editor-types.ts'
-import { findOccurrenceAtOffset, getOccurrences } from './occurrences/occurrences.ts'
+import { findOccurrenceAtOffset, getNameOccurrences } from './occurrences/occurrences.ts'
 import { findAddressLiterals } from './rename/address-literals.ts'
 import { listFilesInSameClusters } from './rename/cluster-files.ts'
 import { findEntityReferences, isSameSpan } from './rename/entity.ts'
@@ -20,7 +20,7 @@ export function findDefinition(snapshot: Snapshot, path: string, offset: number)
   if (!current) return undefined
   return createDefinition(
     current.span,
-    getOccurrences(snapshot).filter(occurrence => occurrence.entity === current.entity),
+    getNameOccurrences(snapshot).filter(occurrence => occurrence.entity === current.entity),
   )
 }
 

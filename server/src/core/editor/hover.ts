@@ -9,15 +9,15 @@ import { resolveOrigin } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlHover } from './cassandra-yaml/hover.ts'
-import { getTokenHover } from './cassandra-yaml/token-hover.ts'
+import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
 import { getCqlHover } from './cql/hover.ts'
 import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
-import { getVariableHover } from './deployments/variable-hover.ts'
+import { getDeploymentVariableHover } from './deployments/variable-hover.ts'
 import type { Hover } from './editor-types.ts'
 import { getProjectConfigHover } from './foretell-yaml/hover.ts'
 import { getJavaOptionHover } from './jvm/java-options.ts'
 import { renderEntityHover } from './occurrences/entity-hover.ts'
-import { findOccurrenceAtOffset, type Occurrence } from './occurrences/occurrences.ts'
+import { findOccurrenceAtOffset, type NameOccurrence } from './occurrences/occurrences.ts'
 import { getSnitchPropertyHover } from './properties/snitch-properties.ts'
 import { queryRenderedFiles } from './rendered-file-query.ts'
 import { getSuppressedRuleHover } from './suppression-comments.ts'
@@ -41,7 +41,7 @@ function findHover(snapshot: Snapshot, path: string, offset: number): Hover | un
     findHoverInFile(snapshot, file, renderedOffset),
   )
   if (renderedHover) return { ...renderedHover, span: resolveOrigin(renderedHover.span) }
-  return parsed && getVariableHover(snapshot, parsed.file, offset)
+  return parsed && getDeploymentVariableHover(snapshot, parsed.file, offset)
 }
 
 function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number): Hover | undefined {
@@ -54,7 +54,7 @@ function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number)
   if (entityHover) return entityHover
   switch (parsed.kind) {
     case 'cassandra-yaml':
-      return getTokenHover(snapshot, parsed, offset) ?? getCassandraYamlHover(snapshot, parsed, offset)
+      return getInitialTokenHover(snapshot, parsed, offset) ?? getCassandraYamlHover(snapshot, parsed, offset)
     case 'cql':
       return getCqlHover(snapshot, parsed, offset)
     case 'rackdc':
@@ -74,7 +74,7 @@ function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number)
  */
 function renderKeyspaceOccurrence(
   { keyspaces, reportingClusters }: Snapshot,
-  { name, entity }: Occurrence,
+  { name, entity }: NameOccurrence,
 ): string | undefined {
   if (entity.kind === 'keyspace') {
     // A schema that several clusters share is shown for the main cluster.

@@ -1,12 +1,12 @@
 /** Linked editing ranges: occurrences of a name that must be edited together, or the statement becomes invalid. */
 import type { Span } from '../source/span.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { findCqlFile, findStatementAtOffset } from './cql/cursor-context.ts'
+import { findCqlFile, findCqlStatementAtOffset } from './cql/cursor-context.ts'
 
 /** Returns the spans of a column's name and of its uses in the keys of the same CREATE TABLE. */
 export function getLinkedEditingRanges(snapshot: Snapshot, path: string, offset: number): readonly Span[] {
   const parsed = findCqlFile(snapshot, path)
-  const statement = parsed && findStatementAtOffset(parsed, offset)
+  const statement = parsed && findCqlStatementAtOffset(parsed, offset)
   if (statement?.kind !== 'create-table') return []
   const columns = statement.columns.map(({ name }) => name)
   const { partitionKey, clusteringKey, clusteringOrder } = statement

@@ -57,7 +57,7 @@ export function collectSafeFixEdits(findings: readonly Finding[]): readonly Text
 }
 
 /** The placeholder reason in a new suppression comment, for the user to replace. */
-export const placeholderReason = 'because …'
+export const suppressionReasonPlaceholder = 'because …'
 
 /**
  * Returns two actions for each rule that has a finding in the file: a suppression comment above the line, and one at
@@ -84,7 +84,7 @@ export function getSuppressionActions(
     const indentation = /^[ \t]*/.exec(getLineText(file, line))![0]
     const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
     const formatComment = (directive: string) =>
-      `${commentMarker} foretell: ${directive} ${rule} ${placeholderReason}${lineBreak}`
+      `${commentMarker} foretell: ${directive} ${rule} ${suppressionReasonPlaceholder}${lineBreak}`
     // A shebang or a YAML directive must stay on the first line.
     const top = /^(?:#!|%YAML)/.test(file.text) ? (getLineStarts(file)[1] ?? file.text.length) : 0
     return [

@@ -11,7 +11,7 @@ import { getCqlSemanticTokens } from './cql/semantic-tokens.ts'
 import type { SemanticToken, SemanticTokenKind } from './editor-types.ts'
 import { resolveCqlSeries } from './formatting.ts'
 import type { NamedEntity } from './occurrences/named-entity.ts'
-import { getOccurrences } from './occurrences/occurrences.ts'
+import { getNameOccurrences } from './occurrences/occurrences.ts'
 import { getWireGuardSemanticTokens } from './wireguard/annotations.ts'
 
 /** All token kinds, in the order of the LSP legend. */
@@ -33,7 +33,7 @@ export function getSemanticTokens(snapshot: Snapshot, path: string): readonly Se
   if (!parsed) return []
   if (parsed.kind === 'wireguard') return getWireGuardSemanticTokens(parsed)
   if (parsed.kind === 'cql') return getCqlSemanticTokens(parsed, resolveCqlSeries(snapshot, path))
-  const names = getOccurrences(snapshot).filter(({ span }) => span.file === parsed.file)
+  const names = getNameOccurrences(snapshot).filter(({ span }) => span.file === parsed.file)
   const tokens = [
     ...names.map(({ entity, span }) => ({ span, kind: classifyEntity(entity) })),
     ...listValueTokens(parsed),

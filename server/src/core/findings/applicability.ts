@@ -4,7 +4,7 @@ import { isDevelopmentCluster, isSingleNodeCluster } from '../model/cluster/sing
 import type { EntityResolver } from './entity-names.ts'
 import type { RawFinding } from './finding.ts'
 
-export function isApplicable(
+export function isFindingApplicable(
   { appliesTo, severity, entities, relatedEntities }: RawFinding,
   resolver: EntityResolver,
 ): boolean {

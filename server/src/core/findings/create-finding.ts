@@ -7,7 +7,7 @@ import { type AnyRule, type Fix, type FixContext, severityByEffect, type Violati
 import { containsRedactedKey, redactMessage } from '../source/redact-secrets.ts'
 import { getSpanText } from '../source/span.ts'
 import { type EntityResolver, generalizeEntityNames } from './entity-names.ts'
-import type { Finding, Occurrence, RawFinding } from './finding.ts'
+import type { Finding, FindingOccurrence, RawFinding } from './finding.ts'
 import type { FindingGroup } from './group-by-cause.ts'
 
 /** The properties of a rule that are copied to its findings. */
@@ -58,9 +58,12 @@ function buildFixes(rule: string, { fixes }: Violation, context: FixContext): re
  * Creates one finding per group and assigns its id. Findings that would have the same id are numbered in the given
  * order.
  */
-export function identifyFindings(groups: readonly FindingGroup[], resolver: EntityResolver): readonly Finding[] {
+export function createFindingsWithIds(groups: readonly FindingGroup[], resolver: EntityResolver): readonly Finding[] {
   const counts = new Map<string, number>()
-  const withFixes = (finding: RawFinding): Occurrence => ({ ...finding, fixes: lazy(() => finding.fixes(resolver)) })
+  const withFixes = (finding: RawFinding): FindingOccurrence => ({
+    ...finding,
+    fixes: lazy(() => finding.fixes(resolver)),
+  })
   return groups.map(({ occurrences: [primary, ...others], sharedEntity }) => {
     const first = withFixes(primary)
     const occurrences = [first, ...others.map(withFixes)] as const
@@ -98,7 +101,7 @@ function listCommonNames(occurrences: readonly RawFinding[], resolver: EntityRes
 }
 
 /** Merges each fix of the first occurrence with the corresponding fixes of the other occurrences. */
-function mergeFixes(occurrences: readonly Occurrence[]): readonly Fix[] {
+function mergeFixes(occurrences: readonly FindingOccurrence[]): readonly Fix[] {
   const [first, ...others] = occurrences.map(occurrence => occurrence.fixes())
   return first!.map((fix, index) => {
     const matching = others.flatMap(fixes => {

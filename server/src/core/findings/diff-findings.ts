@@ -5,7 +5,7 @@
  * may also have been renamed, because those of the earlier revision are identified by their current names.
  */
 import type { Entity } from '../model/entity.ts'
-import { type EntityResolver, escapeNameSegment } from './entity-names.ts'
+import { type EntityResolver, escapeEntityNameSegment } from './entity-names.ts'
 import type { Finding, RawFinding } from './finding.ts'
 
 export interface RevisionFindings {
@@ -67,7 +67,7 @@ function listIdentities({ rule, effect, entities }: RawFinding, resolver: Entity
 function listNamesPerOwner(entity: Entity, resolver: EntityResolver): readonly string[] {
   const owners = entity.kind === 'setting' ? resolver.listOwners(entity.owner) : []
   if (entity.kind === 'setting' && owners.length > 0)
-    return owners.map(owner => `${resolver.getName(owner)} ${escapeNameSegment(entity.name)}`)
+    return owners.map(owner => `${resolver.getName(owner)} ${escapeEntityNameSegment(entity.name)}`)
   const name = resolver.getName(entity)
   return name === undefined ? [] : [name]
 }

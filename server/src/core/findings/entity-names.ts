@@ -7,7 +7,7 @@
 import { memoize } from '../cache/memoize.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import type { Entity, FileEntity, HostEntity, LocationEntity } from '../model/entity.ts'
+import type { ClaimedLocationEntity, Entity, FileEntity, HostEntity } from '../model/entity.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { indexNodesByFile, type Node } from '../model/node/node.ts'
 import type { FixContext } from '../rules/rule.ts'
@@ -23,7 +23,7 @@ export interface EntityResolver extends FixContext {
   /** Lists the names of those entities that have one. */
   readonly listNames: (entities: readonly Entity[]) => readonly string[]
   /** Returns the datacenters or racks that a location refers to. */
-  readonly resolveLocation: (location: LocationEntity) => readonly Entity[]
+  readonly resolveLocation: (location: ClaimedLocationEntity) => readonly Entity[]
   /** Lists the nodes that use the settings of a file. For a node, returns the node itself. */
   readonly listOwners: (owner: Node | ParsedFile) => readonly Node[]
   /** The ids of the rules that threw an exception when their fixes were requested. */
@@ -31,7 +31,7 @@ export interface EntityResolver extends FixContext {
 }
 
 /** Supplies the names of clusters, nodes, hosts and files. For an earlier revision it returns their current names. */
-export interface NameProvider {
+export interface EntityNameProvider {
   readonly cluster: (cluster: Cluster) => string
   readonly node: (node: Node) => string
   readonly host: (host: MeshHost) => string
@@ -39,7 +39,7 @@ export interface NameProvider {
 }
 
 const getOwnName = ({ name }: { readonly name: string }) => name
-const defaultNameProvider: NameProvider = {
+const defaultNameProvider: EntityNameProvider = {
   cluster: getOwnName,
   node: getOwnName,
   host: getOwnName,
@@ -52,7 +52,7 @@ const defaultNameProvider: NameProvider = {
  */
 export function createEntityResolver(
   model: Pick<Model, 'clusters' | 'nodes' | 'templates'>,
-  provider: NameProvider = defaultNameProvider,
+  provider: EntityNameProvider = defaultNameProvider,
 ): EntityResolver {
   const clusterByNode = new Map<Node, Cluster>()
   for (const cluster of model.clusters) for (const node of cluster.nodes) clusterByNode.set(node, cluster)
@@ -71,10 +71,10 @@ export function createEntityResolver(
   const getOwnerPath = (owner: Node | ParsedFile): string => {
     if (owner.kind === 'node') return getNodePath(owner)
     const owners = listOwners(owner)
-    return owners.length === 1 ? getNodePath(owners[0]!) : escapeNameSegment(provider.path(owner.file.path))
+    return owners.length === 1 ? getNodePath(owners[0]!) : escapeEntityNameSegment(provider.path(owner.file.path))
   }
   const getName = (entity: Entity) => formatEntityName({ provider, clusterByNode, getNodePath, getOwnerPath }, entity)
-  const resolveLocation = ({ owner, part }: LocationEntity): readonly Entity[] => {
+  const resolveLocation = ({ owner, part }: ClaimedLocationEntity): readonly Entity[] => {
     const nodes = owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path)
     return [...new Set(nodes.flatMap(node => findLocationEntity(node, clusterByNode.get(node), part) ?? []))]
   }
@@ -90,7 +90,7 @@ export function createEntityResolver(
 
 /** The model-specific lookups that supply the parent segments of a name. */
 interface NamingContext {
-  readonly provider: NameProvider
+  readonly provider: EntityNameProvider
   readonly clusterByNode: ReadonlyMap<Node, Cluster>
   readonly getNodePath: (node: Node) => string
   readonly getOwnerPath: (owner: Node | ParsedFile) => string
@@ -119,17 +119,17 @@ function formatEntityName(
     case 'missing':
       return `${entity.expectedKind}:${joinSegments(getClusterName(entity.cluster), entity.name)}`
     case 'setting':
-      return `setting:${getOwnerPath(entity.owner)}/${escapeNameSegment(entity.name)}`
+      return `setting:${getOwnerPath(entity.owner)}/${escapeEntityNameSegment(entity.name)}`
     case 'statement':
-      return `statement:${escapeNameSegment(provider.path(entity.file.file.path))}/${escapeNameSegment(entity.name)}`
+      return `statement:${escapeEntityNameSegment(provider.path(entity.file.file.path))}/${escapeEntityNameSegment(entity.name)}`
     case 'file':
       return `file:${provider.path(entity.file.path).replaceAll('%', '%25')}`
     case 'tunnel':
       return `tunnel:${formatTunnelPath(entity.hosts, provider, clusterByNode)}`
     case 'peer':
-      return `peer:${getOwnerPath(entity.file)}/${escapeNameSegment(getPeerName(entity.peer))}`
+      return `peer:${getOwnerPath(entity.file)}/${escapeEntityNameSegment(getPeerName(entity.peer))}`
     case 'prefix':
-      return `prefix:${getOwnerPath(entity.file)}/${escapeNameSegment(entity.text)}`
+      return `prefix:${getOwnerPath(entity.file)}/${escapeEntityNameSegment(entity.text)}`
     case 'address':
       return `address:${joinSegments(getClusterName(entity.cluster), entity.text)}`
     case 'location':
@@ -140,14 +140,16 @@ function formatEntityName(
 
 function formatTunnelPath(
   ends: readonly [HostEntity, HostEntity],
-  provider: NameProvider,
+  provider: EntityNameProvider,
   clusterByNode: ReadonlyMap<Node, Cluster>,
 ): string {
-  const names = ends.map(end => escapeNameSegment(end.kind === 'node' ? provider.node(end) : provider.host(end))).sort()
+  const names = ends
+    .map(end => escapeEntityNameSegment(end.kind === 'node' ? provider.node(end) : provider.host(end)))
+    .sort()
   const cluster = ends
     .map(end => (end.kind === 'node' ? clusterByNode.get(end) : undefined))
     .find(candidate => candidate !== undefined)
-  return `${cluster ? `${escapeNameSegment(provider.cluster(cluster))}/` : ''}${names.join('|')}`
+  return `${cluster ? `${escapeEntityNameSegment(provider.cluster(cluster))}/` : ''}${names.join('|')}`
 }
 
 function trackFailedFixes(): Pick<EntityResolver, 'failedFixes' | 'onFixError'> {
@@ -211,18 +213,18 @@ export function generalizeEntityNames(names: readonly string[]): string {
   return kind + rest.join('/')
 }
 
-export function escapeNameSegment(name: string): string {
+export function escapeEntityNameSegment(name: string): string {
   // Baselines are committed to version control, so anything that looks like a secret key is redacted.
   return redactMessage(name).replace(/[%/|]/g, character => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
 }
 
 /** Returns the last segment of a name, which users know as the short name: `db1` for `node:prod/db1`. */
-export function getLastNameSegment(name: string): string {
+export function getLastEntityNameSegment(name: string): string {
   return name.slice(Math.max(name.lastIndexOf('/'), name.indexOf(':')) + 1)
 }
 
 function joinSegments(...parts: readonly (string | undefined)[]): string {
-  return parts.flatMap(part => (part === undefined ? [] : escapeNameSegment(part))).join('/')
+  return parts.flatMap(part => (part === undefined ? [] : escapeEntityNameSegment(part))).join('/')
 }
 
 /** Names a peer by the start of its public key, which is unique within a file. The comment above a peer may not be. */
@@ -237,7 +239,7 @@ function getPeerName({
 function findLocationEntity(
   node: Node,
   cluster: Cluster | undefined,
-  part: LocationEntity['part'],
+  part: ClaimedLocationEntity['part'],
 ): Entity | undefined {
   const { datacenter, rack } = node.location
   const match = cluster?.datacenters.find(

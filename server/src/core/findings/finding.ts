@@ -1,15 +1,23 @@
 /** The finding types that all front ends show. A finding is a violation combined with the metadata of its rule. */
 import type { Entity } from '../model/entity.ts'
-import type { Applicability, Certainty, Effect, Fix, FixContext, RelatedLocation, Severity } from '../rules/rule.ts'
+import type {
+  FindingEffect,
+  Fix,
+  FixContext,
+  RelatedLocation,
+  RuleApplicability,
+  RuleCertainty,
+  Severity,
+} from '../rules/rule.ts'
 import type { Span } from '../source/span.ts'
 
 /** What one rule reports about one subject, before findings are grouped and given ids. */
 export interface RawFinding {
   readonly rule: string
   readonly severity: Severity
-  readonly effect: Effect
-  readonly certainty: Certainty
-  readonly appliesTo?: Applicability
+  readonly effect: FindingEffect
+  readonly certainty: RuleCertainty
+  readonly appliesTo?: RuleApplicability
   readonly message: string
   readonly span: Span
   readonly related: readonly RelatedLocation[]
@@ -23,16 +31,16 @@ export interface RawFinding {
 }
 
 /** One occurrence of a problem, with its own span and message. */
-export interface Occurrence extends RawFinding {
+export interface FindingOccurrence extends RawFinding {
   readonly fixes: () => readonly Fix[]
 }
 
-export interface Finding extends Occurrence {
+export interface Finding extends FindingOccurrence {
   /**
    * Every occurrence of the problem, starting with the finding's own. Each has its own message and fixes, while the
    * fixes of the finding resolve all of them.
    */
-  readonly occurrences: readonly [Occurrence, ...Occurrence[]]
+  readonly occurrences: readonly [FindingOccurrence, ...FindingOccurrence[]]
   /**
    * The rule id, the entity names, and a number if several findings share those. The id is stable when lines move,
    * messages change or nodes are added. Baselines and the fingerprints of other output formats use it.

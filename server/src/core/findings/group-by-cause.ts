@@ -22,7 +22,7 @@ export interface FindingGroup {
  * Groups findings by cause, in the order of their first occurrences. `getPartition` returns different keys for files
  * whose findings must stay separate: files that are checked in isolation, or that belong to different project configs.
  */
-export function groupByCause(
+export function groupFindingsByCause(
   findings: readonly RawFinding[],
   resolver: EntityResolver,
   getPartition: (path: string) => string,

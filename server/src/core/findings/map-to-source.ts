@@ -6,7 +6,7 @@
 import { joinSentences, msg } from '../format/message-template.ts'
 import type { Node } from '../model/node/node.ts'
 import type { Fix, RelatedLocation } from '../rules/rule.ts'
-import { redactAround } from '../source/redacted-source.ts'
+import { redactAroundEmbeddedCql } from '../source/redacted-source.ts'
 import { isDeploymentDefault, isRendered, mapEditToSource, resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import { isInUnresolvedBranch } from '../source/unresolved-branches.ts'
@@ -118,7 +118,8 @@ const getSpanKey = ({ file, start, end }: Span) => `${start} ${end} ${file.path}
 
 /** Maps a span to its origin. Default text maps to the declaration of the node. */
 function toSourceSpan(span: Span): Span {
-  if (isRendered(span.file) && span.file.embedding) return { ...resolveOrigin(span), file: redactAround(span.file) }
+  if (isRendered(span.file) && span.file.embedding)
+    return { ...resolveOrigin(span), file: redactAroundEmbeddedCql(span.file) }
   return resolveOrigin(isRendered(span.file) && isDeploymentDefault(span) ? span.file.declaration : span)
 }
 

@@ -26,11 +26,14 @@ const getWeight = (severity: Severity): RuleTier['weight'] =>
  * Removes the findings that a visible finding supersedes. A superseded finding does not supersede others. The running
  * time is linear in the number of findings and their entities, and the result does not depend on their order.
  */
-export function removeSuperseded<F extends RawFinding>(findings: readonly F[], resolver: EntityResolver): readonly F[] {
+export function removeSupersededFindings<F extends RawFinding>(
+  findings: readonly F[],
+  resolver: EntityResolver,
+): readonly F[] {
   const byRule = groupByRule(findings)
   const superseded = new Set<F>()
   const rules = [...byRule.keys()].sort().flatMap(id => ruleById.get(id) ?? [])
-  for (const { rule, weight, supersededBy } of sortBySupersession(rules)) {
+  for (const { rule, weight, supersededBy } of sortRulesBySupersession(rules)) {
     const candidates = byRule.get(rule.id)?.filter(finding => getWeight(finding.severity) === weight)
     if (!candidates || candidates.length === 0) continue
     for (const supersession of supersededBy) {
@@ -133,7 +136,7 @@ function getGroupPrefix(rule: string): string {
  * Sorts the tiers that can be superseded topologically, so that each comes after all tiers that supersede it. Throws on
  * a cycle, which is a bug in the rule definitions that no input can cause.
  */
-export function sortBySupersession(rules: readonly AnyRule[]): readonly RuleTier[] {
+export function sortRulesBySupersession(rules: readonly AnyRule[]): readonly RuleTier[] {
   const tiersByRule = new Map(rules.map(rule => [rule.id, [createTier(rule, 'major'), createTier(rule, 'minor')]]))
   const ordered: RuleTier[] = []
   const state = new Map<RuleTier, 'begun' | 'done'>()

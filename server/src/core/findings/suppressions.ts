@@ -10,15 +10,15 @@ import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Severity, Violation } from '../rules/rule.ts'
 import expired, { reportExpiredSuppression } from '../rules/suppressions/expired.ts'
 import needless, { reportAmbiguousSuppression, reportUnusedSuppression } from '../rules/suppressions/needless.ts'
-import unknownRule, { reportPatternMatchingError, reportUnknownRule } from '../rules/suppressions/unknown-rule.ts'
+import unknownRule, { reportUnknownRule, reportWildcardErrorSuppression } from '../rules/suppressions/unknown-rule.ts'
 import withoutReason from '../rules/suppressions/without-reason.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import type { Span } from '../source/span.ts'
 import { findClosestName } from '../strings/closest-name.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { applyBaseline, type UnusedBaselineEntry } from './baseline.ts'
-import { createFinding, identifyFindings } from './create-finding.ts'
-import { createEntityResolver, getLastNameSegment } from './entity-names.ts'
+import { createFinding, createFindingsWithIds } from './create-finding.ts'
+import { createEntityResolver, getLastEntityNameSegment } from './entity-names.ts'
 import type { Finding, RawFinding } from './finding.ts'
 import { ruleById } from './rule-by-id.ts'
 
@@ -113,7 +113,7 @@ export function reportUnusedBaselineEntries(entries: readonly UnusedBaselineEntr
   const findings = entries.map(({ span, rule }) =>
     toFinding([needless, reportUnusedSuppression(span, rule, undefined)]),
   )
-  return identifyFindings(
+  return createFindingsWithIds(
     findings.map(finding => ({ occurrences: [finding], sharedEntity: undefined })),
     createEntityResolver({ clusters: [], nodes: [], templates: [] }),
   )
@@ -147,7 +147,7 @@ function applySuppression(
     return noFindings
   }
   const error = isPattern(rule) ? hidden.find(finding => finding.severity === 'error') : undefined
-  if (error) violations.push([unknownRule, reportPatternMatchingError(span, rule, error.rule)])
+  if (error) violations.push([unknownRule, reportWildcardErrorSuppression(span, rule, error.rule)])
   else if (hidden.length === 0 && !matchesChangeRule(rule) && !(isolated && !runsInIsolation(rule)))
     violations.push([needless, reportUnusedSuppression(span, rule, suppression.removal)])
   return new Set(error ? hidden.filter(finding => finding.severity !== 'error') : hidden)
@@ -212,7 +212,7 @@ function indexByLastSegment(
   const index = new Map<string, Set<string>>()
   for (const finding of findings)
     for (const name of listEntityNames(finding)) {
-      const segment = getLastNameSegment(name)
+      const segment = getLastEntityNameSegment(name)
       index.set(segment, (index.get(segment) ?? new Set()).add(name))
     }
   return index

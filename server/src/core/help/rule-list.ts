@@ -1,13 +1,19 @@
 /** The list of all rules as plain data, printed by `foretell rules` and read by other programs. */
 import { allRules } from '../rules/all-rules.ts'
-import { type Certainty, type Effect, type RuleScope, type Severity, severityByEffect } from '../rules/rule.ts'
+import {
+  type FindingEffect,
+  type RuleCertainty,
+  type RuleScope,
+  type Severity,
+  severityByEffect,
+} from '../rules/rule.ts'
 
-export interface RuleEntry {
+export interface RuleListEntry {
   readonly id: string
   readonly scope: RuleScope
   readonly severities: readonly Severity[]
-  readonly effects: readonly Effect[]
-  readonly certainty: Certainty
+  readonly effects: readonly FindingEffect[]
+  readonly certainty: RuleCertainty
   /** The Cassandra version series that the rule applies to. */
   readonly releases: readonly string[] | 'all'
   readonly title: string
@@ -18,7 +24,7 @@ export interface RuleEntry {
 }
 
 /** Lists all rules, ordered by id. */
-export function listRuleEntries(): readonly RuleEntry[] {
+export function listRuleEntries(): readonly RuleListEntry[] {
   return allRules.map(({ id, scope, effects, certainty, versions, title, rationale, remedy, sources }) => ({
     id,
     scope,

@@ -4,7 +4,7 @@
  */
 import { capitalize } from '../format/text-format.ts'
 import { allRules } from '../rules/all-rules.ts'
-import { type AnyRule, type Certainty, type Effect, type Severity, severityByEffect } from '../rules/rule.ts'
+import { type AnyRule, type FindingEffect, type RuleCertainty, type Severity, severityByEffect } from '../rules/rule.ts'
 import { shortenExample } from './example-excerpt.ts'
 import { createPlainCodeBlock, createTextBlock, type PageBlock, renderBlocks } from './page-blocks.ts'
 import { buildRuleExample } from './rule-example.ts'
@@ -23,7 +23,7 @@ export function listRuleTitles(): readonly { readonly id: string; readonly title
   return allRules.map(({ id, title }) => ({ id, title })).sort((a, b) => (a.id < b.id ? -1 : 1))
 }
 
-export const effectLabels: { readonly [E in Effect]: string } = {
+export const effectLabels: { readonly [E in FindingEffect]: string } = {
   refuses: 'the configuration is rejected',
   'never-works': 'cannot work as configured',
   'loses-data': 'data can be lost',
@@ -35,7 +35,7 @@ export const effectLabels: { readonly [E in Effect]: string } = {
   tidies: 'cleanup',
 }
 
-export const certaintyLabels: { readonly [C in Certainty]: string } = {
+export const certaintyLabels: { readonly [C in RuleCertainty]: string } = {
   proven: 'verified behavior',
   advice: 'recommendation',
 }

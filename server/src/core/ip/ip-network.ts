@@ -78,7 +78,7 @@ export function formatIpPrefix(prefix: IpPrefix): string {
 }
 
 /** Returns a map key that is equal only for equal prefixes. */
-export function getPrefixKey(prefix: IpPrefix): string | number {
+export function getIpPrefixMapKey(prefix: IpPrefix): string | number {
   return prefix.family === 4 ? Number(prefix.bits) * 64 + prefix.length : `${prefix.bits.toString(36)}/${prefix.length}`
 }
 
@@ -98,9 +98,9 @@ export function prefixesOverlap(a: IpPrefix, b: IpPrefix): boolean {
   return prefixContains(a, b) || prefixContains(b, a)
 }
 
-export type AddressKind = 'unspecified' | 'loopback' | 'multicast' | 'broadcast' | 'link-local' | 'private' | 'public'
+export type IpAddressKind = 'unspecified' | 'loopback' | 'multicast' | 'broadcast' | 'link-local' | 'private' | 'public'
 
-const specialRanges: readonly (readonly [string, AddressKind])[] = [
+const specialRanges: readonly (readonly [string, IpAddressKind])[] = [
   ['0.0.0.0/32', 'unspecified'],
   ['255.255.255.255/32', 'broadcast'],
   ['127.0.0.0/8', 'loopback'],
@@ -122,7 +122,7 @@ const specialPrefixes = specialRanges.map(([text, kind]) => ({ prefix: parseIpPr
  * Classifies an address according to the special-purpose address registries. `private` includes carrier-grade NAT and
  * unique local addresses.
  */
-export function classifyIpAddress(address: IpAddress): AddressKind {
+export function classifyIpAddress(address: IpAddress): IpAddressKind {
   return specialPrefixes.find(({ prefix }) => prefixContains(prefix, address))?.kind ?? 'public'
 }
 

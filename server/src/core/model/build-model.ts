@@ -6,7 +6,7 @@
  */
 
 import { memoize, memoizeWithKey } from '../cache/memoize.ts'
-import { type CassandraVersion, parseVersion } from '../catalog/cassandra-version.ts'
+import { type CassandraVersion, parseCassandraVersion } from '../catalog/cassandra-version.ts'
 import { allVersionSeries, latestStableSeries } from '../catalog/versions/version-series.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { collectDeployments } from '../deployments/collect-deployments.ts'
@@ -21,12 +21,12 @@ import { inferVersion, narrowVersions } from '../validation/cassandra-yaml/infer
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { defaultClusterName } from './cluster/cluster-name.ts'
-import { gatherClusters } from './cluster/gather-clusters.ts'
+import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
 import {
   assignSchemas,
   mergeSchemaAssignments,
-  type SchemaAssignment,
+  type SchemaClusterAssignment,
   type UnassignedKeyspace,
 } from './keyspace/schema-assignment.ts'
 import { buildMeshes } from './mesh/build-mesh.ts'
@@ -34,14 +34,14 @@ import type { Mesh } from './mesh/mesh.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { createNode } from './node/create-node.ts'
-import { createDeployedDrafts, parseRenderedFile } from './node/deployed-nodes.ts'
+import { createDeployedNodeDrafts, parseRenderedFile } from './node/deployed-nodes.ts'
 import { disambiguateNodeNames, gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
 import type { NodeDraft } from './node/node-draft.ts'
 import { isTestResource } from './node/node-role.ts'
-import { findNonNodeRoles } from './node/non-node-files.ts'
-import { createJvmOptionDrafts } from './node/standalone-jvm-options.ts'
-import { findUnusedFiles, type UnusedFile } from './node/unused-files.ts'
+import { findNonNodeConfigRoles } from './node/non-node-files.ts'
+import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
+import { findUnusedNodeFiles, type UnusedFile } from './node/unused-files.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
 import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
 import type { ProjectSubject } from './project-subject.ts'
@@ -60,7 +60,7 @@ export interface Model {
   readonly keyspaces: readonly Keyspace[]
   /** Keyspaces that were found and fit no cluster. */
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
-  readonly omittedSchemas: SchemaAssignment['omitted']
+  readonly omittedSchemas: SchemaClusterAssignment['omitted']
   /**
    * For each schema that several clusters share, the clusters whose findings in it are reported. The main cluster is
    * first.
@@ -174,7 +174,7 @@ function splitIntoParts(
     )
     const usedPaths = new Set(deployments.flatMap(deployment => [...deployment.usedPaths]))
     const parsed = new Map(partFiles.map(file => [file.file, file]))
-    const deployed = createDeployedDrafts(deployments, config, parsed)
+    const deployed = createDeployedNodeDrafts(deployments, config, parsed)
     const standaloneFiles = usedPaths.size === 0 ? partFiles : partFiles.filter(({ file }) => !usedPaths.has(file.path))
     const { drafts, unowned } = gatherNodes(standaloneFiles, config, deployed)
     assignWireGuardByAddress(drafts, unowned)
@@ -184,7 +184,7 @@ function splitIntoParts(
       files: [...standaloneFiles, ...renderedFiles.filter(({ kind }) => kind === 'cql' || kind === 'wireguard')],
       renderedFiles,
       deployments,
-      drafts: [...drafts, ...createJvmOptionDrafts(unowned, config)],
+      drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned, config)],
     }
   })
 }
@@ -209,7 +209,7 @@ function nameDrafts(allParts: readonly ProjectPart[], getOverride: VersionOverri
     const nodes = counted.map(draft =>
       getOrCreateNode(draft, resolveDraftVersion(draft, part.config, getOverride), caches),
     )
-    const unused = findUnusedFiles(nodes)
+    const unused = findUnusedNodeFiles(nodes)
     for (const file of unused.values()) unusedFiles.push(file)
     const removed = new Set(counted.filter((_, i) => unused.has(nodes[i]!)))
     return { ...part, drafts: part.drafts.filter(draft => !removed.has(draft)) }
@@ -234,7 +234,7 @@ function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, c
   const toNode = (draft: NodeDraft) =>
     getOrCreateNode(draft, resolveDraftVersion(draft, part.config, getOverride), caches)
   const initialNodes = part.drafts.map(toNode)
-  const nonNodeRoles = findNonNodeRoles(initialNodes)
+  const nonNodeRoles = findNonNodeConfigRoles(initialNodes)
   const nodes = initialNodes.map((node, i) => {
     const draft = part.drafts[i]!
     const role = nonNodeRoles.get(node)
@@ -243,7 +243,7 @@ function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, c
     draftByNode.set(finalNode, draft)
     return finalNode
   })
-  const groups = gatherClusters(nodes.filter(node => node.counted))
+  const groups = groupNodesIntoClusters(nodes.filter(node => node.counted))
   return { ...part, nodes, groups, draftByNode }
 }
 
@@ -342,7 +342,7 @@ function resolveDraftVersion(draft: NodeDraft, config: ProjectConfig, getOverrid
 }
 
 function findImageVersion({ deployed }: NodeDraft): CassandraVersion | undefined {
-  return deployed?.version && parseVersion(deployed.version.value)
+  return deployed?.version && parseCassandraVersion(deployed.version.value)
 }
 
 const inferYamlVersion = memoizeWithKey(

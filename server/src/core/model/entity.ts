@@ -29,7 +29,7 @@ export type Entity =
   | TunnelEntity
   | PeerEntity
   | PrefixEntity
-  | LocationEntity
+  | ClaimedLocationEntity
   | AddressEntity
   | StatementEntity
 
@@ -109,7 +109,7 @@ export interface PrefixEntity {
  * The datacenter or rack that a node claims, or that a file assigns to its nodes. Node and file rules have no access to
  * the cluster, so the actual datacenter or rack is resolved once all findings are collected.
  */
-export interface LocationEntity {
+export interface ClaimedLocationEntity {
   readonly kind: 'location'
   readonly owner: Node | FileEntity
   readonly part: 'datacenter' | 'rack'
@@ -150,18 +150,18 @@ const getPeerInterner = memoize((file: ParsedWireGuard) =>
   memoize((peer: WireGuardPeer): PeerEntity => ({ kind: 'peer', peer, file })),
 )
 
-export const prefixEntity: (file: ParsedWireGuard, text: string) => PrefixEntity = memoizeByKey((file, text) => ({
+export const ipPrefixEntity: (file: ParsedWireGuard, text: string) => PrefixEntity = memoizeByKey((file, text) => ({
   kind: 'prefix',
   file,
   text,
 }))
 
-export const datacenterLocationEntity: (owner: Node | FileEntity) => LocationEntity = memoize(owner => ({
+export const claimedDatacenterEntity: (owner: Node | FileEntity) => ClaimedLocationEntity = memoize(owner => ({
   kind: 'location',
   owner,
   part: 'datacenter',
 }))
-export const rackLocationEntity: (owner: Node | FileEntity) => LocationEntity = memoize(owner => ({
+export const claimedRackEntity: (owner: Node | FileEntity) => ClaimedLocationEntity = memoize(owner => ({
   kind: 'location',
   owner,
   part: 'rack',

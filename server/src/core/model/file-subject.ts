@@ -1,7 +1,7 @@
 /** The subject of a file rule: the parsed file, and what is known about the programs that will read it. */
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { ReferencedFile } from './project-config/project-config.ts'
+import type { ProjectConfigFileReference } from './project-config/project-config.ts'
 
 export interface FileSubject {
   readonly parsed: ParsedFile
@@ -16,6 +16,6 @@ export interface FileSubject {
   readonly unreadableFiles?: readonly UnreadableFile[] | undefined
 }
 
-export interface UnreadableFile extends ReferencedFile {
+export interface UnreadableFile extends ProjectConfigFileReference {
   readonly reason: string
 }

@@ -9,14 +9,14 @@ import { buildModel, type Model, unspecifiedVersion, type VersionOverride } from
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
 import { createModelCaches } from './model-caches.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
-import { createSingleConfigIndex } from './project-config/project-config-index.ts'
+import { createSingleProjectConfigIndex } from './project-config/project-config-index.ts'
 
 export function buildIsolatedModel(
   files: readonly ParsedFile[],
   config: ProjectConfig,
   getOverride: VersionOverride,
 ): Model {
-  const configs = createSingleConfigIndex(config)
+  const configs = createSingleProjectConfigIndex(config)
   const fileModels = files.map(file => buildModel([file], configs, getOverride, createModelCaches()))
   const getFallbackVersion = (path: string) => getOverride(path) ?? config.release ?? unspecifiedVersion
   const renderedFiles = fileModels.flatMap(model => model.renderedFiles)

@@ -1,6 +1,6 @@
 /** The caches from which a model build reuses the objects of the previous build. */
 import { GenerationalCache } from '../cache/generational-cache.ts'
-import { isExcerptKey } from '../source/excerpt.ts'
+import { isExcerptCacheKey } from '../source/excerpt.ts'
 
 /** Objects from the previous build, which are reused if their inputs have not changed. */
 export interface ModelCaches {
@@ -33,7 +33,7 @@ export function forkModelCaches(
     clusters: clusters.fork(),
     meshes: meshes.fork(),
     projects: projects.fork(),
-    deployments: deployments.fork(key => !isExcerptKey(key, changed)),
+    deployments: deployments.fork(key => !isExcerptCacheKey(key, changed)),
     nodeLists: nodeLists.fork(),
   }
 }

@@ -4,7 +4,7 @@
  * Names are compared exactly, as Cassandra compares them. Every front end displays them, so a key that was pasted into
  * a name is redacted here.
  */
-import { redactKeysInName } from '../source/redact-secrets.ts'
+import { redactWireGuardKeysInName } from '../source/redact-secrets.ts'
 
 declare const brand: unique symbol
 type BrandedName<B extends string> = string & { readonly [brand]: B }
@@ -14,7 +14,7 @@ export type DatacenterName = BrandedName<'datacenter'>
 export type RackName = BrandedName<'rack'>
 export type KeyspaceName = BrandedName<'keyspace'>
 
-export const toNodeName = (text: string): NodeName => redactKeysInName(text) as NodeName
-export const toDatacenterName = (text: string): DatacenterName => redactKeysInName(text) as DatacenterName
-export const toRackName = (text: string): RackName => redactKeysInName(text) as RackName
-export const toKeyspaceName = (text: string): KeyspaceName => redactKeysInName(text) as KeyspaceName
+export const toNodeName = (text: string): NodeName => redactWireGuardKeysInName(text) as NodeName
+export const toDatacenterName = (text: string): DatacenterName => redactWireGuardKeysInName(text) as DatacenterName
+export const toRackName = (text: string): RackName => redactWireGuardKeysInName(text) as RackName
+export const toKeyspaceName = (text: string): KeyspaceName => redactWireGuardKeysInName(text) as KeyspaceName

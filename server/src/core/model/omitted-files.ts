@@ -7,10 +7,10 @@ import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import { hasTemplateSuffix, stripTemplateSuffix } from '../source/placeholder.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { baseName } from '../source/source-file.ts'
-import { detectEncryption } from '../syntax/encrypted-file.ts'
+import { detectFileEncryption } from '../syntax/encrypted-file.ts'
 import { detectFileKindByName } from '../syntax/file-kind.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { findOwnerOfLookalike } from '../syntax/yaml/cassandra-yaml-detection.ts'
+import { findLookalikeYamlProduct } from '../syntax/yaml/cassandra-yaml-detection.ts'
 import type { Model } from './build-model.ts'
 import { listOmittedSchemas } from './keyspace/omitted-schemas.ts'
 import type { Node } from './node/node.ts'
@@ -122,10 +122,10 @@ const lookalikeReasons = {
  * compose files.
  */
 function explainUnrecognized(path: string, text: string): string | undefined {
-  if (detectEncryption(text)) return undefined
+  if (detectFileEncryption(text)) return undefined
   switch (detectFileKindByName(path)) {
     case 'cassandra-yaml':
-      return lookalikeReasons[findOwnerOfLookalike({ path, text }) ?? 'unknown']
+      return lookalikeReasons[findLookalikeYamlProduct({ path, text }) ?? 'unknown']
     case 'jvm-options':
       return 'contains the JVM options of another program'
     case 'cql':

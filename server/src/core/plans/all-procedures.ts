@@ -1,41 +1,41 @@
 /** All procedures that can generate a plan, in the order in which they are listed to users. */
 import type { Procedure } from './procedure.ts'
-import { addDatacenter } from './procedures/add-datacenter.ts'
-import { addNode } from './procedures/add-node.ts'
-import { addSite } from './procedures/add-site.ts'
-import { changeAddress } from './procedures/change-address.ts'
-import { changeClientPort } from './procedures/change-client-port.ts'
-import { changeFactor } from './procedures/change-factor.ts'
-import { changeMtu } from './procedures/change-mtu.ts'
-import { changeSeeds } from './procedures/change-seeds.ts'
-import { changeSnitch } from './procedures/change-snitch.ts'
+import { addDatacenterProcedure } from './procedures/add-datacenter.ts'
+import { addNodeProcedure } from './procedures/add-node.ts'
+import { addSiteProcedure } from './procedures/add-site.ts'
+import { changeAddressProcedure } from './procedures/change-address.ts'
+import { changeClientPortProcedure } from './procedures/change-client-port.ts'
+import { changeRfProcedure } from './procedures/change-factor.ts'
+import { changeMtuProcedure } from './procedures/change-mtu.ts'
+import { changeSeedsProcedure } from './procedures/change-seeds.ts'
+import { changeSnitchProcedure } from './procedures/change-snitch.ts'
 import { clientEncryptionProcedure } from './procedures/client-encryption.ts'
-import { decommission } from './procedures/decommission.ts'
+import { decommissionProcedure } from './procedures/decommission.ts'
 import { internodeEncryptionProcedure } from './procedures/internode-encryption.ts'
-import { loginProcedure } from './procedures/login.ts'
-import { removeDatacenter } from './procedures/remove-datacenter.ts'
-import { replaceNode } from './procedures/replace-node.ts'
-import { rollingUpgrade } from './procedures/rolling-upgrade.ts'
-import { rotateKey } from './procedures/rotate-key.ts'
-import { switchClients } from './procedures/switch-clients.ts'
+import { enableAuthProcedure } from './procedures/login.ts'
+import { removeDatacenterProcedure } from './procedures/remove-datacenter.ts'
+import { replaceNodeProcedure } from './procedures/replace-node.ts'
+import { rollingUpgradeProcedure } from './procedures/rolling-upgrade.ts'
+import { rotateKeyProcedure } from './procedures/rotate-key.ts'
+import { switchClientsProcedure } from './procedures/switch-clients.ts'
 
 export const allProcedures: readonly Procedure[] = [
-  addDatacenter,
-  removeDatacenter,
-  switchClients,
-  addNode,
-  replaceNode,
-  decommission,
-  changeFactor,
-  rollingUpgrade,
+  addDatacenterProcedure,
+  removeDatacenterProcedure,
+  switchClientsProcedure,
+  addNodeProcedure,
+  replaceNodeProcedure,
+  decommissionProcedure,
+  changeRfProcedure,
+  rollingUpgradeProcedure,
   internodeEncryptionProcedure,
   clientEncryptionProcedure,
-  loginProcedure,
-  changeSeeds,
-  changeAddress,
-  changeClientPort,
-  changeSnitch,
-  addSite,
-  rotateKey,
-  changeMtu,
+  enableAuthProcedure,
+  changeSeedsProcedure,
+  changeAddressProcedure,
+  changeClientPortProcedure,
+  changeSnitchProcedure,
+  addSiteProcedure,
+  rotateKeyProcedure,
+  changeMtuProcedure,
 ]

@@ -1,6 +1,6 @@
 /** Lists the procedures that an edit may be part of, each with the request that would generate its plan. */
 
-import { isBefore } from '../catalog/cassandra-version.ts'
+import { isSeriesBefore } from '../catalog/cassandra-version.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { getClientEncryption, getInternodeEncryption } from '../model/node/encryption.ts'
@@ -136,7 +136,7 @@ function listSettingCandidates(change: ChangedCluster): readonly CandidateProced
   const port = findChangedValue(change, node => getNumberSetting(node, 'native_transport_port'))
   const snitch = findChangedValue(change, node => node.snitch)
   const upgraded = nodes.find(
-    ({ before, after }) => after.version.stated && isBefore(before.version.series, after.version.series),
+    ({ before, after }) => after.version.stated && isSeriesBefore(before.version.series, after.version.series),
   )
   const seeds = findReplacedSeeds(nodes)
   const mode = findChangedValue(change, node => getStringSetting(node, 'storage_compatibility_mode'))

@@ -6,18 +6,18 @@
 import { joinSentences, msg } from '../format/message-template.ts'
 import type { Node } from '../model/node/node.ts'
 import { getNodeSettingName } from '../model/node/setting.ts'
-import type { ClusterState, FileContents } from './procedure.ts'
+import type { FileTextByPath, PlanClusterState } from './procedure.ts'
 import { removeYamlKey, setYamlValue } from './yaml-edits.ts'
 
-export interface FileDrafts {
+export interface PlanFileDrafts {
   /** Returns the text of a file with the step's edits so far. The text is empty if the file does not exist. */
   readonly read: (path: string) => string
   readonly write: (path: string, text: string) => void
   readonly remove: (path: string) => void
-  readonly contents: FileContents
+  readonly contents: FileTextByPath
 }
 
-export function createFileDrafts({ snapshot }: ClusterState): FileDrafts {
+export function createPlanFileDrafts({ snapshot }: PlanClusterState): PlanFileDrafts {
   const contents = new Map<string, string | undefined>()
   return {
     read: path => (contents.has(path) ? contents.get(path) : snapshot.findFile(path)?.file.text) ?? '',
@@ -31,8 +31,8 @@ export function createFileDrafts({ snapshot }: ClusterState): FileDrafts {
  * Writes a setting to the cassandra.yaml of each node, under the name that the setting has in that file. An undefined
  * value removes the setting.
  */
-export function writeSetting(
-  drafts: FileDrafts,
+export function draftSettingEdit(
+  drafts: PlanFileDrafts,
   nodes: readonly Node[],
   keys: readonly [string, ...string[]],
   value: string | undefined,
@@ -52,8 +52,8 @@ export function writeSetting(
  * key.
  */
 export function writeProjectConfig(
-  drafts: FileDrafts,
-  { cluster }: ClusterState,
+  drafts: PlanFileDrafts,
+  { cluster }: PlanClusterState,
   keys: readonly string[],
   value: string | undefined,
 ): void {
@@ -67,7 +67,7 @@ export function writeProjectConfig(
  * Like `validateNodesEditable`, for a value that is the same on every node. Rendered files are accepted, because such a
  * value can be written to their source.
  */
-export function validateClusterEditable(state: ClusterState): string | undefined {
+export function validateClusterEditable(state: PlanClusterState): string | undefined {
   return validateNodesEditable(
     state,
     state.cluster.nodes.filter(({ yaml }) => !yaml),
@@ -78,7 +78,7 @@ export function validateClusterEditable(state: ClusterState): string | undefined
  * Returns an error message if the settings of a node cannot be edited, because it has no cassandra.yaml or only a
  * rendered one.
  */
-export function validateNodesEditable({ snapshot }: ClusterState, nodes: readonly Node[]): string | undefined {
+export function validateNodesEditable({ snapshot }: PlanClusterState, nodes: readonly Node[]): string | undefined {
   const uneditable = nodes.filter(({ yaml }) => !yaml || !snapshot.parsed.has(yaml.file.path))
   if (uneditable.length === 0) return undefined
   const names = uneditable.map(({ name }) => name as string)

@@ -11,14 +11,21 @@ import { computeLineEdits } from '../source/line-diff.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import type { ClusterState, PlanRequest, Precondition, Procedure, Step, StepAction } from './procedure.ts'
+import type {
+  PlanClusterState,
+  PlanPrecondition,
+  PlanRequest,
+  PlanStep,
+  PlanStepAction,
+  Procedure,
+} from './procedure.ts'
 import { listRestartPreconditions } from './rolling-restart.ts'
-import { mapContentsToSources } from './source-edits.ts'
+import { mapRenderedContentsToSources } from './source-edits.ts'
 import {
   describeClientTolerance,
-  evaluateGuarantee,
-  type GuaranteeResult,
+  evaluateStepGuarantee,
   getClientResilienceRows,
+  type StepGuaranteeResult,
 } from './step-tolerance.ts'
 
 export interface Plan {
@@ -31,16 +38,16 @@ export interface Plan {
 
 export interface PlannedStep {
   readonly title: string
-  readonly preconditions: readonly Precondition[]
+  readonly preconditions: readonly PlanPrecondition[]
   readonly files: readonly PlannedFile[]
   /** True if the step edits files and they already have the intended content. */
   readonly isApplied: boolean
-  readonly actions: readonly StepAction[]
-  readonly guarantee: Step['guarantee']
+  readonly actions: readonly PlanStepAction[]
+  readonly guarantee: PlanStep['guarantee']
   readonly outOfOrder: string
-  readonly result: StepResult
+  readonly result: PlanStepResult
   /** The state with the edits of this step and of all earlier steps. */
-  readonly after: ClusterState
+  readonly after: PlanClusterState
 }
 
 /** A file that a step changes. `before` is undefined for a new file, and `text` is undefined for a deleted file. */
@@ -52,23 +59,23 @@ export interface PlannedFile {
   readonly edits: readonly TextEdit[]
 }
 
-export function getFileChangeKind({ before, text }: PlannedFile): 'new' | 'edited' | 'removed' {
+export function getPlannedFileChangeKind({ before, text }: PlannedFile): 'new' | 'edited' | 'removed' {
   if (!before) return 'new'
   return text === undefined ? 'removed' : 'edited'
 }
 
-export interface StepResult {
+export interface PlanStepResult {
   readonly rows: readonly ResilienceRow[]
   /** Describes the failures that client requests tolerate. */
   readonly tolerance: readonly string[]
   /** Whether `tolerance` is the same as after the previous step. */
   readonly isUnchanged: boolean
-  readonly guarantee: GuaranteeResult
+  readonly guarantee: StepGuaranteeResult
   /** Errors and warnings that the cluster's files did not have before the procedure. */
   readonly findings: readonly Finding[]
 }
 
-export function generatePlan(procedure: Procedure, request: PlanRequest, start: ClusterState): Result<Plan> {
+export function generatePlan(procedure: Procedure, request: PlanRequest, start: PlanClusterState): Result<Plan> {
   const result = procedure.plan(request, start)
   if (!result.ok) return result
   const outline = result.value
@@ -89,8 +96,8 @@ export function generatePlan(procedure: Procedure, request: PlanRequest, start: 
   })
 }
 
-function applyStep(step: Step, before: ClusterState, start: ClusterState): Result<PlannedStep> {
-  const written = mapContentsToSources(before.snapshot, step.edit?.(before) ?? new Map())
+function applyStep(step: PlanStep, before: PlanClusterState, start: PlanClusterState): Result<PlannedStep> {
+  const written = mapRenderedContentsToSources(before.snapshot, step.edit?.(before) ?? new Map())
   if (!written.ok) return err(`Cannot generate the edits for step "${step.title}". ${written.error}`)
   const contents = written.value
   const files = [...contents].flatMap(([path, text]): readonly PlannedFile[] => {
@@ -120,14 +127,14 @@ function applyStep(step: Step, before: ClusterState, start: ClusterState): Resul
       rows: newRows,
       tolerance,
       isUnchanged: tolerance.join('\n') === describeClientTolerance(oldRows).join('\n'),
-      guarantee: evaluateGuarantee(step.guarantee, oldRows, newRows),
+      guarantee: evaluateStepGuarantee(step.guarantee, oldRows, newRows),
       findings: listNewFindings(start.snapshot, snapshot),
     },
     after,
   })
 }
 
-function findSameCluster({ cluster }: ClusterState, { clusters }: Snapshot) {
+function findSameCluster({ cluster }: PlanClusterState, { clusters }: Snapshot) {
   return clusters.find(({ name }) => name === cluster.name) ?? (clusters.length === 1 ? clusters[0] : undefined)
 }
 

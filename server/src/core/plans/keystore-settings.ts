@@ -38,7 +38,7 @@ function breaksOtherSection(node: Node, section: EncryptionSection): boolean {
 }
 
 /** Lists the store settings that the node lacks, as key-value pairs. Passwords are placeholders to fill in. */
-export function listMissingStoreSettings(
+export function listMissingTlsStoreSettings(
   node: Node,
   section: EncryptionSection,
   stores: readonly StoreKind[],

@@ -7,8 +7,8 @@ import { joinSentences } from '../format/message-template.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import { baseName, dirName } from '../source/source-file.ts'
-import { type FileDrafts, validateNodesEditable } from './file-drafts.ts'
-import type { ClusterState, NewHost } from './procedure.ts'
+import { type PlanFileDrafts, validateNodesEditable } from './file-drafts.ts'
+import type { NewHost, PlanClusterState } from './procedure.ts'
 import { formatYamlScalar, removeYamlKey, setYamlValue } from './yaml-edits.ts'
 
 export interface NewNode extends NewHost {
@@ -21,7 +21,7 @@ export interface NewNode extends NewHost {
 const addressSettings = ['listen_address', 'broadcast_address', 'rpc_address', 'broadcast_rpc_address'] as const
 
 /** Returns an error message if the files of `reference` cannot be copied for a new node. */
-export function validateReferenceNode(state: ClusterState, reference: Node): string | undefined {
+export function validateNodeCopyable(state: PlanClusterState, reference: Node): string | undefined {
   const problem = validateNodesEditable(state, [reference])
   if (problem !== undefined) return problem
   const { listen, effectiveBroadcast } = reference.addresses
@@ -34,7 +34,7 @@ export function validateReferenceNode(state: ClusterState, reference: Node): str
     )
   const { path } = reference.yaml!.file
   const sampleNode = { name: 'another node', address: '', datacenter: 'another one', rack: '', bootstraps: true }
-  if (reference.yamlIsShared || getNewNodePath(path, reference, sampleNode) === path)
+  if (reference.yamlIsShared || getNewNodeFilePath(path, reference, sampleNode) === path)
     return `Cannot copy ${path} for the new nodes, because it is not specific to node ${reference.name}. ${advice}`
   return undefined
 }
@@ -43,7 +43,12 @@ export function validateReferenceNode(state: ClusterState, reference: Node): str
  * Writes the new node's cassandra.yaml, its datacenter and rack, and a copy of every other file that only the reference
  * node uses.
  */
-export function writeNodeFiles(drafts: FileDrafts, state: ClusterState, reference: Node, node: NewNode): void {
+export function draftNewNodeFiles(
+  drafts: PlanFileDrafts,
+  state: PlanClusterState,
+  reference: Node,
+  node: NewNode,
+): void {
   const sharedPaths = new Set(
     state.cluster.nodes.flatMap(other => (other.name === reference.name ? [] : [...getNodeFilePaths(other)])),
   )
@@ -59,7 +64,7 @@ export function writeNodeFiles(drafts: FileDrafts, state: ClusterState, referenc
     )
       continue
     const text = drafts.read(path)
-    const newPath = getNewNodePath(path, reference, node)
+    const newPath = getNewNodeFilePath(path, reference, node)
     if (newPath === path) continue
     if (kind === 'cassandra-yaml') drafts.write(newPath, adaptCassandraYaml(text, reference, node))
     else if (kind === 'rackdc') drafts.write(newPath, adaptRackdc(text, node))
@@ -77,7 +82,7 @@ export function writeNodeFiles(drafts: FileDrafts, state: ClusterState, referenc
 /**
  * Returns the path of a reference node's file, with the node and datacenter names replaced by those of the new node.
  */
-export function getNewNodePath(path: string, reference: Node, node: NewNode): string {
+export function getNewNodeFilePath(path: string, reference: Node, node: NewNode): string {
   const referenceName = reference.name.slice(reference.name.lastIndexOf('/') + 1)
   const datacenter = knownValue(reference.location.datacenter)
   const folders = dirName(path)

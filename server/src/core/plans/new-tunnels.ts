@@ -9,10 +9,10 @@ import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import { suggestPeerSection } from '../model/mesh/mesh-queries.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
-import type { FileDrafts } from './file-drafts.ts'
-import { getNewNodePath, type NewNode } from './new-node-files.ts'
+import type { PlanFileDrafts } from './file-drafts.ts'
+import { getNewNodeFilePath, type NewNode } from './new-node-files.ts'
 import { quoteShellWord } from './operator-commands.ts'
-import type { ClusterState, NewHost, StepAction } from './procedure.ts'
+import type { NewHost, PlanClusterState, PlanStepAction } from './procedure.ts'
 import { buildTunnelSyncActions, findPrivateKeyFile } from './sync-tunnels.ts'
 
 /** Formats a placeholder such as `${DB7_PUBLIC_KEY}`. */
@@ -34,9 +34,9 @@ export function findFullMeshInterfaces(mesh: Mesh | undefined): readonly MeshInt
 }
 
 /** Writes the WireGuard file of each new host, and adds a [Peer] section for it to the file of every other host. */
-export function writeTunnels(
-  drafts: FileDrafts,
-  state: ClusterState,
+export function draftNewNodeTunnels(
+  drafts: PlanFileDrafts,
+  state: PlanClusterState,
   reference: Node,
   newNodes: readonly NewNode[],
 ): void {
@@ -60,7 +60,7 @@ export function writeTunnels(
       ...hosts.flatMap(other => (other === host ? [] : peerSections.get(other)!)),
     ]
     drafts.write(
-      getNewNodePath(iface.file.file.path, reference, host),
+      getNewNodeFilePath(iface.file.file.path, reference, host),
       `${buildInterfaceSection(iface, reference, host)}${peerLines.join('\n')}\n`,
     )
   }
@@ -116,10 +116,10 @@ function buildInterfaceSection({ file, addresses }: MeshInterface, reference: No
  * Builds the commands that generate the keys and load the files on every host, without interrupting existing tunnels.
  */
 export function buildTunnelCommands(
-  { cluster }: ClusterState,
+  { cluster }: PlanClusterState,
   reference: Node,
   hosts: readonly NewHost[],
-): readonly StepAction[] {
+): readonly PlanStepAction[] {
   const interfaces = cluster.mesh?.interfaces ?? []
   const iface = interfaces.find(({ node }) => node?.name === reference.name)
   if (!iface) return []

@@ -7,8 +7,8 @@ import { formatIpAddress, normalizeIpAddress } from '../ip/ip-network.ts'
 import type { Node } from '../model/node/node.ts'
 import { getNodeFilePaths } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
-import { type FileDrafts, writeProjectConfig } from './file-drafts.ts'
-import type { ClusterState } from './procedure.ts'
+import { type PlanFileDrafts, writeProjectConfig } from './file-drafts.ts'
+import type { PlanClusterState } from './procedure.ts'
 import { chooseSeeds, writeSeeds } from './seed-lists.ts'
 
 const createNodeMatcher = (nodes: readonly Node[]) => {
@@ -17,7 +17,7 @@ const createNodeMatcher = (nodes: readonly Node[]) => {
 }
 
 /** Returns true if any of the nodes is in a seed list. */
-export function includesSeed({ cluster }: ClusterState, nodes: readonly Node[]): boolean {
+export function includesSeed({ cluster }: PlanClusterState, nodes: readonly Node[]): boolean {
   const addresses = new Set(nodes.flatMap(({ knownAddresses }) => knownAddresses))
   return cluster.nodes.some(({ seeds }) =>
     knownValue(seeds)?.some(({ value }) => value.address !== undefined && addresses.has(value.address)),
@@ -25,7 +25,7 @@ export function includesSeed({ cluster }: ClusterState, nodes: readonly Node[]):
 }
 
 /** Removes the nodes from every seed list. Each is replaced by another node of its datacenter, if there is one. */
-export function removeFromSeedLists(drafts: FileDrafts, state: ClusterState, leaving: readonly Node[]): void {
+export function removeFromSeedLists(drafts: PlanFileDrafts, state: PlanClusterState, leaving: readonly Node[]): void {
   const isLeavingNode = createNodeMatcher(leaving)
   const addresses = new Set(leaving.flatMap(({ knownAddresses }) => knownAddresses))
   const isLeavingSeed = (seed: string) => addresses.has(normalizeIpAddress(seed) ?? seed)
@@ -47,7 +47,7 @@ export function removeFromSeedLists(drafts: FileDrafts, state: ClusterState, lea
  * Removes the files that only these nodes use, except their WireGuard files, and removes their entries from
  * foretell.yaml.
  */
-export function removeNodeFiles(drafts: FileDrafts, state: ClusterState, leaving: readonly Node[]): void {
+export function removeNodeFiles(drafts: PlanFileDrafts, state: PlanClusterState, leaving: readonly Node[]): void {
   const isLeavingNode = createNodeMatcher(leaving)
   const keptPaths = new Set(
     state.cluster.nodes.flatMap(node => (isLeavingNode(node) ? [] : [...getNodeFilePaths(node)])),
@@ -63,7 +63,7 @@ export function removeNodeFiles(drafts: FileDrafts, state: ClusterState, leaving
 }
 
 /** Removes the WireGuard files of the named hosts, and their [Peer] sections from the files of the other hosts. */
-export function removeTunnels(drafts: FileDrafts, state: ClusterState, names: ReadonlySet<string>): void {
+export function removeTunnels(drafts: PlanFileDrafts, state: PlanClusterState, names: ReadonlySet<string>): void {
   const interfaces = state.snapshot.meshes.flatMap(mesh => mesh.interfaces)
   const leaving = interfaces.filter(({ host }) => names.has(host.name))
   const addresses = new Set(leaving.flatMap(iface => iface.addresses.map(({ address }) => formatIpAddress(address))))

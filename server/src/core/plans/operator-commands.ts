@@ -16,7 +16,7 @@ export function quoteCqlName(name: string): string {
   return /^[a-z][a-z0-9_]*$/.test(name) ? name : `"${name.replaceAll('"', '""')}"`
 }
 
-export const nodetool = {
+export const nodetoolCommands = {
   status: 'nodetool status',
   /** Shows whether the nodes agree on one schema version. */
   describeCluster: 'nodetool describecluster',

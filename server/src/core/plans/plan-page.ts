@@ -7,9 +7,9 @@
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { containsSecret } from '../source/redact-secrets.ts'
-import { getFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './generate-plan.ts'
+import { getPlannedFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './generate-plan.ts'
 import { type PlanSummaryLine, summarizePlan } from './plan-summary.ts'
-import type { StepAction } from './procedure.ts'
+import type { PlanStepAction } from './procedure.ts'
 
 export interface PlanLine {
   readonly label: 'Before' | 'Files' | 'Do' | 'CQL' | 'Run' | 'Restart' | 'After' | 'Risk'
@@ -18,7 +18,7 @@ export interface PlanLine {
   readonly text: string
 }
 
-export interface StepPage {
+export interface PlanStepPage {
   readonly title: string
   readonly lines: readonly PlanLine[]
 }
@@ -27,7 +27,7 @@ export interface PlanPage {
   readonly title: string
   readonly rationale: string
   readonly summary: readonly PlanSummaryLine[]
-  readonly steps: readonly StepPage[]
+  readonly steps: readonly PlanStepPage[]
 }
 
 const maxListedFiles = 6
@@ -42,7 +42,7 @@ export function buildPlanPage(plan: Plan): PlanPage {
   }
 }
 
-function buildStepPage(steps: readonly PlannedStep[], index: number): StepPage {
+function buildStepPage(steps: readonly PlannedStep[], index: number): PlanStepPage {
   const step = steps[index]!
   const { preconditions, files, actions, result, outOfOrder } = step
   return {
@@ -71,7 +71,7 @@ function buildStepPage(steps: readonly PlannedStep[], index: number): StepPage {
 
 function buildFileLines(files: readonly PlannedFile[]): readonly PlanLine[] {
   const shown = files.length > maxListedFiles ? files.slice(0, maxListedFiles - 1) : files
-  const entries = shown.map(file => `${changeSymbols[getFileChangeKind(file)]} ${file.path}`)
+  const entries = shown.map(file => `${changeSymbols[getPlannedFileChangeKind(file)]} ${file.path}`)
   const omitted = files.length - shown.length
   return [...entries, ...(omitted > 0 ? [`and ${pluralize(omitted, 'more file')}`] : [])].map(text => ({
     label: 'Files',
@@ -80,7 +80,7 @@ function buildFileLines(files: readonly PlannedFile[]): readonly PlanLine[] {
   }))
 }
 
-function buildActionLines(action: StepAction): readonly PlanLine[] {
+function buildActionLines(action: PlanStepAction): readonly PlanLine[] {
   switch (action.kind) {
     case 'do':
       return [{ label: 'Do', kind: 'text', text: action.instruction }]
@@ -154,6 +154,6 @@ function buildFindingLines(steps: readonly PlannedStep[], index: number): readon
 const maxListedFindings = 5
 
 /** Returns true if a text contains no secret. A placeholder that is filled in later is not a secret. */
-export function isSafeToPrint(text: string): boolean {
+export function isFreeOfSecrets(text: string): boolean {
   return text.split('\n').every(line => /\$\{[A-Z][A-Z0-9_]*\}/.test(line) || !containsSecret(line))
 }

@@ -3,10 +3,10 @@
  * null.
  */
 import { toOneBasedRange } from '../source/one-based-range.ts'
-import { getFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './generate-plan.ts'
-import { isSafeToPrint } from './plan-page.ts'
-import { listNewPlaceholders } from './plan-summary.ts'
-import type { StepAction } from './procedure.ts'
+import { getPlannedFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './generate-plan.ts'
+import { isFreeOfSecrets } from './plan-page.ts'
+import { listPlannedFilePlaceholders } from './plan-summary.ts'
+import type { PlanStepAction } from './procedure.ts'
 
 export function buildPlanReport({ name, cluster, title, rationale, steps }: Plan) {
   return { version: 1, name, cluster, title, why: rationale, steps: steps.map(toStepJson) }
@@ -53,12 +53,12 @@ function toStepJson({ title, preconditions, files, actions, guarantee, result, o
 
 function toFileJson(file: PlannedFile) {
   const { path, before, text, edits } = file
-  const change = getFileChangeKind(file)
-  const isPrintable = before ? edits.every(({ newText }) => isSafeToPrint(newText)) : isSafeToPrint(text ?? '')
+  const change = getPlannedFileChangeKind(file)
+  const isPrintable = before ? edits.every(({ newText }) => isFreeOfSecrets(newText)) : isFreeOfSecrets(text ?? '')
   return {
     file: path,
     change,
-    fillIn: [...new Set(listNewPlaceholders(file))],
+    fillIn: [...new Set(listPlannedFilePlaceholders(file))],
     ...(change === 'new' ? { text: isPrintable ? text : null } : {}),
     ...(change === 'edited'
       ? { edits: isPrintable ? edits.map(({ span, newText }) => ({ range: toOneBasedRange(span), newText })) : null }
@@ -66,7 +66,7 @@ function toFileJson(file: PlannedFile) {
   }
 }
 
-function toActionJson(action: StepAction) {
+function toActionJson(action: PlanStepAction) {
   switch (action.kind) {
     case 'run':
       return { run: action.command, on: action.on }

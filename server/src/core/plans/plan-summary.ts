@@ -70,7 +70,7 @@ function buildToDoLines(steps: readonly PlannedStep[]): readonly PlanSummaryLine
   const blockedSteps = steps.flatMap(({ preconditions }, index) =>
     preconditions.some(({ isMet }) => isMet === false) ? [String(index + 1)] : [],
   )
-  const placeholders = [...new Set(steps.flatMap(({ files }) => files.flatMap(listNewPlaceholders)))].sort()
+  const placeholders = [...new Set(steps.flatMap(({ files }) => files.flatMap(listPlannedFilePlaceholders)))].sort()
   const nextIndex = steps.findIndex(({ files }) => files.length > 0)
   const lastApplied =
     steps.slice(0, nextIndex < 0 ? undefined : nextIndex).findLastIndex(({ isApplied }) => isApplied) + 1
@@ -86,7 +86,7 @@ function buildToDoLines(steps: readonly PlannedStep[]): readonly PlanSummaryLine
 }
 
 /** Lists the placeholders that a step adds to a file, which only the operator can fill in. */
-export function listNewPlaceholders({ before, text }: PlannedFile): readonly string[] {
+export function listPlannedFilePlaceholders({ before, text }: PlannedFile): readonly string[] {
   const oldText = before?.text ?? ''
   const names = text?.match(/\$\{[A-Z][A-Z0-9_]*\}/g) ?? []
   return names.filter(name => !oldText.includes(name))

@@ -9,13 +9,13 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 /** A cluster and its workspace, before or after a step. */
-export interface ClusterState {
+export interface PlanClusterState {
   readonly snapshot: Snapshot
   readonly cluster: Cluster
 }
 
 /** The new text of each file, by path. An undefined text deletes the file. */
-export type FileContents = ReadonlyMap<string, string | undefined>
+export type FileTextByPath = ReadonlyMap<string, string | undefined>
 
 /**
  * What a step guarantees about failure tolerance.
@@ -24,7 +24,7 @@ export type FileContents = ReadonlyMap<string, string | undefined>
  */
 export type StepGuarantee = 'as before' | 'any one node'
 
-export interface Precondition {
+export interface PlanPrecondition {
   /** A sentence that states what must be true, followed by any details. */
   readonly description: string
   /** Undefined if the files cannot decide it, so that it must be checked on the running cluster. */
@@ -33,7 +33,7 @@ export interface Precondition {
   readonly verifyWith?: string
 }
 
-export type StepAction =
+export type PlanStepAction =
   /** A command line. `on` describes where to run it, such as `each node of datacenter madrid`. */
   | { readonly kind: 'run'; readonly on: string; readonly command: string }
   | { readonly kind: 'cql'; readonly statement: string }
@@ -41,13 +41,13 @@ export type StepAction =
   /** A rolling restart. The nodes of one batch may be down at the same time. */
   | { readonly kind: 'restart'; readonly batches: readonly (readonly string[])[]; readonly instruction?: string }
 
-export interface Step {
+export interface PlanStep {
   /** In the imperative, and unique within the procedure. */
   readonly title: string
-  readonly preconditions?: (before: ClusterState) => readonly Precondition[]
-  readonly edit?: (before: ClusterState) => FileContents
+  readonly preconditions?: (before: PlanClusterState) => readonly PlanPrecondition[]
+  readonly edit?: (before: PlanClusterState) => FileTextByPath
   /** Lists the actions to take, in order, once the files of the step are in place. */
-  readonly actions?: (after: ClusterState) => readonly StepAction[]
+  readonly actions?: (after: PlanClusterState) => readonly PlanStepAction[]
   readonly guarantee: StepGuarantee
   /** Describes what happens if the step is skipped, or done before the steps that precede it. */
   readonly outOfOrder: string
@@ -68,7 +68,7 @@ export interface PlanOutline {
   readonly title: string
   /** The purpose of the plan and the reasoning behind it. */
   readonly rationale: string
-  readonly steps: readonly Step[]
+  readonly steps: readonly PlanStep[]
 }
 
 /** A host that the plan adds. */
@@ -96,5 +96,5 @@ export interface Procedure {
   readonly summary: string
   /** Example options, such as `--dc madrid --new db7=10.20.3.11,r1`. */
   readonly usage: string
-  readonly plan: (request: PlanRequest, state: ClusterState) => Result<PlanOutline>
+  readonly plan: (request: PlanRequest, state: PlanClusterState) => Result<PlanOutline>
 }

@@ -5,16 +5,16 @@
 import type { WorkloadConfig } from '../model/project-config/project-config.ts'
 import { deleteLines } from '../rules/line-edits.ts'
 import { applyEdits } from '../source/text-edit.ts'
-import type { FileDrafts } from './file-drafts.ts'
-import type { ClusterState } from './procedure.ts'
+import type { PlanFileDrafts } from './file-drafts.ts'
+import type { PlanClusterState } from './procedure.ts'
 import { formatYamlScalar, removeYamlKey } from './yaml-edits.ts'
 
 /**
  * Rewrites the client and failover datacenters of each workload. Only lists that the file already contains are changed.
  */
 export function writeWorkloadClients(
-  drafts: FileDrafts,
-  { cluster }: ClusterState,
+  drafts: PlanFileDrafts,
+  { cluster }: PlanClusterState,
   update: (workload: WorkloadConfig, index: number) => Pick<WorkloadConfig, 'clients' | 'failover'>,
 ): void {
   const { file, workloads } = cluster.config
@@ -34,7 +34,11 @@ export function writeWorkloadClients(
 }
 
 /** Removes the links to a datacenter. */
-export function removeDatacenterLinks(drafts: FileDrafts, { cluster }: ClusterState, datacenter: string): void {
+export function removeConfiguredDatacenterLinks(
+  drafts: PlanFileDrafts,
+  { cluster }: PlanClusterState,
+  datacenter: string,
+): void {
   const { file, links } = cluster.config
   const removed = links.filter(({ between }) => between.includes(datacenter))
   if (!file || removed.length === 0) return

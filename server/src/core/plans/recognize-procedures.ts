@@ -5,14 +5,14 @@
  * files, so its status is inferred from its position between the other steps.
  */
 
-import type { ChangedCluster, Comparison } from '../changes/comparison.ts'
+import type { ChangedCluster, ModelComparison } from '../changes/comparison.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { allProcedures } from './all-procedures.ts'
 import { type CandidateProcedure, listCandidateProcedures } from './candidate-procedures.ts'
-import type { ClusterState, Step } from './procedure.ts'
+import type { PlanClusterState, PlanStep } from './procedure.ts'
 import { describeClientTolerance, getClientResilienceRows } from './step-tolerance.ts'
 
 export interface RecognizedProcedure {
@@ -45,7 +45,7 @@ export interface RecognizedStep {
 export function recognizeProcedures(
   before: Snapshot,
   after: Snapshot,
-  { clusters }: Pick<Comparison, 'clusters'>,
+  { clusters }: Pick<ModelComparison, 'clusters'>,
 ): readonly RecognizedProcedure[] {
   return clusters.flatMap(change =>
     listCandidateProcedures(change).flatMap(candidate => matchProcedure(candidate, change, before, after) ?? []),
@@ -58,8 +58,8 @@ function matchProcedure(
   before: Snapshot,
   after: Snapshot,
 ): RecognizedProcedure | undefined {
-  const oldState: ClusterState = { snapshot: before, cluster: change.before }
-  const newState: ClusterState = { snapshot: after, cluster: change.after }
+  const oldState: PlanClusterState = { snapshot: before, cluster: change.before }
+  const newState: PlanClusterState = { snapshot: after, cluster: change.after }
   const result = allProcedures.find(procedure => procedure.name === name)?.plan(request, oldState)
   if (!result?.ok) return undefined
   const outline = result.value
@@ -94,7 +94,7 @@ function matchProcedure(
 }
 
 /** Assigns a stage number to each step. Consecutive combinable steps share a stage. */
-function assignStages(steps: readonly Step[]): readonly number[] {
+function assignStages(steps: readonly PlanStep[]): readonly number[] {
   let stage = 0
   return steps.map(({ isCombinable }, index) => {
     if (!(isCombinable && steps[index - 1]?.isCombinable)) stage++
@@ -110,7 +110,7 @@ function getStepStatus(stage: number, done: ReadonlySet<number>, hasPendingEdits
 }
 
 /** Lists the paths that a step would still change in the given state. */
-function listPendingFiles({ edit }: Step, state: ClusterState): readonly string[] {
+function listPendingFiles({ edit }: PlanStep, state: PlanClusterState): readonly string[] {
   const paths = [...(edit?.(state) ?? [])].flatMap(([path, text]) => {
     const file = state.snapshot.findFile(path)?.file
     if (file?.text === text) return []
@@ -119,7 +119,11 @@ function listPendingFiles({ edit }: Step, state: ClusterState): readonly string[
   return [...new Set(paths)]
 }
 
-function explainMatch(steps: readonly RecognizedStep[], definitions: readonly Step[], isOutOfOrder: boolean): string {
+function explainMatch(
+  steps: readonly RecognizedStep[],
+  definitions: readonly PlanStep[],
+  isOutOfOrder: boolean,
+): string {
   const numbered = steps.map(({ state }, index) => ({ state, number: String(index + 1), step: definitions[index]! }))
   const filterByStatus = (status: RecognizedStep['state']) => numbered.filter(({ state }) => state === status)
   const [done, missing, [next]] = [filterByStatus('done'), filterByStatus('missing'), filterByStatus('later')]

@@ -8,9 +8,9 @@ import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { findReplicationMap, formatNetworkTopologyMap } from '../rules/replication/replication-messages.ts'
 import { getEmbedding, resolveOrigin } from '../source/rendered-file.ts'
 import { dirName, joinPath } from '../source/source-file.ts'
-import type { FileDrafts } from './file-drafts.ts'
+import type { PlanFileDrafts } from './file-drafts.ts'
 import { quoteCqlName } from './operator-commands.ts'
-import type { ClusterState, StepAction } from './procedure.ts'
+import type { PlanClusterState, PlanStepAction } from './procedure.ts'
 
 /**
  * Returns the replication factor of each datacenter. Returns undefined unless the keyspace uses
@@ -27,9 +27,9 @@ export function findRfByDatacenter(keyspace: Keyspace): ReadonlyMap<string, numb
  * Writes new replication factors to the statements that define the replication of each keyspace. One file may contain
  * several of them.
  */
-export function writeReplication(
-  drafts: FileDrafts,
-  { snapshot }: ClusterState,
+export function writeReplicationFactors(
+  drafts: PlanFileDrafts,
+  { snapshot }: PlanClusterState,
   factorsByKeyspace: ReadonlyMap<Keyspace, ReadonlyMap<string, number>>,
 ): void {
   const replacements = [...factorsByKeyspace].flatMap(([keyspace, factors]) => {
@@ -52,7 +52,7 @@ export function writeReplication(
  * edited, and the script takes precedence over it.
  */
 function writeAlterScript(
-  drafts: FileDrafts,
+  drafts: PlanFileDrafts,
   { name, statement }: Keyspace,
   factors: ReadonlyMap<string, number>,
 ): void {
@@ -62,7 +62,7 @@ function writeAlterScript(
 }
 
 /** Builds the ALTER KEYSPACE statement to run on the cluster, from the keyspace as it is after the step. */
-export function buildAlterAction(keyspace: Keyspace): StepAction | undefined {
+export function buildAlterAction(keyspace: Keyspace): PlanStepAction | undefined {
   const factors = findRfByDatacenter(keyspace)
   if (!factors) return undefined
   const nonZero = [...factors].filter(([, rf]) => rf > 0)

@@ -4,12 +4,15 @@ import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRestartPlan } from '../reports/restart-plan.ts'
-import { createFileDrafts, type FileDrafts } from './file-drafts.ts'
-import { nodetool } from './operator-commands.ts'
-import type { ClusterState, Precondition, Step, StepAction } from './procedure.ts'
+import { createPlanFileDrafts, type PlanFileDrafts } from './file-drafts.ts'
+import { nodetoolCommands } from './operator-commands.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from './procedure.ts'
 
 /** Returns the cluster's restart batches in the given state, restricted to `nodes`. Empty batches are omitted. */
-export function listRestartBatches({ cluster }: ClusterState, nodes: readonly Node[]): readonly (readonly string[])[] {
+export function listRestartBatches(
+  { cluster }: PlanClusterState,
+  nodes: readonly Node[],
+): readonly (readonly string[])[] {
   const names = new Set<string>(nodes.map(({ name }) => name))
   return getRestartPlan(cluster)
     .batches.map(batch => batch.filter(name => names.has(name)))
@@ -17,10 +20,10 @@ export function listRestartBatches({ cluster }: ClusterState, nodes: readonly No
 }
 
 export function buildRestartActions(
-  state: ClusterState,
+  state: PlanClusterState,
   nodes: readonly Node[],
   instruction?: string,
-): readonly StepAction[] {
+): readonly PlanStepAction[] {
   const batches = listRestartBatches(state, nodes)
   return batches.length === 0
     ? []
@@ -28,7 +31,7 @@ export function buildRestartActions(
 }
 
 /** Lists the preconditions of a rolling restart. */
-export function listRestartPreconditions({ cluster }: ClusterState): readonly Precondition[] {
+export function listRestartPreconditions({ cluster }: PlanClusterState): readonly PlanPrecondition[] {
   const { interruptedWorkloads } = getRestartPlan(cluster)
   const stated = interruptedWorkloads.filter(({ login }) => login !== 'assumed')
   const affected = [
@@ -43,7 +46,7 @@ export function listRestartPreconditions({ cluster }: ClusterState): readonly Pr
     ),
   }
   return [
-    { description: 'Every node is up (UN).', verifyWith: nodetool.status },
+    { description: 'Every node is up (UN).', verifyWith: nodetoolCommands.status },
     affected.length === 0
       ? { description: 'Client requests succeed while any one restart batch is down.', isMet: true }
       : {
@@ -58,20 +61,25 @@ export function listRestartPreconditions({ cluster }: ClusterState): readonly Pr
 }
 
 /** The parts that vary between steps that write node settings and then restart the nodes in batches. */
-export interface RollingChange extends Pick<Step, 'title' | 'outOfOrder' | 'isCombinable'> {
-  readonly preconditions?: readonly Precondition[]
-  readonly write: (drafts: FileDrafts, state: ClusterState) => void
+export interface RollingChange extends Pick<PlanStep, 'title' | 'outOfOrder' | 'isCombinable'> {
+  readonly preconditions?: readonly PlanPrecondition[]
+  readonly write: (drafts: PlanFileDrafts, state: PlanClusterState) => void
   /** Actions to take after the restarts. */
-  readonly finalActions?: readonly StepAction[]
+  readonly finalActions?: readonly PlanStepAction[]
 }
 
-export const createRollingStep = ({ preconditions = [], write, finalActions = [], ...step }: RollingChange): Step => ({
+export const createRollingStep = ({
+  preconditions = [],
+  write,
+  finalActions = [],
+  ...step
+}: RollingChange): PlanStep => ({
   ...step,
   guarantee: 'as before',
   restartsNodes: true,
   preconditions: () => preconditions,
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     write(drafts, state)
     return drafts.contents
   },

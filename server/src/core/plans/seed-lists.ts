@@ -1,18 +1,18 @@
 /** Edits to seed lists, and the actions that make running nodes load them. */
-import { isCertainlySince } from '../catalog/cassandra-version.ts'
+import { isVersionCertainlySince } from '../catalog/cassandra-version.ts'
 import { findSeedsScalar } from '../model/node/identity-settings.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import { parseCassandraYaml } from '../syntax/yaml/cassandra-yaml.ts'
-import type { FileDrafts } from './file-drafts.ts'
+import type { PlanFileDrafts } from './file-drafts.ts'
 import { getReloadSeedsCommand } from './operator-commands.ts'
-import type { ClusterState, StepAction } from './procedure.ts'
+import type { PlanClusterState, PlanStepAction } from './procedure.ts'
 import { buildRestartActions } from './rolling-restart.ts'
 
 /** Rewrites the seed list of every node. `update` receives the entries as written, without surrounding spaces. */
 export function writeSeeds(
-  drafts: FileDrafts,
-  { cluster }: ClusterState,
+  drafts: PlanFileDrafts,
+  { cluster }: PlanClusterState,
   update: (seeds: readonly string[]) => readonly string[],
 ): void {
   for (const path of new Set(cluster.nodes.flatMap(({ yaml }) => yaml?.file.path ?? []))) {
@@ -31,10 +31,11 @@ export function writeSeeds(
  * Builds the actions that apply new seed lists. Nodes read the list at startup, and in 4.0 and later also on `nodetool
  * reloadseeds`.
  */
-export function buildSeedReloadActions(state: ClusterState): readonly StepAction[] {
+export function buildSeedReloadActions(state: PlanClusterState): readonly PlanStepAction[] {
   const { nodes, name } = state.cluster
   const command =
-    nodes.every(({ version }) => isCertainlySince(version, '4.0')) && getReloadSeedsCommand(nodes[0]!.version.series)
+    nodes.every(({ version }) => isVersionCertainlySince(version, '4.0')) &&
+    getReloadSeedsCommand(nodes[0]!.version.series)
   return command ? [{ kind: 'run', on: `each node of cluster ${name}`, command }] : buildRestartActions(state, nodes)
 }
 

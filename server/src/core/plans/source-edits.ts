@@ -13,10 +13,10 @@ import { baseName } from '../source/source-file.ts'
 import { createSpan, getSpanText } from '../source/span.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import type { FileContents } from './procedure.ts'
+import type { FileTextByPath } from './procedure.ts'
 
 /** Translates edits of rendered files into edits of the workspace files that they are rendered from. */
-export function mapContentsToSources(snapshot: Snapshot, desired: FileContents): Result<FileContents> {
+export function mapRenderedContentsToSources(snapshot: Snapshot, desired: FileTextByPath): Result<FileTextByPath> {
   const renderedFiles = snapshot.renderedFiles.flatMap(({ file }) => (desired.has(file.path) ? [file] : []))
   if (renderedFiles.length === 0) return ok(desired)
   const allEdits = renderedFiles.flatMap(file => computeLineEdits(file, desired.get(file.path) ?? '')).map(toSourceEdit)

@@ -5,28 +5,28 @@
 import { formatDuration } from '../format/duration.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { buildFailureReport } from '../reports/failure-report.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { parseFailure } from '../simulation/failure-targets.ts'
-import { buildFailureTimeline, type TimelineEntry } from '../simulation/failure-timeline.ts'
-import type { SummaryLine } from '../simulation/summary-lines.ts'
-import type { ClusterState, Precondition, StepAction } from './procedure.ts'
+import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/failure-timeline.ts'
+import type { SimulationSummaryLine } from '../simulation/summary-lines.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStepAction } from './procedure.ts'
 
 /**
  * Builds the precondition that clients stay available during an outage. `targets` use the syntax of `foretell
  * simulate`, such as `node:db3`, and `subject` names them for the reader, such as `node db3`.
  */
 export function buildOutagePrecondition(
-  { snapshot, cluster }: ClusterState,
+  { snapshot, cluster }: PlanClusterState,
   subject: string,
   targets: readonly string[],
-): Precondition {
+): PlanPrecondition {
   const description = `Client requests succeed while ${subject} is down.`
   const requirement = `Client requests must succeed while ${subject} is down.`
   const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
   if (!result.ok) return { description, verifyWith: 'nodetool status' }
   const { lines, scenario } = result.value.pages[0]!
   // A result that rests on an assumed replication neither passes nor fails a plan.
-  const isAssumed = ({ results }: SummaryLine) =>
+  const isAssumed = ({ results }: SimulationSummaryLine) =>
     results.some(({ keyspace, login }) =>
       login ? scenario.logins!.isAssumed : scenario.assumedKeyspaces.has(keyspace),
     )
@@ -40,9 +40,9 @@ export function buildOutagePrecondition(
 
 /** Returns the most urgent recovery advice for an outage, such as the time within which no repair is needed. */
 export function listRecoveryActions(
-  { snapshot, cluster }: ClusterState,
+  { snapshot, cluster }: PlanClusterState,
   targets: readonly string[],
-): readonly StepAction[] {
+): readonly PlanStepAction[] {
   const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
   return (result.ok ? result.value.pages : [])
     .flatMap(({ advice }) => advice.slice(0, 1))
@@ -53,10 +53,10 @@ export function listRecoveryActions(
  * Returns two formatted durations: how long other nodes store hints for the targets, and the downtime after which
  * deleted rows could come back.
  */
-export function getOutageDeadlines({ cluster }: ClusterState, targets: readonly string[]) {
-  const { failure } = parseFailure(targets, projectCluster(cluster)).named
+export function getOutageDeadlines({ cluster }: PlanClusterState, targets: readonly string[]) {
+  const { failure } = parseFailure(targets, getClusterAnalysisInput(cluster)).named
   const timeline = buildFailureTimeline(cluster, failure, undefined, undefined)
-  const formatDeadline = (kind: TimelineEntry['event']) => {
+  const formatDeadline = (kind: ReportedTimelineEntry['event']) => {
     const after = timeline.find(({ event }) => event === kind)?.after
     return after === undefined ? undefined : formatDuration(after * 1000, 'rounded')
   }

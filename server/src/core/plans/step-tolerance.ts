@@ -12,9 +12,9 @@ import { groupBy } from '../collections/group-by.ts'
 import { code } from '../format/message-template.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { formatTolerated, listRelevantUnits } from '../reports/tolerance-tables.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
-import { operationNouns } from '../simulation/operation-nouns.ts'
+import { formatTolerated, listRelevantFailureUnits } from '../reports/tolerance-tables.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { requestOperationNouns } from '../simulation/operation-nouns.ts'
 import { listKeyspaceRequests } from '../simulation/workload-requests.ts'
 import type { StepGuarantee } from './procedure.ts'
 
@@ -23,7 +23,7 @@ import type { StepGuarantee } from './procedure.ts'
  * datacenter that has replicas.
  */
 export const getClientResilienceRows: (cluster: Cluster) => readonly ResilienceRow[] = memoize(cluster => {
-  const { simulated, keyspaces } = projectCluster(cluster)
+  const { simulated, keyspaces } = getClusterAnalysisInput(cluster)
   const requests = cluster.keyspaces.flatMap(keyspace =>
     listKeyspaceRequests(keyspace).map(request => ({ keyspace: keyspace.name as string, ...request })),
   )
@@ -50,7 +50,7 @@ const getRequestKey = ({ keyspace, operation, level, commitLevel, clientDatacent
  * node." Equal results share a sentence.
  */
 export function describeClientTolerance(rows: readonly ResilienceRow[]): readonly string[] {
-  const units = listRelevantUnits(rows)
+  const units = listRelevantFailureUnits(rows)
   const clientCount = distinct(rows.map(({ clientDatacenter }) => clientDatacenter)).length
   const results = [
     ...groupBy(rows, row => `${row.keyspace} ${row.level} ${describeTolerance(row, units)}`).values(),
@@ -86,7 +86,7 @@ function describeUnitCount(unit: FailureUnitKind, amount: string): string {
 }
 
 /** The result of checking a step's guarantee against the simulations before and after the step. */
-export interface GuaranteeResult {
+export interface StepGuaranteeResult {
   /** Undefined if it cannot be decided. */
   readonly isMet: boolean | undefined
   /** Describes the requests that violate the guarantee, or for which it cannot be decided. */
@@ -95,11 +95,11 @@ export interface GuaranteeResult {
 
 const unitsByGuarantee = { 'as before': ['nodes', 'racks', 'datacenters'], 'any one node': ['nodes'] } as const
 
-export function evaluateGuarantee(
+export function evaluateStepGuarantee(
   guarantee: StepGuarantee,
   before: readonly ResilienceRow[],
   after: readonly ResilienceRow[],
-): GuaranteeResult {
+): StepGuaranteeResult {
   const rowsAfter = new Map(after.map(row => [getRequestKey(row), row]))
   const regressions = before.flatMap(row => {
     const rowAfter = rowsAfter.get(getRequestKey(row))
@@ -131,7 +131,7 @@ function findRegression(
   if (getMinCutSize(after, unit) >= requiredSize) return undefined
   const { size } = after.smallestFatal[unit]
   const { operation, keyspace, level, clientDatacenter } = before
-  const operations = capitalize(operationNouns[operation])
+  const operations = capitalize(requestOperationNouns[operation])
   const subject = `${operations} in keyspace ${code(keyspace)} at ${level} from ${clientDatacenter}`
   const failure = `${unit.slice(0, -1)} failure`
   if (size === null) return { isCertain: false, description: `${subject} may tolerate fewer ${failure}s than before.` }

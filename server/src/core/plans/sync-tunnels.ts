@@ -10,19 +10,19 @@ import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { MeshInterface } from '../model/mesh/mesh.ts'
 import { quoteShellWord } from './operator-commands.ts'
-import type { StepAction } from './procedure.ts'
+import type { PlanStepAction } from './procedure.ts'
 
 /**
  * Builds the actions that reload the interfaces. `on` describes the hosts. If they need different commands, each group
  * of hosts is named instead.
  */
-export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on: string): readonly StepAction[] {
+export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on: string): readonly PlanStepAction[] {
   const groups = new Map<string | undefined, string[]>()
   for (const iface of interfaces) {
     const command = buildSyncCommand(iface)
     addToGroup(groups, command, iface.host.name)
   }
-  return [...groups].map(([command, hosts]): StepAction => {
+  return [...groups].map(([command, hosts]): PlanStepAction => {
     const target = groups.size === 1 ? on : formatList(hosts, 8)
     return command === undefined
       ? {

@@ -3,7 +3,7 @@
  * and block or flow style.
  */
 import { parseYamlDocument } from '../syntax/yaml/yaml-document.ts'
-import { maskTemplate } from '../syntax/yaml/yaml-template.ts'
+import { maskYamlTemplate } from '../syntax/yaml/yaml-template.ts'
 import { findYamlEntry, type YamlEntry, type YamlMapping } from '../syntax/yaml/yaml-tree.ts'
 
 /**
@@ -72,7 +72,7 @@ export function formatYamlScalar(text: string): string {
 
 function parseRootMapping(text: string): YamlMapping | undefined {
   const file = { path: '', text }
-  const { root } = parseYamlDocument(file, maskTemplate(file))
+  const { root } = parseYamlDocument(file, maskYamlTemplate(file))
   return root?.kind === 'mapping' ? root : undefined
 }
 

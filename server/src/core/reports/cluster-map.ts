@@ -7,39 +7,39 @@ import {
   getTunnelEnds,
   listGateways,
   listUsedTunnels,
-  type Network,
+  type NetworkModel,
 } from '../analysis/network/reachability.ts'
-import { filterUsedRoutes } from '../analysis/network/route-table.ts'
+import { filterUsedGroupRoutes } from '../analysis/network/route-table.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
 import { compareStrings } from '../strings/compare-strings.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ClusterMap {
   readonly cluster: string
-  readonly sites: readonly MapSite[]
-  readonly links: readonly MapLink[]
+  readonly sites: readonly ClusterMapDatacenter[]
+  readonly links: readonly ClusterMapLink[]
   /** User keyspaces whose replication is known. */
   readonly keyspaces: readonly string[]
 }
 
 /** A datacenter. The site with an empty name holds the nodes whose datacenter is unknown. */
-export interface MapSite {
+export interface ClusterMapDatacenter {
   readonly name: string
   /** Sorted by name. The rack with an empty name holds the nodes whose rack is unknown. */
-  readonly racks: readonly MapRack[]
+  readonly racks: readonly ClusterMapRack[]
   /** Hosts that route between sites and do not run Cassandra. */
   readonly gateways: readonly string[]
 }
 
-export interface MapRack {
+export interface ClusterMapRack {
   readonly name: string
-  readonly nodes: readonly MapNode[]
+  readonly nodes: readonly ClusterMapNode[]
 }
 
-export interface MapNode {
+export interface ClusterMapNode {
   readonly name: string
   readonly address: string
   /** Whether the node forwards traffic for other nodes. */
@@ -47,7 +47,7 @@ export interface MapNode {
 }
 
 /** All tunnels between two sites, or within one site. A link that only foretell.yaml declares has no tunnels. */
-export interface MapLink {
+export interface ClusterMapLink {
   readonly between: readonly [string, string]
   readonly count: number
   /** The first `maxNamedTunnels` tunnels, named as in `simulate`: `A/B`. */
@@ -61,7 +61,7 @@ export function buildClusterMaps(snapshot: Snapshot): readonly ClusterMap[] {
 }
 
 function buildClusterMap(cluster: Cluster): ClusterMap {
-  const { topology, network, keyspaces } = projectCluster(cluster)
+  const { topology, network, keyspaces } = getClusterAnalysisInput(cluster)
   const gateways = new Set(network ? listGateways(network).map(host => network.hosts[host]!) : [])
   const siteByHost = network ? assignHostsToSites(network, topology.nodes) : []
   const listDedicatedGateways = (site: string) =>
@@ -95,7 +95,7 @@ function buildClusterMap(cluster: Cluster): ClusterMap {
   }
 }
 
-function toMapNode({ name, addresses }: Node, gateways: ReadonlySet<string>): MapNode {
+function toMapNode({ name, addresses }: Node, gateways: ReadonlySet<string>): ClusterMapNode {
   return { name, address: knownValue(addresses.effectiveBroadcast) ?? '', isGateway: gateways.has(name) }
 }
 
@@ -112,19 +112,19 @@ function compareNaturally(a: string, b: string): number {
   return left.length - right.length
 }
 
-const byName = (a: MapNode, b: MapNode) => compareNaturally(a.name, b.name)
+const byName = (a: ClusterMapNode, b: ClusterMapNode) => compareNaturally(a.name, b.name)
 
 /**
  * Returns the datacenter of each host, by index. A host without Cassandra belongs to the datacenter of the nodes that
  * exchange traffic with it outside a tunnel. The name is empty if there is no such node.
  */
 function assignHostsToSites(
-  { hosts, routes, chains }: Network,
+  { hosts, routes, chains }: NetworkModel,
   nodes: readonly { readonly datacenter: string }[],
 ): string[] {
   const sites = hosts.map((_, i) => nodes[i]?.datacenter ?? '')
   const visited = new Uint8Array(chains.length)
-  for (const { from, to, route } of filterUsedRoutes(routes, way => visited[way] === 0)) {
+  for (const { from, to, route } of filterUsedGroupRoutes(routes, way => visited[way] === 0)) {
     visited[route] = 1
     const { via, tunnels } = chains[route]!
     if (!tunnels[0]) sites[via[0]!] ||= nodes[from[0]!]!.datacenter
@@ -133,7 +133,7 @@ function assignHostsToSites(
   return sites
 }
 
-function groupTunnelsIntoLinks(network: Network, siteByHost: readonly string[]): readonly MapLink[] {
+function groupTunnelsIntoLinks(network: NetworkModel, siteByHost: readonly string[]): readonly ClusterMapLink[] {
   const links = new Map<string, { between: [string, string]; keys: number[] }>()
   for (const key of listUsedTunnels(network)) {
     const [a, b] = getTunnelEnds(network.hosts.length, key)
@@ -151,7 +151,10 @@ function groupTunnelsIntoLinks(network: Network, siteByHost: readonly string[]):
   }))
 }
 
-function addConfiguredLinks({ config, datacenters }: Cluster, tunnelLinks: readonly MapLink[]): readonly MapLink[] {
+function addConfiguredLinks(
+  { config, datacenters }: Cluster,
+  tunnelLinks: readonly ClusterMapLink[],
+): readonly ClusterMapLink[] {
   const links = new Map(tunnelLinks.map(link => [JSON.stringify(link.between), link]))
   for (const link of config.links) {
     const between = [...link.between].sort(compareNaturally) as [string, string]

@@ -4,37 +4,37 @@
  */
 
 import { renderMarkdownText } from '../format/escape.ts'
-import { type Status, statuses } from '../simulation/summary-lines.ts'
+import { type ReportStatus, summaryLineStatuses } from '../simulation/summary-lines.ts'
 
-export type { Status }
+export type { ReportStatus }
 
-export interface StatusLine {
-  readonly status: Status
+export interface ReportStatusLine {
+  readonly status: ReportStatus
   readonly text: string
 }
 
 /** A cell with a status is colored like a line with that status. */
-export type Cell = string | StatusLine
+export type ReportTableCell = string | ReportStatusLine
 
-export type Block =
+export type ReportBlock =
   | { readonly kind: 'title'; readonly text: string }
-  | { readonly kind: 'statuses'; readonly lines: readonly StatusLine[] }
+  | { readonly kind: 'statuses'; readonly lines: readonly ReportStatusLine[] }
   | {
       readonly kind: 'table'
       readonly heading: string
       /** The terminal omits the header if `hideHeader` is set. */
       readonly columns: readonly string[]
       readonly hideHeader?: boolean
-      readonly rows: readonly (readonly Cell[])[]
+      readonly rows: readonly (readonly ReportTableCell[])[]
       readonly notes?: readonly string[]
     }
   | { readonly kind: 'list'; readonly heading: string; readonly items: readonly string[] }
   | { readonly kind: 'footnote'; readonly text: string }
 
-export const getCellText = (cell: Cell): string => (typeof cell === 'string' ? cell : cell.text)
+export const getCellText = (cell: ReportTableCell): string => (typeof cell === 'string' ? cell : cell.text)
 
 /** Builds a list block, or no block if there are no items. */
-export function buildListBlock(heading: string, items: readonly string[]): readonly Block[] {
+export function buildReportListBlock(heading: string, items: readonly string[]): readonly ReportBlock[] {
   return items.length > 0 ? [{ kind: 'list', heading, items }] : []
 }
 
@@ -42,8 +42,11 @@ export function buildListBlock(heading: string, items: readonly string[]): reado
  * Builds a block of status lines, with failures first and at most `maxPerStatus` lines of each status. Returns no block
  * if there are no lines.
  */
-export function buildStatusBlock(allLines: readonly StatusLine[], maxPerStatus: number): readonly Block[] {
-  const lines = statuses.flatMap(status => {
+export function buildStatusLinesBlock(
+  allLines: readonly ReportStatusLine[],
+  maxPerStatus: number,
+): readonly ReportBlock[] {
+  const lines = summaryLineStatuses.flatMap(status => {
     const matching = allLines.filter(line => line.status === status)
     if (matching.length <= maxPerStatus) return matching
     const text = `${matching.length - maxPerStatus + 1} more. Use \`--verbose\` to see all.`
@@ -54,11 +57,11 @@ export function buildStatusBlock(allLines: readonly StatusLine[], maxPerStatus: 
 
 export const noClusterText = 'No Cassandra cluster was found. Run `foretell nodes` to see which files were read.'
 
-export function renderMarkdown(blocks: readonly Block[]): string {
+export function renderMarkdown(blocks: readonly ReportBlock[]): string {
   return `${blocks.map(renderBlock).join('\n\n')}\n`
 }
 
-function renderBlock(block: Block): string {
+function renderBlock(block: ReportBlock): string {
   const renderBullets = (items: readonly string[]) => items.map(item => `- ${renderMarkdownText(item)}`).join('\n')
   switch (block.kind) {
     case 'title':
@@ -81,7 +84,7 @@ function renderBlock(block: Block): string {
   }
 }
 
-function renderCell(cell: Cell): string {
+function renderCell(cell: ReportTableCell): string {
   const text = renderMarkdownText(getCellText(cell))
   return typeof cell !== 'string' && cell.status === 'FAIL' ? `**${text}**` : text
 }

@@ -3,7 +3,7 @@ import { compareModels } from '../changes/comparison.ts'
 import type { Task } from '../control-flow/task.ts'
 import { getOutcomeKey } from '../simulation/workload-results.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { buildFailureReportTask, type ClusterFailure, type FailureRequest } from './failure-report.ts'
+import { buildFailureReportTask, type ClusterFailureReport, type FailureRequest } from './failure-report.ts'
 
 export interface NamedRevision {
   readonly name: string
@@ -17,9 +17,9 @@ export interface NamedRevision {
 export function* compareFailureWithBase(
   base: NamedRevision,
   current: Snapshot,
-  failure: ClusterFailure,
+  failure: ClusterFailureReport,
   { lose, replication }: Pick<FailureRequest, 'lose' | 'replication'>,
-): Task<{ readonly failure: ClusterFailure; readonly note: string }> {
+): Task<{ readonly failure: ClusterFailureReport; readonly note: string }> {
   const changed = compareModels(base.snapshot, current).clusters.find(({ after }) => after.name === failure.cluster)
   if (!changed) return { failure, note: `This cluster does not exist in ${base.name}, so there is nothing to compare.` }
   const baseTargets = new Map(changed.nodes.map(({ before, after }) => [`node:${after.name}`, `node:${before.name}`]))

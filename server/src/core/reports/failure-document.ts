@@ -5,27 +5,31 @@
 import { formatDuration } from '../format/duration.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
-import { type Block, buildListBlock, buildStatusBlock, noClusterText } from './document.ts'
-import type { ClusterFailure, FailurePage, FailureReport } from './failure-report.ts'
+import { buildReportListBlock, buildStatusLinesBlock, noClusterText, type ReportBlock } from './document.ts'
+import type { ClusterFailureReport, FailureReport, FailureTextReportData } from './failure-report.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'
 import { describeCluster, describeMissingFacts, sortLargestClusterFirst } from './scenario-lines.ts'
-import { buildFootnote } from './table-selection.ts'
+import { buildReportFootnote } from './table-selection.ts'
 
 /** Limits that keep a cluster with dozens of keyspaces on about one screen. `--verbose` lifts them. */
 const maxLinesPerStatus = 6
 const maxTables = 3
 
 export function buildFailureDocument(
-  { report, pages }: { readonly report: FailureReport; readonly pages: readonly FailurePage[] },
+  { report, pages }: { readonly report: FailureReport; readonly pages: readonly FailureTextReportData[] },
   verbose: boolean,
-): readonly Block[] {
+): readonly ReportBlock[] {
   if (pages.length === 0) return [{ kind: 'footnote', text: noClusterText }]
   return sortLargestClusterFirst(pages).flatMap(page =>
     buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, verbose),
   )
 }
 
-function buildClusterBlocks(failure: ClusterFailure, page: FailurePage, verbose: boolean): readonly Block[] {
+function buildClusterBlocks(
+  failure: ClusterFailureReport,
+  page: FailureTextReportData,
+  verbose: boolean,
+): readonly ReportBlock[] {
   const lines = failure.says.map(({ status, says }) => ({ status, text: says }))
   const tables = buildOutcomeTables(page, verbose)
   const shown = verbose ? tables : tables.slice(0, maxTables)
@@ -33,17 +37,21 @@ function buildClusterBlocks(failure: ClusterFailure, page: FailurePage, verbose:
   const hasLevelInUse = shown.some(table => table.hasLevelInUse)
   return [
     { kind: 'title', text: `${describeCluster(page.scenario.cluster)}: ${describeOutage(failure, page)}` },
-    ...buildStatusBlock(lines, verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus),
+    ...buildStatusLinesBlock(lines, verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus),
     ...shown.map(({ block }) => block),
-    ...buildFootnote(page.scenario, hasLevelInUse, verbose || shown.length === 0 ? undefined : `all levels${hidden}`),
-    ...buildListBlock('What to do', page.advice),
-    ...buildListBlock('Load and recovery time', page.costNotes),
+    ...buildReportFootnote(
+      page.scenario,
+      hasLevelInUse,
+      verbose || shown.length === 0 ? undefined : `all levels${hidden}`,
+    ),
+    ...buildReportListBlock('What to do', page.advice),
+    ...buildReportListBlock('Load and recovery time', page.costNotes),
     ...buildTimeline(page.timeline),
-    ...buildListBlock(
+    ...buildReportListBlock(
       'Assumptions',
       failure.assuming.filter(text => !page.scenario.notices.includes(text)),
     ),
-    ...buildListBlock('Not known', describeMissingFacts(failure.unknown)),
+    ...buildReportListBlock('Not known', describeMissingFacts(failure.unknown)),
   ]
 }
 
@@ -56,7 +64,7 @@ const targetNouns: Readonly<Record<string, string>> = {
 }
 
 /** Describes the failure for the title: `datacenter amsterdam is down for 6 h (db1, db2, db3)`. */
-function describeOutage({ lost }: ClusterFailure, { targets, forSeconds }: FailurePage): string {
+function describeOutage({ lost }: ClusterFailureReport, { targets, forSeconds }: FailureTextReportData): string {
   if (targets.length === 0) return 'all nodes are up'
   const parts = Object.entries(targetNouns).flatMap(([kind, noun]) => {
     const names = targets.filter(target => target.startsWith(`${kind}:`)).map(target => target.slice(kind.length + 1))
@@ -68,7 +76,7 @@ function describeOutage({ lost }: ClusterFailure, { targets, forSeconds }: Failu
   return `${formatList(parts, 5)} ${targets.length === 1 ? 'is' : 'are'} down${duration}${omitsNodeList ? '' : ` (${nodes})`}`
 }
 
-function buildTimeline(timeline: ClusterFailure['timeline']): readonly Block[] {
+function buildTimeline(timeline: ClusterFailureReport['timeline']): readonly ReportBlock[] {
   // Hint expiry has no effect once coordinators have stopped storing hints.
   const lastStored = Math.max(0, ...timeline.filter(({ event }) => event === 'hints-stop').map(({ after }) => after))
   const rows = timeline
@@ -79,7 +87,7 @@ function buildTimeline(timeline: ClusterFailure['timeline']): readonly Block[] {
     : []
 }
 
-function formatEventTime(event: ClusterFailure['timeline'][number]['event'], after: number): string {
+function formatEventTime(event: ClusterFailureReport['timeline'][number]['event'], after: number): string {
   if (event === 'hints-full') return formatEstimate({ value: after, unit: 's', relation: 'about' })
   if (event === 'hints-delivered') return formatEstimate({ value: after, unit: 's', relation: 'atLeast' })
   return formatDuration(Math.round(after) * 1000, 'rounded')

@@ -5,31 +5,35 @@
 
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { getLiveCoordinators } from '../analysis/failure/live-coordinators.ts'
-import type { Verdict } from '../analysis/failure/outcome.ts'
+import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
 import type { Failure } from '../analysis/network/reachability.ts'
-import type { ConsistencyLevel, Operation } from '../analysis/requests/consistency-level.ts'
+import type { ConsistencyLevel, RequestOperation } from '../analysis/requests/consistency-level.ts'
 import { lazy } from '../cache/memoize.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { msg } from '../format/message-template.ts'
-import { type ClusterProjection, type MissingFact, projectCluster } from '../simulation/cluster-projection.ts'
+import {
+  type ClusterAnalysisInput,
+  getClusterAnalysisInput,
+  type MissingFact,
+} from '../simulation/cluster-projection.ts'
 import type { ClusterEstimate } from '../simulation/estimates/cluster-estimate.ts'
-import { estimateFailureCost } from '../simulation/estimates/failure-estimates.ts'
+import { estimateOutageImpact } from '../simulation/estimates/failure-estimates.ts'
 import { estimateLinkUtilization, type LinkUtilization } from '../simulation/estimates/link-utilization.ts'
 import {
-  describeUnknownTarget,
-  listTargetNames,
-  type NamedFailure,
+  describeUnknownFailureTarget,
+  type FailureWithNames,
+  listFailureTargetNames,
   parseFailure,
-  resolveTarget,
+  resolveFailureTarget,
 } from '../simulation/failure-targets.ts'
-import { buildFailureTimeline, type TimelineEntry } from '../simulation/failure-timeline.ts'
+import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/failure-timeline.ts'
 import { adviseRecovery } from '../simulation/recovery-advice.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/representative-keyspaces.ts'
 import type { Scenario } from '../simulation/scenario.ts'
-import type { Outcome } from '../simulation/simulate-failure.ts'
+import type { ExplainedOutcome } from '../simulation/simulate-failure.ts'
 import { simulateScenario } from '../simulation/simulate-scenario.ts'
-import { type SummaryLine, statuses, summarizeWorkloads } from '../simulation/summary-lines.ts'
+import { type SimulationSummaryLine, summarizeWorkloads, summaryLineStatuses } from '../simulation/summary-lines.ts'
 import {
   computeHealthyVerdicts,
   evaluateLogins,
@@ -48,7 +52,7 @@ export interface FailureRequest extends ScenarioRequest {
   readonly forSeconds?: number | undefined
 }
 
-export interface ClusterFailure {
+export interface ClusterFailureReport {
   readonly cluster: string
   readonly lost: {
     readonly nodes: readonly string[]
@@ -57,8 +61,8 @@ export interface ClusterFailure {
   }
   readonly outcomes: readonly ComparedOutcome[]
   /** The summary lines, sorted by status. */
-  readonly says: readonly Pick<SummaryLine, 'kind' | 'status' | 'says'>[]
-  readonly timeline: readonly TimelineEntry[]
+  readonly says: readonly Pick<SimulationSummaryLine, 'kind' | 'status' | 'says'>[]
+  readonly timeline: readonly ReportedTimelineEntry[]
   readonly unknown: readonly MissingFact[]
   /** Every assumption behind the outcomes, the workloads and the estimates. */
   readonly assuming: readonly string[]
@@ -69,22 +73,22 @@ export interface ClusterFailure {
   readonly links: readonly LinkUtilization[]
 }
 
-export interface ComparedOutcome extends Outcome {
+export interface ComparedOutcome extends ExplainedOutcome {
   /** The verdict with all nodes up. Set only for requests that do not succeed. */
-  readonly before?: Verdict
+  readonly before?: AvailabilityVerdict
   /** In a comparison, the verdict for the same failure in the base revision, if it differs. */
-  readonly onBase?: Verdict
+  readonly onBase?: AvailabilityVerdict
 }
 
 /** A workload with all nodes up (`before`), and during the failure after any declared failover (`after`). */
 export interface WorkloadReport {
   readonly keyspace: string
-  readonly operation: Operation
+  readonly operation: RequestOperation
   readonly level: ConsistencyLevel
   readonly clients: readonly string[]
   readonly failover: readonly string[]
-  readonly before: Verdict
-  readonly after: Verdict
+  readonly before: AvailabilityVerdict
+  readonly after: AvailabilityVerdict
   /** The summary line, which workloads with the same result share. */
   readonly says: string
   /** Set for logins, which no file declares. */
@@ -93,7 +97,7 @@ export interface WorkloadReport {
 }
 
 /** The data that the text report of one cluster needs in addition to the JSON. */
-export interface FailurePage {
+export interface FailureTextReportData {
   readonly scenario: Scenario
   readonly filter: SimulationFilter
   /** The failure targets that exist in this cluster, in their full form: `node:db1`. */
@@ -102,13 +106,13 @@ export interface FailurePage {
   readonly forSeconds: number | undefined
   /** Some nodes are up but cannot reach each other. */
   readonly isPartitioned: boolean
-  readonly lines: readonly SummaryLine[]
+  readonly lines: readonly SimulationSummaryLine[]
   /** Recovery advice, with the most urgent first. */
   readonly advice: readonly string[]
   /** Recovery times and extra load. */
   readonly costNotes: readonly string[]
   /** Unlike the JSON, it continues past `forSeconds`, to show the deadlines. */
-  readonly timeline: readonly TimelineEntry[]
+  readonly timeline: readonly ReportedTimelineEntry[]
   /** Only for one representative keyspace of each replication. */
   readonly outcomes: readonly ComparedOutcome[]
   readonly representatives: KeyspaceRepresentatives
@@ -116,12 +120,12 @@ export interface FailurePage {
 
 export interface FailureReport {
   readonly version: 1
-  readonly clusters: readonly ClusterFailure[]
+  readonly clusters: readonly ClusterFailureReport[]
 }
 
 export interface FailureReportResult {
   readonly report: FailureReport
-  readonly pages: readonly FailurePage[]
+  readonly pages: readonly FailureTextReportData[]
 }
 
 export function buildFailureReport(snapshot: Snapshot, request: FailureRequest): Result<FailureReportResult> {
@@ -138,23 +142,23 @@ export function* buildFailureReportTask(
   const { selected, filter } = selection.value
   if (selected.length === 0 && request.lose.length > 0) return err(noClusterText)
   const getKnownTargets = lazy(() =>
-    selected.flatMap(({ scenario }) => listTargetNames(projectCluster(scenario.cluster))),
+    selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
   )
   const targets: string[] = []
   for (const text of request.lose) {
-    const target = resolveTarget(text, getKnownTargets)
+    const target = resolveFailureTarget(text, getKnownTargets)
     if (!target.ok) return target
     if (!targets.includes(target.value)) targets.push(target.value)
   }
   const candidates = selected.map(({ scenario, unassigned }) => {
-    const { named: namedFailure, unknownTargets } = parseFailure(targets, projectCluster(scenario.cluster))
+    const { named: namedFailure, unknownTargets } = parseFailure(targets, getClusterAnalysisInput(scenario.cluster))
     const clusterTargets = targets.filter(target => !unknownTargets.includes(target))
     return { scenario, unassigned, filter, namedFailure, targets: clusterTargets, forSeconds: request.forSeconds }
   })
   const missing = targets.find(target => candidates.every(candidate => !candidate.targets.includes(target)))
-  if (missing !== undefined) return err(describeUnknownTarget(missing, getKnownTargets()))
-  const pages: FailurePage[] = []
-  const clusters: ClusterFailure[] = []
+  if (missing !== undefined) return err(describeUnknownFailureTarget(missing, getKnownTargets()))
+  const pages: FailureTextReportData[] = []
+  const clusters: ClusterFailureReport[] = []
   for (const candidate of candidates.filter(entry => targets.length === 0 || entry.targets.length > 0)) {
     const { failure, page } = yield* simulateCluster(candidate)
     clusters.push(failure)
@@ -164,18 +168,18 @@ export function* buildFailureReportTask(
 }
 
 interface ClusterRequest
-  extends Pick<FailurePage, 'scenario' | 'filter' | 'targets' | 'forSeconds'>,
+  extends Pick<FailureTextReportData, 'scenario' | 'filter' | 'targets' | 'forSeconds'>,
     Pick<SelectedScenario, 'unassigned'> {
-  readonly namedFailure: NamedFailure
+  readonly namedFailure: FailureWithNames
 }
 
 function* simulateCluster(
   request: ClusterRequest,
-): Task<{ readonly failure: ClusterFailure; readonly page: FailurePage }> {
+): Task<{ readonly failure: ClusterFailureReport; readonly page: FailureTextReportData }> {
   const { scenario, filter, namedFailure, targets, forSeconds } = request
   const { cluster } = scenario
   const { failure } = namedFailure
-  const projection = projectCluster(cluster)
+  const projection = getClusterAnalysisInput(cluster)
   const simulation = yield* simulateScenario(scenario, failure, filter)
   const { representatives } = simulation
   const healthyVerdicts = yield* computeHealthyVerdicts(scenario, failure, simulation.outcomes)
@@ -191,13 +195,13 @@ function* simulateCluster(
   })
   // The outcomes of every keyspace are expanded lazily, because only programs read them.
   const getAllOutcomes = lazy(() => expandToAllKeyspaces(outcomes, representatives))
-  const cost = estimateFailureCost(cluster, failure, forSeconds)
+  const cost = estimateOutageImpact(cluster, failure, forSeconds)
   const workloads = listWorkloads(lines, scenario)
   const timeline = buildFailureTimeline(cluster, failure, filter.keyspaces, forSeconds)
   const later = buildFailureTimeline(cluster, failure, filter.keyspaces, undefined).filter(
     ({ event, after }) => event !== 'hints-full' && after > (forSeconds ?? after),
   )
-  const clusterFailure: ClusterFailure = {
+  const clusterFailure: ClusterFailureReport = {
     cluster: cluster.name,
     lost: { nodes: namedFailure.nodes, tunnels: namedFailure.tunnels, gateways: namedFailure.gateways },
     get outcomes() {
@@ -228,7 +232,7 @@ function* simulateCluster(
   return { failure: clusterFailure, page: { ...page, costNotes: cost.messages, timeline: fullTimeline } }
 }
 
-function hasPartition({ simulated, topology, network }: ClusterProjection, failure: Failure): boolean {
+function hasPartition({ simulated, topology, network }: ClusterAnalysisInput, failure: Failure): boolean {
   if (!network) return false
   return topology.datacenters.some(name =>
     getLiveCoordinators(simulated, failure, name).some(({ reaches }) =>
@@ -239,11 +243,14 @@ function hasPartition({ simulated, topology, network }: ClusterProjection, failu
   )
 }
 
-function addScenarioLines(request: ClusterRequest, summary: readonly SummaryLine[]): readonly SummaryLine[] {
+function addScenarioLines(
+  request: ClusterRequest,
+  summary: readonly SimulationSummaryLine[],
+): readonly SimulationSummaryLine[] {
   const { idleTunnels } = request.namedFailure
-  const lines: SummaryLine[] = [
+  const lines: SimulationSummaryLine[] = [
     ...describeScenario(request, request.filter).map(
-      ({ status, text }): SummaryLine => ({ kind: 'unknown', status, says: text, results: [] }),
+      ({ status, text }): SimulationSummaryLine => ({ kind: 'unknown', status, says: text, results: [] }),
     ),
     ...summary,
   ]
@@ -253,14 +260,14 @@ function addScenarioLines(request: ClusterRequest, summary: readonly SummaryLine
   }
   if (lines.every(({ status }) => status === 'NOTE'))
     lines.push({ kind: 'unknown', status: 'UNKNOWN', says: 'No request matches these options.', results: [] })
-  return lines.sort((a, b) => statuses.indexOf(a.status) - statuses.indexOf(b.status))
+  return lines.sort((a, b) => summaryLineStatuses.indexOf(a.status) - summaryLineStatuses.indexOf(b.status))
 }
 
 /**
  * Returns true for a line that only reports failing logins in a datacenter that is down, if another line already
  * reports the requests of that datacenter.
  */
-function isRedundant({ results }: SummaryLine, lines: readonly SummaryLine[]): boolean {
+function isRedundant({ results }: SimulationSummaryLine, lines: readonly SimulationSummaryLine[]): boolean {
   const isCovered = (client: string) =>
     lines.some(line => line.results.some(other => !other.login && other.hasNoCoordinator && other.client === client))
   return (
@@ -272,7 +279,7 @@ function isRedundant({ results }: SummaryLine, lines: readonly SummaryLine[]): b
  * Lists the results of the declared workloads and of logins. Clients in several datacenters with the same result share
  * an entry.
  */
-function listWorkloads(lines: readonly SummaryLine[], scenario: Scenario): readonly WorkloadReport[] {
+function listWorkloads(lines: readonly SimulationSummaryLine[], scenario: Scenario): readonly WorkloadReport[] {
   const entries = new Map<string, WorkloadReport>()
   for (const { says, results } of lines)
     for (const {

@@ -1,9 +1,14 @@
 /** Lists the failure targets of a cluster, with their labels for a pick list and their ids for `simulate --lose`. */
-import { formatTunnelName, getHostNames, listGateways, listUsedTunnels } from '../analysis/network/reachability.ts'
+import {
+  formatTunnelName,
+  getNetworkHostNames,
+  listGateways,
+  listUsedTunnels,
+} from '../analysis/network/reachability.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
 import { compareStrings } from '../strings/compare-strings.ts'
@@ -63,9 +68,9 @@ export function listClusterFailureTargets(cluster: Cluster): readonly FailureTar
       span: node.span,
     })
   }
-  const { topology, network } = projectCluster(cluster)
+  const { topology, network } = getClusterAnalysisInput(cluster)
   if (!network) return targets
-  const hosts = getHostNames(topology, network)
+  const hosts = getNetworkHostNames(topology, network)
   const findHostSpan = (name: string) => (cluster.nodes.find(node => node.name === name) ?? cluster.nodes[0])?.span
   const addNetworkTarget = (id: string, kind: 'tunnel' | 'gateway', name: string, detail: string) => {
     const span = findHostSpan(name.split('/')[0]!)

@@ -3,9 +3,9 @@
  * it tolerates, and which reads see which writes.
  */
 
-import type { Verdict } from '../analysis/failure/outcome.ts'
+import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
 import { type ConsistencyLevel, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
-import { levelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
+import { consistencyLevelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
 import { getTotalRf } from '../analysis/ring/cluster-topology.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
 import { formatEstimate } from '../format/estimate.ts'
@@ -72,7 +72,7 @@ function renderLevelTable(survival: KeyspaceSurvival, keyspace: Keyspace): strin
   const common = listCommonLevels(survival.datacenters.length)
   const levels = listRelevantLevels(survival)
     .filter(({ level }) => inUse.has(level) || common.includes(level))
-    .sort((a, b) => levelOrder.indexOf(a.level) - levelOrder.indexOf(b.level))
+    .sort((a, b) => consistencyLevelOrder.indexOf(a.level) - consistencyLevelOrder.indexOf(b.level))
   const withDatacenters = levels.some(row => row.datacenter !== undefined)
   // These columns appear only if the failure of one tunnel or gateway breaks a level.
   const withTunnels = levels.some(row => row.tunnel === 'fails' && row.node !== 'fails')
@@ -172,14 +172,14 @@ export function describeLevelRequirements(keyspace: Keyspace, level: Consistency
   )
 }
 
-const verdictLabels: { readonly [V in Verdict]: string } = {
+const verdictLabels: { readonly [V in AvailabilityVerdict]: string } = {
   survives: '✓ ok',
   fails: '✗ **fails**',
   partial: '◐ **partly fails**',
   unknown: '? unknown',
 }
 
-function formatVerdict(verdict: Verdict | undefined): string {
+function formatVerdict(verdict: AvailabilityVerdict | undefined): string {
   return verdict === undefined ? '–' : verdictLabels[verdict]
 }
 

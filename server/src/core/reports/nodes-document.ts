@@ -7,8 +7,8 @@ import { groupBy } from '../collections/group-by.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
 import type { OmittedFile } from '../model/omitted-files.ts'
 import { dirName } from '../source/source-file.ts'
-import { type Block, buildListBlock } from './document.ts'
-import type { NodesReport, ReportedCluster, ReportedFact, ReportedNode, UnknownFact } from './nodes-report.ts'
+import { buildReportListBlock, type ReportBlock } from './document.ts'
+import type { NodesReport, ReportedCluster, ReportedFact, ReportedNode, ReportedUnknownFact } from './nodes-report.ts'
 
 export interface NodesDocumentOptions {
   /** Lists every file of a node, and every file that was left out. */
@@ -21,14 +21,17 @@ const maxLeftOutFiles = 20
 export function buildNodesDocument(
   report: NodesReport,
   { verbose, wireguardFileCount }: NodesDocumentOptions,
-): readonly Block[] {
+): readonly ReportBlock[] {
   const onlyWireGuard = wireguardFileCount > 0 ? `, only ${pluralize(wireguardFileCount, 'WireGuard file')}` : ''
   const buildLeftOutBlock = (heading: string, files: readonly (OmittedFile & { readonly name?: string })[]) => {
     const shown = verbose ? files : files.slice(0, maxLeftOutFiles)
     // For a file that declares several entities, name the one that was left out.
     const items = shown.map(({ file, why, name = '' }) => `${file}${file.includes(name) ? '' : ` (${name})`}: ${why}`)
     const omitted = files.length - shown.length
-    return buildListBlock(heading, omitted > 0 ? [...items, `${omitted} more. Use \`--verbose\` to see all.`] : items)
+    return buildReportListBlock(
+      heading,
+      omitted > 0 ? [...items, `${omitted} more. Use \`--verbose\` to see all.`] : items,
+    )
   }
   return [
     ...(report.clusters.length === 0
@@ -40,7 +43,7 @@ export function buildNodesDocument(
   ]
 }
 
-function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonly Block[] {
+function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonly ReportBlock[] {
   const { release, datacenters, keyspaces } = cluster
   const getSortIndex = ({ datacenter }: ReportedNode) =>
     typeof datacenter === 'string' ? datacenters.indexOf(datacenter) : datacenters.length
@@ -99,7 +102,7 @@ function describeSource({ form, files, declaredAt }: ReportedNode): string {
     : `${declaredAt.file} and ${files.length - 1} more`
 }
 
-function buildSettingTable(name: string, nodes: readonly ReportedNode[]): Block {
+function buildSettingTable(name: string, nodes: readonly ReportedNode[]): ReportBlock {
   const rows = nodes.map(node => {
     const { value, from } = node.settings[name]!
     const location = from.at(-1)
@@ -120,7 +123,7 @@ function explainUnknownLocations(nodes: readonly ReportedNode[]): readonly strin
   )
 }
 
-const isUnknown = (value: unknown): value is UnknownFact =>
+const isUnknown = (value: unknown): value is ReportedUnknownFact =>
   typeof value === 'object' && value !== null && 'unknown' in value
 
 function formatValue(value: ReportedFact<unknown>): string {

@@ -3,7 +3,7 @@
  * settings with the locations they come from, and what was left out.
  */
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { getSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
+import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
@@ -12,25 +12,25 @@ import { offsetToPosition } from '../source/line-index.ts'
 import { isSecretValue, redactMessage } from '../source/redact-secrets.ts'
 import { getOriginChain, resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
-import type { Replication, ReplicationFactor } from '../validation/cql/replication.ts'
+import type { CqlReplication, CqlReplicationFactor } from '../validation/cql/replication.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
-export interface UnknownFact {
+export interface ReportedUnknownFact {
   readonly unknown: string
 }
 /** A fact in JSON: its value, null if it is absent, or the reason that it is unknown. */
-export type ReportedFact<T> = T | null | UnknownFact
+export type ReportedFact<T> = T | null | ReportedUnknownFact
 
-export interface FileLocation {
+export interface ReportedFileLocation {
   readonly file: string
   /** One-based. */
   readonly line: number
 }
 
-export interface ReportedSetting {
+export interface NodesReportSetting {
   readonly value: unknown
   /** The locations that the value comes from. The last is the one to edit. Empty for a default. */
-  readonly from: readonly FileLocation[]
+  readonly from: readonly ReportedFileLocation[]
 }
 
 export interface ReportedNode {
@@ -39,7 +39,7 @@ export interface ReportedNode {
   readonly rack: ReportedFact<string>
   readonly state?: string
   readonly form: string
-  readonly declaredAt: FileLocation
+  readonly declaredAt: ReportedFileLocation
   readonly addresses: {
     readonly listen: ReportedFact<string>
     readonly broadcast: ReportedFact<string>
@@ -50,7 +50,7 @@ export interface ReportedNode {
   readonly seeds: ReportedFact<readonly string[]>
   readonly seedNodes: ReportedFact<readonly string[]>
   readonly files: readonly string[]
-  readonly settings: { readonly [name: string]: ReportedSetting }
+  readonly settings: { readonly [name: string]: NodesReportSetting }
 }
 
 export interface ReportedCluster {
@@ -58,7 +58,7 @@ export interface ReportedCluster {
   readonly release: { readonly line: string; readonly stated: boolean }
   readonly datacenters: readonly string[]
   readonly nodes: readonly ReportedNode[]
-  readonly keyspaces: readonly ({ readonly name: string; readonly replication: unknown } & FileLocation)[]
+  readonly keyspaces: readonly ({ readonly name: string; readonly replication: unknown } & ReportedFileLocation)[]
 }
 
 export interface NodesReport extends OmittedFiles {
@@ -104,7 +104,7 @@ function toReportedCluster(cluster: Cluster, settings: readonly string[]): Repor
 function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[]): ReportedNode {
   const { addresses, location } = node
   const seeds = toReportedFact(node.seeds)
-  const resolvedSeeds = getSeedMap(cluster).allLists.get(node)
+  const resolvedSeeds = getResolvedSeedMap(cluster).allLists.get(node)
   return {
     name: node.name,
     datacenter: toReportedFact(location.datacenter),
@@ -137,13 +137,13 @@ function toReportedFact<T>(fact: Fact<T>): ReportedFact<T> {
   return fact.kind === 'absent' ? null : fact.value
 }
 
-function toFileLocation(span: Span): FileLocation {
+function toFileLocation(span: Span): ReportedFileLocation {
   const { file, start } = resolveOrigin(span)
   return { file: file.path, line: offsetToPosition(file, start).line + 1 }
 }
 
 /** Lists the locations that a value comes from, from the template to the variable, without duplicates. */
-function listOriginLocations(span: Span): readonly FileLocation[] {
+function listOriginLocations(span: Span): readonly ReportedFileLocation[] {
   const locations = getOriginChain(span).map(toFileLocation)
   return locations.filter(
     ({ file, line }, index) => locations.findIndex(other => other.file === file && other.line === line) === index,
@@ -154,7 +154,7 @@ function listOriginLocations(span: Span): readonly FileLocation[] {
  * Reports a setting as the file or the version's default spells it: `10s`, not 10000. Numbers and booleans keep their
  * type.
  */
-function toReportedSetting(node: Node, name: string): ReportedSetting {
+function toReportedSetting(node: Node, name: string): NodesReportSetting {
   const written = getRawNodeSetting(node, name)
   const effective = getSetting(node, name)
   const spans = [written, effective].flatMap(fact => (fact.kind === 'known' && fact.span ? fact.span : []))
@@ -187,7 +187,7 @@ function toReportedKeyspace({ name, replication, statement }: Keyspace) {
 }
 
 /** Returns the replication map as a CQL statement would spell it. */
-function toReplicationMap(replication: Replication): unknown {
+function toReplicationMap(replication: CqlReplication): unknown {
   switch (replication.kind) {
     case 'simple':
       return { class: 'SimpleStrategy', replication_factor: toReportedRf(replication.rf) }
@@ -207,7 +207,7 @@ function toReplicationMap(replication: Replication): unknown {
 }
 
 /** Returns `3`, or `3/1` with one transient replica. */
-function toReportedRf(factor: Fact<ReplicationFactor>): ReportedFact<number | string> {
+function toReportedRf(factor: Fact<CqlReplicationFactor>): ReportedFact<number | string> {
   if (factor.kind !== 'known') return toReportedFact(factor)
   const { total, transient } = factor.value
   return transient === 0 ? total : `${total}/${transient}`

@@ -4,7 +4,7 @@
  */
 import { buildFailureTimeline } from '../simulation/failure-timeline.ts'
 import { adviseRecovery } from '../simulation/recovery-advice.ts'
-import type { FailurePage } from './failure-report.ts'
+import type { FailureTextReportData } from './failure-report.ts'
 
 export interface OutageAdvice {
   /** The advice applies to outages longer than this many seconds. */
@@ -12,7 +12,7 @@ export interface OutageAdvice {
   readonly says: readonly string[]
 }
 
-export function listOutageAdvice({ scenario, failure, targets }: FailurePage): readonly OutageAdvice[] {
+export function listOutageAdvice({ scenario, failure, targets }: FailureTextReportData): readonly OutageAdvice[] {
   if (targets.length === 0) return []
   const { cluster } = scenario
   const thresholds = new Set([

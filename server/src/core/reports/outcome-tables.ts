@@ -2,25 +2,25 @@
  * The tables of `simulate`: for each keyspace and coordinator, the replicas that each consistency level needs and has.
  */
 import { isDatacenterDown } from '../analysis/failure/failure-summary.ts'
-import { isLikelyPartial } from '../analysis/failure/outcome.ts'
+import { isLikelyPartlyUnavailable } from '../analysis/failure/outcome.ts'
 import { getTotalRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { formatUnavailableShare } from '../format/percent.ts'
 import { capitalize } from '../format/text-format.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
-import { findTightestRequirement } from '../simulation/tightest-requirement.ts'
-import type { Block, Cell, StatusLine } from './document.ts'
-import type { ComparedOutcome, FailurePage } from './failure-report.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { findTightestReplicaRequirement } from '../simulation/tightest-requirement.ts'
+import type { ReportBlock, ReportStatusLine, ReportTableCell } from './document.ts'
+import type { ComparedOutcome, FailureTextReportData } from './failure-report.ts'
 import {
   formatAlternatives,
-  type KeyspaceRows,
-  mergeOperations,
+  type KeyspaceReportRows,
+  mergeOperationRows,
+  type ReportTableLine,
   selectTableRows,
-  type TableLine,
 } from './table-selection.ts'
 
 export interface OutcomeTable {
-  readonly block: Block
+  readonly block: ReportBlock
   readonly hasLevelInUse: boolean
 }
 
@@ -28,8 +28,8 @@ export interface OutcomeTable {
  * Builds the tables, those with the most failing rows first. A datacenter that is down has no coordinator, so it gets
  * no table.
  */
-export function buildOutcomeTables(page: FailurePage, verbose: boolean): readonly OutcomeTable[] {
-  const { topology } = projectCluster(page.scenario.cluster)
+export function buildOutcomeTables(page: FailureTextReportData, verbose: boolean): readonly OutcomeTable[] {
+  const { topology } = getClusterAnalysisInput(page.scenario.cluster)
   const outcomes = page.outcomes.filter(
     ({ clientDatacenter }) => !isDatacenterDown(topology, page.failure, clientDatacenter),
   )
@@ -39,12 +39,12 @@ export function buildOutcomeTables(page: FailurePage, verbose: boolean): readonl
 }
 
 function buildKeyspaceTables(
-  { heading, replication, rows, levelsInUse }: KeyspaceRows<ComparedOutcome>,
-  { scenario, isPartitioned }: FailurePage,
+  { heading, replication, rows, levelsInUse }: KeyspaceReportRows<ComparedOutcome>,
+  { scenario, isPartitioned }: FailureTextReportData,
   verbose: boolean,
 ): readonly (OutcomeTable & { readonly failures: number })[] {
   const buildLines = (outcomes: readonly ComparedOutcome[], local: string) =>
-    mergeOperations(outcomes, levelsInUse, outcome => formatCells(outcome, replication, local))
+    mergeOperationRows(outcomes, levelsInUse, outcome => formatCells(outcome, replication, local))
   const byClient = [...groupBy(rows, ({ clientDatacenter }) => clientDatacenter)]
   const groups = groupBy(byClient, ([, outcomes]) =>
     JSON.stringify(buildLines(outcomes, '').map(({ label, cells }) => [label, cells])),
@@ -74,7 +74,10 @@ function buildKeyspaceTables(
   })
 }
 
-function explainFailures(lines: readonly TableLine<ComparedOutcome>[], includeClient: boolean): readonly string[] {
+function explainFailures(
+  lines: readonly ReportTableLine<ComparedOutcome>[],
+  includeClient: boolean,
+): readonly string[] {
   const notes = lines.map(({ rows: [outcome] }) => {
     const { because, level, clientDatacenter } = outcome!
     const sentence = because.includes(level) ? because : `at ${level}, ${because}`
@@ -84,9 +87,13 @@ function explainFailures(lines: readonly TableLine<ComparedOutcome>[], includeCl
 }
 
 /** `local` is the suffix that names the coordinator's datacenter, such as ` in east`. */
-function formatCells(outcome: ComparedOutcome, replication: RingReplication, local: string): readonly Cell[] {
+function formatCells(
+  outcome: ComparedOutcome,
+  replication: RingReplication,
+  local: string,
+): readonly ReportTableCell[] {
   const { required, clientDatacenter } = outcome
-  const { needed, alive, datacenter, full, batchlog, joining } = findTightestRequirement(required)
+  const { needed, alive, datacenter, full, batchlog, joining } = findTightestReplicaRequirement(required)
   const perDatacenter = required.filter(requirement => !requirement.full)
   const isSameEverywhere =
     perDatacenter.length > 1 &&
@@ -98,12 +105,12 @@ function formatCells(outcome: ComparedOutcome, replication: RingReplication, loc
   return [`${needed}${kind}${scope}`, joining ? 'empty' : String(alive), formatResult(outcome)]
 }
 
-function formatResult(outcome: ComparedOutcome): StatusLine {
+function formatResult(outcome: ComparedOutcome): ReportStatusLine {
   const { verdict, before, dependsOnCoordinator, ring } = outcome
   if (verdict === 'survives')
     return dependsOnCoordinator ? { status: 'WARN', text: 'fails on some coordinators' } : { status: 'OK', text: 'ok' }
   if (verdict === 'fails')
     return before === 'fails' ? { status: 'NOTE', text: 'always unavailable' } : { status: 'FAIL', text: 'unavailable' }
-  if (!isLikelyPartial(outcome)) return { status: 'UNKNOWN', text: 'unknown' }
+  if (!isLikelyPartlyUnavailable(outcome)) return { status: 'UNKNOWN', text: 'unknown' }
   return { status: 'FAIL', text: `${formatUnavailableShare(ring) ?? 'partly'} unavailable` }
 }

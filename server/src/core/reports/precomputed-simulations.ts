@@ -4,7 +4,7 @@
  * of them.
  */
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { buildFailureReport, type ClusterFailure, type ComparedOutcome } from './failure-report.ts'
+import { buildFailureReport, type ClusterFailureReport, type ComparedOutcome } from './failure-report.ts'
 import { listClusterFailureTargets } from './failure-target-list.ts'
 import { listOutageAdvice, type OutageAdvice } from './outage-advice.ts'
 
@@ -17,7 +17,7 @@ export interface PrecomputedSimulations {
 
 export interface PrecomputedSimulation {
   readonly lose: readonly string[]
-  readonly failure: Omit<ClusterFailure, 'outcomes'> & {
+  readonly failure: Omit<ClusterFailureReport, 'outcomes'> & {
     /** Indexes into the shared list of outcomes. */
     readonly outcomes: readonly number[]
   }

@@ -4,12 +4,21 @@
 
 import { getTokenReplicas, listReplicatedRanges, placeReplicas } from '../analysis/replicas/replica-placement.ts'
 import { getDatacenterRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
-import { computeKeyToken, isKeyType, type KeyColumn, keyTypes } from '../analysis/ring/partition-key.ts'
+import {
+  computePartitionKeyToken,
+  isPartitionKeyType,
+  type PartitionKeyColumn,
+  partitionKeyTypes,
+} from '../analysis/ring/partition-key.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatTruncatedList } from '../format/text-format.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
-import { type ClusterProjection, type MissingFact, projectCluster } from '../simulation/cluster-projection.ts'
+import {
+  type ClusterAnalysisInput,
+  getClusterAnalysisInput,
+  type MissingFact,
+} from '../simulation/cluster-projection.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ReplicaRange {
@@ -34,14 +43,14 @@ export interface ReplicaReport {
   readonly clusters: readonly KeyspaceReplicas[]
 }
 
-export interface ReplicaRequest {
+export interface ReplicaReportRequest {
   readonly keyspace?: string
   readonly cluster?: string
   /** The columns of the partition key, in order. If absent, every token range is reported. */
   readonly key?: readonly { readonly value: string; readonly type: string }[]
 }
 
-export function buildReplicaReport(snapshot: Snapshot, request: ReplicaRequest): Result<ReplicaReport> {
+export function buildReplicaReport(snapshot: Snapshot, request: ReplicaReportRequest): Result<ReplicaReport> {
   const key = request.key ? parseKeyToken(request.key) : undefined
   if (key && !key.ok) return key
   const selected = snapshot.clusters.filter(
@@ -62,18 +71,18 @@ export function buildReplicaReport(snapshot: Snapshot, request: ReplicaRequest):
     const clusterKeyspaces = new Set(cluster.keyspaces.map(({ name }) => name as string))
     return [...clusterKeyspaces]
       .filter(name => request.keyspace === undefined || name === request.keyspace)
-      .flatMap(name => findKeyspaceReplicas(cluster, projectCluster(cluster), name, key?.value) ?? [])
+      .flatMap(name => findKeyspaceReplicas(cluster, getClusterAnalysisInput(cluster), name, key?.value) ?? [])
   })
   return ok({ version: 1, clusters })
 }
 
 function parseKeyToken(columns: readonly { readonly value: string; readonly type: string }[]): Result<bigint> {
-  const typed: KeyColumn[] = []
+  const typed: PartitionKeyColumn[] = []
   for (const { value, type } of columns) {
-    if (!isKeyType(type)) return err(formatUnknownName('type', type, keyTypes))
+    if (!isPartitionKeyType(type)) return err(formatUnknownName('type', type, partitionKeyTypes))
     typed.push({ value, type })
   }
-  const result = computeKeyToken(typed)
+  const result = computePartitionKeyToken(typed)
   return result.kind === 'token' ? ok(result.token) : err(result.reason)
 }
 
@@ -82,7 +91,7 @@ function parseKeyToken(columns: readonly { readonly value: string; readonly type
  * replicas depend on the tokens.
  */
 function findReplicasOfAllRanges(
-  { topology }: ClusterProjection,
+  { topology }: ClusterAnalysisInput,
   replication: RingReplication,
 ): readonly string[] | undefined {
   const replicaNodes = topology.ownersByDatacenter.flatMap((owners, datacenter) =>
@@ -101,7 +110,7 @@ function findReplicasOfAllRanges(
 /** Finds the replicas of a token, or of every range. Returns undefined for a keyspace that is not distributed. */
 function findKeyspaceReplicas(
   cluster: Cluster,
-  projection: ClusterProjection,
+  projection: ClusterAnalysisInput,
   keyspace: string,
   token: bigint | undefined,
 ): KeyspaceReplicas | undefined {

@@ -3,16 +3,22 @@ import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { capitalize, formatList, formatTruncatedList, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { formatReplication } from '../simulation/replication-option.ts'
 import { describeKeyspaces } from '../simulation/summary-lines.ts'
 import { listWorkloadRequests } from '../simulation/summary-requests.ts'
 import { getOutcomeKey } from '../simulation/workload-results.ts'
-import { type Block, buildListBlock, buildStatusBlock, noClusterText, type StatusLine } from './document.ts'
-import type { ResiliencePage } from './resilience-report.ts'
+import {
+  buildReportListBlock,
+  buildStatusLinesBlock,
+  noClusterText,
+  type ReportBlock,
+  type ReportStatusLine,
+} from './document.ts'
+import type { ResilienceTextReportData } from './resilience-report.ts'
 import { type ClusterRestartPlan, getRestartPlan, type InterruptedWorkload } from './restart-plan.ts'
 import { describeCluster, describeMissingFacts, describeScenario, sortLargestClusterFirst } from './scenario-lines.ts'
-import { buildFootnote, selectTableRows } from './table-selection.ts'
+import { buildReportFootnote, selectTableRows } from './table-selection.ts'
 import { buildToleranceTables } from './tolerance-tables.ts'
 
 /** Limits that keep a cluster with dozens of keyspaces readable. `--verbose` lifts them. */
@@ -20,7 +26,10 @@ const maxLinesPerStatus = 6
 const maxTables = 4
 const maxNodesPerBatch = 12
 
-export function buildResilienceDocument(pages: readonly ResiliencePage[], verbose: boolean): readonly Block[] {
+export function buildResilienceDocument(
+  pages: readonly ResilienceTextReportData[],
+  verbose: boolean,
+): readonly ReportBlock[] {
   if (pages.length === 0) return [{ kind: 'footnote', text: noClusterText }]
   return sortLargestClusterFirst(pages).flatMap(page => {
     const { scenario, filter, restartPlan } = page
@@ -34,19 +43,19 @@ export function buildResilienceDocument(pages: readonly ResiliencePage[], verbos
     )
     return [
       { kind: 'title', text: `${describeCluster(cluster)}: failures tolerated in the worst case` },
-      ...buildStatusBlock(lines, verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus),
+      ...buildStatusLinesBlock(lines, verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus),
       ...buildResilienceTables(page, verbose),
       ...buildRestartBlocks(cluster, restartPlan, describeWeaknesses(unreported, cluster), verbose),
-      ...buildListBlock(
+      ...buildReportListBlock(
         'Assumptions',
         page.assuming.filter(text => !scenario.notices.includes(text)),
       ),
-      ...buildListBlock('Not known', describeMissingFacts(projectCluster(cluster).unknown)),
+      ...buildReportListBlock('Not known', describeMissingFacts(getClusterAnalysisInput(cluster).unknown)),
     ]
   })
 }
 
-export function buildResilienceTables(page: ResiliencePage, verbose: boolean): readonly Block[] {
+export function buildResilienceTables(page: ResilienceTextReportData, verbose: boolean): readonly ReportBlock[] {
   const { cluster, logins } = page.scenario
   const getMeanTolerance = (rows: readonly ResilienceRow[]) =>
     rows.reduce((sum, { tolerates }) => sum + tolerates.nodes, 0) / rows.length
@@ -66,7 +75,11 @@ export function buildResilienceTables(page: ResiliencePage, verbose: boolean): r
   return [
     ...(tables.length > 0 ? shown : [{ kind: 'footnote', text: 'No request matches these options.' } as const]),
     ...buildToleranceTables(loginRows, cluster, verbose),
-    ...buildFootnote(page.scenario, hasLevelInUse, verbose ? undefined : `all levels, tunnels and latencies${hidden}`),
+    ...buildReportFootnote(
+      page.scenario,
+      hasLevelInUse,
+      verbose ? undefined : `all levels, tunnels and latencies${hidden}`,
+    ),
   ]
 }
 
@@ -76,7 +89,13 @@ interface Weakness extends InterruptedWorkload {
 }
 
 /** Finds the workloads in use that a single failure breaks, not counting the failure of a rack or datacenter. */
-function findWeaknesses({ scenario, filter, rows, representatives, workloads }: ResiliencePage): readonly Weakness[] {
+function findWeaknesses({
+  scenario,
+  filter,
+  rows,
+  representatives,
+  workloads,
+}: ResilienceTextReportData): readonly Weakness[] {
   const rowsByKey = new Map(rows.map(row => [getOutcomeKey(row), row]))
   const inUse = listWorkloadRequests(scenario.cluster, filter).flatMap(({ keyspace, client, ...request }) => {
     const row = rowsByKey.get(
@@ -108,7 +127,7 @@ const weaknessPhrases: { readonly [F in NonNullable<Weakness['fails']> | 'restar
   restart: 'can fail even if only one node is restarted at a time',
 }
 
-function describeWeaknesses(allWeaknesses: readonly Weakness[], cluster: Cluster): readonly StatusLine[] {
+function describeWeaknesses(allWeaknesses: readonly Weakness[], cluster: Cluster): readonly ReportStatusLine[] {
   // The node of a one-node cluster is obviously a single point of failure, so that is not reported.
   const weaknesses = allWeaknesses.filter(({ fails }) => cluster.nodes.length > 1 || fails === 'always')
   const byKeyspace = groupBy(
@@ -148,15 +167,18 @@ function describeWeaknesses(allWeaknesses: readonly Weakness[], cluster: Cluster
 function buildRestartBlocks(
   { nodes }: Cluster,
   { batches, sequentialReason }: ClusterRestartPlan,
-  warnings: readonly StatusLine[],
+  warnings: readonly ReportStatusLine[],
   verbose: boolean,
-): readonly Block[] {
+): readonly ReportBlock[] {
   if (nodes.length < 2) return []
   const notes = warnings.map(({ text }) => text)
   if (sequentialReason !== undefined)
-    return buildListBlock('Rolling restart', [...notes, `Restart one node at a time, because ${sequentialReason}.`])
+    return buildReportListBlock('Rolling restart', [
+      ...notes,
+      `Restart one node at a time, because ${sequentialReason}.`,
+    ])
   if (batches.length === nodes.length)
-    return buildListBlock('Rolling restart', [...notes, 'Restart one node at a time.'])
+    return buildReportListBlock('Rolling restart', [...notes, 'Restart one node at a time.'])
   const rows = batches.map((batch, index) => [
     String(index + 1),
     formatTruncatedList(batch, verbose ? batch.length : maxNodesPerBatch),
@@ -166,7 +188,7 @@ function buildRestartBlocks(
   ]
 }
 
-export function buildRestartDocument(clusters: readonly Cluster[]): readonly Block[] {
+export function buildRestartDocument(clusters: readonly Cluster[]): readonly ReportBlock[] {
   if (clusters.length === 0) return [{ kind: 'footnote', text: noClusterText }]
   return clusters.flatMap(cluster => {
     const plan = getRestartPlan(cluster)
@@ -176,7 +198,7 @@ export function buildRestartDocument(clusters: readonly Cluster[]): readonly Blo
         : 'Before the next batch, wait until `nodetool status` on several nodes shows the batch as UN, and until hints are delivered.'
     return [
       { kind: 'title', text: describeCluster(cluster) },
-      ...buildStatusBlock(describeWeaknesses(plan.interruptedWorkloads, cluster), Number.POSITIVE_INFINITY),
+      ...buildStatusLinesBlock(describeWeaknesses(plan.interruptedWorkloads, cluster), Number.POSITIVE_INFINITY),
       ...buildRestartBlocks(cluster, plan, [], true),
       { kind: 'footnote', text },
     ]

@@ -12,11 +12,11 @@ import type { Estimate } from '../format/estimate.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
-import { requestFloor } from '../simulation/estimates/min-latency.ts'
+import { computeRequestMinLatency } from '../simulation/estimates/min-latency.ts'
 import {
-  chooseRepresentatives,
+  chooseRepresentativeKeyspaces,
   expandToAllKeyspaces,
   type KeyspaceRepresentatives,
 } from '../simulation/representative-keyspaces.ts'
@@ -25,14 +25,14 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { type ClusterRestartPlan, getRestartPlan } from './restart-plan.ts'
 import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
 
-export interface RowWithLatency extends ResilienceRow {
+export interface ResilienceRowWithLatency extends ResilienceRow {
   /** The minimum latency from cross-datacenter round trips, if foretell.yaml declares them. */
   readonly latencyFloor?: Estimate
 }
 
 export interface ClusterResilience {
   readonly cluster: string
-  readonly rows: readonly RowWithLatency[]
+  readonly rows: readonly ResilienceRowWithLatency[]
   /** With authentication enabled, the read of `system_auth` behind a login, for each datacenter that has clients. */
   readonly workloads: readonly ResilienceRow[]
   /** Always for the keyspaces in the files, never for an assumed or requested replication. */
@@ -41,10 +41,10 @@ export interface ClusterResilience {
 }
 
 /** The data that the text report of one cluster needs in addition to the JSON. */
-export interface ResiliencePage extends Pick<ClusterResilience, 'workloads' | 'assuming'>, SelectedScenario {
+export interface ResilienceTextReportData extends Pick<ClusterResilience, 'workloads' | 'assuming'>, SelectedScenario {
   readonly filter: SimulationFilter
   /** Only for one representative keyspace of each replication. */
-  readonly rows: readonly RowWithLatency[]
+  readonly rows: readonly ResilienceRowWithLatency[]
   readonly representatives: KeyspaceRepresentatives
   readonly restartPlan: ClusterRestartPlan
 }
@@ -58,7 +58,7 @@ export type ResilienceRequest = ScenarioRequest
 
 export interface ResilienceReportResult {
   readonly report: ResilienceReport
-  readonly pages: readonly ResiliencePage[]
+  readonly pages: readonly ResilienceTextReportData[]
 }
 
 export function buildResilienceReport(snapshot: Snapshot, request: ResilienceRequest): Result<ResilienceReportResult> {
@@ -84,12 +84,12 @@ export function buildResilienceReport(snapshot: Snapshot, request: ResilienceReq
   return ok({ report: { version: 1, clusters }, pages })
 }
 
-function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter): ResiliencePage {
+function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter): ResilienceTextReportData {
   const { original, scenario } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
-  const projection = projectCluster(cluster)
+  const projection = getClusterAnalysisInput(cluster)
   const keyspaces = projection.keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
-  const representatives = chooseRepresentatives(keyspaces)
+  const representatives = chooseRepresentativeKeyspaces(keyspaces)
   const representativeKeyspaces = keyspaces.filter(({ name }) => representatives.get(name) === name)
   const rows = computeResilienceRows(projection.simulated, representativeKeyspaces, filter)
     .filter(({ clientDatacenter }) => !hasUnplacedNodes || clientDatacenter !== unknownDatacenter)
@@ -113,15 +113,15 @@ function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter): R
   }
 }
 
-function addMinLatency(cluster: Cluster, row: ResilienceRow): RowWithLatency {
+function addMinLatency(cluster: Cluster, row: ResilienceRow): ResilienceRowWithLatency {
   const { operation, level, commitLevel, clientDatacenter: client } = row
   if (!cluster.config.links.some(({ roundTripMillis }) => roundTripMillis)) return row
   const keyspace = cluster.keyspaces.find(({ name }) => name === row.keyspace)
   const replication = keyspace && getRingReplication(keyspace)
-  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
   const request = { operation, level, client, failover: [], ...(commitLevel ? { commitLevel } : {}) }
   const timed = toTimedRequest(request, paxos)
-  const latency = replication && timed && requestFloor(cluster, replication, timed)
+  const latency = replication && timed && computeRequestMinLatency(cluster, replication, timed)
   if (latency?.kind !== 'floor') return row
   return { ...row, latencyFloor: { value: latency.time.minMillis, unit: 'ms', relation: 'atLeast' } }
 }

@@ -4,17 +4,21 @@
  * restart one at a time.
  */
 
-import { listDefaultWorkloads, planRestartBatches, type RestartWorkload } from '../analysis/cut-sets/restart-batches.ts'
+import {
+  listDefaultRestartWorkloads,
+  planRestartBatches,
+  type RestartWorkload,
+} from '../analysis/cut-sets/restart-batches.ts'
 import { compareCodeUnits } from '../analysis/ring/cluster-topology.ts'
 import { memoize } from '../cache/memoize.ts'
 import { msg } from '../format/message-template.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication, getWorkloads } from '../model/keyspace/workload.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { buildScenario } from '../simulation/scenario.ts'
 import { listLoginRequests } from '../simulation/summary-requests.ts'
-import { getDefaultCommitLevel, operationByUseKind } from '../simulation/workload-requests.ts'
+import { getDefaultCommitLevel, requestOperationByUseKind } from '../simulation/workload-requests.ts'
 
 export interface InterruptedWorkload extends RestartWorkload {
   /** Set for logins. `assumed` means that no file states the replication of `system_auth`. */
@@ -34,10 +38,10 @@ export interface ClusterRestartPlan {
  * that have no declared workload.
  */
 export const getRestartPlan: (cluster: Cluster) => ClusterRestartPlan = memoize(cluster => {
-  const { simulated, keyspaces, topology } = projectCluster(cluster)
+  const { simulated, keyspaces, topology } = getClusterAnalysisInput(cluster)
   const declared = listDeclaredWorkloads(cluster, topology.datacenters)
   const undeclared = keyspaces.filter(({ name }) => !declared.some(({ keyspace }) => keyspace === name))
-  const defaults = listDefaultWorkloads(simulated, undeclared)
+  const defaults = listDefaultRestartWorkloads(simulated, undeclared)
   const isSystem = ({ keyspace }: RestartWorkload) =>
     cluster.keyspaces.some(candidate => candidate.name === keyspace && candidate.isSystem)
   const clientWorkloads = new Set([...declared, ...defaults.filter(workload => !isSystem(workload))])
@@ -89,10 +93,10 @@ function listDeclaredWorkloads(cluster: Cluster, datacenters: readonly string[])
       kinds.flatMap(kind =>
         clientDatacenters.map(clientDatacenter => ({
           keyspace: keyspace.name,
-          operation: operationByUseKind[kind],
+          operation: requestOperationByUseKind[kind],
           level,
           clientDatacenter,
-          ...getDefaultCommitLevel(operationByUseKind[kind], level),
+          ...getDefaultCommitLevel(requestOperationByUseKind[kind], level),
         })),
       ),
     )

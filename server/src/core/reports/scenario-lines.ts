@@ -4,11 +4,11 @@ import { groupBy } from '../collections/group-by.ts'
 import { capitalize, pluralize } from '../format/text-format.ts'
 import { isClusterComplete } from '../model/cluster/cluster.ts'
 import { getNodeKeyspaceSettings } from '../model/keyspace/keyspace-settings.ts'
-import { authKeyspaceName, findLogins } from '../model/keyspace/logins.ts'
+import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
 import type { MissingFact } from '../simulation/cluster-projection.ts'
 import type { Scenario } from '../simulation/scenario.ts'
 import { describeKeyspaces } from '../simulation/summary-lines.ts'
-import type { StatusLine } from './document.ts'
+import type { ReportStatusLine } from './document.ts'
 import type { SelectedScenario } from './select-scenarios.ts'
 
 /**
@@ -27,11 +27,11 @@ export function describeCluster({ name, version }: Scenario['cluster']): string 
 export function describeScenario(
   { scenario, unassigned }: Pick<SelectedScenario, 'scenario' | 'unassigned'>,
   filter: SimulationFilter,
-): readonly StatusLine[] {
+): readonly ReportStatusLine[] {
   const { cluster, notices, skippedKeyspaces } = scenario
   const isRelevant = (name: string) =>
     name === authKeyspaceName
-      ? findLogins(cluster) !== undefined
+      ? findLoginWorkload(cluster) !== undefined
       : (filter.keyspaces?.includes(name) ??
         !cluster.keyspaces.some(
           keyspace => keyspace.name === name && (keyspace.isSystem || keyspace.replication.kind === 'local'),
@@ -46,11 +46,11 @@ export function describeScenario(
   const mayHaveMoreNodes = !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] })
   const nodes = pluralize(cluster.nodes.length, 'node')
   return [
-    ...notices.map((text): StatusLine => ({ status: 'NOTE', text })),
+    ...notices.map((text): ReportStatusLine => ({ status: 'NOTE', text })),
     ...(mayHaveMoreNodes
       ? [{ status: 'NOTE', text: `The cluster may have more nodes than the ${nodes} in these files.` } as const]
       : []),
-    ...[...skipped].map(([reason, entries]): StatusLine => {
+    ...[...skipped].map(([reason, entries]): ReportStatusLine => {
       const subject = describeKeyspaces(entries.map(([name]) => name))
       return { status: 'UNKNOWN', text: `${subject}: not simulated, because ${reason}.` }
     }),
@@ -62,7 +62,7 @@ export function describeScenario(
 
 function isAuthenticationUnknown(cluster: Scenario['cluster']): boolean {
   return (
-    findLogins(cluster) === undefined &&
+    findLoginWorkload(cluster) === undefined &&
     cluster.nodes.some(node => node.yaml?.root && getNodeKeyspaceSettings(node).authEnabled.kind === 'unknown')
   )
 }

@@ -3,14 +3,14 @@
  */
 
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
-import { consistencyLevels, isConsistencyLevel, operations } from '../analysis/requests/consistency-level.ts'
+import { consistencyLevels, isConsistencyLevel, requestOperations } from '../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { type Err, err, ok, type Result } from '../control-flow/result.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { UnassignedKeyspace } from '../model/keyspace/schema-assignment.ts'
-import { parseReplication } from '../simulation/replication-option.ts'
+import { parseReplicationOption } from '../simulation/replication-option.ts'
 import { buildScenario, type Scenario } from '../simulation/scenario.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
@@ -54,7 +54,7 @@ export function selectScenarios(
 
 /** Selects the clusters that have, or may have, every datacenter that the replication names. */
 function selectByReplication(clusters: readonly Cluster[], text: string): Result<readonly Cluster[]> {
-  const parsed = parseReplication(text)
+  const parsed = parseReplicationOption(text)
   if (!parsed.ok) return parsed
   const replication = parsed.value
   if (replication.kind !== 'networkTopology' || clusters.length === 0) return ok(clusters)
@@ -89,9 +89,9 @@ function parseFilter(request: ScenarioRequest, selected: readonly SelectedScenar
   const level = request.level?.toUpperCase()
   if (level !== undefined && !isConsistencyLevel(level))
     return err(formatUnknownName('consistency level', request.level!, consistencyLevels))
-  const operation = operations.find(name => name === request.operation?.toLowerCase())
+  const operation = requestOperations.find(name => name === request.operation?.toLowerCase())
   if (request.operation !== undefined && !operation) {
-    const names = operations.filter(name => name !== 'truncate')
+    const names = requestOperations.filter(name => name !== 'truncate')
     return err(formatUnknownName('operation', request.operation, names))
   }
   const datacenters = new Set<string>(

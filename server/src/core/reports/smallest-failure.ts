@@ -2,7 +2,7 @@
 import { computeResilienceRows } from '../analysis/cut-sets/resilience-rows.ts'
 import type { ClusterTopology } from '../analysis/ring/cluster-topology.ts'
 import { msg } from '../format/message-template.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
 
@@ -16,7 +16,7 @@ export function findSmallestFailure(snapshot: Snapshot, request: ScenarioRequest
   const result = selectScenarios(snapshot, request)
   if (!result.ok) return { sets: [], says: result.error }
   const selection = result.value
-  const projection = selection.selected[0] && projectCluster(selection.selected[0].scenario.cluster)
+  const projection = selection.selected[0] && getClusterAnalysisInput(selection.selected[0].scenario.cluster)
   const [row] = projection ? computeResilienceRows(projection.simulated, projection.keyspaces, selection.filter) : []
   const subject = `${request.level} on keyspace ${request.keyspace}`
   if (!projection || !row) return { sets: [], says: `There is no result for ${subject}.` }

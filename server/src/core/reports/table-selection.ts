@@ -6,24 +6,27 @@
  */
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
-import { levelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
+import { consistencyLevelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { joinSentences } from '../format/message-template.ts'
-import { projectCluster } from '../simulation/cluster-projection.ts'
-import { operationNouns } from '../simulation/operation-nouns.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { requestOperationNouns } from '../simulation/operation-nouns.ts'
 import { formatReplication } from '../simulation/replication-option.ts'
 import { type KeyspaceRepresentatives, listRepresentedKeyspaces } from '../simulation/representative-keyspaces.ts'
 import type { Scenario } from '../simulation/scenario.ts'
-import type { Outcome } from '../simulation/simulate-failure.ts'
+import type { ExplainedOutcome } from '../simulation/simulate-failure.ts'
 import { describeKeyspaces } from '../simulation/summary-lines.ts'
 import { listWorkloadRequests } from '../simulation/summary-requests.ts'
 import { getDefaultCommitLevel } from '../simulation/workload-requests.ts'
-import type { Block, Cell } from './document.ts'
+import type { ReportBlock, ReportTableCell } from './document.ts'
 
-export type RequestRow = Pick<Outcome, 'keyspace' | 'operation' | 'level' | 'commitLevel' | 'clientDatacenter'>
+export type ReportRequestRow = Pick<
+  ExplainedOutcome,
+  'keyspace' | 'operation' | 'level' | 'commitLevel' | 'clientDatacenter'
+>
 
-export interface RowSelectionOptions {
+export interface ReportRowOptions {
   readonly scenario: Scenario
   readonly filter: SimulationFilter
   readonly representatives: KeyspaceRepresentatives
@@ -31,7 +34,7 @@ export interface RowSelectionOptions {
 }
 
 /** The rows of keyspaces that have the same replication. */
-export interface KeyspaceRows<R> {
+export interface KeyspaceReportRows<R> {
   /** For example, `Keyspace shop (RF east: 3, west: 3)`. */
   readonly heading: string
   readonly replication: RingReplication
@@ -41,10 +44,10 @@ export interface KeyspaceRows<R> {
 }
 
 /** Selects the rows to show, grouped by replication. `rows` cover one representative keyspace of each replication. */
-export function selectTableRows<R extends RequestRow>(
+export function selectTableRows<R extends ReportRequestRow>(
   rows: readonly R[],
-  { scenario: { cluster }, filter, representatives, verbose }: RowSelectionOptions,
-): readonly KeyspaceRows<R>[] {
+  { scenario: { cluster }, filter, representatives, verbose }: ReportRowOptions,
+): readonly KeyspaceReportRows<R>[] {
   const requestsByKeyspace = groupBy(listWorkloadRequests(cluster, filter), ({ keyspace }) => keyspace)
   const common = listCommonLevels(cluster.datacenters.length)
   return [...groupBy(rows, ({ keyspace }) => keyspace)].flatMap(([representative, keyspaceRows]) => {
@@ -63,7 +66,7 @@ export function selectTableRows<R extends RequestRow>(
         (localRequests.length > 0 && (isCommon || filter.levels !== undefined))
       )
     }
-    const { replication } = projectCluster(cluster).keyspaces.find(({ name }) => name === representative)!
+    const { replication } = getClusterAnalysisInput(cluster).keyspaces.find(({ name }) => name === representative)!
     return {
       heading: `${describeKeyspaces(keyspaces)} (${formatReplication(replication as RingReplication)})`,
       replication: replication as RingReplication,
@@ -74,9 +77,9 @@ export function selectTableRows<R extends RequestRow>(
 }
 
 /** One line of a table, with the rows that it stands for. */
-export interface TableLine<R> {
+export interface ReportTableLine<R> {
   readonly label: string
-  readonly cells: readonly Cell[]
+  readonly cells: readonly ReportTableCell[]
   readonly rows: readonly R[]
 }
 
@@ -84,17 +87,17 @@ export interface TableLine<R> {
  * Builds one line per consistency level, or one per operation where the operations differ. All `rows` must have the
  * same client datacenter.
  */
-export function mergeOperations<R extends RequestRow>(
+export function mergeOperationRows<R extends ReportRequestRow>(
   rows: readonly R[],
   levelsInUse: ReadonlySet<ConsistencyLevel>,
-  formatCells: (row: R) => readonly Cell[],
-): readonly TableLine<R>[] {
-  return levelOrder.flatMap(level => {
+  formatCells: (row: R) => readonly ReportTableCell[],
+): readonly ReportTableLine<R>[] {
+  return consistencyLevelOrder.flatMap(level => {
     const atLevel = rows.filter(row => row.level === level)
     const variants = [...groupBy(atLevel, row => JSON.stringify(formatCells(row))).values()]
     return variants.map(group => {
       const isPartial = variants.length > 1 || level === 'ANY'
-      const nouns = group.map(({ operation }) => (operation === 'lwt' ? 'LWT' : operationNouns[operation]))
+      const nouns = group.map(({ operation }) => (operation === 'lwt' ? 'LWT' : requestOperationNouns[operation]))
       const label = `${level}${isPartial ? ` (${nouns.join(', ')})` : ''}${levelsInUse.has(level) ? ' *' : ''}`
       return { label, cells: formatCells(group[0]!), rows: group }
     })
@@ -110,11 +113,11 @@ export function formatAlternatives(names: readonly string[]): string {
  * Builds the footnote below the tables. `hiddenDetail` is what `--verbose` would add, and is undefined in verbose
  * output.
  */
-export function buildFootnote(
+export function buildReportFootnote(
   scenario: Scenario,
   hasLevelInUse: boolean,
   hiddenDetail: string | undefined,
-): readonly Block[] {
+): readonly ReportBlock[] {
   const text = joinSentences(
     hasLevelInUse && '* used by your clients (foretell.yaml).',
     hiddenDetail && `Use \`--verbose\` for ${hiddenDetail}.`,

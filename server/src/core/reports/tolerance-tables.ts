@@ -9,19 +9,19 @@ import { groupBy } from '../collections/group-by.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import type { Block, Cell } from './document.ts'
-import type { RowWithLatency } from './resilience-report.ts'
-import { formatAlternatives, mergeOperations } from './table-selection.ts'
+import type { ReportBlock, ReportTableCell } from './document.ts'
+import type { ResilienceRowWithLatency } from './resilience-report.ts'
+import { formatAlternatives, mergeOperationRows } from './table-selection.ts'
 
 export interface ToleranceRows {
   readonly heading: string
-  readonly rows: readonly RowWithLatency[]
+  readonly rows: readonly ResilienceRowWithLatency[]
   readonly levelsInUse: ReadonlySet<ConsistencyLevel>
 }
 
 interface Column {
   readonly name: string
-  readonly format: (row: RowWithLatency) => Cell
+  readonly format: (row: ResilienceRowWithLatency) => ReportTableCell
 }
 
 const unitsBySize: readonly FailureUnitKind[] = ['nodes', 'tunnels', 'gateways', 'racks', 'datacenters']
@@ -31,13 +31,13 @@ export function buildToleranceTables(
   { heading, rows, levelsInUse }: ToleranceRows,
   cluster: Cluster,
   verbose: boolean,
-): readonly Block[] {
+): readonly ReportBlock[] {
   const columns = chooseColumns(rows, cluster, verbose)
   // A rack that is unknown, or that spans the whole datacenter, does not help to locate the failure.
   const hasRacks = cluster.datacenters.every(({ racks, racksUnknown }) => !racksUnknown && racks.length > 1)
   const units = unitsBySize.filter(unit => unit !== 'racks' || hasRacks)
-  const buildLines = (clientRows: readonly RowWithLatency[]) =>
-    mergeOperations(clientRows, levelsInUse, row => [
+  const buildLines = (clientRows: readonly ResilienceRowWithLatency[]) =>
+    mergeOperationRows(clientRows, levelsInUse, row => [
       ...columns.map(({ format }) => format(row)),
       describeSize(row, units),
     ])
@@ -64,13 +64,17 @@ export function buildToleranceTables(
   })
 }
 
-function chooseColumns(rows: readonly RowWithLatency[], { datacenters }: Cluster, verbose: boolean): readonly Column[] {
+function chooseColumns(
+  rows: readonly ResilienceRowWithLatency[],
+  { datacenters }: Cluster,
+  verbose: boolean,
+): readonly Column[] {
   const createColumn = (name: string, unit: FailureUnitKind): Column => ({
     name,
     format: row => formatTolerated(row, unit),
   })
   const knownDatacenters = datacenters.filter(({ name }) => name !== unknownDatacenter)
-  const units = listRelevantUnits(rows)
+  const units = listRelevantFailureUnits(rows)
   const columns = [
     createColumn('Nodes', 'nodes'),
     datacenters.every(({ racksUnknown }) => !racksUnknown) && createColumn('Racks', 'racks'),
@@ -84,7 +88,7 @@ function chooseColumns(rows: readonly RowWithLatency[], { datacenters }: Cluster
 }
 
 /** Lists the failure units to report. Tunnels and gateways are included only if their failure can break a request. */
-export function listRelevantUnits(rows: readonly ResilienceRow[]): readonly FailureUnitKind[] {
+export function listRelevantFailureUnits(rows: readonly ResilienceRow[]): readonly FailureUnitKind[] {
   return failureUnitKinds.filter(
     unit =>
       (unit !== 'tunnels' && unit !== 'gateways') ||
@@ -103,14 +107,14 @@ export function formatTolerated({ smallestFatal, tolerates }: ResilienceRow, uni
   return size === null ? 'any' : String(tolerates[unit])
 }
 
-function formatRemoteDatacenter({ smallestFatal: { datacenters } }: ResilienceRow): Cell {
+function formatRemoteDatacenter({ smallestFatal: { datacenters } }: ResilienceRow): ReportTableCell {
   const { size, atLeast, basis } = datacenters
   if (size === null && (atLeast ?? 2) < 2) return { status: 'UNKNOWN', text: 'unknown' }
   if (size === null || size > 1) return { status: 'OK', text: 'ok' }
   return { status: 'FAIL', text: basis === 'exact' ? 'fails' : 'may fail' }
 }
 
-function formatLatency({ latencyFloor }: RowWithLatency): string {
+function formatLatency({ latencyFloor }: ResilienceRowWithLatency): string {
   if (!latencyFloor) return '–'
   return latencyFloor.value === 0 ? 'none' : formatEstimate(latencyFloor)
 }
@@ -136,7 +140,7 @@ const maxExampleLength = 30
 /**
  * Names the failing set if it is known, as an example if there are others. All `rows` have cut sets of the same size.
  */
-function describeSmallestFailure(rows: readonly ResilienceRow[], units: readonly FailureUnitKind[]): Cell {
+function describeSmallestFailure(rows: readonly ResilienceRow[], units: readonly FailureUnitKind[]): ReportTableCell {
   const first = rows[0]!
   const unit = findSmallestUnit(first, units)
   const { size, sets, count: setCount } = first.smallestFatal[unit]

@@ -77,7 +77,7 @@ function skipTrivia(text: string, start: number): number {
 }
 
 /** Inserts lines below the line on which a span ends. */
-export function insertBelow(span: Span, ...lines: readonly string[]): TextEdit {
+export function insertLinesBelow(span: Span, ...lines: readonly string[]): TextEdit {
   const { text } = span.file
   const newlineOffset = text.indexOf('\n', span.end)
   const offset = newlineOffset < 0 ? text.length : newlineOffset
@@ -87,7 +87,7 @@ export function insertBelow(span: Span, ...lines: readonly string[]): TextEdit {
 }
 
 /** Inserts a line above the line on which a span starts. */
-export function insertAbove({ file, start }: Span, line: string): TextEdit {
+export function insertLineAbove({ file, start }: Span, line: string): TextEdit {
   const offset = file.text.lastIndexOf('\n', start - 1) + 1
   return { span: createSpan(file, offset, offset), newText: `${line}\n` }
 }

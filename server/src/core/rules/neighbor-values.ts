@@ -22,7 +22,7 @@ export function findMostFrequent(values: readonly string[]): string | undefined 
  * Finds the text that most nodes use for a top-level setting. Returns undefined if no node sets it, or only templates
  * do.
  */
-export const findNeighborLines = memoizeByKey((nodes: readonly Node[], key: string) =>
+export const findMostCommonSettingLines = memoizeByKey((nodes: readonly Node[], key: string) =>
   findMostFrequent(nodes.flatMap(node => findSettingLines(node, key) ?? [])),
 )
 

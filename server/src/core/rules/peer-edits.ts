@@ -5,7 +5,7 @@ import type { Mesh, MeshInterface, MeshPeer } from '../model/mesh/mesh.ts'
 import { formatPeerSection } from '../model/mesh/mesh-queries.ts'
 import { knownValue } from '../source/fact.ts'
 import type { TextEdit } from '../source/text-edit.ts'
-import { appendLines, insertBelow, replaceSpan } from './line-edits.ts'
+import { appendLines, insertLinesBelow, replaceSpan } from './line-edits.ts'
 
 const maxKeepaliveSeconds = 25
 
@@ -16,10 +16,10 @@ export function needsKeepalive({ section }: MeshPeer): boolean {
 }
 
 /** Appends lines to a [Peer] section, and sets PersistentKeepalive if the section needs it. */
-export function addWithKeepalive(meshPeer: MeshPeer, lines: readonly string[]): readonly TextEdit[] {
+export function addPeerLinesWithKeepalive(meshPeer: MeshPeer, lines: readonly string[]): readonly TextEdit[] {
   const { settings, header } = meshPeer.section
   const append = (added: readonly string[]) =>
-    added.length > 0 ? [insertBelow(settings.at(-1)?.lineSpan ?? header, ...added)] : []
+    added.length > 0 ? [insertLinesBelow(settings.at(-1)?.lineSpan ?? header, ...added)] : []
   if (!needsKeepalive(meshPeer)) return append(lines)
   const setting = settings.findLast(({ key }) => key === 'PersistentKeepalive')
   if (setting) return [replaceSpan(setting.valueSpan, String(maxKeepaliveSeconds)), ...append(lines)]
@@ -43,5 +43,5 @@ export function addReversePeer(mesh: Mesh, peer: MeshPeer): readonly TextEdit[] 
   const endpoint = chooseEndpoint(mesh, remote, iface)
   const section = formatPeerSection(mesh, iface, endpoint)
   if (!section || (endpoint === undefined && peer.section.endpoint.kind === 'absent')) return []
-  return [appendLines(remote.span, ...section), ...(endpoint === undefined ? addWithKeepalive(peer, []) : [])]
+  return [appendLines(remote.span, ...section), ...(endpoint === undefined ? addPeerLinesWithKeepalive(peer, []) : [])]
 }

@@ -14,7 +14,7 @@ import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 /** The smallest replication factor whose quorum tolerates one replica down. */
 export const recommendedRf = 3
 
-export interface ReplicatedRequest {
+export interface ReplicaAdviceQuery {
   readonly cluster: Cluster
   readonly replication: RingReplication
   readonly level: ConsistencyLevel
@@ -27,7 +27,7 @@ const fixedReplicaCounts: Partial<Record<ConsistencyLevel, number>> = { ONE: 1, 
  * Returns advice on how to tolerate one node down. `shortages` are the replicas that the request lacks while one node
  * is down.
  */
-export function adviseOnNodeFailure(request: ReplicatedRequest, shortages: readonly ReplicaShortage[]): string {
+export function adviseOnNodeFailure(request: ReplicaAdviceQuery, shortages: readonly ReplicaShortage[]): string {
   const { cluster, replication, level } = request
   if (level === 'ALL') {
     const advice = 'ALL needs every replica, so no replication factor helps.'
@@ -43,7 +43,7 @@ export function adviseOnNodeFailure(request: ReplicatedRequest, shortages: reado
 
 /** Finds the strongest consistency level that succeeds with the same replicas while one node is down. */
 export function findWeakerLevel(
-  request: ReplicatedRequest,
+  request: ReplicaAdviceQuery,
   shortages: readonly ReplicaShortage[],
 ): ConsistencyLevel | undefined {
   const { replication, level } = request
@@ -57,7 +57,7 @@ export function findWeakerLevel(
 
 /** Returns advice for a consistency level that fails even with every node up. */
 export function adviseOnUnmetLevel(
-  request: ReplicatedRequest,
+  request: ReplicaAdviceQuery,
   { datacenter, needed, remaining }: ReplicaShortage,
 ): string {
   if (remaining === 0) return msg`Add replicas${datacenter !== null && ` in datacenter ${datacenter}`}.`
@@ -69,7 +69,7 @@ export function adviseOnUnmetLevel(
  * Returns advice on how to reach `targetRf` replicas in each of `datacenters`, where null stands for the whole cluster.
  */
 export function adviseOnRf(
-  { cluster, replication }: Pick<ReplicatedRequest, 'cluster' | 'replication'>,
+  { cluster, replication }: Pick<ReplicaAdviceQuery, 'cluster' | 'replication'>,
   datacenters: readonly (string | null)[],
   targetRf: number,
 ): string {

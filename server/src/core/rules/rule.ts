@@ -3,7 +3,7 @@
  */
 import type { VersionSeries } from '../catalog/versions/version-series.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
-import type { Pair } from '../changes/match-by-keys.ts'
+import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import type { Entity } from '../model/entity.ts'
 import type { FileSubject } from '../model/file-subject.ts'
@@ -21,7 +21,7 @@ export type Severity = (typeof severities)[number]
  * The consequence of a finding for the cluster. `refuses` means that Cassandra, Java or another real program rejects
  * the configuration, and `breaks-promise` means that an assertion in foretell.yaml fails.
  */
-export type Effect =
+export type FindingEffect =
   | 'refuses'
   | 'never-works'
   | 'loses-data'
@@ -33,7 +33,7 @@ export type Effect =
   | 'tidies'
 
 /** The effect of a finding alone determines its severity. */
-export const severityByEffect: { readonly [E in Effect]: Severity } = {
+export const severityByEffect: { readonly [E in FindingEffect]: Severity } = {
   refuses: 'error',
   'never-works': 'error',
   'loses-data': 'error',
@@ -49,14 +49,14 @@ export const severityByEffect: { readonly [E in Effect]: Severity } = {
  * `proven` means that the real program behaves this way. `advice` means that a source recommends it, and is never an
  * error.
  */
-export type Certainty = 'proven' | 'advice'
+export type RuleCertainty = 'proven' | 'advice'
 
 /**
  * The clusters that a rule's advice applies to. `multi-node` advice is about redundancy and is not reported for any
  * single-node cluster. `production` advice is about hardening and tuning and is not reported for a single-node
  * development cluster. Errors are always reported.
  */
-export type Applicability = 'all' | 'multi-node' | 'production'
+export type RuleApplicability = 'all' | 'multi-node' | 'production'
 
 /**
  * The subject that `check` receives, by scope. The subject is the rule's only input, and a rule reports only on its
@@ -128,11 +128,11 @@ export interface Violation {
   /** The problem, its effect and the fix, in separate sentences. Must never contain a secret. */
   readonly message: string
   /** Required if the rule has several effects. Defaults to the rule's only effect. */
-  readonly effect?: Effect
+  readonly effect?: FindingEffect
   /** Overrides the rule's certainty. */
-  readonly certainty?: Certainty
+  readonly certainty?: RuleCertainty
   /** Overrides the rule's applicability. */
-  readonly appliesTo?: Applicability
+  readonly appliesTo?: RuleApplicability
   readonly related?: readonly RelatedLocation[]
   /**
    * The entities at fault: the one that differs, or the two that conflict, but never the list of all nodes. Defaults to
@@ -157,11 +157,11 @@ export interface Rule<S extends RuleScope> {
   /** `group/name` in kebab-case. The id names the problem and is never reused. */
   readonly id: string
   readonly scope: S
-  readonly effects: readonly [Effect, ...Effect[]]
-  readonly certainty: Certainty
+  readonly effects: readonly [FindingEffect, ...FindingEffect[]]
+  readonly certainty: RuleCertainty
   readonly versions: 'all' | readonly VersionSeries[]
   /** Defaults to `all`. */
-  readonly appliesTo?: Applicability
+  readonly appliesTo?: RuleApplicability
   /** A noun phrase that reads well after "allow", such as `datacenter with a single seed`. */
   readonly title: string
   /** States what the rule reports, in a sentence that starts with "Reports". */
@@ -198,7 +198,7 @@ export interface Rule<S extends RuleScope> {
    * For rules that check changes. Reports the effect of a template edit on every node that is rendered from the
    * template.
    */
-  checkTemplateEdit?(edit: Pair<Node>): Iterable<Violation>
+  checkTemplateEdit?(edit: BeforeAfter<Node>): Iterable<Violation>
   /**
    * Runs the same rule on a single file, regardless of the rule's scope. This finds problems in files for which no node
    * is recognized.

@@ -2,7 +2,7 @@
 import type { Supersession } from './rule.ts'
 
 /** Node counts, rack counts and name comparisons are unreliable as long as datacenter or rack names are wrong. */
-export const locationNameRules: readonly Supersession[] = [
+export const supersededByLocationName: readonly Supersession[] = [
   { rule: 'snitch/simple-in-multi-datacenter', sharing: 'datacenter' },
   { rule: 'snitch/missing-dc-or-rack', sharing: 'datacenter' },
   { rule: 'syntax/properties-trailing-comment', sharing: 'datacenter' },
@@ -12,34 +12,34 @@ export const locationNameRules: readonly Supersession[] = [
 ]
 
 /** Two interfaces that do not list each other as peers have no shared settings to compare. */
-export const unmatchedPeerRules: readonly Supersession[] = [
+export const supersededByUnmatchedPeer: readonly Supersession[] = [
   { rule: 'mesh/wrong-public-key', sharing: 'tunnel' },
   { rule: 'mesh/one-sided-peer', sharing: 'tunnel' },
 ]
 
 /** A prefix that a peer lacks because another peer overrides it is not a separate problem. */
-export const prefixConflictRules: readonly Supersession[] = [
+export const supersededByPrefixConflict: readonly Supersession[] = [
   { rule: 'wireguard/stolen-prefix', sharing: 'peer' },
   { rule: 'wireguard/repeated-peer', sharing: 'peer' },
 ]
 
 /** A node that broadcasts a loopback address is unreachable, regardless of its other settings. */
-export const loopbackRule: Supersession = {
+export const supersededByLoopback: Supersession = {
   rule: 'identity/loopback-in-cluster',
   sharing: 'node',
   minSeverity: 'warning',
 }
 
 /** A value that Cassandra rejects needs no further analysis. */
-export const outOfRangeRule: Supersession = { rule: 'settings/out-of-range', sharing: 'setting' }
+export const supersededByOutOfRange: Supersession = { rule: 'settings/out-of-range', sharing: 'setting' }
 
 /** A failed assertion already names the failure. */
-export const failedAssertionRule: Supersession = { rule: 'assertions/failed', sharing: 'use' }
+export const supersededByFailedAssertion: Supersession = { rule: 'assertions/failed', sharing: 'use' }
 
 /**
  * A difference between nodes is not the root cause if the value itself or the node's identity in the cluster is wrong.
  */
-export const driftRootCauseRules: readonly Supersession[] = [
+export const supersededByDriftRootCause: readonly Supersession[] = [
   { rule: '*', sharing: 'setting', minSeverity: 'warning' },
   { rule: 'identity/cluster-name-differs', sharing: 'node' },
   { rule: 'identity/partitioner-differs', sharing: 'node' },
@@ -47,19 +47,19 @@ export const driftRootCauseRules: readonly Supersession[] = [
 ]
 
 /** A setting that is present but misspelled is not missing. */
-export const misspelledKeyRule: Supersession = { rule: 'settings/unknown-key', sharing: 'setting' }
+export const supersededByMisspelledKey: Supersession = { rule: 'settings/unknown-key', sharing: 'setting' }
 
 /** The values in the default files are not the root cause if the image's entrypoint never wrote to those files. */
-export const entrypointBypassedRule: Supersession = { rule: 'deploy/entry-point-bypassed', sharing: 'node' }
+export const supersededByEntrypointBypassed: Supersession = { rule: 'deploy/entry-point-bypassed', sharing: 'node' }
 
 /**
  * Applies only when revisions are compared. Nodes keep their existing tokens, so the ring that the new settings
  * describe will never exist.
  */
-export const ignoredEditRule: Supersession = { rule: 'change/ignored-edit', sharing: 'datacenter' }
+export const supersededByIgnoredEdit: Supersession = { rule: 'change/ignored-edit', sharing: 'datacenter' }
 
 /**
  * Applies only to an edit that adds nodes. They join one at a time, and the ring is uneven until the last one has
  * joined.
  */
-export const nodeJoiningRule: Supersession = { rule: 'change/node-joining', sharing: 'datacenter' }
+export const supersededByNodeJoining: Supersession = { rule: 'change/node-joining', sharing: 'datacenter' }

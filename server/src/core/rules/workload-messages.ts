@@ -10,13 +10,13 @@ import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { datacenterEntity, type Entity, workloadEntity } from '../model/entity.ts'
 import type { Workload, WorkloadOperation, WorkloadUse } from '../model/keyspace/workload.ts'
 import type { LinkConfig } from '../model/project-config/project-config.ts'
-import type { UseTolerance } from '../simulation/workload-tolerance.ts'
+import type { WorkloadUseTolerance } from '../simulation/workload-tolerance.ts'
 import type { Fix, Violation } from './rule.ts'
 
 const operationNames = { read: 'reads', write: 'writes', serial: 'lightweight transactions' } as const
 
 /** Describes a workload use, such as "reads and writes of keyspace `shop` at LOCAL_QUORUM". */
-export function describeUse(keyspace: Keyspace, use: WorkloadUse): string {
+export function describeWorkloadUse(keyspace: Keyspace, use: WorkloadUse): string {
   return msg`${use.kinds.map(kind => operationNames[kind])} of keyspace ${code(keyspace)} at ${use.level}`
 }
 
@@ -28,7 +28,7 @@ export const assumedLevelNote =
  * Without a configured workload, returns the span of the statement. `kind` selects the span if several operations use
  * the same level.
  */
-export function locateLevel(
+export function locateConsistencyLevel(
   { keyspace, config }: Workload,
   use: WorkloadUse,
   kind?: WorkloadOperation,
@@ -38,8 +38,8 @@ export function locateLevel(
   return { span, related: [{ span: keyspace.statement, message: `replication of keyspace ${keyspace.name}` }] }
 }
 
-export function locateUse({ workload, use }: UseTolerance): Pick<Violation, 'span' | 'related'> {
-  return locateLevel(workload, use)
+export function locateWorkloadUse({ workload, use }: WorkloadUseTolerance): Pick<Violation, 'span' | 'related'> {
+  return locateConsistencyLevel(workload, use)
 }
 
 /**
@@ -48,7 +48,7 @@ export function locateUse({ workload, use }: UseTolerance): Pick<Violation, 'spa
  */
 export function getFailureEntities(
   keyspace: Keyspace,
-  uses: readonly UseTolerance[],
+  uses: readonly WorkloadUseTolerance[],
   failures: readonly SinglePointOfFailure[],
 ): { readonly entities: readonly Entity[]; readonly relatedEntities: readonly Entity[] } {
   const { cluster } = keyspace
@@ -67,7 +67,7 @@ export function formatShare(share: number): string {
 }
 
 /** Formats the client datacenters as a clause, such as ` from datacenter dc1`. Empty if they can be anywhere. */
-export function formatClientClause(uses: readonly UseTolerance[]): string {
+export function formatClientClause(uses: readonly WorkloadUseTolerance[]): string {
   const clients = uses.flatMap(({ client }) => client ?? [])
   return clients.length === 0 ? '' : ` from ${formatDatacenters(clients)}`
 }
@@ -82,10 +82,10 @@ export function formatDatacenters(names: readonly string[], maxNames = 4): strin
  * level.
  */
 export function groupBySmallestFailure(
-  uses: readonly UseTolerance[],
+  uses: readonly WorkloadUseTolerance[],
   kind: SinglePointOfFailure['kind'],
-): readonly (readonly UseTolerance[])[] {
-  const groups = new Map<WorkloadUse, UseTolerance[]>()
+): readonly (readonly WorkloadUseTolerance[])[] {
+  const groups = new Map<WorkloadUse, WorkloadUseTolerance[]>()
   for (const tolerance of uses) {
     if (tolerance.failures[0]?.kind !== kind) continue
     const group = groups.get(tolerance.use)
@@ -107,7 +107,7 @@ export function toLocalLevel(level: string): string | undefined {
  * writes and lightweight transactions.
  */
 export function createLevelFixes(
-  { workload, use }: Pick<UseTolerance, 'workload' | 'use'>,
+  { workload, use }: Pick<WorkloadUseTolerance, 'workload' | 'use'>,
   level: string | undefined,
 ): readonly Fix[] {
   const { config } = workload

@@ -3,14 +3,14 @@
  *
  * If the files name at most one datacenter, the nodes are assumed to be in it. Otherwise any guess could produce a
  * false all-clear, so they form a placeholder datacenter that holds no NetworkTopologyStrategy replicas, and results
- * are widened by `allowForUnplacedNodes`.
+ * are widened by `downgradeForUnplacedNodes`.
  */
 import type { Failure } from '../analysis/network/reachability.ts'
 import { type ClusterTopology, type Replication, unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { msg } from '../format/message-template.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import { toDatacenterName } from '../model/names.ts'
-import type { Outcome } from './simulate-failure.ts'
+import type { ExplainedOutcome } from './simulate-failure.ts'
 
 export interface AssumedDatacenters {
   /** The cluster's datacenters, with every node in one of them. */
@@ -61,12 +61,12 @@ export function assumeDatacenters(
  * one replica from each range, whichever datacenter it is in. A request therefore succeeds for certain only if it has
  * that many replicas to spare.
  */
-export function allowForUnplacedNodes(
-  outcome: Outcome,
+export function downgradeForUnplacedNodes(
+  outcome: ExplainedOutcome,
   replication: Replication,
   topology: ClusterTopology,
   failure: Failure,
-): Outcome {
+): ExplainedOutcome {
   const down = [...failure.hosts].flatMap(host =>
     topology.nodes[host]?.datacenter === unknownDatacenter ? topology.nodes[host] : [],
   )

@@ -4,7 +4,7 @@
  */
 
 import type { SimulatedCluster, SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
-import type { Network } from '../analysis/network/reachability.ts'
+import type { NetworkModel } from '../analysis/network/reachability.ts'
 import {
   type ClusterTopology,
   createTopology,
@@ -40,12 +40,12 @@ export interface MissingFact extends UnknownFact {
 interface AnalysisInput {
   readonly simulated: SimulatedCluster
   readonly topology: ClusterTopology
-  readonly network: Network | undefined
+  readonly network: NetworkModel | undefined
   /** True if there are WireGuard files and no route between two nodes relies on an assumption. */
   readonly isNetworkKnown: boolean
 }
 
-export interface ClusterProjection extends AnalysisInput {
+export interface ClusterAnalysisInput extends AnalysisInput {
   /** The nodes in topology order. Nodes without a known datacenter are left out. */
   readonly nodes: readonly Node[]
   readonly keyspaces: readonly SimulatedKeyspace[]
@@ -105,7 +105,7 @@ function createAnalysisInput(cluster: Cluster): AnalysisInput {
 }
 
 /** Returns the analysis input for a cluster. The result is memoized by cluster. */
-export const projectCluster: (cluster: Cluster) => ClusterProjection = memoize(cluster => {
+export const getClusterAnalysisInput: (cluster: Cluster) => ClusterAnalysisInput = memoize(cluster => {
   const nodes = [...mapNodesToDatacenters(cluster).keys()]
   const { keyspaces, missing } = projectKeyspaces(cluster)
   const joining = findJoiningNodes(cluster)
@@ -189,7 +189,7 @@ function projectKeyspaces(cluster: Cluster): {
   const keyspaces: SimulatedKeyspace[] = []
   const missing: MissingFact[] = []
   for (const keyspace of cluster.keyspaces) {
-    const replication = projectReplication(keyspace)
+    const replication = toAnalysisReplication(keyspace)
     if (!replication.ok)
       missing.push({
         fact: `replication of ${keyspace.name}`,
@@ -219,7 +219,7 @@ function toRingNode(node: Node, datacenter: string, isNew: boolean): RingNode {
 }
 
 /** Resolves the replication factors of a keyspace for its cluster and Cassandra version. */
-export function projectReplication(keyspace: Keyspace): Result<Replication> {
+export function toAnalysisReplication(keyspace: Keyspace): Result<Replication> {
   const { replication } = keyspace
   switch (replication.kind) {
     case 'simple': {

@@ -6,8 +6,8 @@
 import { getLiveCoordinators } from '../analysis/failure/live-coordinators.ts'
 import {
   createRequestEvaluator,
-  type EvaluatorRequest,
   findCertainOutcome,
+  type RequestEvaluatorInput,
 } from '../analysis/failure/request-evaluator.ts'
 import type { SimulatedCluster } from '../analysis/failure/simulated-cluster.ts'
 import type {
@@ -18,16 +18,16 @@ import type {
 import {
   type Failure,
   formatTunnelName,
-  getTunnelKey,
+  getTunnelId,
   listGateways,
-  type Network,
+  type NetworkModel,
   noFailure,
 } from '../analysis/network/reachability.ts'
 import type { RequirementCount } from '../analysis/requests/range-evaluation.ts'
 import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
 import { memoize, memoizeByKey } from '../cache/memoize.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
-import { projectCluster } from './cluster-projection.ts'
+import { getClusterAnalysisInput } from './cluster-projection.ts'
 
 /** With more candidates than this, practically every node is a hub, and naming individual ones is not useful. */
 const maxCandidates = 64
@@ -44,9 +44,9 @@ interface NetworkCandidates {
 }
 
 function findCandidates(cluster: Cluster): NetworkCandidates | undefined {
-  const { network, isNetworkKnown } = projectCluster(cluster)
+  const { network, isNetworkKnown } = getClusterAnalysisInput(cluster)
   return network && isNetworkKnown && isClusterComplete(cluster)
-    ? buildCandidates(projectCluster(cluster).simulated)
+    ? buildCandidates(getClusterAnalysisInput(cluster).simulated)
     : undefined
 }
 
@@ -69,11 +69,11 @@ const buildCandidates: (simulated: SimulatedCluster) => NetworkCandidates | unde
   return { tunnel, gateway, cache: new Map() }
 })
 
-function collectGatewayTunnels(network: Network): ReadonlySet<number> {
+function collectGatewayTunnels(network: NetworkModel): ReadonlySet<number> {
   const keys = new Set<number>()
   for (const { via, tunnels } of network.chains)
     for (let hop = 1; hop < via.length; hop++)
-      if (tunnels[hop]) keys.add(getTunnelKey(network.hosts.length, via[hop - 1]!, via[hop]!))
+      if (tunnels[hop]) keys.add(getTunnelId(network.hosts.length, via[hop - 1]!, via[hop]!))
   return keys
 }
 
@@ -134,9 +134,9 @@ function findShortage(
   cluster: Cluster,
   failure: Failure,
   client: string,
-  request: EvaluatorRequest,
+  request: RequestEvaluatorInput,
 ): ShortageResult | undefined {
-  const { simulated } = projectCluster(cluster)
+  const { simulated } = getClusterAnalysisInput(cluster)
   const groups = getCachedCoordinators(simulated)(failure, client)
   const outcome =
     groups.length > 0 ? findCertainOutcome(simulated, createRequestEvaluator(simulated), groups, request) : undefined

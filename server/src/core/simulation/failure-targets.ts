@@ -7,19 +7,19 @@ import {
   type Failure,
   type FailureUnit,
   formatTunnelName,
-  getHostNames,
+  getNetworkHostNames,
   listUsedTunnels,
   resolveFailureUnits,
 } from '../analysis/network/reachability.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatTruncatedList } from '../format/text-format.ts'
 import { findClosestName } from '../strings/closest-name.ts'
-import type { ClusterProjection } from './cluster-projection.ts'
+import type { ClusterAnalysisInput } from './cluster-projection.ts'
 
 const targetKinds = ['node', 'rack', 'dc', 'tunnel', 'gateway'] as const
 type TargetKind = (typeof targetKinds)[number]
 
-export interface NamedFailure {
+export interface FailureWithNames {
   readonly failure: Failure
   /** The sorted names of the failed units. A gateway that is a node is also listed in `nodes`. */
   readonly nodes: readonly string[]
@@ -33,10 +33,10 @@ const hasKind = (text: string): boolean => targetKinds.some(kind => text.startsW
 
 /**
  * Expands a bare name such as `db1` or `east` to a full target, and checks that a target with that name exists.
- * `getKnownTargets` returns the `listTargetNames` of all clusters. A tunnel is left to `parseFailure`, because its ends
- * may be written in either order.
+ * `getKnownTargets` returns the `listFailureTargetNames` of all clusters. A tunnel is left to `parseFailure`, because
+ * its ends may be written in either order.
  */
-export function resolveTarget(text: string, getKnownTargets: () => readonly string[]): Result<string> {
+export function resolveFailureTarget(text: string, getKnownTargets: () => readonly string[]): Result<string> {
   if (text.startsWith('rack:') && !text.includes('/'))
     return err(`"${text}" is missing the datacenter. Use rack:DC/RACK.`)
   if (text.startsWith('tunnel:') && !text.includes('/'))
@@ -71,13 +71,13 @@ const kindNouns: { readonly [K in TargetKind]: string } = {
 const getTargetKind = (target: string): TargetKind => target.slice(0, target.indexOf(':')) as TargetKind
 
 /** Lists the full name of every failure target in a cluster. */
-export function listTargetNames({ topology, network }: ClusterProjection): string[] {
+export function listFailureTargetNames({ topology, network }: ClusterAnalysisInput): string[] {
   const targets = new Set<string>()
   for (const name of topology.datacenters) targets.add(`dc:${name}`)
   for (const rack of topology.racks)
     if (rack.name !== '') targets.add(`rack:${topology.datacenters[rack.datacenter]}/${rack.name}`)
   for (const node of topology.nodes) targets.add(`node:${node.name}`)
-  for (const host of getHostNames(topology, network)) targets.add(`gateway:${host}`)
+  for (const host of getNetworkHostNames(topology, network)) targets.add(`gateway:${host}`)
   if (network) for (const key of listUsedTunnels(network)) targets.add(`tunnel:${formatTunnelName(network.hosts, key)}`)
   return [...targets]
 }
@@ -85,8 +85,8 @@ export function listTargetNames({ topology, network }: ClusterProjection): strin
 /** Resolves targets to a failure in one cluster, and lists the targets that do not exist in that cluster. */
 export function parseFailure(
   targets: readonly string[],
-  projection: ClusterProjection,
-): { readonly named: NamedFailure; readonly unknownTargets: readonly string[] } {
+  projection: ClusterAnalysisInput,
+): { readonly named: FailureWithNames; readonly unknownTargets: readonly string[] } {
   const { topology, network } = projection
   const units: FailureUnit[] = []
   const unknownTargets: string[] = []
@@ -96,7 +96,7 @@ export function parseFailure(
     else unknownTargets.push(target)
   }
   const { failure, idleTunnels } = resolveFailureUnits(topology, network, units)
-  const names = getHostNames(topology, network)
+  const names = getNetworkHostNames(topology, network)
   const idle = idleTunnels.map(key => formatTunnelName(names, key))
   const sortUnique = (list: readonly string[]) => [...new Set(list)].sort()
   return {
@@ -111,7 +111,7 @@ export function parseFailure(
   }
 }
 
-function parseUnit(target: string, { topology, network }: ClusterProjection): FailureUnit | undefined {
+function parseUnit(target: string, { topology, network }: ClusterAnalysisInput): FailureUnit | undefined {
   const name = getTargetName(target)
   switch (getTargetKind(target)) {
     case 'node':
@@ -140,7 +140,7 @@ function listSlashSplits(text: string): [string, string][] {
 }
 
 /** Returns a message such as `Unknown node "db9". Did you mean "db1"?` */
-export function describeUnknownTarget(target: string, knownTargets: readonly string[]): string {
+export function describeUnknownFailureTarget(target: string, knownTargets: readonly string[]): string {
   const noun = kindNouns[getTargetKind(target)]
   const names = knownTargets.filter(candidate => getTargetKind(candidate) === getTargetKind(target)).map(getTargetName)
   const nearest = findClosestName(getTargetName(target), names)

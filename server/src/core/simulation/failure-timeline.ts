@@ -5,11 +5,11 @@
 
 import { type FailureSummary, summarizeFailure } from '../analysis/failure/failure-summary.ts'
 import {
-  buildTimeline,
   defaultHintWindowSeconds,
+  type FailureTimelineSettings,
+  listFailureTimelineEvents,
   type TimelineEntry as Moment,
   type TimelineEvent,
-  type TimelineSettings,
 } from '../analysis/failure/timeline.ts'
 import { type Failure, getTunnelEnds } from '../analysis/network/reachability.ts'
 import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
@@ -21,18 +21,18 @@ import { getJvmFacts } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
 import { getBooleanSetting, getNumberSetting } from '../model/node/setting.ts'
 import { knownValue } from '../source/fact.ts'
-import { type ClusterProjection, projectCluster } from './cluster-projection.ts'
+import { type ClusterAnalysisInput, getClusterAnalysisInput } from './cluster-projection.ts'
 import { forecastHints } from './estimates/hint-forecast.ts'
 
 /** An event as `foretell simulate` reports it. `after` is in seconds, rounded to a tenth. */
-export interface TimelineEntry {
+export interface ReportedTimelineEntry {
   readonly after: number
   readonly event: TimelineEvent | 'hints-full' | 'hints-delivered'
   readonly text: string
 }
 
 /** The settings that determine the timeline of an outage. */
-export interface OutageSettings extends TimelineSettings {
+export interface OutageSettings extends FailureTimelineSettings {
   readonly hintsEnabled: boolean
   readonly maxHintWindow: number
   readonly phiConvictThreshold: number
@@ -46,12 +46,12 @@ export function buildFailureTimeline(
   failure: Failure,
   keyspaces: readonly string[] | undefined,
   until: number | undefined,
-): readonly TimelineEntry[] {
+): readonly ReportedTimelineEntry[] {
   if (failure.hosts.size === 0 && failure.tunnels.size === 0) return []
-  const { topology, network } = projectCluster(cluster)
+  const { topology, network } = getClusterAnalysisInput(cluster)
   const settings = getOutageSettings(cluster, failure, keyspaces)
   const summary = summarizeFailure(topology, network, failure)
-  const entries = buildTimeline(settings, until).map(moment => ({
+  const entries = listFailureTimelineEvents(settings, until).map(moment => ({
     after: moment.after,
     event: moment.event,
     text: describeEvent(moment, settings, summary),
@@ -74,9 +74,9 @@ interface OutageContext {
 function listHintEvents(
   { cluster, failure, settings }: OutageContext,
   until: number | undefined,
-): readonly TimelineEntry[] {
+): readonly ReportedTimelineEntry[] {
   if (!settings.hintsEnabled) return []
-  const entries: TimelineEntry[] = []
+  const entries: ReportedTimelineEntry[] = []
   if (settings.noHintsReason !== undefined)
     entries.push({
       after: 0,
@@ -110,7 +110,7 @@ export function getOutageSettings(
   failure: Failure,
   keyspaces: readonly string[] | undefined,
 ): OutageSettings {
-  const projection = projectCluster(cluster)
+  const projection = getClusterAnalysisInput(cluster)
   const downNames = new Set([...failure.hosts].flatMap(host => projection.topology.nodes[host]?.name ?? []))
   const remaining = cluster.nodes.filter(node => !downNames.has(node.name))
   const nodes = remaining.length > 0 ? remaining : cluster.nodes
@@ -141,7 +141,10 @@ export function getOutageSettings(
 /**
  * Returns the datacenters with nodes that others cannot write to. If a gateway is involved, that can be any datacenter.
  */
-function findUnreachableDatacenters({ topology, network }: ClusterProjection, failure: Failure): ReadonlySet<string> {
+function findUnreachableDatacenters(
+  { topology, network }: ClusterAnalysisInput,
+  failure: Failure,
+): ReadonlySet<string> {
   const hosts = [
     ...failure.hosts,
     ...[...failure.tunnels].flatMap(key => getTunnelEnds(network?.hosts.length ?? 1, key)),

@@ -12,12 +12,12 @@ import {
   type MinimalCutSets,
   type ResilienceRow,
 } from '../analysis/cut-sets/resilience-rows.ts'
-import type { Verdict } from '../analysis/failure/outcome.ts'
+import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
 import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import {
   type ConsistencyLevel,
   computeQuorum,
-  getLevelClauses,
+  getLiveReplicaConditions,
   isLocalLevel,
 } from '../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
@@ -25,7 +25,7 @@ import { err, ok, type Result } from '../control-flow/result.ts'
 import { msg } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { listConfiguredLevels } from '../model/keyspace/workload.ts'
-import { projectCluster, projectReplication } from './cluster-projection.ts'
+import { getClusterAnalysisInput, toAnalysisReplication } from './cluster-projection.ts'
 import { findJoiningNodes } from './joining-nodes.ts'
 
 /** A verdict is `partial` if it depends on where the replicas of a key are. */
@@ -42,12 +42,12 @@ export interface LevelSurvival {
   }[]
   /** The number of replicas of a range that may be down. Negative if the level can never be met. */
   readonly tolerated: number
-  readonly node: Verdict
-  readonly rack: Verdict
+  readonly node: AvailabilityVerdict
+  readonly rack: AvailabilityVerdict
   /** Undefined if there is no other datacenter. */
-  readonly datacenter: Verdict | undefined
-  readonly tunnel: Verdict
-  readonly gateway: Verdict
+  readonly datacenter: AvailabilityVerdict | undefined
+  readonly tunnel: AvailabilityVerdict
+  readonly gateway: AvailabilityVerdict
 }
 
 export interface KeyspaceSurvival {
@@ -78,7 +78,7 @@ const shownLevels: readonly ConsistencyLevel[] = [
 
 /** The keyspace's replication in its own cluster. */
 function resolveReplication(keyspace: Keyspace): Result<RingReplication> {
-  const result = projectReplication(keyspace)
+  const result = toAnalysisReplication(keyspace)
   if (!result.ok) return result
   const replication = result.value
   if (replication.kind === 'local') return err('LocalStrategy does not replicate data')
@@ -97,7 +97,7 @@ export function computeKeyspaceSurvival(keyspace: Keyspace): Result<KeyspaceSurv
   const context: SurvivalContext = {
     replication,
     datacenters,
-    isPaxosV2: cluster !== undefined && projectCluster(cluster).simulated.paxos === 'v2',
+    isPaxosV2: cluster !== undefined && getClusterAnalysisInput(cluster).simulated.paxos === 'v2',
   }
   // The table covers reads, which do not support ANY.
   const levels = new Set([
@@ -181,15 +181,17 @@ function computeRequirements(
     ? Math.min(totalRf, datacenters.length === 0 ? totalRf : nodeCount)
     : datacenters.reduce((sum, { placed }) => sum + placed, 0)
   return (isLocalLevel(level) && !isSimple ? clients : [null]).map(client => {
-    const required = getLevelClauses(isPaxosV2 ? level : toOrdinaryLevel(level), replication, client ?? '').map(
-      clause => {
-        const datacenter = isSimple ? null : clause.datacenter
-        const dc = datacenters.find(({ name }) => name === datacenter)
-        const placed = datacenter === null ? totalPlaced : (dc?.placed ?? 0)
-        const needed = clause.needed === 'majority of placed' ? computeQuorum(placed) : clause.needed
-        return { datacenter, needed, rf: datacenter === null ? totalRf : (dc?.rf ?? 0), placed }
-      },
-    )
+    const required = getLiveReplicaConditions(
+      isPaxosV2 ? level : toOrdinaryLevel(level),
+      replication,
+      client ?? '',
+    ).map(clause => {
+      const datacenter = isSimple ? null : clause.datacenter
+      const dc = datacenters.find(({ name }) => name === datacenter)
+      const placed = datacenter === null ? totalPlaced : (dc?.placed ?? 0)
+      const needed = clause.needed === 'majority of placed' ? computeQuorum(placed) : clause.needed
+      return { datacenter, needed, rf: datacenter === null ? totalRf : (dc?.rf ?? 0), placed }
+    })
     const tolerated = Math.min(...required.map(({ placed, needed }) => placed - needed))
     return { level, clientDatacenter: client, required, tolerated }
   })
@@ -237,7 +239,10 @@ function evaluateByCutSets(
   keyspace: SimulatedKeyspace,
 ): readonly LevelSurvival[] {
   const levels = requirements.map(({ level }) => level)
-  const rows = computeResilienceRows(projectCluster(cluster).simulated, [keyspace], { operations: ['read'], levels })
+  const rows = computeResilienceRows(getClusterAnalysisInput(cluster).simulated, [keyspace], {
+    operations: ['read'],
+    levels,
+  })
   return requirements.map(row => {
     const matchingRows = rows.filter(
       ({ level, clientDatacenter }) =>
@@ -257,7 +262,11 @@ function evaluateByCutSets(
   })
 }
 
-function findWorstVerdict(rows: readonly ResilienceRow[], unit: FailureUnitKind, failedVerdict: Verdict): Verdict {
+function findWorstVerdict(
+  rows: readonly ResilienceRow[],
+  unit: FailureUnitKind,
+  failedVerdict: AvailabilityVerdict,
+): AvailabilityVerdict {
   const verdicts = rows.map(({ smallestFatal }) => evaluateSingleFailure(smallestFatal[unit], failedVerdict))
   return (
     verdicts.find(verdict => verdict === failedVerdict) ??
@@ -266,7 +275,10 @@ function findWorstVerdict(rows: readonly ResilienceRow[], unit: FailureUnitKind,
   )
 }
 
-function evaluateSingleFailure({ size, atLeast, basis }: MinimalCutSets, failedVerdict: Verdict): Verdict {
+function evaluateSingleFailure(
+  { size, atLeast, basis }: MinimalCutSets,
+  failedVerdict: AvailabilityVerdict,
+): AvailabilityVerdict {
   if (size === null) return basis === 'exact' || (atLeast ?? 0) > 1 ? 'survives' : 'unknown'
   if (size > 1) return 'survives'
   return basis === 'exact' ? failedVerdict : 'partial'

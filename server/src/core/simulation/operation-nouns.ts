@@ -1,7 +1,7 @@
 /** The plural noun for each operation, for use in messages. */
-import type { Operation } from '../analysis/requests/consistency-level.ts'
+import type { RequestOperation } from '../analysis/requests/consistency-level.ts'
 
-export const operationNouns: { readonly [O in Operation]: string } = {
+export const requestOperationNouns: { readonly [O in RequestOperation]: string } = {
   read: 'reads',
   write: 'writes',
   lwt: 'lightweight transactions',

@@ -3,15 +3,15 @@
  * the nodes.
  */
 
-import type { FailureOutcome, OutcomeReason, Verdict } from '../analysis/failure/outcome.ts'
+import type { AvailabilityVerdict, FailureOutcome, OutcomeReason } from '../analysis/failure/outcome.ts'
 import type { SimulatedCluster } from '../analysis/failure/simulated-cluster.ts'
-import { type Failure, formatTunnelName, getHostNames } from '../analysis/network/reachability.ts'
-import type { CoordinatorClass, RangeEvaluation, RequirementCount } from '../analysis/requests/range-evaluation.ts'
+import { type Failure, formatTunnelName, getNetworkHostNames } from '../analysis/network/reachability.ts'
+import type { CoordinatorClass, RequirementCount, TokenRangeEvaluation } from '../analysis/requests/range-evaluation.ts'
 import { compareCodeUnits } from '../analysis/ring/cluster-topology.ts'
 import { msg } from '../format/message-template.ts'
 import { formatPercent, formatUnavailableShare } from '../format/percent.ts'
 import { formatList } from '../format/text-format.ts'
-import { findTightestRequirement } from './tightest-requirement.ts'
+import { findTightestReplicaRequirement } from './tightest-requirement.ts'
 
 /** A failure and the cluster in which it occurs. */
 export interface FailureContext {
@@ -28,7 +28,7 @@ export function explainOutcome(outcome: ExplainableOutcome, context: FailureCont
   const { emptyDatacenters, verdict, required, reason } = outcome
   if (emptyDatacenters.length === 0 || verdict === 'survives') return describeReason(outcome, context)
   const untilRebuilt = 'until nodetool rebuild has finished'
-  const { datacenter, joining } = findTightestRequirement(required)
+  const { datacenter, joining } = findTightestReplicaRequirement(required)
   if (reason.kind !== 'no coordinator' && joining)
     return `${datacenter} is joining, so its replicas respond but have no data ${untilRebuilt}`
   return msg`${describeReason(outcome, context)}; ${emptyDatacenters} [is|are] joining and [has|have] no data ${untilRebuilt}`
@@ -57,7 +57,7 @@ function describeReason(
 /** Describes the failover options of a client datacenter that has no live coordinator. */
 function describeFailover(
   datacenter: string,
-  alternatives: readonly { readonly datacenter: string; readonly verdict: Verdict }[],
+  alternatives: readonly { readonly datacenter: string; readonly verdict: AvailabilityVerdict }[],
 ): string {
   const start = `no node is up in ${datacenter} to coordinate`
   if (alternatives.length === 0) return `${start}, or in any other datacenter`
@@ -65,7 +65,7 @@ function describeFailover(
   return `${start}; after a failover to ${clauses.join(', to ')}`
 }
 
-const failoverPhrases: { readonly [V in Verdict]: string } = {
+const failoverPhrases: { readonly [V in AvailabilityVerdict]: string } = {
   survives: 'would succeed',
   partial: 'would fail for part of the data',
   fails: 'would also fail',
@@ -82,7 +82,7 @@ interface RequestFailureContext extends FailureContext {
   readonly datacenter: string
 }
 
-function describeEvaluation(evaluation: RangeEvaluation, context: RequestFailureContext): string {
+function describeEvaluation(evaluation: TokenRangeEvaluation, context: RequestFailureContext): string {
   const { topology } = context.cluster
   const main = describeWorstRange(evaluation, context)
   const { disagreement } = evaluation
@@ -97,13 +97,13 @@ function describeEvaluation(evaluation: RangeEvaluation, context: RequestFailure
   return `${main}; it depends on the coordinator: ${can} succeeds, but ${cannot} fails${cause}`
 }
 
-function describeWorstRange({ worst, verdict }: RangeEvaluation, context: RequestFailureContext): string {
+function describeWorstRange({ worst, verdict }: TokenRangeEvaluation, context: RequestFailureContext): string {
   const { topology } = context.cluster
   const { requirement, group, state, required } = worst
   if (requirement.kind === 'batchlog') return describeBatchlog(required[0]!, verdict, context.datacenter)
   if (requirement.kind === 'every node')
     return describeTruncate(topology.nodes.flatMap(({ name }, node) => (group.reaches[node] === 1 ? [] : [name])))
-  const tightest = findTightestRequirement(required)
+  const tightest = findTightestReplicaRequirement(required)
   const needs = describeRequirement(requirement.level, tightest)
   if (tightest.needed === 0) return `${needs}, because a stored hint is enough`
   const scope = tightest.datacenter === null ? undefined : topology.datacenters.indexOf(tightest.datacenter)
@@ -173,7 +173,11 @@ function describeRequirement(level: string, { needed, datacenter, full }: Requir
   return msg`${level} needs ${needed} live ${full ? 'full ' : ''}[replica|replicas]${location}`
 }
 
-function describeBatchlog({ needed, alive }: RequirementCount, verdict: Verdict, datacenter: string): string {
+function describeBatchlog(
+  { needed, alive }: RequirementCount,
+  verdict: AvailabilityVerdict,
+  datacenter: string,
+): string {
   if (verdict === 'survives') return `${datacenter} has ${alive} live nodes to store the batchlog of a logged batch`
   return msg`a logged batch needs ${needed} live nodes in ${datacenter} for its batchlog, but only ${alive} [is|are] up`
 }
@@ -204,7 +208,7 @@ function describeTightestBound(
     return verdict === 'survives'
       ? describeTruncate([])
       : `TRUNCATE needs every node and fails ${describeFailure(context)}`
-  const tightest = findTightestRequirement(required)
+  const tightest = findTightestReplicaRequirement(required)
   const needs = describeRequirement(requirement.level, tightest)
   if (tightest.needed === 0) return `${needs}, because a stored hint is enough`
   if (verdict === 'survives')
@@ -215,7 +219,7 @@ function describeTightestBound(
 
 /** Returns text such as `with db1 and gateway gw1 down`. */
 function describeFailure({ cluster: { topology, network }, failure }: FailureContext): string {
-  const names = getHostNames(topology, network)
+  const names = getNetworkHostNames(topology, network)
   const sort = (texts: readonly string[]) => [...texts].sort(compareCodeUnits)
   const hosts = [...failure.hosts].filter(host => names[host] !== undefined)
   const failedUnits = [
@@ -230,7 +234,7 @@ function describeFailure({ cluster: { topology, network }, failure }: FailureCon
 
 function describeExpectedShare(
   { ring }: Extract<OutcomeReason, { kind: 'expected' }>,
-  verdict: Verdict,
+  verdict: AvailabilityVerdict,
   context: FailureContext,
 ): string {
   const share = formatUnavailableShare(ring)

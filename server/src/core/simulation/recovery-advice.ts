@@ -10,17 +10,17 @@ import { formatDuration } from '../format/duration.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { getSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
+import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { Node } from '../model/node/node.ts'
 import { getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { knownValue } from '../source/fact.ts'
-import { projectCluster } from './cluster-projection.ts'
+import { getClusterAnalysisInput } from './cluster-projection.ts'
 import { forecastHints } from './estimates/hint-forecast.ts'
 import { getOutageSettings, type OutageSettings } from './failure-timeline.ts'
 import type { Scenario } from './scenario.ts'
-import { outcomeForSure } from './simulate-failure.ts'
+import { simulateRequestIfCertain } from './simulate-failure.ts'
 import { listReplicaDatacenters } from './workload-requests.ts'
 import { isAnythingDown } from './workload-results.ts'
 
@@ -50,7 +50,7 @@ export function adviseRecovery(
 ): readonly string[] {
   if (!isAnythingDown(failure)) return []
   const { cluster } = scenario
-  const { topology, network, nodes } = projectCluster(cluster)
+  const { topology, network, nodes } = getClusterAnalysisInput(cluster)
   const downNodes = nodes.filter((_, index) => failure.hosts.has(index))
   if (downNodes.length === nodes.length) {
     const crash = nodes.length > 1 && describeCrash(downNodes)
@@ -203,7 +203,7 @@ function adviseAfterGrace(outage: Outage): readonly string[] {
  * ignored.
  */
 function findKeyspacesAtRisk({ scenario: { cluster }, failure }: Outage): readonly string[] {
-  const { network: _, ...simulated } = projectCluster(cluster).simulated
+  const { network: _, ...simulated } = getClusterAnalysisInput(cluster).simulated
   const survivor = simulated.topology.nodes.find(
     (node, index) => !failure.hosts.has(index) && !simulated.joiningDatacenters?.has(node.datacenter),
   )
@@ -223,12 +223,14 @@ function findKeyspacesAtRisk({ scenario: { cluster }, failure }: Outage): readon
             rfByDatacenter: new Map([...replication.rfByDatacenter].filter(([name]) => datacenters.includes(name))),
           }
     const read = survivor && ({ operation: 'read', level: 'ONE', datacenter: survivor.datacenter } as const)
-    return read && outcomeForSure(simulated, populated, read, failure)?.verdict === 'survives' ? [] : keyspace.name
+    return read && simulateRequestIfCertain(simulated, populated, read, failure)?.verdict === 'survives'
+      ? []
+      : keyspace.name
   })
 }
 
 function describeRebuild({ scenario: { cluster }, down }: Outage): string {
-  const { joiningDatacenters } = projectCluster(cluster).simulated
+  const { joiningDatacenters } = getClusterAnalysisInput(cluster).simulated
   const datacenterLists = cluster.keyspaces
     .flatMap(keyspace => getRingReplication(keyspace) ?? [])
     .map(replication => listReplicaDatacenters(cluster, replication))
@@ -254,7 +256,7 @@ function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
   const form = nodes[0]!.deployment?.kind
   if (form === 'k8ssandra' || form === 'cass-operator')
     return `Have the operator replace ${subject} (a CassandraTask with \`command: replacenode\`), then run a repair.`
-  const allSeeds = new Set([...getSeedMap(cluster).allLists.values()].flatMap(list => [...getSeedNodes(list)]))
+  const allSeeds = new Set([...getResolvedSeedMap(cluster).allLists.values()].flatMap(list => [...getSeedNodes(list)]))
   const seeds = nodes.filter(node => allSeeds.has(node))
   const addresses = nodes.map(node => knownValue(node.addresses.effectiveBroadcast))
   const isSingle = nodes.length === 1

@@ -12,7 +12,7 @@ export type RequestedReplication =
 const maxFactor = 50
 
 /** Accepts `dc1:3,dc2:2`, `3` for every datacenter, and `SimpleStrategy:3`. */
-export function parseReplication(text: string): Result<RequestedReplication> {
+export function parseReplicationOption(text: string): Result<RequestedReplication> {
   const invalid = (reason: string) =>
     err(`Invalid replication "${text}". ${reason} Examples: dc1:3,dc2:2 or 3 or SimpleStrategy:3`)
   const entries = text.split(',').map(entry => {

@@ -9,7 +9,7 @@ import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
 /** Maps each keyspace, in order, to the first keyspace with the same replication, whose results it shares. */
 export type KeyspaceRepresentatives = ReadonlyMap<string, string>
 
-export function chooseRepresentatives(keyspaces: readonly SimulatedKeyspace[]): KeyspaceRepresentatives {
+export function chooseRepresentativeKeyspaces(keyspaces: readonly SimulatedKeyspace[]): KeyspaceRepresentatives {
   const firstByKey = new Map<string, string>()
   return new Map(
     keyspaces.map(({ name, replication }) => {

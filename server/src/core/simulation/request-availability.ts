@@ -7,14 +7,14 @@ import { isDatacenterDown, isNetworkOnlyFailure } from '../analysis/failure/fail
 import type { Failure } from '../analysis/network/reachability.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { formatList } from '../format/text-format.ts'
-import type { ClusterProjection } from './cluster-projection.ts'
+import type { ClusterAnalysisInput } from './cluster-projection.ts'
 import { explainUnavailability, type OutcomeSummary } from './shortage-messages.ts'
-import { outcomeForSure } from './simulate-failure.ts'
+import { simulateRequestIfCertain } from './simulate-failure.ts'
 import type { ClientRequest } from './workload-requests.ts'
 
 /** A client request, with the replication of its keyspace and its cluster. */
 export interface RequestInCluster {
-  readonly projection: ClusterProjection
+  readonly projection: ClusterAnalysisInput
   readonly replication: RingReplication
   readonly request: ClientRequest
 }
@@ -67,5 +67,5 @@ function findOutcome(
 ): OutcomeSummary | undefined {
   const { operation, level, commitLevel } = request
   const query = { operation, level, datacenter: from, ...(commitLevel ? { commitLevel } : {}) }
-  return outcomeForSure(projection.simulated, replication, query, failure)
+  return simulateRequestIfCertain(projection.simulated, replication, query, failure)
 }

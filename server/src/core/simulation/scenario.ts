@@ -9,15 +9,15 @@ import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluste
 import { memoizeByKey } from '../cache/memoize.ts'
 import { msg } from '../format/message-template.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
-import { authKeyspaceName, findLogins } from '../model/keyspace/logins.ts'
+import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { toKeyspaceName } from '../model/names.ts'
 import { absent, known } from '../source/fact.ts'
 import { located, type Span } from '../source/span.ts'
-import type { Replication } from '../validation/cql/replication.ts'
+import type { CqlReplication } from '../validation/cql/replication.ts'
 import { assumeDatacenters } from './assumed-datacenter.ts'
-import { projectReplication } from './cluster-projection.ts'
-import { formatReplication, parseReplication, type RequestedReplication } from './replication-option.ts'
+import { toAnalysisReplication } from './cluster-projection.ts'
+import { formatReplication, parseReplicationOption, type RequestedReplication } from './replication-option.ts'
 
 /** Not a valid CQL name, so it cannot collide with a real keyspace. */
 export const assumedKeyspaceName = '(assumed)'
@@ -25,7 +25,10 @@ export const assumedKeyspaceName = '(assumed)'
 const assumedFactor = 3
 
 export interface ScenarioOptions {
-  /** In the syntax of `parseReplication`. It replaces the replication of `keyspace`, or else of every user keyspace. */
+  /**
+   * In the syntax of `parseReplicationOption`. It replaces the replication of `keyspace`, or else of every user
+   * keyspace.
+   */
   readonly replication?: string | undefined
   readonly keyspace?: string | undefined
 }
@@ -63,7 +66,7 @@ export function buildScenario(cluster: Cluster, { replication, keyspace }: Scena
 
 const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenario => {
   const options: ScenarioOptions = JSON.parse(key)
-  const parsed = options.replication === undefined ? undefined : parseReplication(options.replication)
+  const parsed = options.replication === undefined ? undefined : parseReplicationOption(options.replication)
   const requested = parsed?.ok ? parsed.value : undefined
   const placement = assumeDatacenters(original, listNamedDatacenters(original, requested))
   const keyspaces: Keyspace[] = []
@@ -110,7 +113,7 @@ function chooseReplications(
   selectedKeyspace: string | undefined,
 ): { readonly replications: ReadonlyMap<string, RingReplication>; readonly isAssumed: boolean } {
   const userKeyspaces = original.keyspaces.filter(({ isSystem }) => !isSystem)
-  const logins = findLogins(original)
+  const logins = findLoginWorkload(original)
   const replace = (names: readonly string[], replication: RingReplication) => ({
     replications: new Map(names.map(name => [name, replication])),
     isAssumed: requested === undefined,
@@ -182,7 +185,7 @@ function buildKeyspace(
   }
 }
 
-function toCqlReplication(replication: RingReplication, span: Span): Replication {
+function toCqlReplication(replication: RingReplication, span: Span): CqlReplication {
   const toFactor = (total: number) => known({ total, transient: 0 })
   if (replication.kind === 'simple') return { kind: 'simple', rf: toFactor(replication.rf.total), span }
   const factors = [...replication.rfByDatacenter]
@@ -192,7 +195,7 @@ function toCqlReplication(replication: RingReplication, span: Span): Replication
 }
 
 function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefined {
-  const result = projectReplication(keyspace)
+  const result = toAnalysisReplication(keyspace)
   if (!result.ok) return `its replication is unknown (${result.error})`
   const replication = result.value
   if (replication.kind === 'local') return 'it uses LocalStrategy'
@@ -209,7 +212,7 @@ function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefine
  * really has.
  */
 function needsUnplacedNodes(keyspace: Keyspace, { datacenters }: Cluster): boolean {
-  const replication = projectReplication(keyspace)
+  const replication = toAnalysisReplication(keyspace)
   if (!replication.ok || replication.value.kind !== 'networkTopology') return false
   if (!datacenters.some(({ name }) => name === unknownDatacenter)) return false
   const countNodes = (name: string) => datacenters.find(datacenter => datacenter.name === name)?.nodes.length ?? 0
@@ -243,7 +246,7 @@ function buildLoginScenario(
   keyspaces: readonly Keyspace[],
   isReplaced: boolean,
 ): LoginScenario | undefined {
-  const logins = findLogins(original)
+  const logins = findLoginWorkload(original)
   if (!logins) return undefined
   const keyspace = logins.keyspace || isReplaced ? keyspaces.find(({ name }) => name === authKeyspaceName) : undefined
   const replication = (keyspace && getRingReplication(keyspace)) ?? createSimpleStrategy(logins.defaultRf)

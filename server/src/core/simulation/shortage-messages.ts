@@ -1,9 +1,9 @@
 /** Messages that explain why a request is unavailable: how many replicas must respond, and how many are left. */
 import type { ReplicaShortage } from '../analysis/failure/single-points-of-failure.ts'
 import type { RequirementCount } from '../analysis/requests/range-evaluation.ts'
-import type { Outcome } from './simulate-failure.ts'
+import type { ExplainedOutcome } from './simulate-failure.ts'
 
-export type OutcomeSummary = Pick<Outcome, 'operation' | 'verdict' | 'required' | 'because'>
+export type OutcomeSummary = Pick<ExplainedOutcome, 'operation' | 'verdict' | 'required' | 'because'>
 
 /**
  * Finds the requirement with the largest shortfall. Returns undefined if all are met, or if the operation's
@@ -12,13 +12,13 @@ export type OutcomeSummary = Pick<Outcome, 'operation' | 'verdict' | 'required' 
 export function findLargestShortfall({
   operation,
   required,
-}: Pick<Outcome, 'operation' | 'required'>): RequirementCount | undefined {
+}: Pick<ExplainedOutcome, 'operation' | 'required'>): RequirementCount | undefined {
   const unmet = required.filter(({ alive, needed }) => alive < needed)
   if (operation === 'batch' || operation === 'truncate' || unmet.length === 0) return undefined
   return unmet.reduce((a, b) => (b.alive - b.needed < a.alive - a.needed ? b : a))
 }
 
-export interface ShortageContext {
+export interface ReplicaShortageContext {
   /** True if the replicas are up but unreachable. */
   readonly isPartitioned: boolean
   /** A datacenter that the sentence has already named. */
@@ -30,7 +30,7 @@ export interface ShortageContext {
  */
 export function explainUnavailability(
   outcome: OutcomeSummary,
-  { isPartitioned, namedDatacenter }: ShortageContext,
+  { isPartitioned, namedDatacenter }: ReplicaShortageContext,
 ): string {
   const shortfall = findLargestShortfall(outcome)
   if (!shortfall) return outcome.because
@@ -41,7 +41,7 @@ export function explainUnavailability(
 }
 
 /** Describes a shortage by the number of replicas required and left, or states that none is left. */
-export function describeShortage(
+export function describeReplicaShortage(
   { needed, remaining, datacenter, joining }: ReplicaShortage,
   isPartitioned = false,
 ): string {

@@ -7,7 +7,7 @@ import { computeFailureOutcomes, type SimulationFilter } from '../analysis/failu
 import { getLiveCoordinators } from '../analysis/failure/live-coordinators.ts'
 import type { FailureOutcome, OutcomeReason } from '../analysis/failure/outcome.ts'
 import { createRequestEvaluator, findCertainOutcome } from '../analysis/failure/request-evaluator.ts'
-import { resolveRequest } from '../analysis/failure/resolved-request.ts'
+import { resolveClientRequest } from '../analysis/failure/resolved-request.ts'
 import type { SimulatedCluster, SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import type { Failure } from '../analysis/network/reachability.ts'
 import type { ClientRequest } from '../analysis/requests/request-requirements.ts'
@@ -16,7 +16,8 @@ import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { formatList } from '../format/text-format.ts'
 import { explainOutcome } from './outcome-messages.ts'
 
-export interface Outcome extends Omit<FailureOutcome, 'reason' | 'emptyDatacenters' | 'partitionedDatacenters'> {
+export interface ExplainedOutcome
+  extends Omit<FailureOutcome, 'reason' | 'emptyDatacenters' | 'partitionedDatacenters'> {
   /** One sentence that explains the verdict and names the nodes. */
   readonly because: string
   readonly assuming: readonly string[]
@@ -28,7 +29,7 @@ export interface UnknownFact {
 }
 
 export interface Simulation {
-  readonly outcomes: readonly Outcome[]
+  readonly outcomes: readonly ExplainedOutcome[]
   readonly unknown: readonly UnknownFact[]
 }
 
@@ -52,7 +53,7 @@ export function* simulateFailureTask(
   // Keyspaces with the same replication share a reason object, so each sentence is built once.
   const explanations = new Map<OutcomeReason, string>()
   const results = yield* computeFailureOutcomes(cluster, keyspaces, failure, filter)
-  const outcomes = results.map((result): Outcome => {
+  const outcomes = results.map((result): ExplainedOutcome => {
     const because = explanations.get(result.reason) ?? explainOutcome(result, { cluster, failure })
     explanations.set(result.reason, because)
     return {
@@ -104,13 +105,13 @@ function describeForwardingAssumption(datacenter: string, client: string): strin
 }
 
 /** Returns the outcome of one request during a failure, or undefined if it depends on unknown facts. */
-export function outcomeForSure(
+export function simulateRequestIfCertain(
   cluster: SimulatedCluster,
   replication: RingReplication,
   request: Omit<ClientRequest, 'paxos'>,
   failure: Failure,
-): Pick<Outcome, 'operation' | 'verdict' | 'required' | 'because'> | undefined {
-  const resolved = resolveRequest(cluster, replication, request)
+): Pick<ExplainedOutcome, 'operation' | 'verdict' | 'required' | 'because'> | undefined {
+  const resolved = resolveClientRequest(cluster, replication, request)
   const groups = getLiveCoordinators(cluster, failure, request.datacenter)
   if (!resolved || groups.length === 0) return undefined
   const certain = findCertainOutcome(cluster, createRequestEvaluator(cluster), groups, resolved)

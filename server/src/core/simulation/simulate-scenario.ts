@@ -7,11 +7,11 @@ import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts
 import type { Failure } from '../analysis/network/reachability.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import type { Task } from '../control-flow/task.ts'
-import { allowForUnplacedNodes } from './assumed-datacenter.ts'
-import { projectCluster } from './cluster-projection.ts'
-import { chooseRepresentatives, type KeyspaceRepresentatives } from './representative-keyspaces.ts'
+import { downgradeForUnplacedNodes } from './assumed-datacenter.ts'
+import { getClusterAnalysisInput } from './cluster-projection.ts'
+import { chooseRepresentativeKeyspaces, type KeyspaceRepresentatives } from './representative-keyspaces.ts'
 import type { Scenario } from './scenario.ts'
-import { type Outcome, type Simulation, simulateFailureTask, type UnknownFact } from './simulate-failure.ts'
+import { type ExplainedOutcome, type Simulation, simulateFailureTask, type UnknownFact } from './simulate-failure.ts'
 
 export interface ScenarioSimulation extends Simulation {
   /** Keyspaces with the same replication share the outcomes of the first of them. */
@@ -22,12 +22,12 @@ export function* simulateScenario(
   { cluster, hasUnplacedNodes }: Scenario,
   failure: Failure,
   filter: SimulationFilter,
-  keyspaces: readonly SimulatedKeyspace[] = projectCluster(cluster).keyspaces,
+  keyspaces: readonly SimulatedKeyspace[] = getClusterAnalysisInput(cluster).keyspaces,
 ): Task<ScenarioSimulation> {
-  const { simulated } = projectCluster(cluster)
+  const { simulated } = getClusterAnalysisInput(cluster)
   const selected = keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
-  const representatives = chooseRepresentatives(selected)
-  const outcomes: Outcome[] = []
+  const representatives = chooseRepresentativeKeyspaces(selected)
+  const outcomes: ExplainedOutcome[] = []
   const unknown = new Map<string, UnknownFact>()
   for (const keyspace of selected) {
     // An unsupported strategy is reported for every keyspace that uses it.
@@ -37,7 +37,7 @@ export function* simulateScenario(
     for (const outcome of simulation.outcomes)
       if (!hasUnplacedNodes) outcomes.push(outcome)
       else if (outcome.clientDatacenter !== unknownDatacenter)
-        outcomes.push(allowForUnplacedNodes(outcome, keyspace.replication, simulated.topology, failure))
+        outcomes.push(downgradeForUnplacedNodes(outcome, keyspace.replication, simulated.topology, failure))
   }
   return { outcomes, unknown: [...unknown.values()], representatives }
 }

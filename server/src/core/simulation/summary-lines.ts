@@ -3,33 +3,33 @@
  * the same result share a line.
  */
 
-import { isLikelyPartial } from '../analysis/failure/outcome.ts'
-import type { Operation } from '../analysis/requests/consistency-level.ts'
+import { isLikelyPartlyUnavailable } from '../analysis/failure/outcome.ts'
+import type { RequestOperation } from '../analysis/requests/consistency-level.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatUnavailableShare } from '../format/percent.ts'
 import { capitalize, formatList } from '../format/text-format.ts'
-import { operationNouns } from './operation-nouns.ts'
+import { requestOperationNouns } from './operation-nouns.ts'
 import { formatReplication } from './replication-option.ts'
 import { assumedKeyspaceName, type Scenario } from './scenario.ts'
-import type { Outcome } from './simulate-failure.ts'
-import { findTightestRequirement } from './tightest-requirement.ts'
+import type { ExplainedOutcome } from './simulate-failure.ts'
+import { findTightestReplicaRequirement } from './tightest-requirement.ts'
 import type { WorkloadResult } from './workload-results.ts'
 
 /** The spelling is that of the JSON output. `already` means that the request also fails with all nodes up. */
-export type SummaryKind = 'stops' | 'partly' | 'unknown' | 'already' | 'goes on'
+export type SimulationSummaryKind = 'stops' | 'partly' | 'unknown' | 'already' | 'goes on'
 
 /** In the order in which lines are shown. A NOTE qualifies everything below it. */
-export const statuses = ['NOTE', 'FAIL', 'WARN', 'UNKNOWN', 'OK'] as const
-export type Status = (typeof statuses)[number]
+export const summaryLineStatuses = ['NOTE', 'FAIL', 'WARN', 'UNKNOWN', 'OK'] as const
+export type ReportStatus = (typeof summaryLineStatuses)[number]
 
-export interface SummaryLine {
-  readonly kind: SummaryKind
-  readonly status: Status
+export interface SimulationSummaryLine {
+  readonly kind: SimulationSummaryKind
+  readonly status: ReportStatus
   readonly says: string
   readonly results: readonly WorkloadResult[]
 }
 
-export interface SummaryContext {
+export interface SimulationSummaryContext {
   readonly scenario: Scenario
   /** Some nodes are up but cannot reach each other, so replicas are counted as reachable rather than up. */
   readonly isPartitioned: boolean
@@ -38,7 +38,7 @@ export interface SummaryContext {
 /** Requests that differ only in the listed members. */
 interface RequestGroup {
   readonly keyspaces: readonly string[]
-  readonly operations: readonly Operation[]
+  readonly operations: readonly RequestOperation[]
   readonly levels: readonly string[]
   readonly clients: readonly string[]
   /** A key for the rest of the line's content. */
@@ -48,8 +48,8 @@ interface RequestGroup {
 
 export function summarizeWorkloads(
   results: readonly WorkloadResult[],
-  context: SummaryContext,
-): readonly SummaryLine[] {
+  context: SimulationSummaryContext,
+): readonly SimulationSummaryLine[] {
   const lockedOut = new Set(
     context.scenario.logins?.isAssumed === false
       ? results.filter(({ login, outcome }) => login && outcome.verdict !== 'survives').map(({ client }) => client)
@@ -85,7 +85,7 @@ export function summarizeWorkloads(
  * Returns the key by which results are merged. Successful requests merge even if their replica counts differ, and the
  * line then leaves the counts out.
  */
-function getMergeKey(result: WorkloadResult, context: SummaryContext, isLockedOut: boolean): string {
+function getMergeKey(result: WorkloadResult, context: SimulationSummaryContext, isLockedOut: boolean): string {
   const { outcome, login, healthyVerdict } = result
   const common = [
     login && (outcome.verdict !== 'survives' || login.superuser),
@@ -112,7 +112,10 @@ function mergeGroups(
   return [...merged.values()]
 }
 
-function getSummaryKind({ healthyVerdict, outcome: { verdict, dependsOnCoordinator } }: WorkloadResult): SummaryKind {
+function getSummaryKind({
+  healthyVerdict,
+  outcome: { verdict, dependsOnCoordinator },
+}: WorkloadResult): SimulationSummaryKind {
   if (verdict === 'survives') return dependsOnCoordinator ? 'partly' : 'goes on'
   if (healthyVerdict !== 'survives') return 'already'
   return ({ fails: 'stops', partial: 'partly', unknown: 'unknown' } as const)[verdict]
@@ -120,27 +123,27 @@ function getSummaryKind({ healthyVerdict, outcome: { verdict, dependsOnCoordinat
 
 function getStatus(
   { outcome, login, healthyVerdict, isDeclared }: WorkloadResult,
-  { scenario }: SummaryContext,
-): Status {
+  { scenario }: SimulationSummaryContext,
+): ReportStatus {
   if (outcome.verdict === 'survives') return outcome.dependsOnCoordinator ? 'WARN' : 'OK'
-  if (outcome.verdict !== 'fails' && !isLikelyPartial(outcome)) return 'UNKNOWN'
+  if (outcome.verdict !== 'fails' && !isLikelyPartlyUnavailable(outcome)) return 'UNKNOWN'
   if (login) return scenario.logins?.isAssumed ? 'WARN' : 'FAIL'
   // Clients are unlikely to use a default consistency level that never works.
   return healthyVerdict === 'fails' && !isDeclared ? 'WARN' : 'FAIL'
 }
 
-function describeRequests(group: RequestGroup, context: SummaryContext, isBlocked: boolean): string {
+function describeRequests(group: RequestGroup, context: SimulationSummaryContext, isBlocked: boolean): string {
   const { keyspaces, operations, levels, clients, results } = group
   const result = results[0]!
   const { outcome } = result
   const subject = `${describeKeyspaces(keyspaces)}${describeClients(', clients in ', clients, context)}`
-  const requests = `${formatList(levels, 4)} ${formatList(operations.map(operation => operationNouns[operation]))}`
+  const requests = `${formatList(levels, 4)} ${formatList(operations.map(operation => requestOperationNouns[operation]))}`
   const failover = describeFailover(result)
   if (outcome.verdict !== 'survives') {
     const share = formatUnavailableShare(outcome.ring) ?? 'part'
     let effect = `${requests} may fail`
     if (outcome.verdict === 'fails') effect = `${requests} fail`
-    else if (isLikelyPartial(outcome)) effect = `${share} of the data is unavailable for ${requests}`
+    else if (isLikelyPartlyUnavailable(outcome)) effect = `${share} of the data is unavailable for ${requests}`
     return joinSentences(
       `${subject}: ${effect}${failover}${describeReason(result, context)}`,
       describeHealthyResult(result),
@@ -155,7 +158,7 @@ function describeRequests(group: RequestGroup, context: SummaryContext, isBlocke
 
 const unreachableReplicasText = 'Those nodes cannot reach enough replicas.'
 
-function describeLogins({ clients, results }: RequestGroup, context: SummaryContext): string {
+function describeLogins({ clients, results }: RequestGroup, context: SimulationSummaryContext): string {
   const result = results[0]!
   const { outcome, level } = result
   const { replication, isAssumed } = context.scenario.logins!
@@ -171,7 +174,7 @@ function describeLogins({ clients, results }: RequestGroup, context: SummaryCont
   if (result.hasNoCoordinator) return `${capitalize(subject)} fail${describeReason(result, context)}`
   let effect = `${subject} may fail`
   if (outcome.verdict === 'fails') effect = `${subject} fail`
-  else if (isLikelyPartial(outcome))
+  else if (isLikelyPartlyUnavailable(outcome))
     effect = `${subject} fail for ${formatUnavailableShare(outcome.ring) ?? 'some'} of the roles`
   return joinSentences(
     isAssumed
@@ -188,7 +191,7 @@ export function describeKeyspaces(keyspaces: readonly string[]): string {
 }
 
 /** Names the client datacenters. Returns an empty string in a cluster with one datacenter. */
-function describeClients(prefix: string, clients: readonly string[], { scenario }: SummaryContext): string {
+function describeClients(prefix: string, clients: readonly string[], { scenario }: SimulationSummaryContext): string {
   return scenario.cluster.datacenters.length > 1 ? `${prefix}${formatList(clients, 5)}` : ''
 }
 
@@ -198,12 +201,15 @@ function describeFailover({ client, outcome }: WorkloadResult): string {
 }
 
 /** Returns the end of a sentence about a request that does not succeed, including the period. */
-function describeReason({ outcome, hasNoCoordinator, client }: WorkloadResult, context: SummaryContext): string {
+function describeReason(
+  { outcome, hasNoCoordinator, client }: WorkloadResult,
+  context: SimulationSummaryContext,
+): string {
   if (hasNoCoordinator)
     return context.scenario.cluster.datacenters.length > 1 ? `. No node is up in ${client}.` : '. No node is up.'
-  const { needed, alive, joining, datacenter } = findTightestRequirement(outcome.required)
+  const { needed, alive, joining, datacenter } = findTightestReplicaRequirement(outcome.required)
   if (joining) return `. Datacenter ${datacenter} is joining, so reads there return empty results without an error.`
-  const isShort = alive < needed && (outcome.verdict === 'fails' || isLikelyPartial(outcome))
+  const isShort = alive < needed && (outcome.verdict === 'fails' || isLikelyPartlyUnavailable(outcome))
   if (isShort) return ` (${describeCounts(outcome, context)}).`
   if (outcome.ring.basis === 'bounds') return `, because ${outcome.because}.`
   const share = formatUnavailableShare(outcome.ring)
@@ -211,8 +217,11 @@ function describeReason({ outcome, hasNoCoordinator, client }: WorkloadResult, c
 }
 
 /** Returns text such as `2 replicas needed, 3 up`. */
-function describeCounts({ required, clientDatacenter }: Outcome, { isPartitioned }: SummaryContext): string {
-  const { needed, alive, datacenter, full, batchlog } = findTightestRequirement(required)
+function describeCounts(
+  { required, clientDatacenter }: ExplainedOutcome,
+  { isPartitioned }: SimulationSummaryContext,
+): string {
+  const { needed, alive, datacenter, full, batchlog } = findTightestReplicaRequirement(required)
   if (needed === 0) return 'a stored hint is enough'
   const location = datacenter === null || datacenter === clientDatacenter ? '' : ` in ${datacenter}`
   const amount = batchlog ? msg`${needed} batchlog [node|nodes]` : msg`${needed} ${full && 'full '}[replica|replicas]`

@@ -3,7 +3,11 @@
  * QUORUM for keyspaces without one, and logins if authentication is enabled.
  */
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
-import { type ConsistencyLevel, listAllowedLevels, type Operation } from '../analysis/requests/consistency-level.ts'
+import {
+  type ConsistencyLevel,
+  listAllowedLevels,
+  type RequestOperation,
+} from '../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -21,7 +25,7 @@ export interface WorkloadRequest extends KeyspaceRequest {
 }
 
 const defaultLevels: readonly ConsistencyLevel[] = ['LOCAL_QUORUM', 'QUORUM']
-const defaultOperations: readonly Operation[] = ['read', 'write']
+const defaultOperations: readonly RequestOperation[] = ['read', 'write']
 
 export function listWorkloadRequests(cluster: Cluster, filter: SimulationFilter): readonly WorkloadRequest[] {
   return cluster.keyspaces.flatMap(keyspace =>
@@ -69,7 +73,7 @@ function listRequests(keyspace: Keyspace, filter: SimulationFilter): readonly Ke
   )
 }
 
-const serialOperations: readonly Operation[] = ['read', 'lwt']
+const serialOperations: readonly RequestOperation[] = ['read', 'lwt']
 
 function listClientDatacenters(cluster: Cluster): readonly string[] {
   const { datacenters } = cluster

@@ -2,7 +2,7 @@
  * Expands the workloads of a keyspace into individual requests: each use from each client datacenter, with the
  * datacenters that the clients fail over to. Assertions, simulations and restart batches all evaluate this same list.
  */
-import type { ConsistencyLevel, Operation } from '../analysis/requests/consistency-level.ts'
+import type { ConsistencyLevel, RequestOperation } from '../analysis/requests/consistency-level.ts'
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { memoize } from '../cache/memoize.ts'
@@ -11,7 +11,7 @@ import { getRingReplication, getWorkloads, type Workload, type WorkloadOperation
 import { isNonexistentDatacenter } from './workload-tolerance.ts'
 
 export interface ClientRequest {
-  readonly operation: Operation
+  readonly operation: RequestOperation
   readonly level: ConsistencyLevel
   /** The commit level of a lightweight transaction. */
   readonly commitLevel?: ConsistencyLevel
@@ -25,7 +25,7 @@ export interface KeyspaceRequest extends ClientRequest {
   readonly isDeclared: boolean
 }
 
-export const operationByUseKind: { readonly [K in WorkloadOperation]: Operation } = {
+export const requestOperationByUseKind: { readonly [K in WorkloadOperation]: RequestOperation } = {
   read: 'read',
   write: 'write',
   serial: 'lwt',
@@ -33,7 +33,7 @@ export const operationByUseKind: { readonly [K in WorkloadOperation]: Operation 
 
 /** Returns the default commit level of a lightweight transaction, or an empty object for other operations. */
 export function getDefaultCommitLevel(
-  operation: Operation,
+  operation: RequestOperation,
   level: ConsistencyLevel,
 ): { readonly commitLevel?: ConsistencyLevel } {
   if (operation !== 'lwt') return {}
@@ -53,7 +53,7 @@ export function listReplicaDatacenters(cluster: Cluster, replication: RingReplic
  * The client and failover datacenters of a workload. Clients that foretell.yaml does not declare are assumed to be in
  * every datacenter with replicas, and to fail over to any of the others.
  */
-export interface ClientLocations {
+export interface ClientDatacenters {
   readonly clients: readonly string[]
   readonly failover: readonly string[]
   /**
@@ -63,11 +63,11 @@ export interface ClientLocations {
   readonly clientsUnknown: boolean
 }
 
-export function resolveClientLocations(
+export function resolveClientDatacenters(
   cluster: Cluster,
   replication: RingReplication,
   workload: Workload,
-): ClientLocations {
+): ClientDatacenters {
   const keepExisting = (names: readonly string[]) => names.filter(name => !isNonexistentDatacenter(cluster, name))
   const withReplicas = listReplicaDatacenters(cluster, replication)
   const clients = keepExisting(workload.clients)
@@ -83,16 +83,16 @@ export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequ
   const replication = getRingReplication(keyspace)
   if (!cluster || !replication) return []
   return getWorkloads(keyspace).flatMap(workload => {
-    const { clients, failover, clientsUnknown } = resolveClientLocations(cluster, replication, workload)
+    const { clients, failover, clientsUnknown } = resolveClientDatacenters(cluster, replication, workload)
     return workload.uses
       .filter(({ level }) => !(clientsUnknown && isLocalLevel(level) && cluster.datacenters.length > 1))
       .flatMap(({ level, kinds }) =>
         kinds.flatMap(kind =>
           clients.map(
             (client): KeyspaceRequest => ({
-              operation: operationByUseKind[kind],
+              operation: requestOperationByUseKind[kind],
               level,
-              ...getDefaultCommitLevel(operationByUseKind[kind], level),
+              ...getDefaultCommitLevel(requestOperationByUseKind[kind], level),
               client,
               failover: failover.filter(name => name !== client),
               isDeclared: workload.config !== undefined,

@@ -5,28 +5,28 @@
 
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { isDatacenterDown } from '../analysis/failure/failure-summary.ts'
-import type { Verdict } from '../analysis/failure/outcome.ts'
+import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
 import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import { type Failure, noFailure } from '../analysis/network/reachability.ts'
 import { memoize } from '../cache/memoize.ts'
 import type { Task } from '../control-flow/task.ts'
 import { authKeyspaceName, superuserReadLevel } from '../model/keyspace/logins.ts'
-import { projectCluster } from './cluster-projection.ts'
+import { getClusterAnalysisInput } from './cluster-projection.ts'
 import type { KeyspaceRepresentatives } from './representative-keyspaces.ts'
 import type { Scenario } from './scenario.ts'
-import type { Outcome } from './simulate-failure.ts'
+import type { ExplainedOutcome } from './simulate-failure.ts'
 import { simulateScenario } from './simulate-scenario.ts'
 import { listLoginRequests, listWorkloadRequests, type WorkloadRequest } from './summary-requests.ts'
 
 export interface WorkloadResult extends WorkloadRequest {
   /** The verdict with all nodes up. */
-  readonly healthyVerdict: Verdict
+  readonly healthyVerdict: AvailabilityVerdict
   /** The outcome during the failure, in the datacenter that the clients end up in. */
-  readonly outcome: Outcome
+  readonly outcome: ExplainedOutcome
   /** No node is up in the datacenter that the clients end up in. */
   readonly hasNoCoordinator: boolean
   /** Set for logins, with the verdict for the default superuser, whose role is read at another level. */
-  readonly login?: { readonly superuser: Verdict }
+  readonly login?: { readonly superuser: AvailabilityVerdict }
 }
 
 /** A simulated failure. There are outcomes only for the first keyspace of each replication. */
@@ -34,13 +34,13 @@ export interface SimulatedFailure {
   readonly scenario: Scenario
   readonly failure: Failure
   readonly filter: SimulationFilter
-  readonly outcomes: readonly Outcome[]
+  readonly outcomes: readonly ExplainedOutcome[]
   readonly representatives: KeyspaceRepresentatives
   /** The verdicts with all nodes up, by `getOutcomeKey`. Covers at least the outcomes that do not survive. */
-  readonly healthyVerdicts: ReadonlyMap<string, Verdict>
+  readonly healthyVerdicts: ReadonlyMap<string, AvailabilityVerdict>
 }
 
-type RequestKey = Pick<Outcome, 'keyspace' | 'operation' | 'level' | 'commitLevel' | 'clientDatacenter'>
+type RequestKey = Pick<ExplainedOutcome, 'keyspace' | 'operation' | 'level' | 'commitLevel' | 'clientDatacenter'>
 
 export const getOutcomeKey = ({ keyspace, operation, level, commitLevel, clientDatacenter }: RequestKey): string =>
   [keyspace, operation, level, commitLevel ?? '', clientDatacenter].join('\u0000')
@@ -50,16 +50,16 @@ export const isAnythingDown = ({ hosts, tunnels }: Failure): boolean => hosts.si
 const distinct = <T>(list: readonly T[]): readonly T[] => [...new Set(list)]
 
 /** Successive failures break mostly the same requests, so their verdicts with all nodes up are cached. */
-const getHealthyVerdictCache = memoize((_: Scenario) => new Map<string, Verdict>())
+const getHealthyVerdictCache = memoize((_: Scenario) => new Map<string, AvailabilityVerdict>())
 
 /** Returns the verdicts with all nodes up, for at least those of `outcomes` that do not survive. */
 export function* computeHealthyVerdicts(
   scenario: Scenario,
   failure: Failure,
-  outcomes: readonly Outcome[],
-): Task<ReadonlyMap<string, Verdict>> {
+  outcomes: readonly ExplainedOutcome[],
+): Task<ReadonlyMap<string, AvailabilityVerdict>> {
   const verdicts = getHealthyVerdictCache(scenario)
-  const record = (healthy: readonly Outcome[]) => {
+  const record = (healthy: readonly ExplainedOutcome[]) => {
     for (const outcome of healthy) verdicts.set(getOutcomeKey(outcome), outcome.verdict)
   }
   if (!isAnythingDown(failure)) record(outcomes)
@@ -122,26 +122,27 @@ export function* evaluateLogins(
   })
 }
 
-const indexOutcomes = (outcomes: readonly Outcome[]): ReadonlyMap<string, Outcome> =>
+const indexOutcomes = (outcomes: readonly ExplainedOutcome[]): ReadonlyMap<string, ExplainedOutcome> =>
   new Map(outcomes.map(outcome => [getOutcomeKey(outcome), outcome]))
 
-const worstFirst: readonly Verdict[] = ['fails', 'unknown', 'partial', 'survives']
-const isBetter = (a: Outcome, b: Outcome): boolean => worstFirst.indexOf(a.verdict) > worstFirst.indexOf(b.verdict)
+const worstFirst: readonly AvailabilityVerdict[] = ['fails', 'unknown', 'partial', 'survives']
+const isBetter = (a: ExplainedOutcome, b: ExplainedOutcome): boolean =>
+  worstFirst.indexOf(a.verdict) > worstFirst.indexOf(b.verdict)
 
 function evaluateRequest(
   { scenario, failure }: SimulatedFailure,
   request: WorkloadRequest,
-  outcomes: ReadonlyMap<string, Outcome>,
-  healthyVerdicts: ReadonlyMap<string, Verdict>,
+  outcomes: ReadonlyMap<string, ExplainedOutcome>,
+  healthyVerdicts: ReadonlyMap<string, AvailabilityVerdict>,
 ): WorkloadResult | undefined {
   const findOutcome = (clientDatacenter: string) => outcomes.get(getOutcomeKey({ ...request, clientDatacenter }))
   const local = findOutcome(request.client)
   if (!local) return undefined
-  const { topology } = projectCluster(scenario.cluster)
+  const { topology } = getClusterAnalysisInput(scenario.cluster)
   const bestFailover = request.failover
     .filter(name => !isDatacenterDown(topology, failure, name))
     .flatMap(name => findOutcome(name) ?? [])
-    .reduce<Outcome | undefined>((a, b) => (a && !isBetter(b, a) ? a : b), undefined)
+    .reduce<ExplainedOutcome | undefined>((a, b) => (a && !isBetter(b, a) ? a : b), undefined)
   const isLocalDown = isDatacenterDown(topology, failure, request.client)
   // Clients whose datacenter still has nodes stay there, unless the result is better elsewhere.
   const failsOver = bestFailover && local.verdict !== 'survives' && (isLocalDown || isBetter(bestFailover, local))

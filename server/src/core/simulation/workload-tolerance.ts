@@ -4,7 +4,7 @@
  */
 
 import { findSinglePointsOfFailure } from '../analysis/failure/failure-point-search.ts'
-import { resolveRequest } from '../analysis/failure/resolved-request.ts'
+import { resolveClientRequest } from '../analysis/failure/resolved-request.ts'
 import {
   countReplicasPerRange,
   findShortageWhenHealthy,
@@ -14,19 +14,19 @@ import {
   type SinglePointOfFailure,
 } from '../analysis/failure/single-points-of-failure.ts'
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
-import { getRequirements, type Requirement } from '../analysis/requests/request-requirements.ts'
+import { getRequestRequirements, type RequestRequirement } from '../analysis/requests/request-requirements.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { memoize } from '../cache/memoize.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 import { getRingReplication, getWorkloads, type Workload, type WorkloadUse } from '../model/keyspace/workload.ts'
-import { projectCluster } from './cluster-projection.ts'
+import { getClusterAnalysisInput } from './cluster-projection.ts'
 import { findCriticalNetworkUnits } from './critical-network-units.ts'
 
 export { isClusterComplete }
 
 /** The shortages of one consistency level of a workload, for clients in one datacenter. */
-export interface UseTolerance {
+export interface WorkloadUseTolerance {
   readonly workload: Workload
   readonly use: WorkloadUse
   /** Undefined if the clients can be anywhere, which is only used for non-local consistency levels. */
@@ -47,7 +47,7 @@ export interface UseTolerance {
  * Evaluates every use of every workload from each of its client datacenters. Failover datacenters do not count as
  * clients. Empty if the replication is unknown.
  */
-export const evaluateWorkloadUses: (keyspace: Keyspace) => readonly UseTolerance[] = memoize(keyspace => {
+export const evaluateWorkloadUses: (keyspace: Keyspace) => readonly WorkloadUseTolerance[] = memoize(keyspace => {
   const { cluster } = keyspace
   const replication = getRingReplication(keyspace)
   if (!cluster || !replication) return []
@@ -81,15 +81,15 @@ export function isNonexistentDatacenter(cluster: Cluster, datacenter: string): b
 }
 
 /** Lists the replica requirements of a workload use for clients in one datacenter. */
-export function listUseRequirements(
+export function listWorkloadUseRequirements(
   cluster: Cluster,
   replication: RingReplication,
   use: WorkloadUse,
   client: string | undefined,
-): readonly Requirement[] {
+): readonly RequestRequirement[] {
   const operation = use.kinds.includes('write') && !use.kinds.includes('read') ? 'write' : 'read'
-  const { paxos } = projectCluster(cluster).simulated
-  const resolved = getRequirements(
+  const { paxos } = getClusterAnalysisInput(cluster).simulated
+  const resolved = getRequestRequirements(
     { operation, level: use.level, datacenter: client ?? '', ...(paxos ? { paxos } : {}) },
     replication,
     cluster.version.series,
@@ -100,10 +100,10 @@ export function listUseRequirements(
 export function buildFailureQuery(
   cluster: Cluster,
   replication: RingReplication,
-  requirements: readonly Requirement[],
+  requirements: readonly RequestRequirement[],
   clientDatacenter: string | undefined,
 ): SingleFailureQuery {
-  const { topology, simulated } = projectCluster(cluster)
+  const { topology, simulated } = getClusterAnalysisInput(cluster)
   return {
     topology,
     ring: isClusterComplete(cluster) ? simulated.ring : undefined,
@@ -118,24 +118,24 @@ export function buildFailureQuery(
 }
 
 /** Finds the shortage of a workload use with all nodes up, for clients in one datacenter. */
-export function findHealthyUseShortage(
+export function findShortageWithAllNodesUp(
   cluster: Cluster,
   replication: RingReplication,
   use: WorkloadUse,
   client: string | undefined,
 ): ReplicaShortage | undefined {
-  const requirements = listUseRequirements(cluster, replication, use, client)
+  const requirements = listWorkloadUseRequirements(cluster, replication, use, client)
   return findShortageWhenHealthy(
     replication,
-    countReplicasPerRange(projectCluster(cluster).topology, replication, isClusterComplete(cluster)),
+    countReplicasPerRange(getClusterAnalysisInput(cluster).topology, replication, isClusterComplete(cluster)),
     requirements,
   )
 }
 
-function evaluateUse(context: UseContext, client: string | undefined): UseTolerance {
+function evaluateUse(context: UseContext, client: string | undefined): WorkloadUseTolerance {
   const { cluster, replication, workload, use } = context
-  const requirements = listUseRequirements(cluster, replication, use, client)
-  const healthyShortage = findHealthyUseShortage(cluster, replication, use, client)
+  const requirements = listWorkloadUseRequirements(cluster, replication, use, client)
+  const healthyShortage = findShortageWithAllNodesUp(cluster, replication, use, client)
   if (healthyShortage || requirements.length === 0) return { workload, use, client, healthyShortage, failures: [] }
   const query = buildFailureQuery(cluster, replication, requirements, client)
   const failures = (['node', 'tunnel', 'rack', 'gateway', 'datacenter'] as const).flatMap(kind => {
@@ -163,7 +163,7 @@ function evaluateLocalFailure(
   const shortages = failoverTargets.map(failover => findFailoverShortage(context, client, failover))
   const [shortage] = shortages
   if (!shortage || shortages.some(candidate => !candidate)) return undefined
-  const { topology } = projectCluster(cluster)
+  const { topology } = getClusterAnalysisInput(cluster)
   const placed = countReplicasPerRange(topology, replication, isClusterComplete(cluster)).byDatacenter.get(client) ?? 0
   return {
     kind: 'datacenter',
@@ -187,10 +187,10 @@ function findFailoverShortage(
   client: string,
   failover: string,
 ): ReplicaShortage | undefined {
-  const { simulated, topology } = projectCluster(cluster)
+  const { simulated, topology } = getClusterAnalysisInput(cluster)
   if (simulated.joiningDatacenters?.has(failover)) {
     // The replicas of a joining datacenter are still empty, so clients that fail over to it read no data.
-    const resolved = resolveRequest(simulated, replication, {
+    const resolved = resolveClientRequest(simulated, replication, {
       operation: 'read',
       level: use.level,
       datacenter: failover,
@@ -204,11 +204,11 @@ function findFailoverShortage(
     return shortage && { ...shortage, datacenter: failover, joining: true }
   }
   // A request that fails there even with all nodes up is not affected by this failure.
-  if (findHealthyUseShortage(cluster, replication, use, failover)) return undefined
+  if (findShortageWithAllNodesUp(cluster, replication, use, failover)) return undefined
   const query = buildFailureQuery(
     cluster,
     replication,
-    listUseRequirements(cluster, replication, use, failover),
+    listWorkloadUseRequirements(cluster, replication, use, failover),
     failover,
   )
   return findSinglePointsOfFailure(query, 'datacenter').find(({ datacenter }) => datacenter === client)?.short

@@ -25,7 +25,7 @@ const keyPrefix = 'excerpt of '
  * Checks whether a cache key belongs to an excerpt of one of these files. A separate workspace with different texts for
  * the files must not share their excerpts, because the excerpts would then resolve to locations in those texts.
  */
-export function isExcerptKey(key: string, paths: ReadonlySet<string>): boolean {
+export function isExcerptCacheKey(key: string, paths: ReadonlySet<string>): boolean {
   return key.startsWith(keyPrefix) && paths.has(key.slice(keyPrefix.length, key.indexOf('\n')))
 }
 

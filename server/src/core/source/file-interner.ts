@@ -5,7 +5,7 @@
  */
 import { LruCache } from '../cache/lru-cache.ts'
 import type { SourceFile } from './source-file.ts'
-import { createPieceMapper, splitIntoPieces } from './text-pieces.ts'
+import { createTextPieceMapper, splitIntoTextPieces } from './text-pieces.ts'
 
 /** Returns an equal file that holds shared pieces instead of its own text. */
 export type FileInterner = (file: SourceFile) => SourceFile
@@ -16,11 +16,11 @@ const maxJoinedTexts = 12
 const maxInternedCharacters = 1_500_000
 
 export function createFileInterner(): FileInterner {
-  const intern = createPieceMapper(maxInternedCharacters, () => undefined)
+  const intern = createTextPieceMapper(maxInternedCharacters, () => undefined)
   const joinedTexts = new LruCache<readonly string[], string>(maxJoinedTexts)
   return ({ text, ...metadata }) => {
     if (text.length < minTextLength) return { ...metadata, text }
-    const pieces = intern(metadata.path, splitIntoPieces(text)).map(piece => piece.text)
+    const pieces = intern(metadata.path, splitIntoTextPieces(text)).map(piece => piece.text)
     return {
       ...metadata,
       get text() {

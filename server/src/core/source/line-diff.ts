@@ -5,7 +5,7 @@ import { createSpan } from './span.ts'
 import type { TextEdit } from './text-edit.ts'
 
 /** The lines `[from, to)` of the old text are replaced by the lines `[start, end)` of the new text. */
-export interface LineReplacement {
+export interface LineDiffHunk {
   readonly from: number
   readonly to: number
   readonly start: number
@@ -16,8 +16,8 @@ export interface LineReplacement {
 export const splitLinesWithBreaks = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 
 /** Finds the replacements that turn `before` into `after`. An adjacent deletion and insertion form one replacement. */
-export function findReplacements(before: readonly string[], after: readonly string[]): readonly LineReplacement[] {
-  const replacements: LineReplacement[] = []
+export function findLineReplacements(before: readonly string[], after: readonly string[]): readonly LineDiffHunk[] {
+  const replacements: LineDiffHunk[] = []
   let oldLine = 0
   let newLine = 0
   for (const { added, removed, count } of diffArrays([...before], [...after])) {
@@ -35,7 +35,7 @@ export function computeLineEdits(file: SourceFile, text: string): readonly TextE
   const [before, after] = [splitLinesWithBreaks(file.text), splitLinesWithBreaks(text)]
   const offsets = [0]
   for (const line of before) offsets.push(offsets.at(-1)! + line.length)
-  return findReplacements(before, after).map(({ from, to, start, end }) => ({
+  return findLineReplacements(before, after).map(({ from, to, start, end }) => ({
     span: createSpan(file, offsets[from]!, offsets[to]!),
     newText: after.slice(start, end).join(''),
   }))

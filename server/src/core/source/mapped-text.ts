@@ -4,20 +4,20 @@
  * It represents values after unquoting and interpolation, lines that a container's entry point rewrites, and statements
  * inside scripts. The final result becomes a rendered file.
  */
-import type { MappedSegment, RenderedFile } from './rendered-file.ts'
+import type { RenderedFile, RenderedFileSegment } from './rendered-file.ts'
 import type { SourceFile } from './source-file.ts'
 import { createSpan, type Span } from './span.ts'
 
 export interface MappedText {
   readonly text: string
   /** Contiguous and in order, as in a rendered file. */
-  readonly segments: readonly MappedSegment[]
+  readonly segments: readonly RenderedFileSegment[]
 }
 
 export const emptyMappedText: MappedText = { text: '', segments: [] }
 
 /** Creates mapped text that copies a span character by character. `via` lists the spans that led to it, in order. */
-export function verbatimText(origin: Span, via: readonly Span[] = []): MappedText {
+export function mapVerbatimText(origin: Span, via: readonly Span[] = []): MappedText {
   return createSingleSegment(
     origin.file.text.slice(origin.start, origin.end),
     'verbatim',
@@ -25,14 +25,14 @@ export function verbatimText(origin: Span, via: readonly Span[] = []): MappedTex
   )
 }
 
-export function wholeFileText(file: SourceFile): MappedText {
-  return verbatimText(createSpan(file, 0, file.text.length))
+export function mapWholeFile(file: SourceFile): MappedText {
+  return mapVerbatimText(createSpan(file, 0, file.text.length))
 }
 
 /**
  * Creates mapped text that is computed from a span, such as an unquoted value, an evaluated expression or a default.
  */
-export function computedText(text: string, origin: Span, via: readonly Span[] = []): MappedText {
+export function createComputedMappedText(text: string, origin: Span, via: readonly Span[] = []): MappedText {
   return createSingleSegment(text, 'made', buildOriginChain(via, origin))
 }
 
@@ -40,23 +40,27 @@ export function computedText(text: string, origin: Span, via: readonly Span[] = 
  * Creates mapped text for a default that no workspace file contains. `origin` names its provider, such as the line that
  * selects the image.
  */
-export function defaultText(text: string, origin: Span): MappedText {
+export function createDefaultMappedText(text: string, origin: Span): MappedText {
   return createSingleSegment(text, 'shipped', [origin])
 }
 
-function createSingleSegment(text: string, kind: MappedSegment['kind'], origins: MappedSegment['origins']): MappedText {
+function createSingleSegment(
+  text: string,
+  kind: RenderedFileSegment['kind'],
+  origins: RenderedFileSegment['origins'],
+): MappedText {
   return text === '' ? emptyMappedText : { text, segments: [{ end: text.length, kind, origins }] }
 }
 
-function buildOriginChain(via: readonly Span[], last: Span): MappedSegment['origins'] {
+function buildOriginChain(via: readonly Span[], last: Span): RenderedFileSegment['origins'] {
   const [first, ...rest] = via
   return first ? [first, ...rest, last] : [last]
 }
 
-export function concatMapped(parts: readonly MappedText[]): MappedText {
+export function concatMappedText(parts: readonly MappedText[]): MappedText {
   const nonEmpty = parts.filter(part => part.text !== '')
   if (nonEmpty.length < 2) return nonEmpty[0] ?? emptyMappedText
-  const segments: MappedSegment[] = []
+  const segments: RenderedFileSegment[] = []
   let start = 0
   for (const part of nonEmpty) {
     for (const segment of part.segments) segments.push({ ...segment, end: start + segment.end })
@@ -66,11 +70,11 @@ export function concatMapped(parts: readonly MappedText[]): MappedText {
 }
 
 /** Returns the mapped text between two offsets. */
-export function sliceMapped(mapped: MappedText, start: number, end = mapped.text.length): MappedText {
+export function sliceMappedText(mapped: MappedText, start: number, end = mapped.text.length): MappedText {
   if (start <= 0 && end >= mapped.text.length) return mapped
   const text = mapped.text.slice(start, end)
   if (text === '') return emptyMappedText
-  const segments: MappedSegment[] = []
+  const segments: RenderedFileSegment[] = []
   const firstIndex = findSegmentIndex(mapped.segments, start)
   let segmentStart = mapped.segments[firstIndex - 1]?.end ?? 0
   for (let index = firstIndex; index < mapped.segments.length && segmentStart < end; index++) {
@@ -86,7 +90,7 @@ export function sliceMapped(mapped: MappedText, start: number, end = mapped.text
 }
 
 /** Returns the index of the segment that contains the character at an offset. */
-function findSegmentIndex(segments: readonly MappedSegment[], offset: number): number {
+function findSegmentIndex(segments: readonly RenderedFileSegment[], offset: number): number {
   let [low, high] = [0, segments.length - 1]
   while (low < high) {
     const middle = (low + high) >> 1
@@ -97,9 +101,9 @@ function findSegmentIndex(segments: readonly MappedSegment[], offset: number): n
 }
 
 function sliceOrigins(
-  segment: MappedSegment,
+  segment: RenderedFileSegment,
   { start, end }: { start: number; end: number },
-): MappedSegment['origins'] {
+): RenderedFileSegment['origins'] {
   if (segment.kind !== 'verbatim') return segment.origins
   const last = segment.origins.at(-1)!
   return buildOriginChain(segment.origins.slice(0, -1), createSpan(last.file, last.start + start, last.start + end))
@@ -125,7 +129,7 @@ export function toRenderedFile({ text, segments }: MappedText, path: string, dec
  * and returns whether it fits. A value that does not fit must be left unknown, because variables that refer to each
  * other twice double in size with every line.
  */
-export function createExpansionBudget({ text }: MappedText): (value: MappedText) => boolean {
+export function createInterpolationBudget({ text }: MappedText): (value: MappedText) => boolean {
   let remaining = 8000 + 20 * text.length
   return value => {
     if (remaining >= 0)

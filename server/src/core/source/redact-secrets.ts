@@ -131,7 +131,7 @@ const keyLength = 43
  * Replaces each key that was pasted into a name with dots and a hash below 1,000. The hash distinguishes two such names
  * without revealing the key.
  */
-export function redactKeysInName(name: string): string {
+export function redactWireGuardKeysInName(name: string): string {
   if (!name.includes('=')) return name
   const redactPart = (part: string) => {
     const key = findTrailingKey(part)

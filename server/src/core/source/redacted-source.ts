@@ -10,7 +10,7 @@ import type { SourceFile } from './source-file.ts'
 const plainExpressionPattern = /^[\w.,$%{}()\\\s]{1,60}$/
 
 /** Returns the redacted copy. It has the path of the source file, and every line and column stays the same. */
-export const redactAround = memoize((statement: RenderedFile): SourceFile => {
+export const redactAroundEmbeddedCql = memoize((statement: RenderedFile): SourceFile => {
   const { path, text } = statement.declaration.file
   let redacted = ''
   for (const { kind, origins } of statement.segments) {

@@ -10,7 +10,7 @@ import type { SourceFile } from './source-file.ts'
 import { createSpan, getSpanText, type Span } from './span.ts'
 import type { TextEdit } from './text-edit.ts'
 
-export interface MappedSegment {
+export interface RenderedFileSegment {
   /** The end offset in the rendered text. The next segment starts there. */
   readonly end: number
   /**
@@ -29,21 +29,21 @@ export interface MappedSegment {
 
 export interface RenderedFile extends SourceFile {
   /** Contiguous and in order. */
-  readonly segments: readonly MappedSegment[]
+  readonly segments: readonly RenderedFileSegment[]
   /** The service, resource or host that the file is rendered for. */
   readonly declaration: Span
   /** Set for a CQL statement that was extracted from a file that is not a script. */
-  readonly embedding?: Embedding
+  readonly embedding?: CqlEmbeddingKind
 }
 
 /** `program`: a string in source code. `notes`: prose, a terminal transcript, or a script for another product. */
-export type Embedding = 'program' | 'notes'
+export type CqlEmbeddingKind = 'program' | 'notes'
 
 export function isRendered(file: SourceFile): file is RenderedFile {
   return 'segments' in file
 }
 
-export function getEmbedding(file: SourceFile): Embedding | undefined {
+export function getEmbedding(file: SourceFile): CqlEmbeddingKind | undefined {
   return isRendered(file) ? file.embedding : undefined
 }
 
@@ -66,9 +66,9 @@ export interface RenderedFileBuilder {
 
 export function createRenderedFileBuilder(): RenderedFileBuilder {
   const texts: string[] = []
-  const segments: MappedSegment[] = []
+  const segments: RenderedFileSegment[] = []
   let end = 0
-  const add = (text: string, kind: MappedSegment['kind'], origins: MappedSegment['origins']) => {
+  const add = (text: string, kind: RenderedFileSegment['kind'], origins: RenderedFileSegment['origins']) => {
     if (text === '') return
     texts.push(text)
     end += text.length
@@ -90,7 +90,7 @@ export function createRenderedFileBuilder(): RenderedFileBuilder {
   }
 }
 
-function buildOriginChain(via: readonly Span[], last: Span): MappedSegment['origins'] {
+function buildOriginChain(via: readonly Span[], last: Span): RenderedFileSegment['origins'] {
   const [first, ...rest] = via
   return first ? [first, ...rest, last] : [last]
 }
@@ -114,7 +114,7 @@ export function isSameRenderedFile(a: RenderedFile, b: RenderedFile): boolean {
 function findSegment(
   { segments }: RenderedFile,
   offset: number,
-): { readonly segment?: MappedSegment; readonly start: number } {
+): { readonly segment?: RenderedFileSegment; readonly start: number } {
   let [low, high] = [0, segments.length - 1]
   while (low < high) {
     const middle = (low + high) >> 1

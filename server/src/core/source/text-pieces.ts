@@ -3,23 +3,23 @@
 import { LruCache, memoizeByText } from '../cache/lru-cache.ts'
 import { baseName } from './source-file.ts'
 
-export interface MappedPiece<V> {
+export interface ParsedTextPiece<V> {
   /** Equal pieces of different files share this string. */
   readonly text: string
   readonly value: V
 }
 
 /** Maps the pieces of the file at `path`. */
-export type PieceMapper<V> = (path: string, pieces: readonly string[]) => readonly MappedPiece<V>[]
+export type TextPieceMapper<V> = (path: string, pieces: readonly string[]) => readonly ParsedTextPiece<V>[]
 
 /** Exceeds the number of files that one host has. */
 const maxFileNames = 16
 
 /** Memoizes `compute` for pieces that total at most `maxCharacters`. */
-export function createPieceMapper<V>(maxCharacters: number, compute: (piece: string) => V): PieceMapper<V> {
-  const mapPiece = memoizeByText(maxCharacters, (text): MappedPiece<V> => ({ text, value: compute(text) }))
+export function createTextPieceMapper<V>(maxCharacters: number, compute: (piece: string) => V): TextPieceMapper<V> {
+  const mapPiece = memoizeByText(maxCharacters, (text): ParsedTextPiece<V> => ({ text, value: compute(text) }))
   // Comparing a piece with its counterpart in another file of the same name is much faster than hashing it.
-  const samples = new LruCache<string, readonly MappedPiece<V>[]>(maxFileNames)
+  const samples = new LruCache<string, readonly ParsedTextPiece<V>[]>(maxFileNames)
   return (path, pieces) => {
     const name = baseName(path)
     const sample = samples.get(name) ?? []
@@ -36,7 +36,7 @@ const [lineFeed, hashSign] = [10, 35]
  * Splits a text into pieces whose concatenation is the text. Each piece starts at the start of a line: a setting starts
  * with a letter, and the piece after it with `#` or a blank line.
  */
-export function splitIntoPieces(text: string): readonly string[] {
+export function splitIntoTextPieces(text: string): readonly string[] {
   const pieces: string[] = []
   let start = 0
   /** The end of the last line that belongs to the current setting. */

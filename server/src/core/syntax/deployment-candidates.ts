@@ -6,7 +6,7 @@
  * excludes them.
  */
 import { baseName } from '../source/source-file.ts'
-import { isOtherServerConfig } from './jvm/detection.ts'
+import { isOtherJvmServerConfig } from './jvm/detection.ts'
 
 const candidateNamePattern = /\.(?:ya?ml|ini|env|j2|erb|tmpl|tpl|template)$|^(?:\.env(?:\.[\w-]+)?|hosts|inventory)$/i
 /** Ansible directories whose files need no extension and often contain no keyword that identifies them. */
@@ -32,13 +32,13 @@ const variableFilePattern =
 const maxSupportFileLength = 1_000_000
 
 /** Returns whether a file may concern a cluster or a mesh, based on its path and text. */
-export function mayConcernNodes(path: string, text: string): boolean {
+export function mayConcernClusterOrMesh(path: string, text: string): boolean {
   const name = baseName(path)
   const hasKnownPath =
     ansibleDirectoryPattern.test(path) ||
     variableFilePattern.test(name) ||
     name.includes('rackdc') ||
-    isOtherServerConfig(path)
+    isOtherJvmServerConfig(path)
   const isVariableFile = text.length <= maxSupportFileLength && hasKnownPath
   return (
     isVariableFile ||

@@ -6,10 +6,18 @@
  */
 import { baseName, dirName } from '../source/source-file.ts'
 
-export type Encryption = 'ansible-vault' | 'git-crypt' | 'git-lfs' | 'git-annex' | 'sops' | 'pgp' | 'age' | 'openssl'
+export type FileEncryption =
+  | 'ansible-vault'
+  | 'git-crypt'
+  | 'git-lfs'
+  | 'git-annex'
+  | 'sops'
+  | 'pgp'
+  | 'age'
+  | 'openssl'
 
 /** The signature at the start of each kind of file. */
-const signatures: readonly (readonly [Encryption, RegExp])[] = [
+const signatures: readonly (readonly [FileEncryption, RegExp])[] = [
   ['ansible-vault', /^\$ANSIBLE_VAULT;/],
   ['git-crypt', /^\0GITCRYPT\0/],
   ['git-lfs', /^version https:\/\/(?:git-lfs|hawser)\.github\.com\//],
@@ -23,7 +31,7 @@ const signatures: readonly (readonly [Encryption, RegExp])[] = [
 /**
  * Returns the encryption or pointer format of a text, or undefined for plain text. Examines only the start of the text.
  */
-export function detectEncryption(text: string): Encryption | undefined {
+export function detectFileEncryption(text: string): FileEncryption | undefined {
   if (!/^[\s\ufeff]*[$\0v/{\-aSU]/.test(text.slice(0, 100))) return undefined
   const prefix = text.slice(0, 200).replace(/^[\s\ufeff]+/, '')
   return signatures.find(([, pattern]) => pattern.test(prefix))?.[0]
@@ -33,7 +41,7 @@ export function detectEncryption(text: string): Encryption | undefined {
  * Returns whether the name of an unreadable file identifies its kind with certainty. That is not the case for
  * `cassandra.yml` among Ansible variables, or for a `.conf` file that could belong to any program.
  */
-export function hasUnambiguousName(path: string): boolean {
+export function isFileKindCertainFromName(path: string): boolean {
   const name = baseName(path)
   if (/\.ya?ml$/i.test(name)) return name === 'cassandra.yaml' && !/(?:^|\/)(?:\w+_vars|vars|defaults)\//.test(path)
   if (!/\.conf$/i.test(name)) return true

@@ -7,24 +7,29 @@ import { stripTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { looksLikeCql } from './cql/detection.ts'
 import { parseCql } from './cql/parser.ts'
-import { candidatePrefixLength, hasCandidateExtension, isSqlOrText, mentionsSchema } from './cql/schema-candidates.ts'
+import {
+  hasSchemaCandidateExtension,
+  isSqlOrText,
+  maxSchemaSearchLength,
+  mentionsCqlSchema,
+} from './cql/schema-candidates.ts'
 import { isCqlScript } from './cql/script-detection.ts'
-import { mayConcernNodes, mayDeclareNodes } from './deployment-candidates.ts'
-import { detectEncryption, type Encryption, hasUnambiguousName } from './encrypted-file.ts'
+import { mayConcernClusterOrMesh, mayDeclareNodes } from './deployment-candidates.ts'
+import { detectFileEncryption, type FileEncryption, isFileKindCertainFromName } from './encrypted-file.ts'
 import { mayBeImageScript, parseImageScript } from './image-script.ts'
 import { isOtherProgramJvmOptions } from './jvm/detection.ts'
 import { parseEnvironmentScript } from './jvm/environment-script.ts'
 import { parseJvmOptions } from './jvm/jvm-options.ts'
 import type { ParsedFile } from './parsed-file.ts'
-import { parseProperties } from './properties/properties.ts'
+import { parseSnitchProperties } from './properties/properties.ts'
 import { isVendored } from './source-code/source-role.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
 import { parseWireGuard } from './wireguard/parser.ts'
-import type { BlockCache } from './yaml/block-cache.ts'
+import type { YamlBlockCache } from './yaml/block-cache.ts'
 import { parseCassandraYaml, parseForetellYaml } from './yaml/cassandra-yaml.ts'
 import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-detection.ts'
 
-export { candidatePrefixLength, mentionsSchema }
+export { maxSchemaSearchLength, mentionsCqlSchema }
 
 export type FileKind = ParsedFile['kind']
 
@@ -49,22 +54,22 @@ export function detectFileKindByName(path: string): FileKind | undefined {
 
 /** Returns whether a host must read a file, based on its path. */
 export function shouldReadFile(path: string): boolean {
-  return hasCandidateExtension(path) || detectFileKindByName(path) !== undefined || mayDeclareNodes(path)
+  return hasSchemaCandidateExtension(path) || detectFileKindByName(path) !== undefined || mayDeclareNodes(path)
 }
 
 /** Returns whether a file is read only because it may contain a schema. Hosts discard it unless it mentions one. */
 export function isSchemaCandidate(path: string): boolean {
   // `Dockerfile.txt` and `Dockerfile.py` are read in any case, as image scripts.
-  return hasCandidateExtension(path) && !mayBeImageScript(baseName(path))
+  return hasSchemaCandidateExtension(path) && !mayBeImageScript(baseName(path))
 }
 
 /** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
 export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
-  if (isSchemaCandidate(path)) return !mentionsSchema(path, file.text)
+  if (isSchemaCandidate(path)) return !mentionsCqlSchema(path, file.text)
   const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
-  return isUndecided && !mayConcernNodes(path, file.text)
+  return isUndecided && !mayConcernClusterOrMesh(path, file.text)
 }
 
 const wellKnownKinds: ReadonlySet<FileKind | undefined> = new Set<FileKind>([
@@ -90,25 +95,25 @@ export function isWellKnownConfigName(path: string): boolean {
 }
 
 /** Parses a file with the parser for its kind. Never fails. */
-export function parseFile(file: SourceFile, blockCache?: BlockCache): ParsedFile {
-  const encryption = detectEncryption(file.text)
+export function parseFile(file: SourceFile, blockCache?: YamlBlockCache): ParsedFile {
+  const encryption = detectFileEncryption(file.text)
   return encryption ? parseEncrypted(file, encryption) : parsePlainText(file, blockCache)
 }
 
 /**
  * Treats an encrypted file as an empty file of the kind that its name suggests, in which any setting may be present.
  */
-function parseEncrypted(file: SourceFile, encryption: Encryption): ParsedFile {
+function parseEncrypted(file: SourceFile, encryption: FileEncryption): ParsedFile {
   const kind = detectFileKindByName(file.path)
   const emptyFile = { path: file.path, text: '' }
-  const isNameUnambiguous = hasUnambiguousName(stripTemplateSuffix(file.path))
+  const isNameUnambiguous = isFileKindCertainFromName(stripTemplateSuffix(file.path))
   switch (isNameUnambiguous ? kind : undefined) {
     case 'cassandra-yaml':
       return { ...parseCassandraYaml(emptyFile), file, keysMayBeElsewhere: true, encryption }
     case 'rackdc':
     case 'topology':
       return {
-        ...parseProperties(emptyFile, kind as 'rackdc' | 'topology'),
+        ...parseSnitchProperties(emptyFile, kind as 'rackdc' | 'topology'),
         file,
         keysMayBeElsewhere: true,
         encryption,
@@ -131,14 +136,14 @@ function parseEncrypted(file: SourceFile, encryption: Encryption): ParsedFile {
   }
 }
 
-function parsePlainText(file: SourceFile, blockCache: BlockCache | undefined): ParsedFile {
+function parsePlainText(file: SourceFile, blockCache: YamlBlockCache | undefined): ParsedFile {
   switch (detectFileKindByName(file.path)) {
     case 'foretell-yaml':
       return parseForetellYaml(file)
     case 'rackdc':
-      return parseProperties(file, 'rackdc')
+      return parseSnitchProperties(file, 'rackdc')
     case 'topology':
-      return parseProperties(file, 'topology')
+      return parseSnitchProperties(file, 'topology')
     case 'cassandra-env':
       return parseEnvironmentScript(file)
     case 'jvm-options':
@@ -166,5 +171,5 @@ function parsePlainText(file: SourceFile, blockCache: BlockCache | undefined): P
 
 function isCqlScriptByContent(file: SourceFile): boolean {
   const path = stripTemplateSuffix(file.path)
-  return isSqlOrText(path) && !isVendored(path) && mentionsSchema(path, file.text) && isCqlScript(file.text)
+  return isSqlOrText(path) && !isVendored(path) && mentionsCqlSchema(path, file.text) && isCqlScript(file.text)
 }

@@ -37,7 +37,7 @@ export function parseImageScript(file: SourceFile): ParsedImageScript | undefine
   const isDockerfile = /dockerfile|containerfile/i.test(baseName(file.path))
   const text = file.text.slice(0, maxScanLength).replace(/^[ \t]*#.*$/gm, '')
   if (!/cassandra/i.test(text)) return undefined
-  const settings = new Set(findWrittenSettings(text))
+  const settings = new Set(findSettingsWrittenByScript(text))
   if (isDockerfile && officialImagePattern.test(text) && !/^[ \t]*ENTRYPOINT\b/im.test(text))
     for (const name of officialImageSettings) settings.add(name)
   if (!isDockerfile && settings.size === 0) return undefined
@@ -52,7 +52,7 @@ export function parseImageScript(file: SourceFile): ParsedImageScript | undefine
 }
 
 /** Returns the latest names of the cassandra.yaml settings that a script writes. */
-export function findWrittenSettings(script: string): ReadonlySet<string> {
+export function findSettingsWrittenByScript(script: string): ReadonlySet<string> {
   return new Set(writesYaml(script) ? findMentionedSettings(script) : [])
 }
 

@@ -4,11 +4,11 @@
  */
 import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedCql } from './cql/syntax-tree.ts'
-import type { Encryption } from './encrypted-file.ts'
+import type { FileEncryption } from './encrypted-file.ts'
 import type { ParsedImageScript } from './image-script.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from './jvm/jvm-options.ts'
 import type { MergeConflict } from './merge-conflict.ts'
-import type { ParsedProperties } from './properties/properties.ts'
+import type { ParsedSnitchProperties } from './properties/properties.ts'
 import type { ParsedWireGuard } from './wireguard/syntax-tree.ts'
 import type { YamlProblem } from './yaml/yaml-problem.ts'
 import type { YamlMapping } from './yaml/yaml-tree.ts'
@@ -16,7 +16,7 @@ import type { YamlMapping } from './yaml/yaml-tree.ts'
 export interface ParsedCassandraYaml {
   readonly kind: 'cassandra-yaml'
   readonly file: SourceFile
-  readonly encryption?: Encryption
+  readonly encryption?: FileEncryption
   /** Undefined if the file is empty, or if its top level is not a mapping (which `problems` then reports). */
   readonly root: YamlMapping | undefined
   /**
@@ -57,7 +57,7 @@ export interface UnrecognizedFile {
 
 export type ParsedFile = (
   | ParsedCassandraYaml
-  | ParsedProperties
+  | ParsedSnitchProperties
   | ParsedWireGuard
   | ParsedCql
   | ParsedJvmOptions
@@ -67,5 +67,5 @@ export type ParsedFile = (
   | UnrecognizedFile
 ) & {
   /** Set if the text is encrypted. The file's kind then comes from its name, and all of its content is unknown. */
-  readonly encryption?: Encryption
+  readonly encryption?: FileEncryption
 }

@@ -6,7 +6,7 @@ import { memoize } from '../cache/memoize.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { createSpan, type Located, located } from '../source/span.ts'
 
-export interface RingRow {
+export interface NodetoolRingRow {
   /** The address as printed. It includes the port with `-pp`, and is a host name with `-r`. */
   readonly address: string
   readonly token: Located<bigint>
@@ -16,7 +16,7 @@ export type TokenFile =
   /** The tokens of one node, in file order. Never empty. */
   | { readonly kind: 'tokens'; readonly tokens: readonly Located<bigint>[] }
   /** The ring as one node sees it. Never empty. */
-  | { readonly kind: 'ring'; readonly rows: readonly RingRow[] }
+  | { readonly kind: 'ring'; readonly rows: readonly NodetoolRingRow[] }
   /**
    * `reason` is a message for users that does not quote the file. `invalidLine` is the line number and span of the
    * first word that is not a token.
@@ -55,7 +55,7 @@ function splitLines(text: string): Line[] {
   return lines
 }
 
-function parseRingRow(file: SourceFile, { text, start }: Line): RingRow | undefined {
+function parseRingRow(file: SourceFile, { text, start }: Line): NodetoolRingRow | undefined {
   const words = text.trim().split(/\s+/)
   // The rack and load columns can contain spaces, so the row is recognized by the status and state between them.
   const statusIndex = words.findIndex(

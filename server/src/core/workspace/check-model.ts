@@ -12,13 +12,13 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import type { FileSubject } from '../model/file-subject.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import {
-  checkCluster,
-  checkFile,
-  checkKeyspace,
-  checkMesh,
-  checkNode,
-  checkProject,
-  checkTemplate,
+  runClusterRules,
+  runFileRules,
+  runKeyspaceRules,
+  runMeshRules,
+  runNodeRules,
+  runNodeTemplateRules,
+  runProjectConfigRules,
 } from './check-subjects.ts'
 import { createFileSubjects } from './file-subjects.ts'
 import { type CheckResult, finalizeFindings } from './finalize-findings.ts'
@@ -53,17 +53,18 @@ export function* checkModel(
   const allFiles = model.renderedFiles.length === 0 ? files : [...files, ...model.renderedFiles]
   add([...listParserErrorFindings(files), ...listDeploymentErrorFindings(model.deployments)])
   const subjects = createFileSubjects(model, allFiles, isolated, subjectCache)
-  for (const subject of subjects.values()) if (add(checkFile(subject))) yield 'checking files'
-  for (const node of model.nodes) if (add(checkNode(node))) yield 'checking nodes'
-  for (const node of model.templates) add([...checkNode(node), ...checkTemplate(node)])
+  for (const subject of subjects.values()) if (add(runFileRules(subject))) yield 'checking files'
+  for (const node of model.nodes) if (add(runNodeRules(node))) yield 'checking nodes'
+  for (const node of model.templates) add([...runNodeRules(node), ...runNodeTemplateRules(node)])
   const localCount = rawFindings.length
   const findingsByCluster: [Cluster, readonly RawFinding[]][] = []
-  if (!isolated) for (const cluster of model.clusters) findingsByCluster.push([cluster, yield* checkCluster(cluster)])
+  if (!isolated)
+    for (const cluster of model.clusters) findingsByCluster.push([cluster, yield* runClusterRules(cluster)])
   add(mergeClusterFindings(findingsByCluster, model.reportingClusters))
-  for (const keyspace of model.keyspaces) if (isolated || !keyspace.cluster) add(checkKeyspace(keyspace))
+  for (const keyspace of model.keyspaces) if (isolated || !keyspace.cluster) add(runKeyspaceRules(keyspace))
   if (!isolated) {
-    for (const mesh of model.meshes) add(checkMesh(mesh))
-    for (const project of model.projects) add(checkProject(project))
+    for (const mesh of model.meshes) add(runMeshRules(mesh))
+    for (const project of model.projects) add(runProjectConfigRules(project))
   }
   const names = createEntityResolver(model)
   const { configs, renderedFiles } = model

@@ -6,7 +6,7 @@
 import { lazy, memoize, memoizeGenerator } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
-import type { Pair } from '../changes/match-by-keys.ts'
+import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import type { Task } from '../control-flow/task.ts'
 import { createFinding } from '../findings/create-finding.ts'
 import type { RawFinding } from '../findings/finding.ts'
@@ -44,12 +44,12 @@ function getChecks<S extends RuleScope>(scope: S): readonly RuleCheck<S>[] {
   return checks as readonly RuleCheck<S>[]
 }
 
-export const checkFile = memoize((subject: FileSubject) => checkSubject('file', subject, subject.version))
-export const checkNode = memoize((node: Node) => {
+export const runFileRules = memoize((subject: FileSubject) => checkSubject('file', subject, subject.version))
+export const runNodeRules = memoize((node: Node) => {
   const findings = checkSubject('node', node, node.version)
   return isOtherProduct(node) ? dropSettingsFindings(findings) : findings
 })
-export const checkTemplate = memoize((template: Node) =>
+export const runNodeTemplateRules = memoize((template: Node) =>
   (template.role === 'template' ? (allRules as readonly AnyRule[]) : []).flatMap(rule =>
     rule.checkTemplate
       ? collectFindings(
@@ -61,7 +61,7 @@ export const checkTemplate = memoize((template: Node) =>
       : [],
   ),
 )
-export const checkTemplateEdit = memoize((edit: Pair<Node>) =>
+export const runTemplateEditRules = memoize((edit: BeforeAfter<Node>) =>
   edit.after.role !== 'template' || edit.before === edit.after
     ? noFindings
     : (allRules as readonly AnyRule[]).flatMap(rule =>
@@ -84,10 +84,10 @@ const dropSettingsFindings = (findings: readonly RawFinding[]) =>
   findings.filter(({ rule }) => !settingsRulePattern.test(rule))
 const isOtherProduct = (node: Node) =>
   node.yaml !== undefined && !node.version.stated && detectOtherProduct(node.yaml) !== undefined
-export const checkMesh = memoize((mesh: Mesh) => checkSubject('mesh', mesh, undefined))
-export const checkProject = memoize((subject: ProjectSubject) => checkSubject('foretell', subject, undefined))
-export const checkKeyspace = memoize((keyspace: Keyspace) => checkSubject('keyspace', keyspace, keyspace.version))
-export const checkChange = memoize((change: ChangedCluster) => checkSubject('change', change, change.after.version))
+export const runMeshRules = memoize((mesh: Mesh) => checkSubject('mesh', mesh, undefined))
+export const runProjectConfigRules = memoize((subject: ProjectSubject) => checkSubject('foretell', subject, undefined))
+export const runKeyspaceRules = memoize((keyspace: Keyspace) => checkSubject('keyspace', keyspace, keyspace.version))
+export const runChangeRules = memoize((change: ChangedCluster) => checkSubject('change', change, change.after.version))
 const checkDatacenter = memoize((datacenter: Datacenter) =>
   checkSubject('datacenter', datacenter, datacenter.cluster.version),
 )
@@ -96,7 +96,7 @@ const checkDatacenter = memoize((datacenter: Datacenter) =>
  * Checks a cluster with its datacenters and keyspaces. This is a task because cluster rules visit every node and
  * compute the failures that each keyspace tolerates.
  */
-export const checkCluster = memoizeGenerator(function* (cluster: Cluster): Task<readonly RawFinding[]> {
+export const runClusterRules = memoizeGenerator(function* (cluster: Cluster): Task<readonly RawFinding[]> {
   const findings: RawFinding[] = []
   const context: CheckContext<'cluster'> = {
     scope: 'cluster',
@@ -113,7 +113,7 @@ export const checkCluster = memoizeGenerator(function* (cluster: Cluster): Task<
     yield `checking datacenter ${datacenter.name}`
   }
   for (const keyspace of cluster.keyspaces) {
-    findings.push(...checkKeyspace(keyspace))
+    findings.push(...runKeyspaceRules(keyspace))
     yield `checking keyspace ${keyspace.name}`
   }
   return cluster.nodes.every(isOtherProduct) ? dropSettingsFindings(findings) : findings

@@ -6,20 +6,20 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
-import { type Comparison, compareModels } from '../changes/comparison.ts'
+import { compareModels, type ModelComparison } from '../changes/comparison.ts'
 import { findMovedFiles } from '../changes/moved-files.ts'
 import { subtractFindings } from '../findings/diff-findings.ts'
-import { createEntityResolver, type NameProvider } from '../findings/entity-names.ts'
+import { createEntityResolver, type EntityNameProvider } from '../findings/entity-names.ts'
 import type { Finding } from '../findings/finding.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { getNodeFilePaths } from '../model/node/node.ts'
-import { checkChange, checkTemplateEdit } from './check-subjects.ts'
+import { runChangeRules, runTemplateEditRules } from './check-subjects.ts'
 import { finalizeChangeFindings } from './finalize-findings.ts'
 import type { Snapshot } from './snapshot.ts'
 
 export interface RevisionComparison {
-  readonly comparison: Comparison
+  readonly comparison: ModelComparison
   /** The new findings in the later revision and the findings of the change rules, sorted by location. */
   readonly added: readonly Finding[]
   readonly fixed: readonly Finding[]
@@ -38,10 +38,10 @@ export function compareRevisions(before: Snapshot, after: Snapshot, today: strin
     comparison.clusters.flatMap(cluster => cluster.added.flatMap(node => [...getNodeFilePaths(node)])),
   )
   const stateFindings = subtractFindings(previous, current, ({ span }) => addedNodePaths.has(span.file.path))
-  const findingsByCluster = comparison.clusters.map(change => [change.after, checkChange(change)] as const)
+  const findingsByCluster = comparison.clusters.map(change => [change.after, runChangeRules(change)] as const)
   const changeFindings = [
     ...mergeClusterFindings(findingsByCluster, after.reportingClusters),
-    ...comparison.templates.flatMap(checkTemplateEdit),
+    ...comparison.templates.flatMap(runTemplateEditRules),
   ]
   const files = [...after.parsed.values()]
   const { configs } = after
@@ -53,7 +53,7 @@ export function compareRevisions(before: Snapshot, after: Snapshot, today: strin
 }
 
 /** Maps the entities of the earlier revision to their names in the later revision. */
-function mapToCurrentNames(comparison: Comparison, before: Snapshot, after: Snapshot): NameProvider {
+function mapToCurrentNames(comparison: ModelComparison, before: Snapshot, after: Snapshot): EntityNameProvider {
   const nodeNames = new Map(
     comparison.clusters.flatMap(change => change.nodes.map(pair => [pair.before, pair.after.name])),
   )

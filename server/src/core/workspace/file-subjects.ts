@@ -44,7 +44,7 @@ export function createFileSubjects(
 }
 
 /** Returns the subject for an edited version of its file, or undefined if the subject has spans in the old text. */
-export function withParsedFile(subject: FileSubject, parsed: ParsedFile): FileSubject | undefined {
+export function replaceSubjectFile(subject: FileSubject, parsed: ParsedFile): FileSubject | undefined {
   if (subject.parsed === parsed) return subject
   return subject.unreadableFiles?.length ? undefined : { ...subject, parsed }
 }

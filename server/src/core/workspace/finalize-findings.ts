@@ -6,14 +6,14 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
-import { isApplicable } from '../findings/applicability.ts'
-import { identifyFindings, listFindingEntityNames } from '../findings/create-finding.ts'
+import { isFindingApplicable } from '../findings/applicability.ts'
+import { createFindingsWithIds, listFindingEntityNames } from '../findings/create-finding.ts'
 import type { EntityResolver } from '../findings/entity-names.ts'
 import type { Finding, RawFinding } from '../findings/finding.ts'
-import { groupByCause } from '../findings/group-by-cause.ts'
+import { groupFindingsByCause } from '../findings/group-by-cause.ts'
 import { mapFindingToSource } from '../findings/map-to-source.ts'
 import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
-import { removeSuperseded } from '../findings/supersession.ts'
+import { removeSupersededFindings } from '../findings/supersession.ts'
 import { applyConfiguredBaseline, applySuppressions, type SuppressedFinding } from '../findings/suppressions.ts'
 import { isTestResource } from '../model/node/node-role.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
@@ -32,7 +32,7 @@ export interface CheckResult {
 }
 
 /** The inputs other than the findings. */
-export interface FinalizeContext {
+export interface FinalizeFindingsContext {
   /** The files whose suppression comments apply. */
   readonly files: readonly ParsedFile[]
   readonly configs: ProjectConfigIndex
@@ -51,15 +51,18 @@ export interface FinalizeContext {
 }
 
 /** Applies supersession and suppressions, groups the findings by cause, and sorts them by file, position and rule. */
-export function finalizeFindings(rawFindings: readonly RawFinding[], finalizeContext: FinalizeContext): CheckResult {
+export function finalizeFindings(
+  rawFindings: readonly RawFinding[],
+  finalizeContext: FinalizeFindingsContext,
+): CheckResult {
   const { files, configs, names, today, isolated, hasRenderedFiles, assumedPaths } = finalizeContext
   const { findings: allFindings, failedRules } = deduplicateInternalErrors(rawFindings)
   const relevant = filterUnexecutedSchemas(allFindings, files).filter(
-    finding => isWorthReporting(finding, configs) && isApplicable(finding, names),
+    finding => isWorthReporting(finding, configs) && isFindingApplicable(finding, names),
   )
   const readable = dropFindingsInUnreadableFiles(relevant)
   const mapped = hasRenderedFiles ? mapToWorkspaceFiles(readable, assumedPaths) : readable
-  const unsuperseded = removeSuperseded(deduplicateFindings(mapped), names)
+  const unsuperseded = removeSupersededFindings(deduplicateFindings(mapped), names)
   const scopes = listConfigScopes(files, configs)
   const context = {
     today,
@@ -72,7 +75,7 @@ export function finalizeFindings(rawFindings: readonly RawFinding[], finalizeCon
     .filter(finding => isWorthReporting(finding, configs))
     .sort((a, b) => compareByLocation(a, b))
   const getGroupScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
-  const named = identifyFindings(groupByCause(shown, names, getGroupScope), names)
+  const named = createFindingsWithIds(groupFindingsByCause(shown, names, getGroupScope), names)
   return {
     failedRules,
     findings: scopes
@@ -81,7 +84,7 @@ export function finalizeFindings(rawFindings: readonly RawFinding[], finalizeCon
     suppressed: applied.flatMap(({ suppressed }) =>
       suppressed.map(entry => ({
         ...entry,
-        finding: identifyFindings([{ occurrences: [entry.finding], sharedEntity: undefined }], names)[0]!,
+        finding: createFindingsWithIds([{ occurrences: [entry.finding], sharedEntity: undefined }], names)[0]!,
       })),
     ),
   }
@@ -94,17 +97,17 @@ export function finalizeFindings(rawFindings: readonly RawFinding[], finalizeCon
 export function finalizeChangeFindings(
   rawFindings: readonly RawFinding[],
   stateFindings: readonly Finding[],
-  { files, configs, names, today }: Pick<FinalizeContext, 'files' | 'configs' | 'names' | 'today'>,
+  { files, configs, names, today }: Pick<FinalizeFindingsContext, 'files' | 'configs' | 'names' | 'today'>,
 ): readonly Finding[] {
   const rules = new Set(rawFindings.map(({ rule }) => rule))
   const unsuperseded = new Set<RawFinding>(
-    removeSuperseded([...rawFindings, ...stateFindings.flatMap(({ occurrences }) => occurrences)], names),
+    removeSupersededFindings([...rawFindings, ...stateFindings.flatMap(({ occurrences }) => occurrences)], names),
   )
   const remaining = rawFindings.filter(
     finding => unsuperseded.has(finding) && getEmbedding(finding.span.file) !== 'notes',
   )
   const mapped = remaining.flatMap(finding => mapFindingToSource(finding, true))
-  const relevant = mapped.filter(finding => isWorthReporting(finding, configs) && isApplicable(finding, names))
+  const relevant = mapped.filter(finding => isWorthReporting(finding, configs) && isFindingApplicable(finding, names))
   const context = {
     today,
     isolated: false,
@@ -118,9 +121,10 @@ export function finalizeChangeFindings(
   const shownStateFindings = stateFindings.filter(({ occurrences }) =>
     occurrences.some(occurrence => unsuperseded.has(occurrence)),
   )
-  return [...shownStateFindings, ...identifyFindings(groupByCause(shown, names, getGroupScope), names)].sort((a, b) =>
-    compareByLocation(a, b),
-  )
+  return [
+    ...shownStateFindings,
+    ...createFindingsWithIds(groupFindingsByCause(shown, names, getGroupScope), names),
+  ].sort((a, b) => compareByLocation(a, b))
 }
 
 /**

@@ -2,11 +2,11 @@
 
 import { memoize } from '../cache/memoize.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
-import { isOtherServerConfig } from '../syntax/jvm/detection.ts'
+import { isOtherJvmServerConfig } from '../syntax/jvm/detection.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 export function ignoreForeignJvmOptions(files: readonly ParsedFile[]): readonly ParsedFile[] {
-  const folders = new Set(files.flatMap(({ file: { path } }) => (isOtherServerConfig(path) ? dirName(path) : [])))
+  const folders = new Set(files.flatMap(({ file: { path } }) => (isOtherJvmServerConfig(path) ? dirName(path) : [])))
   if (folders.size === 0) return files
   const isForeign = ({ kind, file }: ParsedFile) =>
     kind === 'jvm-options' &&

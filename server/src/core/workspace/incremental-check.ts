@@ -18,13 +18,13 @@ import type { SourceFile } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { CheckedModel } from './check-model.ts'
-import { checkFile, checkNode, checkTemplate } from './check-subjects.ts'
-import { withParsedFile } from './file-subjects.ts'
+import { runFileRules, runNodeRules, runNodeTemplateRules } from './check-subjects.ts'
+import { replaceSubjectFile } from './file-subjects.ts'
 import { finalizeFindings } from './finalize-findings.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 /** The result of the most recent check of the whole workspace. */
-export interface FullPass {
+export interface FullCheckResult {
   readonly model: Model
   readonly checked: CheckedModel
   readonly parsed: ReadonlyMap<string, ParsedFile>
@@ -33,7 +33,7 @@ export interface FullPass {
 }
 
 /** A file before and after an edit. */
-export interface EditedFile {
+export interface ParsedFileEdit {
   readonly before: ParsedFile
   readonly after: ParsedFile
 }
@@ -55,8 +55,8 @@ const incrementalKinds: ReadonlySet<ParsedFile['kind']> = new Set([
  * pass is needed, for example because the edit may change the kind of a file.
  */
 export function checkIncrementally(
-  lastPass: FullPass,
-  edited: readonly EditedFile[],
+  lastPass: FullCheckResult,
+  edited: readonly ParsedFileEdit[],
 ): ReadonlyMap<string, readonly FindingAtOccurrence[]> | undefined {
   const deploymentInputs = getDeploymentInputs(lastPass.model)
   if (
@@ -74,10 +74,10 @@ export function checkIncrementally(
   const localFindings = [
     ...files.flatMap(file => {
       const previousSubject = lastPass.checked.subjects.get(edited.find(({ after }) => after === file)?.before ?? file)
-      const subject = previousSubject && withParsedFile(previousSubject, file)
-      return subject ? checkFile(subject) : []
+      const subject = previousSubject && replaceSubjectFile(previousSubject, file)
+      return subject ? runFileRules(subject) : []
     }),
-    ...pairs.flatMap(({ updated }) => [...checkNode(updated!), ...checkTemplate(updated!)]),
+    ...pairs.flatMap(({ updated }) => [...runNodeRules(updated!), ...runNodeTemplateRules(updated!)]),
   ]
   const toPreviousEntity = createEntityMapper(edited, pairs as readonly ChangedNode[])
   const mapSpan = createSpanMapper(edited)
@@ -183,7 +183,7 @@ function findOwners({ nodes, templates }: Model, path: string): readonly Node[] 
   return [...indexNodesByFile(nodes)(path), ...indexNodesByFile(templates)(path)]
 }
 
-function applyEditsToNode(node: Node, edited: readonly EditedFile[]): Node | undefined {
+function applyEditsToNode(node: Node, edited: readonly ParsedFileEdit[]): Node | undefined {
   let updated = node.deployed ? undefined : node
   for (const { before, after } of edited) updated = updated && replaceNodeFile(updated, before, after)
   return updated
@@ -198,7 +198,10 @@ interface ChangedNode {
  * Returns a function that maps an entity to its object in the last pass. Other findings refer to the old objects, and
  * supersession and finding names depend on them.
  */
-function createEntityMapper(edited: readonly EditedFile[], nodes: readonly ChangedNode[]): (entity: Entity) => Entity {
+function createEntityMapper(
+  edited: readonly ParsedFileEdit[],
+  nodes: readonly ChangedNode[],
+): (entity: Entity) => Entity {
   const previousNodes = new Map(nodes.map(({ node, updated }) => [updated, node]))
   const previousFiles = new Map<unknown, ParsedFile>(
     edited.flatMap(({ before, after }) => [
@@ -222,7 +225,7 @@ function createEntityMapper(edited: readonly EditedFile[], nodes: readonly Chang
  * Returns a function that maps spans to the new text of the edited files. A span in the changed region covers the whole
  * region.
  */
-function createSpanMapper(edited: readonly EditedFile[]): (span: Span) => Span {
+function createSpanMapper(edited: readonly ParsedFileEdit[]): (span: Span) => Span {
   const mappers = new Map(
     edited.map(({ before, after }) => [before.file, createFileSpanMapper(before.file, after.file)]),
   )

@@ -17,7 +17,7 @@ import { baseName } from '../source/source-file.ts'
 import { createSpan, type Span } from '../source/span.ts'
 import type { ParsedFile, UnrecognizedFile } from '../syntax/parsed-file.ts'
 
-export const failedRuleId = 'internal/rule-failed'
+export const internalErrorRuleId = 'internal/rule-failed'
 
 /** Creates the finding that reports an exception in a rule. */
 export function createRuleErrorFinding(
@@ -28,7 +28,7 @@ export function createRuleErrorFinding(
 ): RawFinding {
   return {
     ...createFinding(rule, createInternalErrorViolation(`rule ${rule.id}`, error, span), entities),
-    rule: failedRuleId,
+    rule: internalErrorRuleId,
   }
 }
 
@@ -50,13 +50,13 @@ export function listDeploymentErrorFindings(deployments: readonly Deployment[]):
       readError.error instanceof TooManyNodesError
         ? createTooManyNodesViolation(scope, maxDeclaredNodes, span)
         : createInternalErrorViolation(`reader of ${scope}`, readError.error, span)
-    return { ...createFinding(parserPseudoRule, violation, [fileEntity(span.file)]), rule: failedRuleId }
+    return { ...createFinding(parserPseudoRule, violation, [fileEntity(span.file)]), rule: internalErrorRuleId }
   })
 }
 
 function createParserErrorFinding({ file, error }: UnrecognizedFile): RawFinding {
   const violation = createInternalErrorViolation(`reader of ${baseName(file.path)}`, error, createSpan(file, 0, 0))
-  return { ...createFinding(parserPseudoRule, violation, [fileEntity(file)]), rule: failedRuleId }
+  return { ...createFinding(parserPseudoRule, violation, [fileEntity(file)]), rule: internalErrorRuleId }
 }
 
 /** Returns the span at which a subject starts. */
@@ -81,7 +81,7 @@ export function deduplicateInternalErrors(findings: readonly RawFinding[]): {
 } {
   const failedRules = new Set<string>()
   const kept = findings.filter(({ rule, cause = '' }) => {
-    if (rule !== failedRuleId) return true
+    if (rule !== internalErrorRuleId) return true
     const isNew = !failedRules.has(cause)
     failedRules.add(cause)
     return isNew

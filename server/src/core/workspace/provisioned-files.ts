@@ -7,7 +7,7 @@ import { memoizeByKey } from '../cache/memoize.ts'
 import {
   type ProvisioningScript,
   parseProvisioningScript,
-  type Substitution,
+  type SedOrPerlSubstitution,
 } from '../deployments/provisioning-script.ts'
 import { isLoopback, normalizeIpAddress } from '../ip/ip-network.ts'
 import { findSeedsScalar } from '../model/node/identity-settings.ts'
@@ -104,7 +104,7 @@ function findAction(script: ScriptInWorkspace, path: string, identity: Identity,
     ? script.referencedYamls.has(path) && isOnlyYaml
     : script.referencedYamls.has(path) || isOnlyYaml
   const lines = hasOwnAddress ? addressLines : `${addressLines}\n${seedLine}`
-  const changesIdentity = ({ literal, isVariable }: Substitution) =>
+  const changesIdentity = ({ literal, isVariable }: SedOrPerlSubstitution) =>
     isVariable && literal.length >= minSearchLength && lines.includes(literal)
   if (isTarget && script.substitutions.some(changesIdentity)) return 'fills'
   return script.sharedYamls.has(path) && !hasOwnAddress ? 'shares' : undefined

@@ -27,7 +27,7 @@ export function listConfigurationPaths({ parsed, deployments }: Pick<Snapshot, '
 }
 
 /** Counts the files, nodes and clusters that were checked. */
-export function countChecked(snapshot: Pick<Snapshot, 'parsed' | 'deployments' | 'clusters'>) {
+export function countCheckedSubjects(snapshot: Pick<Snapshot, 'parsed' | 'deployments' | 'clusters'>) {
   const { clusters } = snapshot
   return {
     files: listConfigurationPaths(snapshot).length,

@@ -19,7 +19,7 @@ import { createEmptyProjectConfig, getProjectConfig } from '../model/project-con
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import {
   createProjectConfigIndex,
-  createSingleConfigIndex,
+  createSingleProjectConfigIndex,
   type ProjectConfigIndex,
 } from '../model/project-config/project-config-index.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
@@ -27,12 +27,12 @@ import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import { compareStrings } from '../strings/compare-strings.ts'
 import { isIrrelevantFile, isSchemaCandidate, parseFile } from '../syntax/file-kind.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
-import { type BlockCache, createBlockCache } from '../syntax/yaml/block-cache.ts'
+import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
 import { type CheckedModel, checkModel } from './check-model.ts'
 import { ignoreForeignJvmOptions } from './foreign-jvm-options.ts'
 import { applyImageScripts } from './image-files.ts'
-import { checkIncrementally, type FullPass } from './incremental-check.ts'
+import { checkIncrementally, type FullCheckResult } from './incremental-check.ts'
 import { isExcludedByConfig, listReferencedPaths } from './project-config-file.ts'
 import { applyProvisioningScripts } from './provisioned-files.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -66,7 +66,7 @@ const emptyConfig = createEmptyProjectConfig()
  */
 export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemory = false): Workspace {
   const files = new Map<string, SourceFile>()
-  const blocks = createBlockCache(saveMemory ? 8 : 1500)
+  const blocks = createYamlBlockCache(saveMemory ? 8 : 1500)
   const caches: WorkspaceCaches = {
     parse: memoize(file => parseSafely(file, blocks)),
     model: createModelCaches(),
@@ -104,7 +104,7 @@ export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemor
 }
 
 /** Checks whether a file is source code, SQL or text that mentions no schema. A host need not keep such a file. */
-export function isUnrelatedCandidate(file: SourceFile): boolean {
+export function isNonSchemaCandidate(file: SourceFile): boolean {
   return isSchemaCandidate(file.path) && isIrrelevantFile(file)
 }
 
@@ -113,7 +113,7 @@ const mayBeTokenFile = ({ path }: SourceFile): boolean => path.toLowerCase().end
 
 /** Tracks the last full pass and the edits made since then. */
 function createEditTracker() {
-  let lastPass: FullPass | undefined
+  let lastPass: FullCheckResult | undefined
   const edited = new Map<string, SourceFile>()
   let changeCount = 0
   return {
@@ -121,7 +121,7 @@ function createEditTracker() {
      * Returns a callback that records the pass of a snapshot taken now. The pass is discarded if the workspace changes
      * before it completes.
      */
-    createPassRecorder(): (pass: FullPass) => void {
+    createPassRecorder(): (pass: FullCheckResult) => void {
       const initialCount = changeCount
       return pass => {
         if (initialCount !== changeCount) return
@@ -175,7 +175,7 @@ function takeSnapshot(
   files: readonly SourceFile[],
   options: WorkspaceOptions,
   caches: WorkspaceCaches,
-  onChecked: (pass: FullPass) => void,
+  onChecked: (pass: FullCheckResult) => void,
 ): CheckableSnapshot {
   const sorted = [...files].sort((a, b) => compareStrings(a.path, b.path))
   const parsed = sorted.map(caches.parse)
@@ -289,7 +289,7 @@ function editFiles(files: readonly SourceFile[], edits: readonly TextEdit[]): re
 }
 
 /** Parses a file. An exception is a bug in Foretell: it affects only this file, and it is reported as a finding. */
-function parseSafely(file: SourceFile, blockCache: BlockCache): ParsedFile {
+function parseSafely(file: SourceFile, blockCache: YamlBlockCache): ParsedFile {
   try {
     return parseFile(file, blockCache)
   } catch (error) {
@@ -306,8 +306,8 @@ function buildConfigIndex(
   config: ParsedForetellYaml | undefined,
   { isolated }: WorkspaceOptions,
 ): ProjectConfigIndex {
-  if (config) return createSingleConfigIndex(getProjectConfig(config))
-  if (isolated) return createSingleConfigIndex(emptyConfig)
+  if (config) return createSingleProjectConfigIndex(getProjectConfig(config))
+  if (isolated) return createSingleProjectConfigIndex(emptyConfig)
   const candidates = files
     .filter((file): file is ParsedForetellYaml => file.kind === 'foretell-yaml')
     .filter(({ file }) => baseName(file.path) === 'foretell.yaml')

@@ -3,14 +3,14 @@
  * their route classes, and converts unit numbers to names.
  */
 
-import { formatTunnelName, getTunnelEnds, getTunnelKey } from '../network/reachability.ts'
-import type { RouteClasses } from '../network/route-classes.ts'
-import type { PlacementPart } from '../replicas/replica-placement.ts'
+import { formatTunnelName, getTunnelEnds, getTunnelId } from '../network/reachability.ts'
+import type { RouteEquivalenceClasses } from '../network/route-classes.ts'
+import type { ReplicaPlacementPart } from '../replicas/replica-placement.ts'
 import { type ClusterTopology, compareCodeUnits } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 import { maxCountedSets } from './distinct-set-counter.ts'
 import type { FailureUnitKind } from './failure-units.ts'
-import type { PathQuery, PatternReplica } from './path-coordinators.ts'
+import type { CutSetPatternReplica, NetworkCutSetQuery } from './path-coordinators.ts'
 import { getPatternReplicas, type ReplicaPattern } from './replica-patterns.ts'
 
 /** A replica pattern and its cut sets, as unit numbers. */
@@ -31,9 +31,9 @@ export interface NamedCutSets {
  * pattern.
  */
 export function expandCutSets(
-  { topology, classes, kind }: PathQuery,
+  { topology, classes, kind }: NetworkCutSetQuery,
   patternSets: readonly PatternCutSets[],
-  placement: { readonly ring: TokenRing; readonly parts: readonly PlacementPart[] } | undefined,
+  placement: { readonly ring: TokenRing; readonly parts: readonly ReplicaPlacementPart[] } | undefined,
 ): NamedCutSets {
   const formatUnit = createUnitFormatter(topology, classes, kind)
   const namedSets = new Map<string, readonly string[]>()
@@ -65,7 +65,7 @@ function sortSets(sets: ReadonlyMap<string, readonly string[]>): readonly (reado
 /**
  * Returns whether a unit is the same for every replica set of a pattern, because none of its hosts is interchangeable.
  */
-export function isFixedUnit({ topology, classes, kind }: PathQuery, unit: number): boolean {
+export function isFixedFailureUnit({ topology, classes, kind }: NetworkCutSetQuery, unit: number): boolean {
   if (kind === 'racks' || kind === 'datacenters') return true
   const hosts = kind === 'tunnels' ? getTunnelEnds(classes.network.hosts.length, unit) : [unit]
   return hosts.every(host => host >= topology.nodes.length || classes.members[classes.classByNode[host]!]!.length === 1)
@@ -73,13 +73,13 @@ export function isFixedUnit({ topology, classes, kind }: PathQuery, unit: number
 
 /** Builds the permutation of nodes within route classes that maps one replica set to another with the same pattern. */
 function buildPermutation(
-  classes: RouteClasses,
-  from: readonly PatternReplica[],
-  to: readonly PatternReplica[],
+  classes: RouteEquivalenceClasses,
+  from: readonly CutSetPatternReplica[],
+  to: readonly CutSetPatternReplica[],
 ): (host: number) => number {
   const permutation = new Map<number, number>()
   const taken = new Set<number>()
-  const getKey = ({ node, isFull }: PatternReplica) => classes.classByNode[node]! * 2 + Number(isFull)
+  const getKey = ({ node, isFull }: CutSetPatternReplica) => classes.classByNode[node]! * 2 + Number(isFull)
   const unmatched = [...to]
   for (const replica of from) {
     const index = unmatched.findIndex(candidate => getKey(candidate) === getKey(replica))
@@ -99,7 +99,7 @@ function buildPermutation(
 
 function createUnitFormatter(
   topology: ClusterTopology,
-  { network }: RouteClasses,
+  { network }: RouteEquivalenceClasses,
   kind: FailureUnitKind,
 ): (unit: number, permute: (host: number) => number) => string {
   const { hosts } = network
@@ -107,7 +107,7 @@ function createUnitFormatter(
     case 'tunnels':
       return (tunnel, permute) => {
         const [a, b] = getTunnelEnds(hosts.length, tunnel)
-        return formatTunnelName(hosts, getTunnelKey(hosts.length, permute(a), permute(b)))
+        return formatTunnelName(hosts, getTunnelId(hosts.length, permute(a), permute(b)))
       }
     case 'racks':
       return rack => `${topology.datacenters[topology.racks[rack]!.datacenter]}/${topology.racks[rack]!.name}`

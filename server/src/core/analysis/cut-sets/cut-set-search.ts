@@ -10,22 +10,22 @@
  * A coordinator must reach `needed` of these replicas. The path to a replica is the list of units whose failure cuts it
  * off. An empty path never fails.
  */
-export interface PathThreshold {
+export interface ReplicaReachabilityRequirement {
   readonly paths: readonly (readonly number[])[]
   readonly needed: number
 }
 
-export interface PathCoordinator {
+export interface CutSetCoordinator {
   /** The unit that the coordinator fails with, or -1 if it never fails. */
   readonly ownUnit: number
   /** The coordinator can serve the request while all of these are met. */
-  readonly thresholds: readonly PathThreshold[]
+  readonly thresholds: readonly ReplicaReachabilityRequirement[]
   /** The coordinator is used only when all other coordinators are down. */
   readonly isFallback?: boolean
 }
 
 /** The remaining number of steps, shared by all searches that contribute to one result. */
-export interface SearchBudget {
+export interface CutSetSearchBudget {
   remaining: number
 }
 
@@ -37,21 +37,21 @@ export type CutSetSearchResult =
   | { readonly kind: 'unfinished'; readonly atLeast: number }
 
 interface SearchState {
-  readonly coordinators: readonly PathCoordinator[]
+  readonly coordinators: readonly CutSetCoordinator[]
   /** For each threshold, the result of `computeMaxCuts`. */
-  readonly maxCuts: ReadonlyMap<PathThreshold, readonly number[]>
+  readonly maxCuts: ReadonlyMap<ReplicaReachabilityRequirement, readonly number[]>
   readonly failed: Set<number>
   /** Units that this branch skips, because an earlier branch already visited all sets that contain them. */
   readonly excluded: Set<number>
   readonly sets: number[][]
-  readonly budget: SearchBudget
+  readonly budget: CutSetSearchBudget
 }
 
 /** Finds all cut sets of the smallest size, if that size is at most `limit`. */
 export function searchCutSets(
-  coordinators: readonly PathCoordinator[],
+  coordinators: readonly CutSetCoordinator[],
   limit: number,
-  budget: SearchBudget,
+  budget: CutSetSearchBudget,
 ): CutSetSearchResult {
   const search: SearchState = {
     coordinators,
@@ -77,7 +77,7 @@ export function searchCutSets(
   return size > units.size ? { kind: 'never' } : { kind: 'unfinished', atLeast: size }
 }
 
-function collectUnits(coordinators: readonly PathCoordinator[]): ReadonlySet<number> {
+function collectUnits(coordinators: readonly CutSetCoordinator[]): ReadonlySet<number> {
   const units = new Set<number>()
   for (const { ownUnit, thresholds } of coordinators) {
     if (ownUnit >= 0) units.add(ownUnit)
@@ -91,13 +91,13 @@ function collectUnits(coordinators: readonly PathCoordinator[]): ReadonlySet<num
  * because the other coordinators decide once it is down.
  */
 function isUncuttable(search: SearchState, units: ReadonlySet<number>): boolean {
-  const canServe = (coordinator: PathCoordinator) =>
+  const canServe = (coordinator: CutSetCoordinator) =>
     coordinator.thresholds.every(({ paths, needed }) => countIntactPaths(paths, units) >= needed)
   const permanent = search.coordinators.filter(({ ownUnit, isFallback }) => ownUnit < 0 && !isFallback)
   return permanent.some(canServe) || (search.coordinators.length > 0 && search.coordinators.every(canServe))
 }
 
-function countIntactPaths(paths: PathThreshold['paths'], failed: ReadonlySet<number>): number {
+function countIntactPaths(paths: ReplicaReachabilityRequirement['paths'], failed: ReadonlySet<number>): number {
   let intact = 0
   for (const path of paths) if (!isCut(path, failed)) intact++
   return intact
@@ -109,7 +109,7 @@ function isCut(path: readonly number[], failed: ReadonlySet<number>): boolean {
 }
 
 /** Returns prefix sums: entry k is an upper bound on the number of paths that any k units can cut. */
-function computeMaxCuts({ paths }: PathThreshold): readonly number[] {
+function computeMaxCuts({ paths }: ReplicaReachabilityRequirement): readonly number[] {
   const weights = new Map<number, number>()
   for (const path of paths) for (const unit of path) weights.set(unit, (weights.get(unit) ?? 0) + 1)
   const sums = [0]
@@ -135,7 +135,10 @@ function computeLowerBound(search: SearchState): number {
   return Math.max(minCost, forcedCost)
 }
 
-function boundThresholdCut({ failed, excluded, maxCuts, budget }: SearchState, threshold: PathThreshold): number {
+function boundThresholdCut(
+  { failed, excluded, maxCuts, budget }: SearchState,
+  threshold: ReplicaReachabilityRequirement,
+): number {
   let intact = 0
   let cuttable = 0
   budget.remaining -= threshold.paths.length
@@ -154,21 +157,21 @@ function boundThresholdCut({ failed, excluded, maxCuts, budget }: SearchState, t
  * Finds the first coordinator that can serve the request. If all coordinators are down, all are considered, because
  * having no coordinator does not count as a cut here.
  */
-function findServingCoordinator({ coordinators, failed, budget }: SearchState): PathCoordinator | undefined {
-  const canServe = ({ thresholds }: PathCoordinator) =>
+function findServingCoordinator({ coordinators, failed, budget }: SearchState): CutSetCoordinator | undefined {
+  const canServe = ({ thresholds }: CutSetCoordinator) =>
     thresholds.every(({ paths, needed }) => {
       budget.remaining -= paths.length
       return countIntactPaths(paths, failed) >= needed
     })
   const live = coordinators.filter(({ ownUnit }) => ownUnit < 0 || !failed.has(ownUnit))
   const isMatch = live.some(({ isFallback }) => !isFallback)
-    ? (coordinator: PathCoordinator) => !coordinator.isFallback && canServe(coordinator)
+    ? (coordinator: CutSetCoordinator) => !coordinator.isFallback && canServe(coordinator)
     : canServe
   return (live.length > 0 ? live : coordinators).find(isMatch)
 }
 
 /** Lists the coordinator's own unit and the units on its intact paths. Every cut set contains one of them. */
-function listBranchUnits({ ownUnit, thresholds }: PathCoordinator, failed: ReadonlySet<number>): ReadonlySet<number> {
+function listBranchUnits({ ownUnit, thresholds }: CutSetCoordinator, failed: ReadonlySet<number>): ReadonlySet<number> {
   const candidates = new Set(ownUnit >= 0 ? [ownUnit] : [])
   const intactPaths = thresholds.flatMap(({ paths }) => paths.filter(path => !isCut(path, failed)))
   for (const path of intactPaths) for (const unit of path) candidates.add(unit)

@@ -10,13 +10,13 @@ import {
   type RingReplication,
 } from '../ring/cluster-topology.ts'
 import {
+  type FailureUnitQuery,
   getFailureUnits,
-  type HostUnitKind,
   isDatacenterCounted,
   type MinimalCutSets,
+  type NodeFailureUnitKind,
   nameCutSets,
   type ReplicaThreshold,
-  type UnitQuery,
 } from './failure-units.ts'
 import type { CutCondition } from './replica-matrix.ts'
 import { findUnitCutSets } from './unit-cut-sets.ts'
@@ -28,7 +28,10 @@ import { findUnitCutSets } from './unit-cut-sets.ts'
  * - Racks: exact if every token assignment puts the same number of replicas on each rack.
  * - Datacenters: exact with NetworkTopologyStrategy.
  */
-export function findCutSetsWithoutTokens(query: UnitQuery, thresholds: readonly ReplicaThreshold[]): MinimalCutSets {
+export function findCutSetsWithoutTokens(
+  query: FailureUnitQuery,
+  thresholds: readonly ReplicaThreshold[],
+): MinimalCutSets {
   const cutSets = findReplicaCutSets(query, thresholds)
   const fullThreshold = thresholds.find(threshold => threshold.fullOnly)
   if (!fullThreshold || cutSets.size === 0) return cutSets
@@ -48,7 +51,7 @@ export function findCutSetsWithoutTokens(query: UnitQuery, thresholds: readonly 
 }
 
 /** Counts the full replicas per range that count toward the threshold. */
-function countFullReplicas({ topology, replication }: UnitQuery, threshold: ReplicaThreshold): number {
+function countFullReplicas({ topology, replication }: FailureUnitQuery, threshold: ReplicaThreshold): number {
   const countFull = ({ total, transient }: ReplicationFactor, nodeCount: number) => {
     const placed = Math.min(total, nodeCount)
     // If there are fewer nodes than the RF, the missing replicas are transient ones.
@@ -64,7 +67,7 @@ function countFullReplicas({ topology, replication }: UnitQuery, threshold: Repl
     )
 }
 
-function findReplicaCutSets(query: UnitQuery, thresholds: readonly ReplicaThreshold[]): MinimalCutSets {
+function findReplicaCutSets(query: FailureUnitQuery, thresholds: readonly ReplicaThreshold[]): MinimalCutSets {
   const { topology, replication, kind } = query
   const replicaCounts = topology.datacenters.map((name, datacenter) =>
     Math.min(getDatacenterRf(replication, name), topology.ownersByDatacenter[datacenter]!.length),
@@ -96,7 +99,7 @@ function findReplicaCutSets(query: UnitQuery, thresholds: readonly ReplicaThresh
 
 /** Finds the cut sets when every range has the same number of replicas in each unit as `row`. */
 function findRowCutSets(
-  query: UnitQuery,
+  query: FailureUnitQuery,
   row: readonly number[],
   thresholds: readonly ReplicaThreshold[],
 ): MinimalCutSets {
@@ -182,7 +185,7 @@ function findFixedRow(
   topology: ClusterTopology,
   replication: RingReplication,
   replicaCounts: readonly number[],
-  kind: HostUnitKind,
+  kind: NodeFailureUnitKind,
 ): readonly number[] | undefined {
   const row: number[] = []
   for (let datacenter = 0; datacenter < topology.datacenters.length; datacenter++) {
@@ -207,7 +210,7 @@ function findFixedRow(
 }
 
 /** SimpleStrategy ignores racks and datacenters, so any nodes can be the replicas of a range. */
-function findSimpleStrategyCutSets(query: UnitQuery, thresholds: readonly ReplicaThreshold[]): MinimalCutSets {
+function findSimpleStrategyCutSets(query: FailureUnitQuery, thresholds: readonly ReplicaThreshold[]): MinimalCutSets {
   const { topology, replication, kind } = query
   const nodeCount = topology.ownersByDatacenter.flat().length
   const replicaCount = Math.min(getDatacenterRf(replication, ''), nodeCount)
@@ -241,7 +244,7 @@ function findSimpleStrategyCutSets(query: UnitQuery, thresholds: readonly Replic
 
 /** Returns the minimum number of units that contain `nodeCount` nodes. Only counts the datacenter `scope`, if given. */
 function countUnitsContaining(
-  { topology, kind, clientDatacenter }: UnitQuery,
+  { topology, kind, clientDatacenter }: FailureUnitQuery,
   scope: number | undefined,
   nodeCount: number,
 ): number {

@@ -11,7 +11,7 @@ import type { SimulatedCluster } from '../failure/simulated-cluster.ts'
 import { boundReplicasPerRack } from '../failure/token-free-bounds.ts'
 import { noFailure } from '../network/reachability.ts'
 import type { CoordinatorClass } from '../requests/range-evaluation.ts'
-import { isForwardedWrite, type Requirement } from '../requests/request-requirements.ts'
+import { isForwardedWrite, type RequestRequirement } from '../requests/request-requirements.ts'
 import { countNeededReplicas } from '../requests/request-result.ts'
 import { type ClusterTopology, getDatacenterRf, type RingReplication } from '../ring/cluster-topology.ts'
 import {
@@ -25,7 +25,7 @@ interface LowerBoundQuery {
   readonly cluster: SimulatedCluster
   readonly replication: RingReplication
   readonly clientDatacenter: string
-  readonly requirements: readonly Requirement[]
+  readonly requirements: readonly RequestRequirement[]
 }
 
 /** Returns 0 if nothing can be proven. The bound only applies to networks without gateways. */

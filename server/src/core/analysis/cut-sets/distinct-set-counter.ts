@@ -7,13 +7,13 @@
 export const maxCountedSets = 100_000
 
 /** Adds a set, encoded as an integer below `keyCount`, and returns the number of distinct sets added so far. */
-export type DistinctCounter = (key: number) => number
+export type DistinctSetCounter = (key: number) => number
 
 /**
  * Uses a bitmap if the keys are small. Otherwise uses a hash table with linear probing, which stores up to one key more
  * than `maxCountedSets`.
  */
-export function createDistinctCounter(keyCount: number): DistinctCounter {
+export function createDistinctCutSetCounter(keyCount: number): DistinctSetCounter {
   let count = 0
   if (keyCount <= 1 << 22) {
     const seen = new Uint8Array(keyCount)
@@ -42,7 +42,7 @@ export function createDistinctCounter(keyCount: number): DistinctCounter {
  * Encodes sets of a fixed size as integers below `keyCount`. The key of a set is `encodePrefix`, which reads all units
  * but the last, plus the last unit.
  */
-export interface SetEncoder {
+export interface CutSetEncoder {
   readonly keyCount: number
   readonly encodePrefix: (units: ArrayLike<number>) => number
 }
@@ -51,7 +51,7 @@ export interface SetEncoder {
  * Encodes a set as a number in base `unitCount`. If that would exceed the safe integers, the prefixes are numbered in
  * order of appearance instead.
  */
-export function createSetEncoder(unitCount: number, size: number): SetEncoder {
+export function createCutSetEncoder(unitCount: number, size: number): CutSetEncoder {
   const keyCount = unitCount ** size
   if (keyCount < 2 ** 53)
     return {

@@ -5,8 +5,8 @@
 
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { refinePartition } from '../replicas/range-states.ts'
-import { getPlacementParts, type PlacementPart } from '../replicas/replica-placement.ts'
-import type { Requirement } from '../requests/request-requirements.ts'
+import { getPlacementParts, type ReplicaPlacementPart } from '../replicas/replica-placement.ts'
+import type { RequestRequirement } from '../requests/request-requirements.ts'
 import { countNeededReplicas } from '../requests/request-result.ts'
 import { type ClusterTopology, compareCodeUnits, type RingReplication } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
@@ -17,7 +17,7 @@ import { findUnitCutSets } from './unit-cut-sets.ts'
 export const failureUnitKinds = ['nodes', 'racks', 'datacenters', 'tunnels', 'gateways'] as const
 export type FailureUnitKind = (typeof failureUnitKinds)[number]
 /** The kinds of failure unit that consist of Cassandra nodes. */
-export type HostUnitKind = 'nodes' | 'racks' | 'datacenters'
+export type NodeFailureUnitKind = 'nodes' | 'racks' | 'datacenters'
 
 /** The cut sets of the smallest size, for one request and one kind of failure unit. */
 export interface MinimalCutSets {
@@ -57,21 +57,23 @@ export function isDatacenterCounted({ datacenter, emptyDatacenters }: ReplicaThr
 }
 
 /** A keyspace's replication, and the kind of unit that fails. */
-export interface UnitQuery {
+export interface FailureUnitQuery {
   readonly topology: ClusterTopology
   readonly replication: RingReplication
-  readonly kind: HostUnitKind
+  readonly kind: NodeFailureUnitKind
   /** This datacenter is not a failure unit. */
   readonly clientDatacenter: string
 }
 
-/** A `UnitQuery` for a cluster whose tokens are all known. */
-export interface RingQuery extends UnitQuery {
+/** A `FailureUnitQuery` for a cluster whose tokens are all known. */
+export interface RingFailureUnitQuery extends FailureUnitQuery {
   readonly ring: TokenRing
 }
 
-/** Lists the distinct clauses of all replica requirements. See `buildNodeCondition` for the other requirements. */
-export function listReplicaThresholds(requirements: readonly Requirement[]): readonly ReplicaThreshold[] {
+/**
+ * Lists the distinct clauses of all replica requirements. See `buildNonReplicaCutCondition` for the other requirements.
+ */
+export function listReplicaThresholds(requirements: readonly RequestRequirement[]): readonly ReplicaThreshold[] {
   const thresholds: ReplicaThreshold[] = []
   for (const requirement of requirements) {
     if (requirement.kind !== 'replicas') continue
@@ -95,7 +97,7 @@ export function listReplicaThresholds(requirements: readonly Requirement[]): rea
 
 // Unit numbering
 
-export interface NumberedUnits {
+export interface NumberedFailureUnits {
   readonly names: readonly string[]
   /** The unit number of each node, or -1 if the node never fails. */
   readonly unitByNode: Int32Array
@@ -103,7 +105,7 @@ export interface NumberedUnits {
 
 /** Returns the units of one kind, numbered in the order of their names. */
 export const getFailureUnits = memoizeWithKey(
-  (topology: ClusterTopology, kind: HostUnitKind, clientDatacenter: string): NumberedUnits => {
+  (topology: ClusterTopology, kind: NodeFailureUnitKind, clientDatacenter: string): NumberedFailureUnits => {
     const getUnitName = (node: number): string => {
       const { name, datacenter, rack } = topology.nodes[node]!
       return { nodes: name, racks: `${datacenter}/${rack}`, datacenters: datacenter }[kind]
@@ -119,7 +121,10 @@ export const getFailureUnits = memoizeWithKey(
 )
 
 /** Converts cut sets from unit numbers to unit names. */
-export function nameCutSets({ topology, kind, clientDatacenter }: UnitQuery, cutSets: UnitCutSets): MinimalCutSets {
+export function nameCutSets(
+  { topology, kind, clientDatacenter }: FailureUnitQuery,
+  cutSets: UnitCutSets,
+): MinimalCutSets {
   const { names } = getFailureUnits(topology, kind, clientDatacenter)
   return {
     size: cutSets.size,
@@ -132,7 +137,7 @@ export function nameCutSets({ topology, kind, clientDatacenter }: UnitQuery, cut
 // Known tokens
 
 export function findRingCutSets(
-  query: RingQuery,
+  query: RingFailureUnitQuery,
   thresholds: readonly ReplicaThreshold[],
   nodeCondition?: CutCondition,
 ): UnitCutSets {
@@ -147,9 +152,9 @@ export function findRingCutSets(
  * Builds the condition for the nodes that a request needs besides replicas. A logged batch needs two nodes in the
  * client's datacenter, or the only one. TRUNCATE needs every node.
  */
-export function buildNodeCondition(
-  { topology, kind, clientDatacenter }: UnitQuery,
-  requirements: readonly Requirement[],
+export function buildNonReplicaCutCondition(
+  { topology, kind, clientDatacenter }: FailureUnitQuery,
+  requirements: readonly RequestRequirement[],
 ): CutCondition | undefined {
   const units = getFailureUnits(topology, kind, clientDatacenter)
   const toMatrix = (nodes: readonly number[]) => ({
@@ -169,7 +174,7 @@ export function buildNodeCondition(
 }
 
 export function buildCutCondition(
-  { topology, ring, replication, kind, clientDatacenter }: RingQuery,
+  { topology, ring, replication, kind, clientDatacenter }: RingFailureUnitQuery,
   threshold: ReplicaThreshold,
 ): CutCondition {
   const units = getFailureUnits(topology, kind, clientDatacenter)
@@ -194,9 +199,9 @@ export function buildCutCondition(
 const getCountedParts = memoizeWithKey(
   (
     { datacenters }: ClusterTopology,
-    allParts: readonly PlacementPart[],
+    allParts: readonly ReplicaPlacementPart[],
     threshold: ReplicaThreshold,
-  ): readonly PlacementPart[] =>
+  ): readonly ReplicaPlacementPart[] =>
     allParts.filter(
       ({ datacenter }) => datacenter === undefined || isDatacenterCounted(threshold, datacenters[datacenter]!),
     ),
@@ -205,9 +210,9 @@ const getCountedParts = memoizeWithKey(
 
 interface UnitPlacement {
   readonly ring: TokenRing
-  readonly parts: readonly PlacementPart[]
-  readonly kind: HostUnitKind
-  readonly units: NumberedUnits
+  readonly parts: readonly ReplicaPlacementPart[]
+  readonly kind: NodeFailureUnitKind
+  readonly units: NumberedFailureUnits
 }
 
 /** Builds the matrix rows of the placement parts. For racks and datacenters, duplicate rows are removed. */
@@ -215,7 +220,7 @@ function buildRows(
   { ring, parts, kind, units }: UnitPlacement,
   fullOnly: boolean,
 ): Pick<ReplicaMatrix, 'rowCount' | 'blocks'> {
-  const toBlock = (part: PlacementPart, rowIndex?: Int32Array) => ({
+  const toBlock = (part: ReplicaPlacementPart, rowIndex?: Int32Array) => ({
     nodes: part.replicas,
     width: part.replicaCount,
     lastRows: part.at,
@@ -247,9 +252,9 @@ function buildRows(
 const findDistinctPositions = memoizeWithKey(
   (
     ring: TokenRing,
-    parts: readonly PlacementPart[],
+    parts: readonly ReplicaPlacementPart[],
     kind: 'racks' | 'datacenters',
-    units: NumberedUnits,
+    units: NumberedFailureUnits,
   ): Int32Array => {
     const rowCodes = parts.map(part => encodeRows(part, kind, units))
     if (parts.length === 1) return findFirstIndexes(rowCodes[0]!).map(row => parts[0]!.at[row]!)
@@ -261,7 +266,7 @@ const findDistinctPositions = memoizeWithKey(
   (_ring, parts, kind, units) => [parts, getCacheKey(kind, units)],
 )
 
-function getCacheKey(kind: 'racks' | 'datacenters', units: NumberedUnits): string {
+function getCacheKey(kind: 'racks' | 'datacenters', units: NumberedFailureUnits): string {
   return kind === 'racks' ? kind : `${kind} ${units.names.join(' ')}`
 }
 
@@ -305,7 +310,11 @@ function findFirstCombinations(
 }
 
 const encodeRows = memoizeWithKey(
-  (part: PlacementPart, _kind: 'racks' | 'datacenters', units: NumberedUnits): { codes: Int32Array; count: number } => {
+  (
+    part: ReplicaPlacementPart,
+    _kind: 'racks' | 'datacenters',
+    units: NumberedFailureUnits,
+  ): { codes: Int32Array; count: number } => {
     let codes: Int32Array | undefined
     let count = 1
     // Sort by unit, so that rows with the same units are equal whatever the replica order. Transient replicas are

@@ -8,11 +8,11 @@ import { isForwardedWrite } from '../requests/request-requirements.ts'
 import { countNeededReplicas } from '../requests/request-result.ts'
 import { listReplicaThresholds } from './failure-units.ts'
 import {
+  type CutSetPatternReplica,
+  type ForwarderByDatacenter,
+  getFailureUnitsOnRoute,
   getHostUnit,
-  getPathUnits,
-  type PassingReplicas,
-  type PathQuery,
-  type PatternReplica,
+  type NetworkCutSetQuery,
 } from './path-coordinators.ts'
 
 /** The search gives up on a replica set with more choices than this. */
@@ -20,12 +20,12 @@ const maxChoices = 27
 
 /** Returns undefined if there are too many choices, and one empty choice if the forwarders make no difference. */
 export function listForwarderChoices(
-  query: PathQuery,
-  replicas: readonly PatternReplica[],
-): readonly PassingReplicas[] | undefined {
+  query: NetworkCutSetQuery,
+  replicas: readonly CutSetPatternReplica[],
+): readonly ForwarderByDatacenter[] | undefined {
   const { topology, requirements, clientDatacenter } = query
   if (!isForwardedWrite(requirements)) return [new Map()]
-  let choices: readonly PassingReplicas[] = [new Map()]
+  let choices: readonly ForwarderByDatacenter[] = [new Map()]
   for (const [datacenter, name] of topology.datacenters.entries()) {
     const nodes = replicas.map(({ node }) => node).filter(node => topology.datacenterByNode[node] === datacenter)
     const needsSeveral = listReplicaThresholds(requirements).some(
@@ -41,10 +41,10 @@ export function listForwarderChoices(
 }
 
 /** Returns whether a failure can partition two of the nodes, or whether they already cannot communicate. */
-function canPartition(query: PathQuery, nodes: readonly number[]): boolean {
+function canPartition(query: NetworkCutSetQuery, nodes: readonly number[]): boolean {
   return nodes.some(a => {
     return nodes.some(b => {
-      const path = getPathUnits(query, a, b)
+      const path = getFailureUnitsOnRoute(query, a, b)
       return !path || path.some(unit => unit !== getHostUnit(query, a) && unit !== getHostUnit(query, b))
     })
   })

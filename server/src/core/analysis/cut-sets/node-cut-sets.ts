@@ -6,12 +6,12 @@
  * equal those of unit-cut-sets.ts, but this code scales to hundreds of thousands of ranges.
  */
 import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
-import { createDistinctCounter, createSetEncoder, maxCountedSets } from './distinct-set-counter.ts'
+import { createCutSetEncoder, createDistinctCutSetCounter, maxCountedSets } from './distinct-set-counter.ts'
 import {
   type CutCondition,
   maxListedSets,
-  type ReplicaBlock,
   type ReplicaMatrix,
+  type ReplicaMatrixBlock,
   type UnitCutSets,
 } from './replica-matrix.ts'
 
@@ -45,7 +45,7 @@ const listSets = memoizeWithKey(
   }),
   (matrices, size) => {
     const getMatrixKey = (rows: ReplicaMatrix) =>
-      rows.blocks.map(block => `${getBlockId(rows, block)}/${countColumns(block)}`).join('+')
+      rows.blocks.map(block => `${getReplicaMatrixBlockId(rows, block)}/${countColumns(block)}`).join('+')
     return [matrices[0]!.unitByNode, `${size}: ${matrices.map(getMatrixKey).join()}`]
   },
 )
@@ -56,11 +56,14 @@ const createSourceNumbering = memoize((_unitOf: Int32Array) => {
 })
 
 /** Returns an id that distinguishes the blocks of one cluster. It is stable for the lifetime of `unitByNode`. */
-export function getBlockId({ unitByNode }: Pick<ReplicaMatrix, 'unitByNode'>, { nodes }: ReplicaBlock): number {
+export function getReplicaMatrixBlockId(
+  { unitByNode }: Pick<ReplicaMatrix, 'unitByNode'>,
+  { nodes }: ReplicaMatrixBlock,
+): number {
   return createSourceNumbering(unitByNode)(nodes)
 }
 
-const countColumns = (block: ReplicaBlock) => block.columnLimit ?? block.width
+const countColumns = (block: ReplicaMatrixBlock) => block.columnLimit ?? block.width
 
 function countNodesToCut({ matrix, needed }: CutCondition): number {
   const placed = matrix.rowCount === 0 ? 0 : matrix.blocks.reduce((sum, block) => sum + countColumns(block), 0)
@@ -109,8 +112,8 @@ function countMatrixSubsets(matrix: ReplicaMatrix, size: number): number {
  * lifetime of the replica placement.
  */
 const countBlockSubsets = memoizeWithKey(
-  (matrix: ReplicaMatrix, block: ReplicaBlock, size: number): number => {
-    const plainBlock: ReplicaBlock = { nodes: block.nodes, width: block.width, columnLimit: countColumns(block) }
+  (matrix: ReplicaMatrix, block: ReplicaMatrixBlock, size: number): number => {
+    const plainBlock: ReplicaMatrixBlock = { nodes: block.nodes, width: block.width, columnLimit: countColumns(block) }
     return countDistinctSubsets(
       [
         {
@@ -130,8 +133,8 @@ const countBlockSubsets = memoizeWithKey(
 function countDistinctSubsets(matrices: readonly ReplicaMatrix[], size: number): number {
   if (size === 1) return countDistinctNodes(matrices)
   const unitCount = Math.max(1, ...matrices.map(matrix => matrix.unitCount))
-  const encoder = createSetEncoder(unitCount, size)
-  const add = createDistinctCounter(encoder.keyCount)
+  const encoder = createCutSetEncoder(unitCount, size)
+  const add = createDistinctCutSetCounter(encoder.keyCount)
   let count = 0
   const subset = new Int32Array(size)
   const indexes = new Int32Array(size - 1)
@@ -234,18 +237,18 @@ function listSetsStartingWith(
   let cutoff: readonly number[] | undefined
   for (const matrix of matrices) {
     const rowUnits = new Int32Array(matrix.blocks.reduce((sum, block) => sum + countColumns(block), 0))
-    for (const row of findRowsWithUnit(matrix, unit)) {
+    for (const row of findMatrixRowsWithFailureUnit(matrix, unit)) {
       if (size === 1 && sets.size > 0) break
       readSortedRow(matrix, row, rowUnits)
       for (const indexes of enumerateSubsets(rowUnits, size, unit)) {
         if (cutoff && isAtOrAfter(indexes, rowUnits, cutoff)) break
         const set = Array.from(indexes, i => rowUnits[i]!)
         sets.set(set.join(), set)
-        if (sets.size > maxListedSets * 3) cutoff = keepFirstSets(sets)
+        if (sets.size > maxListedSets * 3) cutoff = keepFirstCutSets(sets)
       }
     }
   }
-  keepFirstSets(sets)
+  keepFirstCutSets(sets)
   return [...sets.values()]
 }
 
@@ -267,14 +270,14 @@ function isAtOrAfter(indexes: Int32Array, rowUnits: Int32Array, set: readonly nu
 }
 
 /** Trims the map to its first ten sets, in order. Returns the tenth set, or undefined if there are fewer. */
-export function keepFirstSets(sets: Map<string, readonly number[]>): readonly number[] | undefined {
-  const kept = [...sets.values()].sort(compareUnitSets).slice(0, maxListedSets)
+export function keepFirstCutSets(sets: Map<string, readonly number[]>): readonly number[] | undefined {
+  const kept = [...sets.values()].sort(compareFailureUnitSets).slice(0, maxListedSets)
   sets.clear()
   for (const set of kept) sets.set(set.join(), set)
   return kept.length === maxListedSets ? kept[maxListedSets - 1] : undefined
 }
 
-export function compareUnitSets(a: ArrayLike<number>, b: ArrayLike<number>): number {
+export function compareFailureUnitSets(a: ArrayLike<number>, b: ArrayLike<number>): number {
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return a[i]! - b[i]!
   return 0
 }
@@ -290,7 +293,7 @@ interface InvertedIndex {
 }
 
 const getInvertedIndex = memoizeWithKey(
-  (matrix: ReplicaMatrix, block: ReplicaBlock): InvertedIndex => {
+  (matrix: ReplicaMatrix, block: ReplicaMatrixBlock): InvertedIndex => {
     const { nodes, width } = block
     const starts = new Int32Array(matrix.unitCount + 2)
     for (let i = 0; i < nodes.length; i++) starts[matrix.unitByNode[nodes[i]!]! + 2]!++
@@ -304,7 +307,7 @@ const getInvertedIndex = memoizeWithKey(
 )
 
 /** Yields the matrix rows in which some block contains the unit. */
-export function* findRowsWithUnit(matrix: ReplicaMatrix, unit: number): Generator<number> {
+export function* findMatrixRowsWithFailureUnit(matrix: ReplicaMatrix, unit: number): Generator<number> {
   for (const block of matrix.blocks) {
     const { starts, rows: blockRows } = getInvertedIndex(matrix, block)
     for (let i = starts[unit]!; i < starts[unit + 1]!; i++) {

@@ -3,30 +3,30 @@
  * the failure units on the path to each of them.
  */
 
-import { getTunnelEnds, getTunnelKey, listChainTunnels, routeKind } from '../network/reachability.ts'
-import type { RouteClasses } from '../network/route-classes.ts'
-import { getRoute } from '../network/route-table.ts'
-import type { Operation } from '../requests/consistency-level.ts'
-import type { Requirement } from '../requests/request-requirements.ts'
+import { getTunnelEnds, getTunnelId, listGatewayChainTunnels, routeCodes } from '../network/reachability.ts'
+import type { RouteEquivalenceClasses } from '../network/route-classes.ts'
+import { getRouteBetweenNodes } from '../network/route-table.ts'
+import type { RequestOperation } from '../requests/consistency-level.ts'
+import type { RequestRequirement } from '../requests/request-requirements.ts'
 import { countNeededReplicas } from '../requests/request-result.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
-import type { PathCoordinator, PathThreshold } from './cut-set-search.ts'
+import type { CutSetCoordinator, ReplicaReachabilityRequirement } from './cut-set-search.ts'
 import { type FailureUnitKind, isDatacenterCounted, listReplicaThresholds } from './failure-units.ts'
 
-export interface PatternReplica {
+export interface CutSetPatternReplica {
   readonly node: number
   readonly isFull: boolean
 }
 
 /** One request from one datacenter, and the kind of unit that fails. */
-export interface PathQuery {
+export interface NetworkCutSetQuery {
   readonly topology: ClusterTopology
-  readonly classes: RouteClasses
+  readonly classes: RouteEquivalenceClasses
   readonly clientDatacenter: string
-  readonly requirements: readonly Requirement[]
-  readonly operation: Operation
+  readonly requirements: readonly RequestRequirement[]
+  readonly operation: RequestOperation
   readonly kind: FailureUnitKind
-  /** Results of `getPathUnits`, shared between replica patterns. */
+  /** Results of `getFailureUnitsOnRoute`, shared between replica patterns. */
   readonly pathCache: Map<number, readonly number[] | undefined>
 }
 
@@ -34,8 +34,8 @@ export interface PathQuery {
  * Lists the nodes that decide whether a range is available: all nodes in the client's datacenter. For a counter write,
  * only the replicas among them decide, if there are any.
  */
-export function listDecidingNodes(
-  { topology, clientDatacenter, operation }: PathQuery,
+export function listDecidingCoordinators(
+  { topology, clientDatacenter, operation }: NetworkCutSetQuery,
   replicaNodes: ReadonlySet<number>,
 ): readonly number[] {
   const nodes = topology.nodesByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!
@@ -50,14 +50,14 @@ export function listDecidingNodes(
  * and its own tunnels intact, so one such node represents the class. Each coordinator appears once per choice of
  * forwarders.
  */
-export function buildPathCoordinators(
-  query: PathQuery,
-  ranges: readonly (readonly PatternReplica[])[],
-  { limit, choices }: { readonly limit: number; readonly choices: readonly PassingReplicas[] },
-): readonly PathCoordinator[] {
+export function buildCutSetCoordinators(
+  query: NetworkCutSetQuery,
+  ranges: readonly (readonly CutSetPatternReplica[])[],
+  { limit, choices }: { readonly limit: number; readonly choices: readonly ForwarderByDatacenter[] },
+): readonly CutSetCoordinator[] {
   const { topology, classes } = query
   const replicaNodes = new Set(ranges.flatMap(replicas => replicas.map(({ node }) => node)))
-  const deciding = new Set(listDecidingNodes(query, replicaNodes))
+  const deciding = new Set(listDecidingCoordinators(query, replicaNodes))
   // A tunnel failure takes no node down, so no fallback coordinators are needed.
   const nodes =
     query.kind === 'tunnels'
@@ -88,30 +88,30 @@ interface CoordinatorOptions {
   /** Nodes that represent a whole route class. */
   readonly representatives: ReadonlySet<number>
   readonly limit: number
-  readonly forwarders?: PassingReplicas
+  readonly forwarders?: ForwarderByDatacenter
 }
 
 /** Builds one coordinator in isolation from the others. The coordinator itself never fails. */
-export function buildIsolatedCoordinator(
-  query: PathQuery,
+export function buildIsolatedCutSetCoordinator(
+  query: NetworkCutSetQuery,
   node: number,
-  ranges: readonly (readonly PatternReplica[])[],
-): PathCoordinator {
+  ranges: readonly (readonly CutSetPatternReplica[])[],
+): CutSetCoordinator {
   const thresholds = ranges.flatMap(replicas => resolveReplicaThresholds(query, replicas))
   return { ...buildCoordinator(query, node, thresholds, { representatives: new Set(), limit: 0 }), ownUnit: -1 }
 }
 
 function buildCoordinator(
-  query: PathQuery,
+  query: NetworkCutSetQuery,
   node: number,
   replicaThresholds: readonly NodeThreshold[],
   options: CoordinatorOptions,
-): PathCoordinator {
+): CutSetCoordinator {
   const { kind, classes } = query
   const isRepresentative = options.representatives.has(node)
   const failsAsGroup = kind === 'racks' || kind === 'datacenters'
   const getDirectPath = (to: number): readonly number[] | undefined => {
-    const path = getPathUnits(query, node, to)
+    const path = getFailureUnitsOnRoute(query, node, to)
     if (!isRepresentative || failsAsGroup) return path
     if (to === node) return []
     return kind === 'tunnels' ? path?.filter(key => !isTunnelEnd(classes, key, node)) : path
@@ -121,12 +121,15 @@ function buildCoordinator(
     if (forwarder === undefined || forwarder === to) return getDirectPath(to)
     const [toForwarder, fromForwarder, direct] = [
       getDirectPath(forwarder),
-      getPathUnits(query, forwarder, to),
+      getFailureUnitsOnRoute(query, forwarder, to),
       getDirectPath(to),
     ]
     return toForwarder && fromForwarder && direct && [...new Set([...toForwarder, ...fromForwarder, ...direct])]
   }
-  const toPathThreshold = ({ nodes, needed }: NodeThreshold, getPath: typeof getDirectPath): PathThreshold => ({
+  const toPathThreshold = (
+    { nodes, needed }: NodeThreshold,
+    getPath: typeof getDirectPath,
+  ): ReplicaReachabilityRequirement => ({
     paths: nodes.flatMap(target => {
       const path = getPath(target)
       return path ? [path] : []
@@ -147,8 +150,8 @@ interface NodeThreshold {
 
 /** Resolves the request's replica thresholds to the nodes of one replica set. */
 export function resolveReplicaThresholds(
-  { topology, requirements }: PathQuery,
-  replicas: readonly PatternReplica[],
+  { topology, requirements }: NetworkCutSetQuery,
+  replicas: readonly CutSetPatternReplica[],
 ): readonly NodeThreshold[] {
   return listReplicaThresholds(requirements).flatMap(threshold => {
     const counted = replicas.filter(
@@ -165,7 +168,7 @@ export function resolveReplicaThresholds(
  * node for TRUNCATE. From a large route class, a few more nodes than can fail give the same result as all of them.
  */
 function listNodeThresholds(
-  { topology, classes, requirements, clientDatacenter }: PathQuery,
+  { topology, classes, requirements, clientDatacenter }: NetworkCutSetQuery,
   node: number,
   options: CoordinatorOptions,
 ): NodeThreshold[] {
@@ -187,13 +190,13 @@ function listNodeThresholds(
   return thresholds
 }
 
-function isTunnelEnd(classes: RouteClasses, tunnel: number, host: number): boolean {
+function isTunnelEnd(classes: RouteEquivalenceClasses, tunnel: number, host: number): boolean {
   const [a, b] = getTunnelEnds(classes.network.hosts.length, tunnel)
   return a === host || b === host
 }
 
 /** Returns the number of the unit that a host fails with, or -1. No host fails with a tunnel. */
-export function getHostUnit({ topology, classes, kind, clientDatacenter }: PathQuery, host: number): number {
+export function getHostUnit({ topology, classes, kind, clientDatacenter }: NetworkCutSetQuery, host: number): number {
   if (kind === 'tunnels') return -1
   if (kind === 'gateways') return classes.gateways.includes(host) ? host : -1
   if (host >= topology.nodes.length) return -1
@@ -206,7 +209,11 @@ export function getHostUnit({ topology, classes, kind, clientDatacenter }: PathQ
  * Returns the units whose failure cuts one node off from another, including the unit of `to`. Returns undefined if the
  * nodes cannot communicate even without a failure.
  */
-export function getPathUnits(query: PathQuery, from: number, to: number): readonly number[] | undefined {
+export function getFailureUnitsOnRoute(
+  query: NetworkCutSetQuery,
+  from: number,
+  to: number,
+): readonly number[] | undefined {
   const { pathCache, topology } = query
   const key = from * topology.nodes.length + to
   if (pathCache.has(key)) return pathCache.get(key)
@@ -215,7 +222,7 @@ export function getPathUnits(query: PathQuery, from: number, to: number): readon
   return units
 }
 
-function collectPathUnits(query: PathQuery, from: number, to: number): readonly number[] | undefined {
+function collectPathUnits(query: NetworkCutSetQuery, from: number, to: number): readonly number[] | undefined {
   const { classes, kind } = query
   const units = new Set<number>()
   const add = (unit: number) => {
@@ -228,16 +235,16 @@ function collectPathUnits(query: PathQuery, from: number, to: number): readonly 
     [from, to],
     [to, from],
   ] as const) {
-    const route = getRoute(network.routes, a, b)
-    if (route === routeKind.none) return undefined
-    if (route === routeKind.tunnel && kind === 'tunnels') add(getTunnelKey(network.hosts.length, a, b))
+    const route = getRouteBetweenNodes(network.routes, a, b)
+    if (route === routeCodes.none) return undefined
+    if (route === routeCodes.tunnel && kind === 'tunnels') add(getTunnelId(network.hosts.length, a, b))
     if (route < 0) continue
     const chain = network.chains[route]!
     for (const host of chain.via) add(getHostUnit(query, host))
-    if (kind === 'tunnels') for (const tunnel of listChainTunnels(network, chain, a, b)) add(tunnel)
+    if (kind === 'tunnels') for (const tunnel of listGatewayChainTunnels(network, chain, a, b)) add(tunnel)
   }
   return [...units]
 }
 
 /** For each datacenter, the replica that forwards writes there. Absent where the choice makes no difference. */
-export type PassingReplicas = ReadonlyMap<number, number>
+export type ForwarderByDatacenter = ReadonlyMap<number, number>

@@ -10,28 +10,32 @@ import { memoize } from '../../cache/memoize.ts'
 import { getLiveCoordinators } from '../failure/live-coordinators.ts'
 import { createRequestEvaluator, findCertainOutcome } from '../failure/request-evaluator.ts'
 import type { SimulatedCluster } from '../failure/simulated-cluster.ts'
-import { noFailure, routeKind } from '../network/reachability.ts'
-import { getRouteClasses, type RouteClasses } from '../network/route-classes.ts'
+import { noFailure, routeCodes } from '../network/reachability.ts'
+import { getNodeRouteClasses, type RouteEquivalenceClasses } from '../network/route-classes.ts'
 import { getDistinctRoutes } from '../network/route-table.ts'
-import { getPlacementParts, type PlacementPart } from '../replicas/replica-placement.ts'
-import type { Operation } from '../requests/consistency-level.ts'
-import type { Requirement } from '../requests/request-requirements.ts'
+import { getPlacementParts, type ReplicaPlacementPart } from '../replicas/replica-placement.ts'
+import type { RequestOperation } from '../requests/consistency-level.ts'
+import type { RequestRequirement } from '../requests/request-requirements.ts'
 import type { RingReplication } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import { expandCutSets, isFixedUnit, type PatternCutSets } from './cut-set-expansion.ts'
-import { type CutSetSearchResult, type SearchBudget, searchCutSets } from './cut-set-search.ts'
+import { expandCutSets, isFixedFailureUnit, type PatternCutSets } from './cut-set-expansion.ts'
+import { type CutSetSearchBudget, type CutSetSearchResult, searchCutSets } from './cut-set-search.ts'
 import { computeCutSizeLowerBound } from './cut-size-lower-bound.ts'
 import { maxCountedSets } from './distinct-set-counter.ts'
 import type { FailureUnitKind, MinimalCutSets } from './failure-units.ts'
 import { listForwarderChoices } from './forwarder-choices.ts'
-import { buildIsolatedCoordinator, buildPathCoordinators, type PathQuery } from './path-coordinators.ts'
+import {
+  buildCutSetCoordinators,
+  buildIsolatedCutSetCoordinator,
+  type NetworkCutSetQuery,
+} from './path-coordinators.ts'
 import { maxListedSets } from './replica-matrix.ts'
-import { listPossiblePatterns, listRingPatterns, type ReplicaPattern } from './replica-patterns.ts'
+import { listPossibleReplicaPatterns, listRingReplicaPatterns, type ReplicaPattern } from './replica-patterns.ts'
 import { computeTunnelCutSize } from './tunnel-cut-size.ts'
 
 /** A summary of a cluster's network. `classes` is undefined if the cluster has no network model. */
-export interface PathContext {
-  readonly classes: RouteClasses | undefined
+export interface ClusterNetworkSummary {
+  readonly classes: RouteEquivalenceClasses | undefined
   readonly tunnelCount: number
   readonly gateways: readonly number[]
   /** Whether some pair of nodes cannot communicate even without a failure. */
@@ -40,35 +44,35 @@ export interface PathContext {
   readonly hasGatewayNodes: boolean
 }
 
-export function createPathContext({ topology, network }: SimulatedCluster): PathContext {
+export function summarizeClusterNetwork({ topology, network }: SimulatedCluster): ClusterNetworkSummary {
   if (!network)
     return { classes: undefined, tunnelCount: 0, gateways: [], hasUnreachablePairs: false, hasGatewayNodes: false }
-  const classes = getRouteClasses(topology, network)
+  const classes = getNodeRouteClasses(topology, network)
   const nodeCount = topology.nodes.length
   return {
     classes,
     tunnelCount: classes.tunnelCount,
     gateways: classes.gateways,
-    hasUnreachablePairs: getDistinctRoutes(network.routes).has(routeKind.none),
+    hasUnreachablePairs: getDistinctRoutes(network.routes).has(routeCodes.none),
     hasGatewayNodes: classes.gateways.some(host => host < nodeCount),
   }
 }
 
 /** Returns whether failures of this kind of unit can cut paths, or some pair of nodes already cannot communicate. */
-export function needsPathAnalysis(paths: PathContext, kind: FailureUnitKind): boolean {
+export function needsNetworkPathAnalysis(paths: ClusterNetworkSummary, kind: FailureUnitKind): boolean {
   if (!paths.classes) return false
   if (kind === 'tunnels') return paths.tunnelCount > 0 || paths.hasUnreachablePairs
   if (kind === 'gateways') return paths.gateways.length > 0 || paths.hasUnreachablePairs
   return paths.hasGatewayNodes || paths.hasUnreachablePairs
 }
 
-export interface CutSetQuery {
+export interface PathCutSetQuery {
   readonly cluster: SimulatedCluster
-  readonly paths: PathContext
+  readonly paths: ClusterNetworkSummary
   readonly replication: RingReplication
   readonly clientDatacenter: string
-  readonly requirements: readonly Requirement[]
-  readonly operation: Operation
+  readonly requirements: readonly RequestRequirement[]
+  readonly operation: RequestOperation
 }
 
 /** Larger cut sets are not searched for, unless a larger one is known to exist. */
@@ -83,7 +87,7 @@ const maxScanPairs = 2_000
  * are valid for any network. It exists for nodes, racks and datacenters.
  */
 export function findPathCutSets(
-  query: CutSetQuery,
+  query: PathCutSetQuery,
   kind: FailureUnitKind,
   upperBound: MinimalCutSets | undefined,
 ): MinimalCutSets {
@@ -98,7 +102,7 @@ export function findPathCutSets(
 }
 
 function searchPathCutSets(
-  query: CutSetQuery,
+  query: PathCutSetQuery,
   kind: FailureUnitKind,
   upperBound: MinimalCutSets | undefined,
 ): MinimalCutSets {
@@ -106,8 +110,8 @@ function searchPathCutSets(
   const { topology, ring } = cluster
   const healthyAvailability = getHealthyAvailability(query)
   if (healthyAvailability === 'no') return { size: 0, count: 1, sets: [[]], basis: 'exact' }
-  const classes = kind === 'racks' ? getRouteClasses(topology, cluster.network!, true) : paths.classes!
-  const pathQuery: PathQuery = {
+  const classes = kind === 'racks' ? getNodeRouteClasses(topology, cluster.network!, true) : paths.classes!
+  const pathQuery: NetworkCutSetQuery = {
     topology,
     classes,
     clientDatacenter,
@@ -119,8 +123,8 @@ function searchPathCutSets(
   const parts = ring ? getPlacementParts(ring, replication) : []
   const nodeClasses = { classByNode: classes.classByNode, classCount: classes.members.length }
   const patterns = ring
-    ? listRingPatterns(ring, parts, nodeClasses)
-    : listPossiblePatterns(topology, replication, classes.classByNode)
+    ? listRingReplicaPatterns(ring, parts, nodeClasses)
+    : listPossibleReplicaPatterns(topology, replication, classes.classByNode)
   const atLeast = healthyAvailability === 'yes' ? 1 : 0
   if (!patterns) return createBoundedResult(atLeast, upperBound)
   const results = searchPatterns(pathQuery, patterns, { atLeast, atMost: upperBound?.size ?? undefined })
@@ -135,7 +139,7 @@ function searchPathCutSets(
  * Returns whether every range is available without a failure. If tokens are unknown, `yes` and `no` hold for every
  * token assignment.
  */
-const getHealthyAvailability = memoize((query: CutSetQuery): 'yes' | 'no' | 'unknown' => {
+const getHealthyAvailability = memoize((query: PathCutSetQuery): 'yes' | 'no' | 'unknown' => {
   const { cluster, replication, clientDatacenter, requirements, operation } = query
   const groups = getLiveCoordinators(cluster, noFailure, clientDatacenter)
   const request = { operation, requirements, replication }
@@ -157,11 +161,11 @@ interface SizeBounds {
 }
 
 function searchPatterns(
-  query: PathQuery,
+  query: NetworkCutSetQuery,
   patterns: readonly ReplicaPattern[],
   { atLeast, atMost }: SizeBounds,
 ): readonly PatternResult[] {
-  const budget: SearchBudget = { remaining: maxSearchSteps }
+  const budget: CutSetSearchBudget = { remaining: maxSearchSteps }
   const initialLimit = atMost ?? maxSearchDepth
   let limit = initialLimit
   return patterns.map(pattern => {
@@ -172,7 +176,7 @@ function searchPatterns(
     const isForwarded = choices.length > 1
     const tunnelCut = isLargeMesh(query) && !isForwarded ? computeTunnelCutSize(query, replicas, budget) : undefined
     if (tunnelCut) return { pattern, result: toPatternResult(tunnelCut, 0) }
-    const coordinators = buildPathCoordinators(query, [replicas], { limit, choices })
+    const coordinators = buildCutSetCoordinators(query, [replicas], { limit, choices })
     // Building the paths costs more than visiting them once.
     budget.remaining -= 5 * coordinators.length * replicas.length
     const result = searchCutSets(coordinators, limit, budget)
@@ -185,7 +189,7 @@ function searchPatterns(
 }
 
 /** Returns a lower bound on the number of tunnels if a search up to `limit` was inconclusive, and 0 otherwise. */
-function getTunnelLowerBound(query: PathQuery, result: CutSetSearchResult, limit: number): number {
+function getTunnelLowerBound(query: NetworkCutSetQuery, result: CutSetSearchResult, limit: number): number {
   if (query.kind !== 'tunnels') return 0
   if (result.kind === 'unfinished') return result.atLeast
   // The search assumes that a node representing more than `limit` others keeps its own tunnels, but a larger failure
@@ -194,12 +198,12 @@ function getTunnelLowerBound(query: PathQuery, result: CutSetSearchResult, limit
 }
 
 /** In a full mesh every coordinator has a tunnel to each node, so counting is exact and faster than searching. */
-function isLargeMesh(query: PathQuery): boolean {
+function isLargeMesh(query: NetworkCutSetQuery): boolean {
   return query.kind === 'tunnels' && query.classes.isFullMesh && hasMoreCoordinatorsThan(query, 2 * maxSearchDepth)
 }
 
 /** Returns whether the client's datacenter has more than `count` nodes. */
-function hasMoreCoordinatorsThan({ topology, clientDatacenter }: PathQuery, count: number): boolean {
+function hasMoreCoordinatorsThan({ topology, clientDatacenter }: NetworkCutSetQuery, count: number): boolean {
   return topology.nodesByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!.length > count
 }
 
@@ -215,14 +219,14 @@ function toPatternResult(
 /** The actual replica sets, to which the cut sets found for a pattern are mapped. */
 interface RingPlacement {
   readonly ring: TokenRing
-  readonly parts: readonly PlacementPart[]
+  readonly parts: readonly ReplicaPlacementPart[]
 }
 
 /**
  * Returns the smallest cut sets over all patterns. If the searches did not get far enough, returns the known bounds.
  */
 function combineResults(
-  query: PathQuery,
+  query: NetworkCutSetQuery,
   results: readonly PatternResult[],
   placement: RingPlacement | 'as found' | undefined,
   upperBound: MinimalCutSets | undefined,
@@ -259,10 +263,10 @@ function findMin(sizes: readonly number[]): number {
 }
 
 /** Finds the sets that are valid for unknown tokens: they cut every pattern and contain no interchangeable host. */
-function findCertainSets(query: PathQuery, patternSets: readonly PatternCutSets[]): MinimalCutSets['sets'] {
+function findCertainSets(query: NetworkCutSetQuery, patternSets: readonly PatternCutSets[]): MinimalCutSets['sets'] {
   const [first, ...rest] = patternSets.map(({ sets }) => new Map(sets.map(set => [set.join(), set])))
   const certain = [...(first ?? [])].flatMap(([key, set]) =>
-    rest.every(sets => sets.has(key)) && set.every(unit => isFixedUnit(query, unit)) ? [set] : [],
+    rest.every(sets => sets.has(key)) && set.every(unit => isFixedFailureUnit(query, unit)) ? [set] : [],
   )
   return expandCutSets(query, [{ pattern: { replicas: [] }, sets: certain }], undefined).sets.slice(0, maxListedSets)
 }
@@ -281,19 +285,19 @@ function createBoundedResult(atLeast: number, upperBound: MinimalCutSets | undef
  * Finds the minimal cut sets of a scan. `rangeCuts` is the result for single ranges, whose cut sets also break a scan.
  */
 function findScanCutSets(
-  query: PathQuery,
+  query: NetworkCutSetQuery,
   patterns: readonly ReplicaPattern[],
   rangeCuts: MinimalCutSets,
   placement: RingPlacement | undefined,
 ): MinimalCutSets {
   const { topology, clientDatacenter, classes } = query
   const nodes = topology.nodesByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!
-  const budget: SearchBudget = { remaining: maxSearchSteps }
+  const budget: CutSetSearchBudget = { remaining: maxSearchSteps }
   const singletonClasses = { classByNode: Int32Array.from(topology.nodes.keys()), classCount: topology.nodes.length }
-  const ranges = placement ? listRingPatterns(placement.ring, placement.parts, singletonClasses) : []
+  const ranges = placement ? listRingReplicaPatterns(placement.ring, placement.parts, singletonClasses) : []
   if (placement && ranges && ranges.length * nodes.length <= maxScanPairs) {
     const limit = rangeCuts.size ?? maxSearchDepth
-    const coordinators = buildPathCoordinators(
+    const coordinators = buildCutSetCoordinators(
       query,
       ranges.map(({ replicas }) => replicas),
       { limit, choices: [new Map()] },
@@ -314,10 +318,10 @@ function findScanCutSets(
  * Tries a coordinator that is a replica of the range and one that is not.
  */
 function boundScanCutForClass(
-  query: PathQuery,
+  query: NetworkCutSetQuery,
   classMembers: readonly number[],
   patterns: readonly ReplicaPattern[],
-  { limit, budget }: { readonly limit: number; readonly budget: SearchBudget },
+  { limit, budget }: { readonly limit: number; readonly budget: CutSetSearchBudget },
 ): number {
   const costs = patterns.flatMap(({ replicas }) => {
     const isReplica = (node: number) => replicas.some(replica => replica.node === node)
@@ -328,7 +332,7 @@ function boundScanCutForClass(
       // The budget is used up, so nothing is known about this coordinator.
       if (budget.remaining <= 0) return 0
       budget.remaining -= replicas.length
-      const result = searchCutSets([buildIsolatedCoordinator(query, node, [replicas])], limit, budget)
+      const result = searchCutSets([buildIsolatedCutSetCoordinator(query, node, [replicas])], limit, budget)
       if (result.kind === 'never') return Number.POSITIVE_INFINITY
       return result.kind === 'found' ? result.size : result.atLeast
     })

@@ -6,7 +6,7 @@
  */
 export interface ReplicaMatrix {
   readonly rowCount: number
-  readonly blocks: readonly ReplicaBlock[]
+  readonly blocks: readonly ReplicaMatrixBlock[]
   /** The unit number of each node, or -1 if no unit fails with the node. Unit numbers ascend with unit names. */
   readonly unitByNode: Int32Array
   readonly unitCount: number
@@ -15,7 +15,7 @@ export interface ReplicaMatrix {
 }
 
 /** Some columns of a `ReplicaMatrix`, such as the replicas in one datacenter. `nodes` has `width` entries per row. */
-export interface ReplicaBlock {
+export interface ReplicaMatrixBlock {
   readonly nodes: Int32Array
   readonly width: number
   /** Maps each matrix row to a row of `nodes`. If missing, the row numbers are the same. */

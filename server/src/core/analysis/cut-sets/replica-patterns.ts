@@ -8,7 +8,7 @@
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { boundReplicasPerRack } from '../failure/token-free-bounds.ts'
 import { refinePartition } from '../replicas/range-states.ts'
-import type { PlacementPart } from '../replicas/replica-placement.ts'
+import type { ReplicaPlacementPart } from '../replicas/replica-placement.ts'
 import {
   type ClusterTopology,
   getDatacenterRf,
@@ -16,17 +16,17 @@ import {
   type RingReplication,
 } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import type { PatternReplica } from './path-coordinators.ts'
+import type { CutSetPatternReplica } from './path-coordinators.ts'
 
 /** A pattern, represented by one replica set that has it. */
 export interface ReplicaPattern {
-  readonly replicas: readonly PatternReplica[]
+  readonly replicas: readonly CutSetPatternReplica[]
   /** The ring positions that have this pattern. Undefined without a ring, or if all positions have it. */
   readonly positions?: readonly number[]
 }
 
 /** The class of each node, and the number of classes. */
-export interface NodeClasses {
+export interface NodeEquivalenceClasses {
   readonly classByNode: Int32Array
   readonly classCount: number
 }
@@ -38,15 +38,15 @@ const maxRingPatterns = 3_000
  * Lists the patterns that occur on a ring, or returns undefined if there are too many. Cached for the lifetime of the
  * placement, because every request needs the same patterns.
  */
-export const listRingPatterns = memoizeWithKey(collectRingPatterns, (_ring, parts, { classByNode }) => [
+export const listRingReplicaPatterns = memoizeWithKey(collectRingPatterns, (_ring, parts, { classByNode }) => [
   parts,
   classByNode,
 ])
 
 function collectRingPatterns(
   ring: TokenRing,
-  parts: readonly PlacementPart[],
-  { classByNode, classCount }: NodeClasses,
+  parts: readonly ReplicaPlacementPart[],
+  { classByNode, classCount }: NodeEquivalenceClasses,
 ): readonly ReplicaPattern[] | undefined {
   const { topology } = ring
   const hasOneClassPerDatacenter = topology.ownersByDatacenter.every(owners =>
@@ -55,7 +55,7 @@ function collectRingPatterns(
   if (hasOneClassPerDatacenter && parts.every(part => part.datacenter !== undefined) && ring.owners.length > 0) {
     return [{ replicas: getPatternReplicas(parts, 0) }]
   }
-  const patterns = new Map<string, { replicas: readonly PatternReplica[]; positions: number[] }>()
+  const patterns = new Map<string, { replicas: readonly CutSetPatternReplica[]; positions: number[] }>()
   for (const positions of groupPositionsByClasses(ring, parts, { classByNode, classCount })) {
     if (positions.length === 0) continue
     const replicas = getPatternReplicas(parts, positions[0]!)
@@ -74,8 +74,8 @@ function collectRingPatterns(
 /** Groups the ring positions whose replicas have the same classes in the same order. */
 function groupPositionsByClasses(
   ring: TokenRing,
-  parts: readonly PlacementPart[],
-  { classByNode, classCount }: NodeClasses,
+  parts: readonly ReplicaPlacementPart[],
+  { classByNode, classCount }: NodeEquivalenceClasses,
 ): readonly number[][] {
   let codes: Int32Array = new Int32Array(ring.owners.length)
   let count = 1
@@ -94,7 +94,7 @@ function groupPositionsByClasses(
   return positions
 }
 
-export function getPatternReplicas(parts: readonly PlacementPart[], position: number): PatternReplica[] {
+export function getPatternReplicas(parts: readonly ReplicaPlacementPart[], position: number): CutSetPatternReplica[] {
   return parts.flatMap(part => {
     const offset = part.indexOf[position]! * part.replicaCount
     return Array.from({ length: part.replicaCount }, (_, replica) => ({
@@ -113,7 +113,7 @@ const maxPossiblePatterns = 300
  * replication leaves open which replicas are full. Cached for the lifetime of the classes, because every request needs
  * the same patterns.
  */
-export const listPossiblePatterns = memoizeWithKey(enumeratePatterns, (_shape, replication, classByNode) => [
+export const listPossibleReplicaPatterns = memoizeWithKey(enumeratePatterns, (_shape, replication, classByNode) => [
   classByNode,
   getReplicationKey(replication),
 ])

@@ -7,29 +7,38 @@
  */
 
 import type { SimulationFilter } from '../failure/failure-simulation.ts'
-import { hasScatteredEmptyReplicas, type ResolvedRequest, resolveRequests } from '../failure/resolved-request.ts'
+import {
+  hasScatteredEmptyReplicas,
+  type ResolvedRequest,
+  resolveRequestRequirements,
+} from '../failure/resolved-request.ts'
 import type { SimulatedCluster, SimulatedKeyspace } from '../failure/simulated-cluster.ts'
-import type { ConsistencyLevel, Operation } from '../requests/consistency-level.ts'
+import type { ConsistencyLevel, RequestOperation } from '../requests/consistency-level.ts'
 import { isForwardedWrite } from '../requests/request-requirements.ts'
 import { getReplicationKey } from '../ring/cluster-topology.ts'
 import { findCutSetsWithoutTokens } from './cut-sets-without-tokens.ts'
 import {
-  buildNodeCondition,
+  buildNonReplicaCutCondition,
   type FailureUnitKind,
   findRingCutSets,
-  type HostUnitKind,
   listReplicaThresholds,
   type MinimalCutSets,
+  type NodeFailureUnitKind,
   nameCutSets,
 } from './failure-units.ts'
-import { type CutSetQuery, createPathContext, findPathCutSets, needsPathAnalysis } from './path-cut-sets.ts'
+import {
+  findPathCutSets,
+  needsNetworkPathAnalysis,
+  type PathCutSetQuery,
+  summarizeClusterNetwork,
+} from './path-cut-sets.ts'
 import { findUnitCutSets } from './unit-cut-sets.ts'
 
 export { type FailureUnitKind, failureUnitKinds, type MinimalCutSets } from './failure-units.ts'
 
 export interface ResilienceRow {
   readonly keyspace: string
-  readonly operation: Operation
+  readonly operation: RequestOperation
   readonly level: ConsistencyLevel
   readonly commitLevel?: ConsistencyLevel
   readonly clientDatacenter: string
@@ -47,13 +56,13 @@ export function computeResilienceRows(
 ): readonly ResilienceRow[] {
   const rows: ResilienceRow[] = []
   const cache: CutSetCache = { byRequest: new Map(), clientIndependent: new Map() }
-  const paths = createPathContext(cluster)
+  const paths = summarizeClusterNetwork(cluster)
   for (const { name, replication } of keyspaces) {
     if (filter.keyspaces && !filter.keyspaces.includes(name)) continue
     if (replication.kind !== 'networkTopology' && replication.kind !== 'simple') continue
     for (const clientDatacenter of cluster.topology.datacenters) {
       if (filter.clientDatacenters && !filter.clientDatacenters.includes(clientDatacenter)) continue
-      for (const request of resolveRequests(cluster, replication, clientDatacenter, filter)) {
+      for (const request of resolveRequestRequirements(cluster, replication, clientDatacenter, filter)) {
         const { operation, level, commitLevel, requirements, replication } = request
         const query = { cluster, paths, replication, clientDatacenter, requirements, operation }
         const smallestFatal = findRequestCutSets(request, query, cache)
@@ -84,7 +93,7 @@ const undeterminedResult: ResilienceRow['smallestFatal'] = {
 
 function findRequestCutSets(
   request: ResolvedRequest,
-  query: CutSetQuery,
+  query: PathCutSetQuery,
   cache: CutSetCache,
 ): ResilienceRow['smallestFatal'] {
   if (hasScatteredEmptyReplicas(request)) return undeterminedResult
@@ -96,7 +105,7 @@ function findRequestCutSets(
  * Operations with extra constraints: a scan needs one coordinator for all ranges, and one replica leads a counter
  * write.
  */
-const specialOperations: ReadonlySet<Operation> = new Set(['scan', 'counter'])
+const specialOperations: ReadonlySet<RequestOperation> = new Set(['scan', 'counter'])
 
 /**
  * Cache for one call. Many keyspaces have the same replication, and many consistency levels have the same requirements.
@@ -111,7 +120,7 @@ interface CutSetCache {
 
 function computeTolerances(
   sets: ResilienceRow['smallestFatal'],
-  { cluster: { topology }, paths, clientDatacenter }: CutSetQuery,
+  { cluster: { topology }, paths, clientDatacenter }: PathCutSetQuery,
 ): ResilienceRow['tolerates'] {
   const getTolerance = (kind: FailureUnitKind, unitCount: number) => {
     const { size, atLeast } = sets[kind]
@@ -127,7 +136,7 @@ function computeTolerances(
   }
 }
 
-function findAllCutSets(query: CutSetQuery, cache: CutSetCache): ResilienceRow['smallestFatal'] {
+function findAllCutSets(query: PathCutSetQuery, cache: CutSetCache): ResilienceRow['smallestFatal'] {
   const { paths, replication, clientDatacenter, requirements, operation } = query
   const thresholds = listReplicaThresholds(requirements)
   const otherKinds = [...new Set(requirements.map(requirement => requirement.kind).filter(kind => kind !== 'replicas'))]
@@ -141,7 +150,7 @@ function findAllCutSets(query: CutSetQuery, cache: CutSetCache): ResilienceRow['
   const cached = cache.byRequest.get(key)
   if (cached) return cached
   const findForKind = (kind: FailureUnitKind): MinimalCutSets => {
-    if (otherKinds.length > 0 || needsPathAnalysis(paths, kind) || kind === 'datacenters')
+    if (otherKinds.length > 0 || needsNetworkPathAnalysis(paths, kind) || kind === 'datacenters')
       return findCutSetsOfKind(query, kind)
     const sharedKey = `${kind} ${requestKey}`
     const sets = cache.clientIndependent.get(sharedKey) ?? findCutSetsOfKind(query, kind)
@@ -159,11 +168,11 @@ function findAllCutSets(query: CutSetQuery, cache: CutSetCache): ResilienceRow['
   return cutSets
 }
 
-function findCutSetsOfKind(query: CutSetQuery, kind: FailureUnitKind): MinimalCutSets {
+function findCutSetsOfKind(query: PathCutSetQuery, kind: FailureUnitKind): MinimalCutSets {
   const isHostKind = kind === 'nodes' || kind === 'racks' || kind === 'datacenters'
   // A failed replica is down in any network, so these cut sets are an upper bound.
   const withoutPaths = isHostKind ? findReplicaCutSets(query, kind) : undefined
-  if (needsPathAnalysis(query.paths, kind)) return findPathCutSets(query, kind, withoutPaths)
+  if (needsNetworkPathAnalysis(query.paths, kind)) return findPathCutSets(query, kind, withoutPaths)
   if (withoutPaths) return withoutPaths
   const nodeCutSets = findReplicaCutSets(query, 'nodes')
   // If some keys may be unavailable without a failure, they also may be with any tunnel or gateway down.
@@ -173,12 +182,12 @@ function findCutSetsOfKind(query: CutSetQuery, kind: FailureUnitKind): MinimalCu
 
 /** Finds the cut sets from replica failures alone, assuming full connectivity. */
 function findReplicaCutSets(
-  { cluster: { topology, ring }, replication, clientDatacenter, requirements }: CutSetQuery,
-  kind: HostUnitKind,
+  { cluster: { topology, ring }, replication, clientDatacenter, requirements }: PathCutSetQuery,
+  kind: NodeFailureUnitKind,
 ): MinimalCutSets {
   const query = { topology, replication, kind, clientDatacenter }
   const thresholds = listReplicaThresholds(requirements)
-  const nodeCondition = buildNodeCondition(query, requirements)
+  const nodeCondition = buildNonReplicaCutCondition(query, requirements)
   if (ring) return nameCutSets(query, findRingCutSets({ ...query, ring }, thresholds, nodeCondition))
   const replicaCutSets = findCutSetsWithoutTokens(query, thresholds)
   const conditionCutSets = nodeCondition && nameCutSets(query, findUnitCutSets([nodeCondition]))

@@ -8,11 +8,11 @@
 
 import { isCertainlyAvailable, isCertainlyUnavailable } from '../failure/failure-simulation.ts'
 import { createRequestEvaluator } from '../failure/request-evaluator.ts'
-import { type ResolvedRequest, resolveRequest } from '../failure/resolved-request.ts'
+import { type ResolvedRequest, resolveClientRequest } from '../failure/resolved-request.ts'
 import type { SimulatedCluster, SimulatedKeyspace } from '../failure/simulated-cluster.ts'
 import { noFailure } from '../network/reachability.ts'
-import { getRouteClasses } from '../network/route-classes.ts'
-import type { ConsistencyLevel, Operation } from '../requests/consistency-level.ts'
+import { getNodeRouteClasses } from '../network/route-classes.ts'
+import type { ConsistencyLevel, RequestOperation } from '../requests/consistency-level.ts'
 import {
   type ClusterTopology,
   compareCodeUnits,
@@ -23,15 +23,15 @@ import {
 } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 import { buildCutCondition, listReplicaThresholds } from './failure-units.ts'
-import { findNodeCutSize, getBlockId } from './node-cut-sets.ts'
-import { createPathContext, needsPathAnalysis } from './path-cut-sets.ts'
+import { findNodeCutSize, getReplicaMatrixBlockId } from './node-cut-sets.ts'
+import { needsNetworkPathAnalysis, summarizeClusterNetwork } from './path-cut-sets.ts'
 import type { CutCondition } from './replica-matrix.ts'
 import { createRestartConflicts, type RestartConflicts } from './restart-conflicts.ts'
 import { findUnitCutSets } from './unit-cut-sets.ts'
 
 export interface RestartWorkload {
   readonly keyspace: string
-  readonly operation: Operation
+  readonly operation: RequestOperation
   readonly level: ConsistencyLevel
   readonly commitLevel?: ConsistencyLevel
   readonly clientDatacenter: string
@@ -51,7 +51,7 @@ export interface RestartPlan {
  * each datacenter in its replication map. Reads also cover writes, except when writes are forwarded over tunnels or go
  * to replicas that do not serve reads yet.
  */
-export function listDefaultWorkloads(
+export function listDefaultRestartWorkloads(
   cluster: SimulatedCluster,
   keyspaces: readonly SimulatedKeyspace[],
 ): readonly RestartWorkload[] {
@@ -87,7 +87,7 @@ interface RequestGuard {
 export function planRestartBatches(
   cluster: SimulatedCluster,
   keyspaces: readonly SimulatedKeyspace[],
-  workloads = listDefaultWorkloads(cluster, keyspaces),
+  workloads = listDefaultRestartWorkloads(cluster, keyspaces),
 ): RestartPlan {
   const { topology } = cluster
   const guards = collectGuards(cluster, keyspaces, workloads)
@@ -142,7 +142,7 @@ function collectGuards(
       continue
     }
     const clientRequest = { operation, level, datacenter: clientDatacenter, ...(commitLevel ? { commitLevel } : {}) }
-    const resolved = resolveRequest(cluster, replication, clientRequest)
+    const resolved = resolveClientRequest(cluster, replication, clientRequest)
     if (!resolved) continue
     // Whether empty replicas may serve a read does not depend on what is restarted.
     const { emptyRead: _, ...request } = resolved
@@ -167,7 +167,9 @@ const maxRouteClasses = 50
 
 function createRestartChecker(original: SimulatedCluster, guards: readonly RequestGuard[]): RestartChecker {
   const { ring: _, ...withoutTokens } = original
-  const classCount = original.network ? getRouteClasses(original.topology, original.network, true).members.length : 0
+  const classCount = original.network
+    ? getNodeRouteClasses(original.topology, original.network, true).members.length
+    : 0
   // Ignoring the tokens is safe: a result for every token assignment also holds for the actual one.
   const cluster: SimulatedCluster = classCount > maxRouteClasses ? withoutTokens : original
   const evaluate = createRequestEvaluator(cluster)
@@ -206,7 +208,7 @@ function createRestartChecker(original: SimulatedCluster, guards: readonly Reque
 
 /** Assigns the same number to interchangeable nodes, which have the same rack, routes and token ownership. */
 function classifyNodes({ topology, network }: SimulatedCluster): Int32Array {
-  const classByNode = network ? getRouteClasses(topology, network, true).classByNode : topology.rackByNode
+  const classByNode = network ? getNodeRouteClasses(topology, network, true).classByNode : topology.rackByNode
   const encodeFlags = (node: RingNode) => Number(ownsTokens(node)) + 2 * Number(node.coordinates !== false)
   return classByNode.map((classId, node) => classId * 4 + encodeFlags(topology.nodes[node]!))
 }
@@ -246,7 +248,8 @@ function buildSingleNodeBatches(
 function buildBatches(cluster: SimulatedCluster, guards: readonly RequestGuard[]): readonly (readonly number[])[] {
   const racks = interleaveRacks(cluster.topology)
   const checker = createRestartChecker(cluster, guards)
-  const ring = cluster.ring && !needsPathAnalysis(createPathContext(cluster), 'nodes') ? cluster.ring : undefined
+  const ring =
+    cluster.ring && !needsNetworkPathAnalysis(summarizeClusterNetwork(cluster), 'nodes') ? cluster.ring : undefined
   // If a whole rack can be down, so can each of its nodes. Only the nodes of the other racks are tested individually.
   const nodesToTest = racks.filter(rack => checker.listAtRisk(rack).length > 0).flat()
   if (!ring) markCriticalNodes(checker, nodesToTest)
@@ -329,7 +332,7 @@ function buildConditionsByKey(
     listReplicaThresholds(requirements).map(threshold => {
       const condition = buildCutCondition(query, threshold)
       const blockKeys = condition.matrix.blocks.map(
-        block => `${getBlockId(condition.matrix, block)}/${block.columnLimit}`,
+        block => `${getReplicaMatrixBlockId(condition.matrix, block)}/${block.columnLimit}`,
       )
       return [JSON.stringify([blockKeys, threshold]), condition] as const
     }),

@@ -6,8 +6,8 @@
  */
 
 import type { TokenRing } from '../ring/token-ring.ts'
-import { findRowsWithUnit } from './node-cut-sets.ts'
-import type { CutCondition, ReplicaBlock, ReplicaMatrix } from './replica-matrix.ts'
+import { findMatrixRowsWithFailureUnit } from './node-cut-sets.ts'
+import type { CutCondition, ReplicaMatrix, ReplicaMatrixBlock } from './replica-matrix.ts'
 
 interface BatchCondition {
   readonly cut: CutCondition
@@ -72,7 +72,7 @@ export function createRestartConflicts(
         !sizes.some((size, batch) => candidates.isRuledOut[batch] === 0 && size >= tolerance)
       )
         continue
-      for (const row of findRowsWithUnit(condition.cut.matrix, topology.nameRank[node]!)) {
+      for (const row of findMatrixRowsWithFailureUnit(condition.cut.matrix, topology.nameRank[node]!)) {
         if (candidates.remaining === 0) return -1
         ruleOutByRow(condition, row, { node, batchByNode, rowBatches, candidates })
       }
@@ -170,7 +170,7 @@ function removeImplied(conditions: readonly BatchCondition[]): readonly BatchCon
 }
 
 /** Returns a memoized test for whether every row of one block is a subset of the same row of another block. */
-function createContainmentTest(): (a: ReplicaBlock, b: ReplicaBlock) => boolean {
+function createContainmentTest(): (a: ReplicaMatrixBlock, b: ReplicaMatrixBlock) => boolean {
   const cache = new Map<Int32Array, Map<Int32Array, boolean>>()
   return (a, b) => {
     if (a.nodes === b.nodes) return true
@@ -183,7 +183,7 @@ function createContainmentTest(): (a: ReplicaBlock, b: ReplicaBlock) => boolean 
   }
 }
 
-function areRowsContained(a: ReplicaBlock, b: ReplicaBlock): boolean {
+function areRowsContained(a: ReplicaMatrixBlock, b: ReplicaMatrixBlock): boolean {
   for (let i = 0, row = 0; i < a.nodes.length; i += a.width, row += b.width) {
     for (let column = 0; column < a.width; column++) {
       let isFound = false

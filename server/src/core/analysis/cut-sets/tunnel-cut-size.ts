@@ -6,15 +6,15 @@
  * group.
  */
 
-import { getTunnelEnds, routeKind } from '../network/reachability.ts'
-import { getRoute } from '../network/route-table.ts'
-import { type SearchBudget, searchCutSets } from './cut-set-search.ts'
+import { getTunnelEnds, routeCodes } from '../network/reachability.ts'
+import { getRouteBetweenNodes } from '../network/route-table.ts'
+import { type CutSetSearchBudget, searchCutSets } from './cut-set-search.ts'
 import { listReplicaThresholds } from './failure-units.ts'
 import {
-  buildIsolatedCoordinator,
-  listDecidingNodes,
-  type PathQuery,
-  type PatternReplica,
+  buildIsolatedCutSetCoordinator,
+  type CutSetPatternReplica,
+  listDecidingCoordinators,
+  type NetworkCutSetQuery,
   resolveReplicaThresholds,
 } from './path-coordinators.ts'
 
@@ -26,9 +26,9 @@ const maxSearchDepth = 12
 
 /** Counts the tunnels that must fail until no coordinator in the client's datacenter can serve one replica set. */
 export function computeTunnelCutSize(
-  query: PathQuery,
-  replicas: readonly PatternReplica[],
-  budget: SearchBudget,
+  query: NetworkCutSetQuery,
+  replicas: readonly CutSetPatternReplica[],
+  budget: CutSetSearchBudget,
 ): TunnelCutSize {
   const { topology, clientDatacenter, requirements } = query
   const cutSize = sumOverCoordinators(query, replicas, budget)
@@ -45,13 +45,13 @@ export function computeTunnelCutSize(
 }
 
 function sumOverCoordinators(
-  query: PathQuery,
-  replicas: readonly PatternReplica[],
-  budget: SearchBudget,
+  query: NetworkCutSetQuery,
+  replicas: readonly CutSetPatternReplica[],
+  budget: CutSetSearchBudget,
 ): TunnelCutSize {
   const { classes } = query
   const replicaNodes = new Set(replicas.map(({ node }) => node))
-  const nodes = listDecidingNodes(query, replicaNodes)
+  const nodes = listDecidingCoordinators(query, replicaNodes)
   const deciding = new Set(nodes)
   const groups = [{ nodes: nodes.filter(node => replicaNodes.has(node)), multiplicity: 1 }]
   for (const classId of new Set(nodes.map(node => classes.classByNode[node]!))) {
@@ -74,13 +74,13 @@ function sumOverCoordinators(
  * group.
  */
 function searchGroupCutSize(
-  query: PathQuery,
-  replicas: readonly PatternReplica[],
+  query: NetworkCutSetQuery,
+  replicas: readonly CutSetPatternReplica[],
   group: readonly number[],
-  budget: SearchBudget,
+  budget: CutSetSearchBudget,
 ): TunnelCutSize {
   const hostCount = query.classes.network.hosts.length
-  const coordinators = group.map(node => buildIsolatedCoordinator(query, node, [replicas]))
+  const coordinators = group.map(node => buildIsolatedCutSetCoordinator(query, node, [replicas]))
   const isPrivate = (tunnel: number) => getTunnelEnds(hostCount, tunnel).some(end => group.includes(end))
   if (!coordinators.every(({ thresholds }) => thresholds.every(threshold => threshold.paths.flat().every(isPrivate))))
     return { atLeast: 1 }
@@ -95,14 +95,16 @@ function searchGroupCutSize(
  * that are among them share the tunnels between them.
  */
 function computeDirectCutSize(
-  query: PathQuery,
-  replicas: readonly PatternReplica[],
+  query: NetworkCutSetQuery,
+  replicas: readonly CutSetPatternReplica[],
   group: readonly number[],
 ): TunnelCutSize | undefined {
   const { classes } = query
   const { routes } = classes.network
   const isTunnel = (a: number, b: number) =>
-    a === b || (getRoute(routes, a, b) === routeKind.tunnel && getRoute(routes, b, a) === routeKind.tunnel)
+    a === b ||
+    (getRouteBetweenNodes(routes, a, b) === routeCodes.tunnel &&
+      getRouteBetweenNodes(routes, b, a) === routeCodes.tunnel)
   if (!group.every(a => replicas.every(({ node }) => isTunnel(a, node)))) return undefined
   let outsideCut = Number.POSITIVE_INFINITY
   let insideCut = Number.POSITIVE_INFINITY

@@ -7,8 +7,8 @@
  * together in a replica set are combined, never all units of the cluster.
  */
 
-import { createDistinctCounter, createSetEncoder, maxCountedSets } from './distinct-set-counter.ts'
-import { compareUnitSets, keepFirstSets } from './node-cut-sets.ts'
+import { createCutSetEncoder, createDistinctCutSetCounter, maxCountedSets } from './distinct-set-counter.ts'
+import { compareFailureUnitSets, keepFirstCutSets } from './node-cut-sets.ts'
 import { type CutCondition, maxListedSets, type ReplicaMatrix, type UnitCutSets } from './replica-matrix.ts'
 
 /** The units of one row in ascending order. The weight of a unit is the number of the row's replicas that it holds. */
@@ -131,8 +131,8 @@ function forEachCutSet(
 
 function countDistinctSets(conditions: readonly CutCondition[], size: number): number {
   const unitCount = Math.max(1, ...conditions.map(condition => condition.matrix.unitCount))
-  const encoder = createSetEncoder(unitCount, size)
-  const add = createDistinctCounter(encoder.keyCount)
+  const encoder = createCutSetEncoder(unitCount, size)
+  const add = createDistinctCutSetCounter(encoder.keyCount)
   const set = new Int32Array(size)
   let count = 0
   for (const { matrix, needed } of conditions) {
@@ -175,9 +175,9 @@ function listSetsStartingWith(
   const collect = (): boolean => {
     if (set[0]! > unit) return false
     if (set[0]! < unit) return true
-    if (cutoff && compareUnitSets(set, cutoff) >= 0) return false
+    if (cutoff && compareFailureUnitSets(set, cutoff) >= 0) return false
     sets.set(set.join(), [...set])
-    if (sets.size >= maxListedSets * 4) cutoff = keepFirstSets(sets)
+    if (sets.size >= maxListedSets * 4) cutoff = keepFirstCutSets(sets)
     return true
   }
   for (const { matrix, needed } of conditions) {
@@ -187,7 +187,7 @@ function listSetsStartingWith(
       forEachCutSet(row, { size, replicasToFail: row.replicaCount - needed(row.replicaCount) + 1 }, set, collect)
     }
   }
-  keepFirstSets(sets)
+  keepFirstCutSets(sets)
   return [...sets.values()]
 }
 

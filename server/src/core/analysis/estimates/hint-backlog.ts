@@ -59,7 +59,7 @@ export interface HintedOutage {
  * The bottleneck of hint delivery. The round trip matters because each page waits for the responses to the previous
  * one.
  */
-export type DeliveryLimit = 'throttle' | 'round trip' | 'nothing known'
+export type HintDeliveryLimit = 'throttle' | 'round trip' | 'nothing known'
 
 /**
  * A period in which no new hints are stored, in seconds after the failure. `until` is a lower bound, because delivery
@@ -84,7 +84,7 @@ export interface HintBacklog {
   readonly capReachedSeconds?: number
   /** The delivery rate to one node, in bytes per second. Undefined if no limit is known. */
   readonly rate: number | undefined
-  readonly limitedBy: DeliveryLimit
+  readonly limitedBy: HintDeliveryLimit
   /** A lower bound, counted from the first page, which is sent up to 20 s after the node is seen again. */
   readonly deliverySeconds: number
   /** The period in which a second outage would get no hints. Missing if there is no such period. */

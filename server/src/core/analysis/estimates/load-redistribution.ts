@@ -5,7 +5,7 @@
  * more data only when the failed nodes are removed.
  */
 import { computeEffectiveOwnership, getPlacementParts, placeReplicas } from '../replicas/replica-placement.ts'
-import { type ConsistencyLevel, computeQuorum, getLevelClauses } from '../requests/consistency-level.ts'
+import { type ConsistencyLevel, computeQuorum, getLiveReplicaConditions } from '../requests/consistency-level.ts'
 import { createTopology, getDatacenterRf, getTotalRf, type RingReplication } from '../ring/cluster-topology.ts'
 import { buildTokenRing, type TokenRing } from '../ring/token-ring.ts'
 
@@ -32,7 +32,7 @@ export function computeReadLoad(
   const { shares, topology } = ring
   if (!shares) return undefined
   const parts = getPlacementParts(ring, replication)
-  const clauses = getLevelClauses(level, replication, clientDatacenter).map(({ datacenter, needed }) => {
+  const clauses = getLiveReplicaConditions(level, replication, clientDatacenter).map(({ datacenter, needed }) => {
     const placed = datacenter === null ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
     return {
       needed: needed === 'majority of placed' ? computeQuorum(placed) : needed,

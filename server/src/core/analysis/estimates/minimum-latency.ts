@@ -9,15 +9,23 @@ import {
   type ConsistencyLevel,
   computeBlockFor,
   computeQuorum,
-  getLevelClauses,
+  getLiveReplicaConditions,
   getSerialReadLevel,
-  type ReplicaClause,
+  type LiveReplicaCondition,
   type SerialLevel,
 } from '../requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../ring/cluster-topology.ts'
 
-export const timedOperations = ['read', 'write', 'batch', 'counter', 'lwt', 'lwtNotApplied', 'serialRead'] as const
-export type TimedOperation = (typeof timedOperations)[number]
+export const latencyModelOperations = [
+  'read',
+  'write',
+  'batch',
+  'counter',
+  'lwt',
+  'lwtNotApplied',
+  'serialRead',
+] as const
+export type TimedRequestOperation = (typeof latencyModelOperations)[number]
 
 /** The replicas of a keyspace and the round-trip times between them. */
 export interface LatencyModel {
@@ -36,7 +44,7 @@ export interface LatencyModel {
 }
 
 export interface TimedRequest {
-  readonly operation: TimedOperation
+  readonly operation: TimedRequestOperation
   /** For an LWT, the commit level. For a serial read, the serial level. */
   readonly level: ConsistencyLevel
   readonly serial: SerialLevel
@@ -67,7 +75,7 @@ export function computeMinLatency(model: LatencyModel, request: TimedRequest): M
   switch (operation) {
     case 'read':
     case 'write':
-      return toSingleTripLatency(computeLevelWait(model, level, clientDatacenter))
+      return toSingleTripLatency(computeConsistencyLevelWait(model, level, clientDatacenter))
     case 'batch':
       return computeBatchLatency(model, request)
     case 'counter':
@@ -94,7 +102,7 @@ const toSingleTripLatency = (millis: number | undefined): MinLatency | undefined
 
 /** The batchlog is written in the coordinator's datacenter first. The request does not wait for its cleanup. */
 function computeBatchLatency(model: LatencyModel, { level, clientDatacenter }: TimedRequest): MinLatency | undefined {
-  const wait = computeLevelWait(model, level, clientDatacenter)
+  const wait = computeConsistencyLevelWait(model, level, clientDatacenter)
   return wait === undefined ? undefined : { minMillis: model.localMillis + wait, roundTrips: 2 }
 }
 
@@ -106,7 +114,7 @@ function computeCounterLatency(model: LatencyModel, { level, clientDatacenter }:
   const localReplicas = countLiveReplicas(model, clientDatacenter)
   const leaderModel = { ...model, tokenAware: true }
   if (localReplicas > 0) {
-    const wait = computeLevelWait(leaderModel, level, clientDatacenter)
+    const wait = computeConsistencyLevelWait(leaderModel, level, clientDatacenter)
     if (wait === undefined) return undefined
     const best = model.tokenAware ? 0 : model.localMillis
     const worst = model.tokenAware && localReplicas === 1 ? 0 : model.localMillis
@@ -118,7 +126,7 @@ function computeCounterLatency(model: LatencyModel, { level, clientDatacenter }:
   }
   if (level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM') return undefined
   const [nearest] = listResponses(model, clientDatacenter)
-  const wait = nearest && computeLevelWait(leaderModel, level, nearest.datacenter)
+  const wait = nearest && computeConsistencyLevelWait(leaderModel, level, nearest.datacenter)
   if (wait === undefined) return undefined
   const minMillis = nearest!.millis + wait
   return { minMillis, roundTrips: wait > 0 ? 2 : 1, worstLeaderMillis: minMillis }
@@ -130,8 +138,8 @@ function computeCounterLatency(model: LatencyModel, { level, clientDatacenter }:
  */
 function computePaxosLatency(model: LatencyModel, request: TimedRequest): MinLatency | undefined {
   const { operation, serial, paxos, clientDatacenter } = request
-  const voteMillis = computeLevelWait(model, serial, clientDatacenter)
-  const readMillis = computeLevelWait(model, getSerialReadLevel(serial), clientDatacenter)
+  const voteMillis = computeConsistencyLevelWait(model, serial, clientDatacenter)
+  const readMillis = computeConsistencyLevelWait(model, getSerialReadLevel(serial), clientDatacenter)
   if (voteMillis === undefined || readMillis === undefined) return undefined
   const applies = operation === 'lwt'
   const voteRounds = paxos === 'v2' && !applies ? 1 : 2
@@ -150,18 +158,22 @@ function computePaxosLatency(model: LatencyModel, request: TimedRequest): MinLat
  * Source: StorageProxy.commitPaxos, PaxosCommit, ConsistencyLevel.blockFor.
  */
 function computeCommitWait(model: LatencyModel, { level, paxos, clientDatacenter }: TimedRequest): number | undefined {
-  if (paxos === 'v1') return level === 'ANY' ? 0 : computeLevelWait(model, level, clientDatacenter)
-  if (level !== 'ANY' && level !== 'EACH_QUORUM') return computeLevelWait(model, level, clientDatacenter)
+  if (paxos === 'v1') return level === 'ANY' ? 0 : computeConsistencyLevelWait(model, level, clientDatacenter)
+  if (level !== 'ANY' && level !== 'EACH_QUORUM') return computeConsistencyLevelWait(model, level, clientDatacenter)
   const needed = computeBlockFor(level, model.replication, clientDatacenter)
   return computeClauseWait(model, { datacenter: null, needed }, clientDatacenter)
 }
 
 /** Returns the time until the last response that a level needs, or undefined if too few replicas can respond. */
-export function computeLevelWait(model: LatencyModel, level: ConsistencyLevel, from: string): number | undefined {
+export function computeConsistencyLevelWait(
+  model: LatencyModel,
+  level: ConsistencyLevel,
+  from: string,
+): number | undefined {
   // The nearest replica responds. The coordinator's own hint only counts if no replica is left.
   if (level === 'ANY') return listResponses(model, from)[0]?.millis ?? 0
   let wait = 0
-  for (const clause of getLevelClauses(level, model.replication, from)) {
+  for (const clause of getLiveReplicaConditions(level, model.replication, from)) {
     const clauseWait = computeClauseWait(model, clause, from)
     if (clauseWait === undefined) return undefined
     wait = Math.max(wait, clauseWait)
@@ -171,7 +183,7 @@ export function computeLevelWait(model: LatencyModel, level: ConsistencyLevel, f
 
 function computeClauseWait(
   model: LatencyModel,
-  { datacenter, needed }: ReplicaClause,
+  { datacenter, needed }: LiveReplicaCondition,
   from: string,
 ): number | undefined {
   const { replication } = model
@@ -211,7 +223,7 @@ function countLiveReplicas({ replication, failedReplicas }: LatencyModel, datace
  *
  * Source: AbstractPaxosCallback.await, Paxos.cas (proposeDeadline, commitDeadline).
  */
-export function getMillisWithinTimeout(latency: MinLatency, { operation, paxos }: TimedRequest): number {
+export function getMillisSubjectToTimeout(latency: MinLatency, { operation, paxos }: TimedRequest): number {
   return operation === 'lwt' && paxos === 'v2' ? latency.consensusMillis! : latency.minMillis
 }
 

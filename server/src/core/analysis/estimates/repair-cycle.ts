@@ -4,7 +4,7 @@
  * A deletion that is written just after its range was validated is only propagated by the next repair of that range.
  * Units are bytes, seconds and bytes per second.
  */
-import { isBefore } from '../../catalog/cassandra-version.ts'
+import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 
 export interface RepairCycle {
@@ -32,12 +32,12 @@ export function estimateRepairCycleSeconds(cycle: RepairCycle): number | undefin
  *
  * Source: CompactionManager.doValidationCompaction in 3.11. CassandraValidationIterator in 4.0 has no limiter.
  */
-export function computeValidationRate(
+export function computeRepairValidationRate(
   series: VersionSeries,
   configuredRate: number | undefined,
   compactionThroughput: number | undefined,
 ): number | undefined {
-  const throttled = isBefore(series, '4.0') && compactionThroughput ? compactionThroughput : undefined
+  const throttled = isSeriesBefore(series, '4.0') && compactionThroughput ? compactionThroughput : undefined
   if (configuredRate === undefined || throttled === undefined) return configuredRate ?? throttled
   return Math.min(configuredRate, throttled)
 }

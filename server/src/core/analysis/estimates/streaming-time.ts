@@ -61,7 +61,7 @@ function computeThrottledSeconds({
   limits,
 }: StreamingJob): number {
   const computeSeconds = (outboundLimit: number, interDcLimit: number) => {
-    const limit = pickLowerLimit(outboundLimit, betweenDatacenters ? interDcLimit : 0)
+    const limit = pickLowerNonZeroLimit(outboundLimit, betweenDatacenters ? interDcLimit : 0)
     return limit > 0 ? bytes / Math.max(1, senders) / limit : 0
   }
   const partialSeconds = computeSeconds(limits.outbound, limits.betweenDatacenters)
@@ -77,7 +77,7 @@ function computeThrottledSeconds({
 export const hasEntireSSTableThrottle = (series: VersionSeries): boolean => isSince(series, '4.1')
 
 /** Returns the lower of two limits, where 0 means unlimited. */
-export function pickLowerLimit(a: number, b: number): number {
+export function pickLowerNonZeroLimit(a: number, b: number): number {
   return a === 0 || b === 0 ? Math.max(a, b) : Math.min(a, b)
 }
 

@@ -6,7 +6,7 @@ import type { CoordinatorClass } from '../requests/range-evaluation.ts'
 import { type ClusterTopology, groupInterchangeableRacks } from '../ring/cluster-topology.ts'
 
 /** Only valid when no token is known and `group` is the only class of coordinators. */
-export function canonicalizeFailure(topology: ClusterTopology, group: CoordinatorClass): CoordinatorClass {
+export function canonicalizeCoordinatorClass(topology: ClusterTopology, group: CoordinatorClass): CoordinatorClass {
   const reaches = group.reaches.slice()
   const tokenCount = (node: number) => topology.nodes[node]!.tokenCount
   for (const racks of groupInterchangeableRacks(topology)) {

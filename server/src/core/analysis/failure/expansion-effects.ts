@@ -6,10 +6,10 @@
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { findCutSetsWithoutTokens } from '../cut-sets/cut-sets-without-tokens.ts'
 import { listReplicaThresholds, type MinimalCutSets } from '../cut-sets/failure-units.ts'
-import { type ClientRequest, getRequirements } from '../requests/request-requirements.ts'
+import { type ClientRequest, getRequestRequirements } from '../requests/request-requirements.ts'
 import { type ClusterTopology, createTopology, type RingNode, type RingReplication } from '../ring/cluster-topology.ts'
 
-export type Expansion =
+export type ClusterExpansion =
   /** One node in the datacenter's smallest rack. */
   | { readonly kind: 'node'; readonly datacenter: string; readonly rack: string }
   /** A new rack with as many nodes as the datacenter's smallest rack. */
@@ -17,8 +17,8 @@ export type Expansion =
   /** An RF increase of one. With SimpleStrategy it applies to the whole cluster. */
   | { readonly kind: 'replica'; readonly datacenter: string | null }
 
-export interface ExpansionEffect {
-  readonly expansion: Expansion
+export interface ClusterExpansionEffect {
+  readonly expansion: ClusterExpansion
   /** The minimal cut sets without and with the expansion. Sizes are for the worst token assignment. */
   readonly before: { readonly nodes: MinimalCutSets; readonly racks: MinimalCutSets }
   readonly after: { readonly nodes: MinimalCutSets; readonly racks: MinimalCutSets }
@@ -34,12 +34,12 @@ export interface ExpansionEffect {
  * Evaluates every expansion by one node, rack or replica, for one request on one keyspace. Returns an empty list if
  * Cassandra rejects the request.
  */
-export function evaluateExpansions(
+export function evaluateClusterExpansions(
   topology: ClusterTopology,
   replication: RingReplication,
   request: ClientRequest,
   series: VersionSeries,
-): readonly ExpansionEffect[] {
+): readonly ClusterExpansionEffect[] {
   const before = findCutSets(topology, replication, request, series)
   if (!before) return []
   return listExpansions(topology, replication).flatMap(expansion => {
@@ -65,8 +65,8 @@ function findCutSets(
   replication: RingReplication,
   request: ClientRequest,
   series: VersionSeries,
-): ExpansionEffect['before'] | undefined {
-  const result = getRequirements(request, replication, series)
+): ClusterExpansionEffect['before'] | undefined {
+  const result = getRequestRequirements(request, replication, series)
   if (result.kind === 'refused') return undefined
   const thresholds = listReplicaThresholds(result.requirements)
   const findForKind = (kind: 'nodes' | 'racks') =>
@@ -74,8 +74,8 @@ function findCutSets(
   return { nodes: findForKind('nodes'), racks: findForKind('racks') }
 }
 
-function listExpansions(topology: ClusterTopology, replication: RingReplication): readonly Expansion[] {
-  const expansions: Expansion[] = []
+function listExpansions(topology: ClusterTopology, replication: RingReplication): readonly ClusterExpansion[] {
+  const expansions: ClusterExpansion[] = []
   topology.datacenters.forEach((datacenter, index) => {
     if (replication.kind === 'networkTopology' && !replication.rfByDatacenter.get(datacenter)?.total) return
     const racks = topology.racks
@@ -94,7 +94,7 @@ function listExpansions(topology: ClusterTopology, replication: RingReplication)
   return expansions
 }
 
-function addNodes(topology: ClusterTopology, expansion: Expansion): ClusterTopology {
+function addNodes(topology: ClusterTopology, expansion: ClusterExpansion): ClusterTopology {
   if (expansion.kind === 'replica') return topology
   const { datacenter } = expansion
   const count = expansion.kind === 'node' ? 1 : expansion.nodes
@@ -121,7 +121,7 @@ function findUnusedName(prefix: string, taken: ReadonlySet<string>): string {
   for (let i = 1; ; i++) if (!taken.has(`${prefix} ${i} more`)) return `${prefix} ${i} more`
 }
 
-function addReplica(replication: RingReplication, expansion: Expansion): RingReplication {
+function addReplica(replication: RingReplication, expansion: ClusterExpansion): RingReplication {
   if (expansion.kind !== 'replica') return replication
   if (replication.kind === 'simple')
     return { ...replication, rf: { ...replication.rf, total: replication.rf.total + 1 } }

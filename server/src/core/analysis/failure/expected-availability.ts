@@ -8,7 +8,7 @@
 import type { CoordinatorClass } from '../requests/range-evaluation.ts'
 import { type CoordinatorView, evaluateRequirements } from '../requests/request-result.ts'
 import { type ClusterTopology, getDatacenterRf, type RingReplication } from '../ring/cluster-topology.ts'
-import type { BoundedRequest } from './token-free-bounds.ts'
+import type { TokenFreeBoundsRequest } from './token-free-bounds.ts'
 
 /** Beyond this many states of the walk, or combinations of datacenters, the caller's sampled mean is used. */
 const maxStates = 20_000
@@ -30,7 +30,7 @@ interface Placement {
 export function computeExpectedAvailability(
   topology: ClusterTopology,
   group: CoordinatorClass,
-  { operation, requirements, replication }: BoundedRequest,
+  { operation, requirements, replication }: TokenFreeBoundsRequest,
 ): number | undefined {
   if (operation === 'scan' || hasTransientReplicas(replication)) return undefined
   const { classes, classByNode } = classifyNodes(topology, group)

@@ -23,14 +23,14 @@ export function computeStartupConvictionSeconds(phiConvictThreshold: number): nu
 }
 
 /** The rate of requests that depend on the failed nodes, and how long each one waits. */
-export interface WaitingRequests {
+export interface RequestsToFailedNodes {
   readonly perSecond: number
   readonly timeoutMillis: number
 }
 
 /** Returns how many requests time out before the conviction, and how many are waiting at any moment (Little's law). */
 export function countRequestsBeforeConviction(
-  { perSecond, timeoutMillis }: WaitingRequests,
+  { perSecond, timeoutMillis }: RequestsToFailedNodes,
   phiConvictThreshold: number,
 ): { readonly timedOut: number; readonly inFlight: number } {
   return {

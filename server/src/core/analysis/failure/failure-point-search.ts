@@ -9,12 +9,12 @@
 import { getPlacementParts } from '../replicas/replica-placement.ts'
 import { getDatacenterRf } from '../ring/cluster-topology.ts'
 import type { Interval } from './interval.ts'
-import { findCriticalUnits } from './replica-concentration.ts'
+import { findCriticalFailureUnits } from './replica-concentration.ts'
 import { findSimpleStrategyFailurePoints } from './simple-strategy-failure-points.ts'
 import {
   countReplicasPerRange,
   createReplicaCounter,
-  findShortage,
+  findReplicaShortage,
   type ReplicaShortage,
   type SingleFailureKind,
   type SingleFailureQuery,
@@ -33,10 +33,10 @@ export function findSinglePointsOfFailure(
   const { replication, requirements, topology, isComplete } = query
   const counts = countReplicasPerRange(topology, replication, isComplete)
   if (replication.kind === 'simple') return findSimpleStrategyFailurePoints(query, kind, counts)
-  if (findShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))) return []
+  if (findReplicaShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))) return []
   return [...counts.byDatacenter].flatMap(([datacenter, placed]) => {
     const afterFailure = (failedReplicas: number) =>
-      findShortage(
+      findReplicaShortage(
         requirements,
         scope => createReplicaCounter(counts)(scope) - (scope === null || scope === datacenter ? failedReplicas : 0),
         createReplicaCounter(counts),
@@ -92,7 +92,7 @@ function findRackImpact(
   if (bounds.every(bound => bound.max < replicasToFail)) return undefined
   const part = ring && getPlacementParts(ring, replication).find(candidate => candidate.datacenter === index)
   if (ring && part) {
-    const worst = findCriticalUnits(
+    const worst = findCriticalFailureUnits(
       ring,
       part,
       topology.rackByNode,

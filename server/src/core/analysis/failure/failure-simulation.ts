@@ -22,14 +22,14 @@ import {
 } from './request-evaluator.ts'
 import {
   hasScatteredEmptyReplicas,
-  type RequestFilter,
   type ResolvedRequest,
-  resolveRequest,
-  resolveRequests,
+  resolveClientRequest,
+  resolveRequestRequirements,
+  type SimulatedRequestFilter,
 } from './resolved-request.ts'
 import type { SimulatedCluster, SimulatedKeyspace } from './simulated-cluster.ts'
 
-export interface SimulationFilter extends RequestFilter {
+export interface SimulationFilter extends SimulatedRequestFilter {
   readonly clientDatacenters?: readonly string[]
   readonly keyspaces?: readonly string[]
   /** The seed for sampled rings. The same seed gives the same results. */
@@ -151,7 +151,7 @@ export function* computeFailureOutcomes(
       for (const client of selectedClients) {
         const label = `${name} from ${client.datacenter}`
         yield label
-        const requests = resolveRequests(cluster, replication, client.datacenter, filter)
+        const requests = resolveRequestRequirements(cluster, replication, client.datacenter, filter)
         for (const step of precomputeSampledRings(cluster, client.groups, requests, filter.seed))
           yield `${label}, ${step}`
         computed.push(...computeClientOutcomes(context, client, replication, requests))
@@ -199,7 +199,7 @@ function createNoCoordinatorOutcome(
   const needed = typeof clause?.needed === 'number' ? clause.needed : 1
   const elsewhere = clients.flatMap(({ datacenter, groups }) => {
     if (groups.length === 0) return []
-    const remoteRequest = resolveRequest(cluster, replication, { ...request, datacenter })
+    const remoteRequest = resolveClientRequest(cluster, replication, { ...request, datacenter })
     return [{ datacenter, verdict: remoteRequest ? evaluate(groups, remoteRequest).verdict : ('unknown' as const) }]
   })
   return {

@@ -2,7 +2,7 @@
  * Summarizes a failure in as few names as possible. A datacenter or rack that is completely down replaces its nodes.
  */
 
-import { type Failure, formatTunnelName, getHostNames, type Network } from '../network/reachability.ts'
+import { type Failure, formatTunnelName, getNetworkHostNames, type NetworkModel } from '../network/reachability.ts'
 import { type ClusterTopology, compareCodeUnits, unknownDatacenter } from '../ring/cluster-topology.ts'
 
 /**
@@ -23,7 +23,7 @@ export interface FailureSummary {
 
 export function summarizeFailure(
   topology: ClusterTopology,
-  network: Network | undefined,
+  network: NetworkModel | undefined,
   failure: Failure,
 ): FailureSummary {
   const covered = new Set<number>()
@@ -47,7 +47,7 @@ export function summarizeFailure(
     const members = topology.nodes.flatMap((_, node) => (topology.rackByNode[node] === rackIndex ? [node] : []))
     coverIfDown(members, racks, `rack ${topology.datacenters[rack.datacenter]}/${rack.name}`)
   })
-  const names = getHostNames(topology, network)
+  const names = getNetworkHostNames(topology, network)
   const nodes: string[] = []
   const links: string[] = []
   for (const host of failure.hosts) {

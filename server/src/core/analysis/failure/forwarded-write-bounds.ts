@@ -55,7 +55,7 @@ export function boundForwardedWrite(
 }
 
 /** Returns the minimum number of replicas that receive the write, out of `live` replicas in any remote datacenters. */
-export function countMinReceivers(
+export function countMinWriteReceivers(
   { ownersByDatacenter }: ClusterTopology,
   reachability: CoordinatorReach,
   live: number,

@@ -1,7 +1,7 @@
 /** Finds the live coordinators of a datacenter during a failure, and the nodes that they can reach. */
 
 import { memoizeWithKey } from '../../cache/memoize.ts'
-import { groupCoordinators } from '../network/coordinator-groups.ts'
+import { groupCoordinatorsByReach } from '../network/coordinator-groups.ts'
 import { getForwarderReach } from '../network/forwarded-writes.ts'
 import type { Failure } from '../network/reachability.ts'
 import type { CoordinatorClass } from '../requests/range-evaluation.ts'
@@ -33,7 +33,7 @@ function buildCoordinatorClasses(
 ): readonly CoordinatorClass[] {
   const owners = topology.ownersByDatacenter[datacenter]!
   const forwarderReach = getForwarderReach({ topology, network }, failure, datacenter)
-  return groupCoordinators(topology, network, failure, datacenter).map(group => ({
+  return groupCoordinatorsByReach(topology, network, failure, datacenter).map(group => ({
     coordinators: group.coordinators,
     reaches: group.reaches,
     ...(forwarderReach ? { forwarderReach } : {}),

@@ -2,12 +2,12 @@
  * The outcome of a failure for one keyspace, operation, consistency level and client datacenter. It holds data only,
  * and no text for users.
  */
-import type { ConsistencyLevel, Operation } from '../requests/consistency-level.ts'
-import type { RangeEvaluation, RequirementCount } from '../requests/range-evaluation.ts'
-import type { Requirement } from '../requests/request-requirements.ts'
+import type { ConsistencyLevel, RequestOperation } from '../requests/consistency-level.ts'
+import type { RequirementCount, TokenRangeEvaluation } from '../requests/range-evaluation.ts'
+import type { RequestRequirement } from '../requests/request-requirements.ts'
 
 /** Whether all (`survives`), some (`partial`) or no (`fails`) token ranges are available. */
-export type Verdict = 'survives' | 'partial' | 'fails' | 'unknown'
+export type AvailabilityVerdict = 'survives' | 'partial' | 'fails' | 'unknown'
 
 export interface RingAvailability {
   /** The available share of the ring, 0 to 1. Null if the width of the partitioner's ring is unknown. */
@@ -21,17 +21,17 @@ export interface RingAvailability {
  * Returns whether some data is unavailable in a typical ring, rather than only with unlucky tokens or for an unknown
  * reason.
  */
-export function isLikelyPartial({ verdict, ring }: Pick<FailureOutcome, 'verdict' | 'ring'>): boolean {
+export function isLikelyPartlyUnavailable({ verdict, ring }: Pick<FailureOutcome, 'verdict' | 'ring'>): boolean {
   return verdict === 'partial' || (verdict === 'unknown' && ring.basis === 'expected' && ring.lower < ring.fraction!)
 }
 
 export interface FailureOutcome {
   readonly keyspace: string
-  readonly operation: Operation
+  readonly operation: RequestOperation
   readonly level: ConsistencyLevel
   readonly commitLevel?: ConsistencyLevel
   readonly clientDatacenter: string
-  readonly verdict: Verdict
+  readonly verdict: AvailabilityVerdict
   /** The share of the ring that stays available. */
   readonly ring: RingAvailability
   /** The needed and the live replicas in the worst range. */
@@ -50,12 +50,12 @@ export interface FailureOutcome {
 
 export type OutcomeReason =
   /** Evaluated on the states of all ranges of a known ring. */
-  | { readonly kind: 'judged'; readonly evaluation: RangeEvaluation }
+  | { readonly kind: 'judged'; readonly evaluation: TokenRangeEvaluation }
   /** Proven for every token assignment. */
   | {
       readonly kind: 'bounds'
       readonly verdict: 'survives' | 'fails'
-      readonly requirement: Requirement
+      readonly requirement: RequestRequirement
       /**
        * The counts in the worst range that any token assignment can produce. `bestCase` has those in the best range.
        */
@@ -75,5 +75,5 @@ export type OutcomeReason =
    */
   | {
       readonly kind: 'no coordinator'
-      readonly elsewhere: readonly { readonly datacenter: string; readonly verdict: Verdict }[]
+      readonly elsewhere: readonly { readonly datacenter: string; readonly verdict: AvailabilityVerdict }[]
     }

@@ -4,7 +4,7 @@
  */
 
 import { memoizeWithKey } from '../../cache/memoize.ts'
-import { getPlacementParts, type PlacementPart } from '../replicas/replica-placement.ts'
+import { getPlacementParts, type ReplicaPlacementPart } from '../replicas/replica-placement.ts'
 import type { RingReplication } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 
@@ -12,13 +12,13 @@ import type { TokenRing } from '../ring/token-ring.ts'
  * Finds the units that hold enough replicas of some range to break a request, sorted by affected share of the ring,
  * largest first. `failedReplicas` and `share` describe the first unit.
  */
-export function findCriticalUnits(
+export function findCriticalFailureUnits(
   ring: TokenRing,
-  part: PlacementPart,
+  part: ReplicaPlacementPart,
   unitByNode: Int32Array,
   isCut: (failedReplicas: number) => boolean,
 ): { readonly units: readonly number[]; readonly failedReplicas: number; readonly share: number | undefined } {
-  const shares = getPartShares(ring, part)
+  const shares = getPlacementRingShares(ring, part)
   const byUnit = new Map<number, { share: number; failedReplicas: number }>()
   for (let position = 0; position < part.at.length; position++) {
     const offset = position * part.replicaCount
@@ -48,8 +48,8 @@ export function findCriticalUnits(
  * Returns the share of the ring, 0 to 1, for each position of a part. If the ring's width is unknown, all ranges count
  * equally.
  */
-export const getPartShares = memoizeWithKey(
-  (ring: TokenRing, part: PlacementPart): Float64Array => {
+export const getPlacementRingShares = memoizeWithKey(
+  (ring: TokenRing, part: ReplicaPlacementPart): Float64Array => {
     const shares = new Float64Array(part.at.length)
     const size = ring.owners.length
     for (let i = 0; i < size; i++) shares[part.indexOf[i]!]! += ring.shares ? ring.shares[i]! : 1 / size
@@ -70,7 +70,7 @@ export function findRacksWithAllReplicas(
   const part = parts.length === 1 ? parts[0]! : undefined
   if (!part) return { racks: [], share: undefined }
   const rackByNode = ring.topology.rackByNode
-  const shares = getPartShares(ring, part)
+  const shares = getPlacementRingShares(ring, part)
   const byRack = new Map<number, number>()
   let totalShare = 0
   for (let position = 0; position < part.at.length; position++) {

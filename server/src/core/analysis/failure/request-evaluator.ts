@@ -9,47 +9,47 @@ import { memoize } from '../../cache/memoize.ts'
 import type { ForwarderReach } from '../network/forwarded-writes.ts'
 import { noFailure } from '../network/reachability.ts'
 import {
-  canDistinguishNodes,
   computeRangeStates,
   createRangeStateCache,
+  doesReplicaChoiceMatter,
   type RangeState,
-  type RangeStateCache,
+  type TokenRangeStateCache,
 } from '../replicas/range-states.ts'
-import { computeUncachedParts, getPlacementParts } from '../replicas/replica-placement.ts'
-import { condenseRanges, maxUncondensedGroups } from '../requests/condensed-ranges.ts'
+import { computeUncachedPlacementParts, getPlacementParts } from '../replicas/replica-placement.ts'
+import { condenseTokenRanges, maxUncondensedCoordinatorClasses } from '../requests/condensed-ranges.ts'
 import {
   type CoordinatorClass,
-  evaluateRanges,
-  getWorstCounts,
-  type RangeEvaluation,
+  evaluateRequestOnRanges,
+  getWorstReplicaCounts,
   type RequirementCount,
+  type TokenRangeEvaluation,
 } from '../requests/range-evaluation.ts'
 import { isForwardedWrite } from '../requests/request-requirements.ts'
 import { type ClusterTopology, getReplicationKey, type RingReplication } from '../ring/cluster-topology.ts'
 import { sampleRings } from '../ring/sampled-rings.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import { canonicalizeFailure } from './canonical-failure.ts'
+import { canonicalizeCoordinatorClass } from './canonical-failure.ts'
 import { computeExpectedAvailability } from './expected-availability.ts'
 import { getLiveCoordinators } from './live-coordinators.ts'
 import type { FailureOutcome, RingAvailability } from './outcome.ts'
-import { type EmptyRead, hasScatteredEmptyReplicas, type ResolvedRequest } from './resolved-request.ts'
+import { type EmptyReplicaRead, hasScatteredEmptyReplicas, type ResolvedRequest } from './resolved-request.ts'
 import {
   evaluateSampledRings,
   groupSampledRings,
-  type SampledEvaluation,
+  type SampledRingEvaluation,
   type SampledRingGroup,
 } from './sampled-evaluations.ts'
 import type { SimulatedCluster } from './simulated-cluster.ts'
-import { evaluateBounds } from './token-free-bounds.ts'
+import { evaluateTokenFreeBounds } from './token-free-bounds.ts'
 
 export type RequestOutcome = Pick<FailureOutcome, 'verdict' | 'ring' | 'required' | 'dependsOnCoordinator' | 'reason'>
 
 /** A request's requirements and the replicas that count for it. */
-export type EvaluatorRequest = Pick<ResolvedRequest, 'operation' | 'requirements' | 'replication'> &
+export type RequestEvaluatorInput = Pick<ResolvedRequest, 'operation' | 'requirements' | 'replication'> &
   Partial<Pick<ResolvedRequest, 'emptyDatacenters' | 'emptyRead'>>
 
 /** Evaluates one request. `groups` holds the live coordinators and must not be empty. */
-export type RequestEvaluator = (groups: readonly CoordinatorClass[], request: EvaluatorRequest) => RequestOutcome
+export type RequestEvaluator = (groups: readonly CoordinatorClass[], request: RequestEvaluatorInput) => RequestOutcome
 
 /**
  * Returns the outcome only if it is certain, without sampling any rings. `evaluate` must belong to the same cluster.
@@ -58,22 +58,22 @@ export function findCertainOutcome(
   { ring, topology }: SimulatedCluster,
   evaluate: RequestEvaluator,
   groups: readonly CoordinatorClass[],
-  request: EvaluatorRequest,
+  request: RequestEvaluatorInput,
 ): RequestOutcome | undefined {
   if (hasScatteredEmptyReplicas(request)) return undefined
   if (ring) {
     const outcome = evaluate(groups, request)
     return outcome.verdict === 'unknown' ? undefined : outcome
   }
-  const bounded = evaluateBounds(topology, groups, request)
+  const bounded = evaluateTokenFreeBounds(topology, groups, request)
   const { emptyRead } = request
   if (!bounded || (bounded.verdict !== 'fails' && emptyRead && !isNeverAvailable(topology, groups, emptyRead)))
     return undefined
   return { ...bounded, ring: createCertainAvailability(bounded.verdict === 'survives' ? 1 : 0, 'bounds') }
 }
 
-const isNeverAvailable = (topology: ClusterTopology, groups: readonly CoordinatorClass[], request: EmptyRead) =>
-  evaluateBounds(topology, groups, request)?.verdict === 'fails'
+const isNeverAvailable = (topology: ClusterTopology, groups: readonly CoordinatorClass[], request: EmptyReplicaRead) =>
+  evaluateTokenFreeBounds(topology, groups, request)?.verdict === 'fails'
 
 /** Creates an evaluator for one cluster. It caches the work that several keyspaces and client datacenters share. */
 export function createRequestEvaluator(cluster: SimulatedCluster, seed = 1): RequestEvaluator {
@@ -93,7 +93,7 @@ export function createRequestEvaluator(cluster: SimulatedCluster, seed = 1): Req
 /** Drops the forwarder data unless the request is a forwarded write, because it would only create more range states. */
 function selectCoordinators(
   groups: readonly CoordinatorClass[],
-  { requirements }: EvaluatorRequest,
+  { requirements }: RequestEvaluatorInput,
 ): readonly CoordinatorClass[] {
   return !groups[0]?.forwarderReach || isForwardedWrite(requirements) ? groups : dropForwarders(groups)
 }
@@ -112,7 +112,7 @@ function getHealthyCoordinators(
   groups: readonly CoordinatorClass[],
 ): readonly CoordinatorClass[] | undefined {
   const [first] = groups
-  if (!first || !cluster.network || groups.length <= maxUncondensedGroups) return undefined
+  if (!first || !cluster.network || groups.length <= maxUncondensedCoordinatorClasses) return undefined
   const { datacenter } = cluster.topology.nodes[first.coordinators[0]!]!
   const healthyGroups = getLiveCoordinators(cluster, noFailure, datacenter)
   return first.forwarderReach ? healthyGroups : dropForwarders(healthyGroups)
@@ -130,7 +130,7 @@ function toEmptyReadOutcome({ ring, required, dependsOnCoordinator }: RequestOut
   }
 }
 
-function createScatteredOutcome({ requirements }: EvaluatorRequest): RequestOutcome {
+function createScatteredOutcome({ requirements }: RequestEvaluatorInput): RequestOutcome {
   const clause = requirements.flatMap(requirement => (requirement.kind === 'replicas' ? requirement.clauses : []))[0]
   const needed = typeof clause?.needed === 'number' ? clause.needed : 1
   return {
@@ -149,15 +149,20 @@ function createCountEvaluator(cluster: SimulatedCluster, seed: number): RequestE
   if (ring)
     return (groups, request) => {
       const parts = getPlacementParts(ring, request.replication)
-      const condensed = condenseRanges(
+      const condensed = condenseTokenRanges(
         ring,
         parts,
         { groups, healthyGroups: getHealthyCoordinators(cluster, groups) },
         request,
       )
       const evaluation = condensed
-        ? evaluateRanges(topology, condensed.states, condensed.groups, toPlainWrite(request))
-        : evaluateRanges(topology, getStates(ring, request.replication, getViews(request, groups)), groups, request)
+        ? evaluateRequestOnRanges(topology, condensed.states, condensed.groups, toPlainWrite(request))
+        : evaluateRequestOnRanges(
+            topology,
+            getStates(ring, request.replication, getViews(request, groups)),
+            groups,
+            request,
+          )
       const hasShare = ring.shares !== undefined || evaluation.verdict !== 'partial'
       return toOutcome(
         evaluation,
@@ -171,17 +176,17 @@ function createCountEvaluator(cluster: SimulatedCluster, seed: number): RequestE
     const condensed = evaluateCondensedRings(cluster, seed, actualGroups, request)
     if (condensed) return summarizeSamples(condensed, cluster.partitioner !== 'other')
     const isSymmetric = hasNoTokens && actualGroups.length === 1 && !actualGroups[0]!.forwarderReach
-    const groups = isSymmetric ? [canonicalizeFailure(topology, actualGroups[0]!)] : actualGroups
+    const groups = isSymmetric ? [canonicalizeCoordinatorClass(topology, actualGroups[0]!)] : actualGroups
     const views = getViews(request, groups)
     const key = `${getReplicationKey(request.replication)} ${getStates.getViewsKey(views)}`
     let rings = sampleCache.get(key)
     if (!rings) {
       const distinguished = topology.datacenters.map((_, datacenter) =>
-        canDistinguishNodes(topology, datacenter, views),
+        doesReplicaChoiceMatter(topology, datacenter, views),
       )
       const isDistinguished = (datacenter: number) => distinguished[datacenter]!
       const states = sampleRings(topology, cluster.allocation, seed).map(ring =>
-        computeRangeStates(ring, computeUncachedParts(ring, request.replication, isDistinguished), views),
+        computeRangeStates(ring, computeUncachedPlacementParts(ring, request.replication, isDistinguished), views),
       )
       rings = groupSampledRings(topology, states, views)
       sampleCache.set(key, rings)
@@ -200,12 +205,15 @@ function createCountEvaluator(cluster: SimulatedCluster, seed: number): RequestE
  * Treats a counter write as a plain write. Condensed coordinators are only representatives, and do not show which
  * coordinators are replicas of the counter.
  */
-function toPlainWrite(request: EvaluatorRequest): EvaluatorRequest {
+function toPlainWrite(request: RequestEvaluatorInput): RequestEvaluatorInput {
   return request.operation === 'counter' ? { ...request, operation: 'write' } : request
 }
 
 /** Returns the views that distinguish ranges. For a counter write, it also matters which coordinators are replicas. */
-function getViews({ operation }: EvaluatorRequest, groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] {
+function getViews(
+  { operation }: RequestEvaluatorInput,
+  groups: readonly CoordinatorClass[],
+): readonly CoordinatorClass[] {
   return operation !== 'counter' || groups.length === 1 ? groups : withLeaderViews(groups)
 }
 
@@ -230,22 +238,22 @@ const ringsPerStep = 4
 export function* precomputeSampledRings(
   cluster: SimulatedCluster,
   groups: readonly CoordinatorClass[],
-  requests: readonly EvaluatorRequest[],
+  requests: readonly RequestEvaluatorInput[],
   seed = 1,
 ): Generator<string> {
-  if (cluster.ring || groups.length <= maxUncondensedGroups) return
+  if (cluster.ring || groups.length <= maxUncondensedCoordinatorClasses) return
   const prepared = new Set<readonly CoordinatorClass[]>()
   for (const request of requests) {
     const selected = selectCoordinators(groups, request)
     if (prepared.has(selected) || request.operation === 'scan' || hasScatteredEmptyReplicas(request)) continue
-    if (evaluateBounds(cluster.topology, selected, request)) continue
+    if (evaluateTokenFreeBounds(cluster.topology, selected, request)) continue
     prepared.add(selected)
     const coordinators = { groups: selected, healthyGroups: getHealthyCoordinators(cluster, selected) }
     for (const [index, ring] of sampleRings(cluster.topology, cluster.allocation, seed)
       .slice(0, condensedRingCount)
       .entries()) {
       if (index % ringsPerStep === 0) yield `possible ring ${index + 1} of ${condensedRingCount}`
-      condenseRanges(ring, getPlacementParts(ring, request.replication), coordinators, request)
+      condenseTokenRanges(ring, getPlacementParts(ring, request.replication), coordinators, request)
     }
   }
 }
@@ -257,17 +265,17 @@ function evaluateCondensedRings(
   cluster: SimulatedCluster,
   seed: number,
   groups: readonly CoordinatorClass[],
-  request: EvaluatorRequest,
-): readonly SampledEvaluation[] | undefined {
-  if (groups.length <= maxUncondensedGroups) return undefined
+  request: RequestEvaluatorInput,
+): readonly SampledRingEvaluation[] | undefined {
+  if (groups.length <= maxUncondensedCoordinatorClasses) return undefined
   const { topology, allocation } = cluster
   const coordinators = { groups, healthyGroups: getHealthyCoordinators(cluster, groups) }
   const evaluations = sampleRings(topology, allocation, seed)
     .slice(0, condensedRingCount)
     .flatMap(ring => {
-      const condensed = condenseRanges(ring, getPlacementParts(ring, request.replication), coordinators, request)
+      const condensed = condenseTokenRanges(ring, getPlacementParts(ring, request.replication), coordinators, request)
       if (!condensed) return []
-      const evaluation = evaluateRanges(topology, condensed.states, condensed.groups, toPlainWrite(request))
+      const evaluation = evaluateRequestOnRanges(topology, condensed.states, condensed.groups, toPlainWrite(request))
       return [{ evaluation, fraction: evaluation.fraction }]
     })
   return evaluations.length > 0 ? evaluations : undefined
@@ -280,11 +288,11 @@ export function createCertainAvailability(fraction: number, basis: 'exact' | 'bo
   return { fraction, basis, lower: fraction, upper: fraction }
 }
 
-function toOutcome(evaluation: RangeEvaluation, ring: RingAvailability): RequestOutcome {
+function toOutcome(evaluation: TokenRangeEvaluation, ring: RingAvailability): RequestOutcome {
   return {
     verdict: evaluation.verdict,
     ring,
-    required: getWorstCounts(evaluation),
+    required: getWorstReplicaCounts(evaluation),
     dependsOnCoordinator: evaluation.dependsOnCoordinator,
     reason: { kind: 'judged', evaluation },
   }
@@ -295,7 +303,7 @@ function toOutcome(evaluation: RangeEvaluation, ring: RingAvailability): Request
  * mean.
  */
 function summarizeSamples(
-  evaluations: readonly SampledEvaluation[],
+  evaluations: readonly SampledRingEvaluation[],
   hasWidth: boolean,
   computedMean?: number,
 ): RequestOutcome {
@@ -311,7 +319,7 @@ function summarizeSamples(
   const getSlack = (required: readonly RequirementCount[]) =>
     Math.min(...required.map(({ alive, needed }) => alive - needed))
   const required = [...new Set(evaluations.map(({ evaluation }) => evaluation))]
-    .map(getWorstCounts)
+    .map(getWorstReplicaCounts)
     .reduce((a, b) => (getSlack(b) < getSlack(a) ? b : a))
   const ring = hasWidth ? share : unknownAvailability
   return {
@@ -331,7 +339,7 @@ interface RangeStateLookup {
 
 /** Creates a cache of range states, keyed by replication and by the nodes that the coordinators cannot reach. */
 function createRangeStateLookup(): RangeStateLookup {
-  const byView = new Map<string, RangeStateCache>()
+  const byView = new Map<string, TokenRangeStateCache>()
   const cache = new Map<string, readonly RangeState[]>()
   const forwarderIds = new Map<ForwarderReach, number>()
   const getForwarderKey = (forwarderReach: ForwarderReach | undefined) => {

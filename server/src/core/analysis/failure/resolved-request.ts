@@ -10,15 +10,19 @@ import {
   type ConsistencyLevel,
   computeQuorum,
   defaultCommitLevels,
+  type LiveReplicaCondition,
   listAllowedLevels,
-  type Operation,
-  type ReplicaClause,
+  type RequestOperation,
 } from '../requests/consistency-level.ts'
-import { type ClientRequest, getRequirements, type Requirement } from '../requests/request-requirements.ts'
+import {
+  type ClientRequest,
+  getRequestRequirements,
+  type RequestRequirement,
+} from '../requests/request-requirements.ts'
 import { type ClusterTopology, getDatacenterRf, type RingReplication } from '../ring/cluster-topology.ts'
 
 /** The properties of a cluster that determine the requirements of a request. */
-export interface RequestContext {
+export interface ClusterRequestContext {
   readonly topology: ClusterTopology
   readonly version: VersionSeries
   /** `paxos_variant` of the coordinators. Defaults to v1. */
@@ -28,12 +32,12 @@ export interface RequestContext {
 }
 
 export interface ResolvedRequest {
-  readonly operation: Operation
+  readonly operation: RequestOperation
   readonly level: ConsistencyLevel
   readonly commitLevel?: ConsistencyLevel
   /** The datacenter of the clients, and therefore of the coordinators. */
   readonly datacenter: string
-  readonly requirements: readonly Requirement[]
+  readonly requirements: readonly RequestRequirement[]
   readonly replication: RingReplication
   /** The names of the joining datacenters whose replicas do not count for reads. */
   readonly emptyDatacenters: readonly string[]
@@ -43,19 +47,19 @@ export interface ResolvedRequest {
    * fastest, and to those it has never contacted (DynamicEndpointSnitch.sortedByProximityWithBadness, measured by
    * test/lab).
    */
-  readonly emptyRead?: EmptyRead
+  readonly emptyRead?: EmptyReplicaRead
 }
 
-export type EmptyRead = Pick<ResolvedRequest, 'operation' | 'requirements' | 'replication'>
+export type EmptyReplicaRead = Pick<ResolvedRequest, 'operation' | 'requirements' | 'replication'>
 
 /** Returns undefined if Cassandra rejects the request as invalid. */
-export function resolveRequest(
-  cluster: RequestContext,
+export function resolveClientRequest(
+  cluster: ClusterRequestContext,
   replication: RingReplication,
   request: Omit<ClientRequest, 'paxos'>,
 ): ResolvedRequest | undefined {
   const { operation, level, commitLevel, datacenter } = request
-  const result = getRequirements(
+  const result = getRequestRequirements(
     { ...request, ...(cluster.paxos ? { paxos: cluster.paxos } : {}) },
     replication,
     cluster.version,
@@ -89,10 +93,13 @@ export function resolveRequest(
   }
 }
 
-const readingOperations: ReadonlySet<Operation> = new Set(['read', 'scan', 'lwt'])
+const readingOperations: ReadonlySet<RequestOperation> = new Set(['read', 'scan', 'lwt'])
 
 /** Lists the joining datacenters in which the keyspace has replicas. */
-function listEmptyDatacenters({ joiningDatacenters }: RequestContext, replication: RingReplication): readonly string[] {
+function listEmptyDatacenters(
+  { joiningDatacenters }: ClusterRequestContext,
+  replication: RingReplication,
+): readonly string[] {
   return [...(joiningDatacenters ?? [])].filter(name => getDatacenterRf(replication, name) > 0).sort()
 }
 
@@ -122,8 +129,8 @@ interface EmptyReadContext {
  */
 function adjustClauseForEmptyReplicas(
   { topology, replication, emptyDatacenters, datacenter }: EmptyReadContext,
-  clause: ReplicaClause,
-): ReplicaClause {
+  clause: LiveReplicaCondition,
+): LiveReplicaCondition {
   const countPlaced = (name: string) => countPlacedReplicas(topology, replication, name)
   const scope = clause.datacenter === null ? topology.datacenters : [clause.datacenter]
   const needed =
@@ -137,7 +144,7 @@ function adjustClauseForEmptyReplicas(
 
 function buildEmptyRead(
   { topology, replication, emptyDatacenters, datacenter }: EmptyReadContext,
-  [requirement]: readonly Requirement[],
+  [requirement]: readonly RequestRequirement[],
 ): Pick<ResolvedRequest, 'emptyRead'> {
   if (requirement?.kind !== 'replicas' || requirement.clauses.some(clause => clause.datacenter !== null)) return {}
   const emptyCount = emptyDatacenters.reduce((sum, name) => sum + countPlacedReplicas(topology, replication, name), 0)
@@ -145,7 +152,7 @@ function buildEmptyRead(
   const localEmptyCount = emptyDatacenters.includes(datacenter)
     ? countPlacedReplicas(topology, replication, datacenter)
     : 0
-  const isEnough = ({ needed }: ReplicaClause) =>
+  const isEnough = ({ needed }: LiveReplicaCondition) =>
     needed !== 'majority of placed' && needed > localEmptyCount && needed <= emptyCount
   if (!requirement.clauses.every(isEnough)) return {}
   const populated = [...replication.rfByDatacenter.keys()].filter(name => !emptyDatacenters.includes(name))
@@ -160,20 +167,20 @@ const countPlacedReplicas = (topology: ClusterTopology, replication: RingReplica
     topology.ownersByDatacenter[topology.datacenters.indexOf(name)]?.length ?? 0,
   )
 
-export interface RequestFilter {
-  readonly operations?: readonly Operation[]
+export interface SimulatedRequestFilter {
+  readonly operations?: readonly RequestOperation[]
   readonly levels?: readonly ConsistencyLevel[]
   readonly commitLevels?: readonly ConsistencyLevel[]
 }
 
-const defaultOperations: readonly Operation[] = ['read', 'write', 'lwt']
+const defaultOperations: readonly RequestOperation[] = ['read', 'write', 'lwt']
 
 /** Resolves every request in the filter from one datacenter, except those that Cassandra rejects as invalid. */
-export function resolveRequests(
-  cluster: RequestContext,
+export function resolveRequestRequirements(
+  cluster: ClusterRequestContext,
   replication: RingReplication,
   datacenter: string,
-  filter: RequestFilter = {},
+  filter: SimulatedRequestFilter = {},
 ): readonly ResolvedRequest[] {
   const { operations = defaultOperations, levels, commitLevels = defaultCommitLevels } = filter
   return operations.flatMap(operation =>
@@ -182,7 +189,7 @@ export function resolveRequests(
       .flatMap(level =>
         (operation === 'lwt' ? commitLevels : [undefined]).flatMap(commitLevel => {
           const request = { operation, level, datacenter, ...(commitLevel ? { commitLevel } : {}) }
-          return resolveRequest(cluster, replication, request) ?? []
+          return resolveClientRequest(cluster, replication, request) ?? []
         }),
       ),
   )

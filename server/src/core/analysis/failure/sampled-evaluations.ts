@@ -5,13 +5,13 @@
  * once, and only the shares are stored per ring.
  */
 
-import { type CoordinatorReach, countMissedReplicas } from '../network/forwarded-writes.ts'
+import { type CoordinatorReach, countReplicasMissingWrite } from '../network/forwarded-writes.ts'
 import type { RangeState } from '../replicas/range-states.ts'
 import {
   type CoordinatorClass,
-  evaluateRanges,
-  type RangeEvaluation,
-  type RangeRequest,
+  evaluateRequestOnRanges,
+  type RequestRequirements,
+  type TokenRangeEvaluation,
 } from '../requests/range-evaluation.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
 
@@ -58,16 +58,16 @@ function getStateKey(
     for (const view of views) {
       const alive = localIndexes.filter(i => view.reaches[replicas[i]!] === 1)
       counts.push(alive.length, alive.filter(i => isFull[i]).length)
-      if (view.forwarderReach) counts.push(countMissedReplicas(datacenter, replicas, view, datacenterByNode))
+      if (view.forwarderReach) counts.push(countReplicasMissingWrite(datacenter, replicas, view, datacenterByNode))
     }
   }
   return counts.join(' ')
 }
 
-export interface SampledEvaluation {
+export interface SampledRingEvaluation {
   /** The available share of this ring. */
   readonly fraction: number
-  readonly evaluation: RangeEvaluation
+  readonly evaluation: TokenRangeEvaluation
 }
 
 /** Returns one evaluation per ring, in ring order. */
@@ -75,11 +75,11 @@ export function evaluateSampledRings(
   topology: ClusterTopology,
   ringGroups: readonly SampledRingGroup[],
   groups: readonly CoordinatorClass[],
-  request: RangeRequest,
-): readonly SampledEvaluation[] {
-  const evaluations: SampledEvaluation[] = []
+  request: RequestRequirements,
+): readonly SampledRingEvaluation[] {
+  const evaluations: SampledRingEvaluation[] = []
   for (const { states, shares } of ringGroups) {
-    const evaluation = evaluateRanges(topology, states, groups, request)
+    const evaluation = evaluateRequestOnRanges(topology, states, groups, request)
     for (const [ring, ringShares] of shares)
       evaluations[ring] = {
         evaluation,
@@ -89,7 +89,7 @@ export function evaluateSampledRings(
   return evaluations
 }
 
-function sumAvailableShares({ isAvailable }: RangeEvaluation, shares: Float64Array): number {
+function sumAvailableShares({ isAvailable }: TokenRangeEvaluation, shares: Float64Array): number {
   let available = 0
   for (let state = 0; state < shares.length; state++) if (isAvailable[state]) available += shares[state]!
   return Math.min(1, available)

@@ -5,13 +5,13 @@
  * A failed node always removes one replica of some range.
  */
 
-import { getPlacementParts, type PlacementPart } from '../replicas/replica-placement.ts'
+import { getPlacementParts, type ReplicaPlacementPart } from '../replicas/replica-placement.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
-import { getPartShares } from './replica-concentration.ts'
+import { getPlacementRingShares } from './replica-concentration.ts'
 import {
   createReplicaCounter,
-  findShortage,
-  hasDatacenterClause,
+  findReplicaShortage,
+  hasPerDatacenterRequirement,
   type ReplicaCounts,
   type ReplicaShortage,
   type SingleFailureKind,
@@ -27,10 +27,10 @@ export function findSimpleStrategyFailurePoints(
   const { topology, ring, replication, requirements, isComplete, clientDatacenter } = query
   if (!ring || !isComplete) return kind === 'node' ? findNodeFailureWithoutTokens(query, counts) : []
   const local = clientDatacenter === undefined ? -1 : topology.datacenters.indexOf(clientDatacenter)
-  if (hasDatacenterClause(requirements) && local < 0) return []
+  if (hasPerDatacenterRequirement(requirements) && local < 0) return []
   const part = getPlacementParts(ring, replication)[0]
   if (!part) return []
-  const shares = getPartShares(ring, part)
+  const shares = getPlacementRingShares(ring, part)
   const shortages = createShortageLookup(query, counts.total)
   const impacts = new Map<number, UnitImpact>()
   for (let position = 0; position < part.at.length; position++) {
@@ -64,14 +64,14 @@ function findNodeFailureWithoutTokens(
   { topology, requirements }: SingleFailureQuery,
   counts: ReplicaCounts,
 ): readonly SinglePointOfFailure[] {
-  const dependsOnKey = hasDatacenterClause(requirements) && counts.byDatacenter.size === 0
+  const dependsOnKey = hasPerDatacenterRequirement(requirements) && counts.byDatacenter.size === 0
   if (
     dependsOnKey ||
     counts.total === 0 ||
-    findShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))
+    findReplicaShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))
   )
     return []
-  const short = findShortage(
+  const short = findReplicaShortage(
     requirements,
     scope => createReplicaCounter(counts)(scope) - 1,
     createReplicaCounter(counts),
@@ -110,7 +110,7 @@ function createShortageLookup({ requirements }: SingleFailureQuery, total: numbe
     if (!cache.has(key)) {
       const countPlaced = (scope: string | null) => (scope === null ? total : localCount)
       const countAlive = (scope: string | null) => countPlaced(scope) - (scope === null || isLocal ? failedReplicas : 0)
-      cache.set(key, findShortage(requirements, countAlive, countPlaced))
+      cache.set(key, findReplicaShortage(requirements, countAlive, countPlaced))
     }
     return cache.get(key)
   }
@@ -120,7 +120,7 @@ function createShortageLookup({ requirements }: SingleFailureQuery, total: numbe
 /** Returns the units of a range, each with the number of replicas that it holds and one of its nodes. */
 function groupReplicasByUnit(
   topology: ClusterTopology,
-  replicas: PlacementPart['replicas'],
+  replicas: ReplicaPlacementPart['replicas'],
   kind: SingleFailureKind,
 ): ReadonlyMap<number, { readonly failedReplicas: number; readonly node: number }> {
   const units = new Map<number, { failedReplicas: number; node: number }>()

@@ -1,7 +1,7 @@
 /** The cluster as input to the analysis: its topology, token ring, network and coordinator settings. */
 
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import type { Network } from '../network/reachability.ts'
+import type { NetworkModel } from '../network/reachability.ts'
 import type { ClusterTopology, Partitioner, Replication } from '../ring/cluster-topology.ts'
 import type { RingAllocation } from '../ring/sampled-rings.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
@@ -11,7 +11,7 @@ export interface SimulatedCluster {
   /** Missing if the tokens of some token owner are unknown. */
   readonly ring?: TokenRing
   readonly partitioner: Partitioner
-  readonly network?: Network
+  readonly network?: NetworkModel
   readonly version: VersionSeries
   /** `paxos_variant` of the coordinators. Defaults to v1. */
   readonly paxos?: 'v1' | 'v2'

@@ -1,7 +1,7 @@
 /** Types and replica counts shared by the single-failure analyses of both replication strategies. */
 
-import type { Requirement } from '../requests/request-requirements.ts'
-import { countNeededReplicas, countNonEmptyReplicas, evaluateRequirements } from '../requests/request-result.ts'
+import type { RequestRequirement } from '../requests/request-requirements.ts'
+import { countNeededReplicas, countReplicasWithData, evaluateRequirements } from '../requests/request-result.ts'
 import { type ClusterTopology, getDatacenterRf, type RingReplication } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 
@@ -78,8 +78,8 @@ export function countReplicasPerRange(
 }
 
 /** Finds a request's first shortage for the given replica counts. Returns undefined if the request succeeds. */
-export function findShortage(
-  requirements: readonly Requirement[],
+export function findReplicaShortage(
+  requirements: readonly RequestRequirement[],
   alive: (datacenter: string | null) => number,
   placed: (datacenter: string | null) => number,
 ): ReplicaShortage | undefined {
@@ -88,7 +88,7 @@ export function findShortage(
     if (requirement.kind !== 'replicas' || evaluateRequirements([requirement], view).kind === 'ok') continue
     for (const clause of requirement.clauses) {
       const needed = countNeededReplicas(clause.needed, placed(clause.datacenter))
-      const remaining = countNonEmptyReplicas(requirement, alive, clause.datacenter)
+      const remaining = countReplicasWithData(requirement, alive, clause.datacenter)
       if (remaining < needed) return { datacenter: clause.datacenter, needed, remaining }
     }
     return { datacenter: null, needed: requirement.counterBlockFor ?? 1, remaining: 0 }
@@ -107,15 +107,15 @@ export const createReplicaCounter = (counts: ReplicaCounts) => (datacenter: stri
 export function findShortageWhenHealthy(
   replication: RingReplication,
   counts: ReplicaCounts,
-  requirements: readonly Requirement[],
+  requirements: readonly RequestRequirement[],
 ): ReplicaShortage | undefined {
-  if (replication.kind === 'simple' && hasDatacenterClause(requirements) && counts.byDatacenter.size === 0)
+  if (replication.kind === 'simple' && hasPerDatacenterRequirement(requirements) && counts.byDatacenter.size === 0)
     return undefined
-  return findShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))
+  return findReplicaShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))
 }
 
 /** Returns whether some requirement counts only the replicas in one datacenter. */
-export function hasDatacenterClause(requirements: readonly Requirement[]): boolean {
+export function hasPerDatacenterRequirement(requirements: readonly RequestRequirement[]): boolean {
   return requirements.some(
     requirement => requirement.kind === 'replicas' && requirement.clauses.some(clause => clause.datacenter !== null),
   )
@@ -126,7 +126,7 @@ export interface SingleFailureQuery {
   /** Undefined if the tokens are unknown. */
   readonly ring: TokenRing | undefined
   readonly replication: RingReplication
-  readonly requirements: readonly Requirement[]
+  readonly requirements: readonly RequestRequirement[]
   /** Whether every node is known. If not, racks are not analyzed. */
   readonly isComplete: boolean
   /** Datacenters in which some racks are unknown. */

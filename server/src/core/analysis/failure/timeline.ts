@@ -15,7 +15,7 @@ export interface TimelineEntry {
   readonly tables: readonly string[]
 }
 
-export interface TimelineSettings {
+export interface FailureTimelineSettings {
   /** phi_convict_threshold. Defaults to 8. */
   readonly phiConvictThreshold?: number
   /** max_hint_window. Defaults to three hours. */
@@ -34,7 +34,10 @@ export const defaultHintWindowSeconds = 3 * 3600
  * Lists the events of a failure in time order, up to `until`. Hints for tables with gc_grace_seconds 0 expire
  * immediately. These tables get a separate event, so that they do not hide the end of the other tables' grace period.
  */
-export function buildTimeline(settings: TimelineSettings, until = Number.POSITIVE_INFINITY): readonly TimelineEntry[] {
+export function listFailureTimelineEvents(
+  settings: FailureTimelineSettings,
+  until = Number.POSITIVE_INFINITY,
+): readonly TimelineEntry[] {
   const {
     phiConvictThreshold = 8,
     maxHintWindow = defaultHintWindowSeconds,

@@ -7,9 +7,9 @@
  */
 
 import { memoizeWithKey } from '../../cache/memoize.ts'
-import type { Operation } from '../requests/consistency-level.ts'
+import type { RequestOperation } from '../requests/consistency-level.ts'
 import { type CoordinatorClass, getRequirementCounts, type RequirementCount } from '../requests/range-evaluation.ts'
-import type { Requirement } from '../requests/request-requirements.ts'
+import type { RequestRequirement } from '../requests/request-requirements.ts'
 import { type CoordinatorView, evaluateRequirements } from '../requests/request-result.ts'
 import {
   type ClusterTopology,
@@ -18,14 +18,14 @@ import {
   type ReplicationFactor,
   type RingReplication,
 } from '../ring/cluster-topology.ts'
-import { boundForwardedWrite, countMinReceivers } from './forwarded-write-bounds.ts'
+import { boundForwardedWrite, countMinWriteReceivers } from './forwarded-write-bounds.ts'
 import type { Interval } from './interval.ts'
 import type { OutcomeReason } from './outcome.ts'
 
 /** A request's requirements, and the replication that places its replicas. */
-export interface BoundedRequest {
-  readonly operation?: Operation
-  readonly requirements: readonly Requirement[]
+export interface TokenFreeBoundsRequest {
+  readonly operation?: RequestOperation
+  readonly requirements: readonly RequestRequirement[]
   readonly replication: RingReplication
 }
 
@@ -106,10 +106,10 @@ function countMaxOnMarked(replicaCount: number, bounds: readonly Interval[], mar
  * Returns `survives` or `fails` if every token assignment gives that verdict, and undefined if it depends on the
  * tokens.
  */
-export function evaluateBounds(
+export function evaluateTokenFreeBounds(
   topology: ClusterTopology,
   groups: readonly CoordinatorClass[],
-  request: BoundedRequest,
+  request: TokenFreeBoundsRequest,
 ): BoundedVerdict | undefined {
   const { requirements, replication } = request
   const viewsByGroup = getViewsByGroup(topology, replication, groups)
@@ -151,7 +151,7 @@ export function evaluateBounds(
 function isLeaderUnknown(
   { datacenterByNode, ownersByDatacenter, datacenters }: ClusterTopology,
   groups: readonly CoordinatorClass[],
-  { operation, replication }: BoundedRequest,
+  { operation, replication }: TokenFreeBoundsRequest,
 ): boolean {
   if (operation !== 'counter' || groups.length === 1) return false
   const local = datacenterByNode[groups[0]!.coordinators[0]!]!
@@ -290,7 +290,7 @@ function listSimpleStrategyViews(
   // The failed replicas may be full or transient.
   const failedAreFull = transient === 0 ? [true] : [true, false]
   const listReceiverCounts = (live: number) =>
-    group.forwarderReach ? [countMinReceivers(topology, group, live), live] : [live]
+    group.forwarderReach ? [countMinWriteReceivers(topology, group, live), live] : [live]
   return splits
     .sort((a, b) => a.liveLocal + a.liveRemote - (b.liveLocal + b.liveRemote))
     .flatMap(({ localCount, remoteCount, liveLocal, liveRemote }) =>

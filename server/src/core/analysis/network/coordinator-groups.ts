@@ -2,8 +2,8 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
-import { type Failure, getTunnelEnds, getTunnelKey, type Network, routeKind } from './reachability.ts'
-import { getRoute } from './route-table.ts'
+import { type Failure, getTunnelEnds, getTunnelId, type NetworkModel, routeCodes } from './reachability.ts'
+import { getRouteBetweenNodes } from './route-table.ts'
 
 /** Coordinators in one datacenter that reach the same nodes. */
 export interface CoordinatorGroup {
@@ -13,9 +13,9 @@ export interface CoordinatorGroup {
 }
 
 /** Groups the live coordinators of a datacenter by the nodes that they reach. Returns no groups if all are down. */
-export function groupCoordinators(
+export function groupCoordinatorsByReach(
   topology: ClusterTopology,
-  network: Network | undefined,
+  network: NetworkModel | undefined,
   failure: Failure,
   datacenter: number,
 ): readonly CoordinatorGroup[] {
@@ -66,7 +66,7 @@ interface ReachabilityMatrix {
   getRow(node: number): Uint8Array
 }
 
-function createReachabilityMatrix(network: Network, nodeCount: number, failure: Failure): ReachabilityMatrix {
+function createReachabilityMatrix(network: NetworkModel, nodeCount: number, failure: Failure): ReachabilityMatrix {
   const { groupByNode, groups } = network.routes
   const cutPeers = findCutPeers(network, failure)
   if (cutPeers) {
@@ -112,7 +112,7 @@ function createReachabilityMatrix(network: Network, nodeCount: number, failure: 
  * Maps each node to the peers that it can no longer reach, if the failure only affects direct tunnels. Returns
  * undefined if the failure may affect a route through a gateway.
  */
-function findCutPeers(network: Network, failure: Failure): ReadonlyMap<number, readonly number[]> | undefined {
+function findCutPeers(network: NetworkModel, failure: Failure): ReadonlyMap<number, readonly number[]> | undefined {
   if (network.chains.length === 0) return collectTunnelPeers(network, failure)
   return failure.tunnels.size === 0 && !findBrokenChains(network, failure).includes(1) ? new Map() : undefined
 }
@@ -127,14 +127,14 @@ interface HealthyConnectivity {
   readonly classByGroup: readonly (number | undefined)[]
 }
 
-const getHealthyConnectivity = memoize((network: Network): HealthyConnectivity => {
+const getHealthyConnectivity = memoize((network: NetworkModel): HealthyConnectivity => {
   const { groups, matrix } = network.routes
   const size = groups.length
   const connected = new Uint8Array(size * size).fill(1)
   for (let from = 0; from < size; from++)
     for (let to = 0; to < size; to++) {
       const isAlone = from === to && groups[from]!.length < 2
-      if (!isAlone && matrix[from * size + to] === routeKind.none)
+      if (!isAlone && matrix[from * size + to] === routeCodes.none)
         connected[from * size + to] = connected[to * size + from] = 0
     }
   const byHash = new Map<number, number[]>()
@@ -152,13 +152,17 @@ const getHealthyConnectivity = memoize((network: Network): HealthyConnectivity =
 })
 
 /** Maps each node to the peers that it reached through a failed tunnel. The network must have no gateway chains. */
-function collectTunnelPeers({ hosts, routes }: Network, failure: Failure): ReadonlyMap<number, readonly number[]> {
+function collectTunnelPeers({ hosts, routes }: NetworkModel, failure: Failure): ReadonlyMap<number, readonly number[]> {
   const peers = new Map<number, number[]>()
   const nodeCount = routes.groupByNode.length
   for (const key of failure.tunnels) {
     const [a, b] = getTunnelEnds(hosts.length, key)
     if (a >= nodeCount || b >= nodeCount) continue
-    if (getRoute(routes, a, b) !== routeKind.tunnel && getRoute(routes, b, a) !== routeKind.tunnel) continue
+    if (
+      getRouteBetweenNodes(routes, a, b) !== routeCodes.tunnel &&
+      getRouteBetweenNodes(routes, b, a) !== routeCodes.tunnel
+    )
+      continue
     peers.set(a, [...(peers.get(a) ?? []), b])
     peers.set(b, [...(peers.get(b) ?? []), a])
   }
@@ -169,7 +173,7 @@ function collectTunnelPeers({ hosts, routes }: Network, failure: Failure): Reado
  * Returns 1 for each chain with a failed gateway or a failed tunnel between two gateways. The first and the last tunnel
  * are not checked here, because they differ for each pair of nodes.
  */
-function findBrokenChains(network: Network, failure: Failure): Uint8Array {
+function findBrokenChains(network: NetworkModel, failure: Failure): Uint8Array {
   const broken = new Uint8Array(network.chains.length)
   if (failure.hosts.size === 0 && failure.tunnels.size === 0) return broken
   network.chains.forEach((chain, index) => {
@@ -177,7 +181,7 @@ function findBrokenChains(network: Network, failure: Failure): Uint8Array {
     for (let hop = 1; hop < chain.via.length; hop++) {
       if (
         chain.tunnels[hop] &&
-        failure.tunnels.has(getTunnelKey(network.hosts.length, chain.via[hop - 1]!, chain.via[hop]!))
+        failure.tunnels.has(getTunnelId(network.hosts.length, chain.via[hop - 1]!, chain.via[hop]!))
       )
         broken[index] = 1
     }
@@ -189,14 +193,14 @@ function findBrokenChains(network: Network, failure: Failure): Uint8Array {
  * Returns a test for whether a live node can communicate with another one. The routes in both directions must be
  * intact.
  */
-function createConnectivityTest(network: Network, failure: Failure): (from: number, to: number) => boolean {
+function createConnectivityTest(network: NetworkModel, failure: Failure): (from: number, to: number) => boolean {
   const broken = findBrokenChains(network, failure)
-  const isTunnelDown = (a: number, b: number) => failure.tunnels.has(getTunnelKey(network.hosts.length, a, b))
+  const isTunnelDown = (a: number, b: number) => failure.tunnels.has(getTunnelId(network.hosts.length, a, b))
   const isRouteIntact = (from: number, to: number): boolean => {
-    const route = getRoute(network.routes, from, to)
-    if (route === routeKind.none) return false
-    if (route === routeKind.underlay) return true
-    if (route === routeKind.tunnel) return !isTunnelDown(from, to)
+    const route = getRouteBetweenNodes(network.routes, from, to)
+    if (route === routeCodes.none) return false
+    if (route === routeCodes.underlay) return true
+    if (route === routeCodes.tunnel) return !isTunnelDown(from, to)
     if (broken[route]) return false
     const { via, tunnels } = network.chains[route]!
     return !(tunnels[0] && isTunnelDown(from, via[0]!)) && !(tunnels.at(-1) && isTunnelDown(via.at(-1)!, to))
@@ -206,7 +210,7 @@ function createConnectivityTest(network: Network, failure: Failure): (from: numb
 
 /** Returns whether two nodes are up and can communicate during the failure. */
 export function canNodesCommunicate(
-  { network }: { readonly network?: Network | undefined },
+  { network }: { readonly network?: NetworkModel | undefined },
   failure: Failure,
   a: number,
   b: number,

@@ -10,8 +10,8 @@
 
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
-import { type CoordinatorGroup, groupCoordinators } from './coordinator-groups.ts'
-import type { Failure, Network } from './reachability.ts'
+import { type CoordinatorGroup, groupCoordinatorsByReach } from './coordinator-groups.ts'
+import type { Failure, NetworkModel } from './reachability.ts'
 
 /**
  * Maps each possible forwarder to an array with 1 for each node that it reaches. Only covers partitioned datacenters,
@@ -31,7 +31,7 @@ export interface CoordinatorReach {
  * none.
  */
 export function getForwarderReach(
-  { topology, network }: { readonly topology: ClusterTopology; readonly network?: Network | undefined },
+  { topology, network }: { readonly topology: ClusterTopology; readonly network?: NetworkModel | undefined },
   failure: Failure,
   clientDatacenter: number,
 ): ForwarderReach | undefined {
@@ -48,12 +48,12 @@ export function getForwarderReach(
 const findPartitionGroups = memoizeWithKey(
   (
     topology: ClusterTopology,
-    network: Network,
+    network: NetworkModel,
     failure: Failure,
     datacenter: number,
   ): readonly CoordinatorGroup[] | undefined => {
     const live = topology.ownersByDatacenter[datacenter]!.filter(node => !failure.hosts.has(node))
-    const groups = groupCoordinators(topology, network, failure, datacenter)
+    const groups = groupCoordinatorsByReach(topology, network, failure, datacenter)
     return groups.some(({ reaches }) => live.some(node => !reaches[node])) ? groups : undefined
   },
   (_shape, network, failure, datacenter) => [network, failure, datacenter],
@@ -69,7 +69,7 @@ export function countReceivingReplicas(
   let receiving = 0
   for (const node of replicas) receiving += reachability.reaches[node]!
   for (const datacenter of datacenters)
-    receiving -= countMissedReplicas(datacenter, replicas, reachability, datacenterByNode)
+    receiving -= countReplicasMissingWrite(datacenter, replicas, reachability, datacenterByNode)
   return receiving
 }
 
@@ -77,7 +77,7 @@ export function countReceivingReplicas(
  * Counts the replicas in one datacenter that the coordinator reaches but that miss a write, even with the best
  * forwarder.
  */
-export function countMissedReplicas(
+export function countReplicasMissingWrite(
   datacenter: number,
   replicas: Iterable<number>,
   { reaches, forwarderReach }: CoordinatorReach,

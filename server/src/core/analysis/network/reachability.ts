@@ -6,13 +6,18 @@
  * reaches every other.
  */
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
-import { createGroupRoutes, filterUsedRoutes, getRoute, type RouteTable } from './route-table.ts'
+import {
+  createRouteTableFromGroups,
+  filterUsedGroupRoutes,
+  getRouteBetweenNodes,
+  type NodeRouteTable,
+} from './route-table.ts'
 
 /**
  * The kinds of route from one host to another: none, over the underlay, or through one direct tunnel. Any other route
  * is the index of a gateway chain (0 or higher).
  */
-export const routeKind = { none: -1, underlay: -2, tunnel: -3 } as const
+export const routeCodes = { none: -1, underlay: -2, tunnel: -3 } as const
 
 /**
  * A route through other hosts. `tunnels` has one entry per hop, so one more than `via`. An entry is true if the hop is
@@ -24,13 +29,13 @@ export interface GatewayChain {
   readonly tunnels: readonly boolean[]
 }
 
-export interface Network {
+export interface NetworkModel {
   /**
    * Host names: first the cluster's nodes in order, then hosts without Cassandra. Hosts are referred to by their index
    * here.
    */
   readonly hosts: readonly string[]
-  readonly routes: RouteTable
+  readonly routes: NodeRouteTable
   readonly chains: readonly GatewayChain[]
   /** The assumptions that were made, such as that a node without WireGuard files is reachable. */
   readonly assumptions: readonly string[]
@@ -42,7 +47,7 @@ export interface Network {
 export interface Failure {
   /** Failed nodes and gateways. They do not coordinate, respond or forward traffic. */
   readonly hosts: ReadonlySet<number>
-  /** Failed tunnels, by `getTunnelKey`. */
+  /** Failed tunnels, by `getTunnelId`. */
   readonly tunnels: ReadonlySet<number>
 }
 
@@ -56,7 +61,7 @@ export type FailureUnit =
   | { readonly kind: 'gateway'; readonly name: string }
 
 /** Returns a number that identifies a tunnel, in either direction. */
-export function getTunnelKey(hostCount: number, a: number, b: number): number {
+export function getTunnelId(hostCount: number, a: number, b: number): number {
   return a < b ? a * hostCount + b : b * hostCount + a
 }
 
@@ -70,7 +75,7 @@ export function formatTunnelName(names: readonly string[], key: number): string 
   return a < b ? `${a}/${b}` : `${b}/${a}`
 }
 
-export function getHostNames(topology: ClusterTopology, network: Network | undefined): readonly string[] {
+export function getNetworkHostNames(topology: ClusterTopology, network: NetworkModel | undefined): readonly string[] {
   return network ? network.hosts : topology.nodes.map(node => node.name)
 }
 
@@ -85,10 +90,10 @@ export interface ResolvedFailure {
 /** Resolves named failure units to the hosts and tunnels that are down. */
 export function resolveFailureUnits(
   topology: ClusterTopology,
-  network: Network | undefined,
+  network: NetworkModel | undefined,
   units: readonly FailureUnit[],
 ): ResolvedFailure {
-  const names = getHostNames(topology, network)
+  const names = getNetworkHostNames(topology, network)
   const hosts = new Set<number>()
   const tunnels = new Set<number>()
   const unknownUnits: FailureUnit[] = []
@@ -106,7 +111,7 @@ export function resolveFailureUnits(
 
 function findTunnelKey(names: readonly string[], between: readonly [string, string]): number | undefined {
   const [a, b] = [names.indexOf(between[0]), names.indexOf(between[1])]
-  return a >= 0 && b >= 0 && a !== b ? getTunnelKey(names.length, a, b) : undefined
+  return a >= 0 && b >= 0 && a !== b ? getTunnelId(names.length, a, b) : undefined
 }
 
 function listUnitHosts(unit: FailureUnit, topology: ClusterTopology, names: readonly string[]): readonly number[] {
@@ -126,57 +131,63 @@ function listUnitHosts(unit: FailureUnit, topology: ClusterTopology, names: read
   }
 }
 
-function usesTunnel(network: Network, nodeCount: number, key: number): boolean {
+function usesTunnel(network: NetworkModel, nodeCount: number, key: number): boolean {
   const [a, b] = getTunnelEnds(network.hosts.length, key)
   if (
     a < nodeCount &&
     b < nodeCount &&
-    (getRoute(network.routes, a, b) === routeKind.tunnel || getRoute(network.routes, b, a) === routeKind.tunnel)
+    (getRouteBetweenNodes(network.routes, a, b) === routeCodes.tunnel ||
+      getRouteBetweenNodes(network.routes, b, a) === routeCodes.tunnel)
   )
     return true
   return collectChainTunnels(network).has(key)
 }
 
 /** Collects the tunnels that gateway chains use. Direct tunnels between two nodes are not included. */
-function collectChainTunnels(network: Network): ReadonlySet<number> {
+function collectChainTunnels(network: NetworkModel): ReadonlySet<number> {
   const keys = new Set<number>()
   if (network.chains.length === 0) return keys
-  for (const { from, to, route } of filterUsedRoutes(network.routes, route => route >= 0)) {
+  for (const { from, to, route } of filterUsedGroupRoutes(network.routes, route => route >= 0)) {
     const chain = network.chains[route]!
     // Tunnels between gateways are the same for all pairs, so one node is enough at an end that has no tunnel.
     const sources = chain.tunnels[0] ? from : from.slice(0, 1)
     const targets = chain.tunnels.at(-1) ? to : to.slice(0, 1)
     for (const a of sources)
-      for (const b of targets) for (const key of listChainTunnels(network, chain, a, b)) keys.add(key)
+      for (const b of targets) for (const key of listGatewayChainTunnels(network, chain, a, b)) keys.add(key)
   }
   return keys
 }
 
-export function listChainTunnels(network: Network, chain: GatewayChain, from: number, to: number): readonly number[] {
+export function listGatewayChainTunnels(
+  network: NetworkModel,
+  chain: GatewayChain,
+  from: number,
+  to: number,
+): readonly number[] {
   const stops = [from, ...chain.via, to]
   return chain.tunnels.flatMap((isTunnel, hop) =>
-    isTunnel ? [getTunnelKey(network.hosts.length, stops[hop]!, stops[hop + 1]!)] : [],
+    isTunnel ? [getTunnelId(network.hosts.length, stops[hop]!, stops[hop + 1]!)] : [],
   )
 }
 
 /** Lists the hosts that forward traffic for others, in ascending order. */
-export function listGateways(network: Network): readonly number[] {
+export function listGateways(network: NetworkModel): readonly number[] {
   return [...new Set(network.chains.flatMap(chain => chain.via))].sort((a, b) => a - b)
 }
 
 /** Lists the keys of all tunnels that some route uses, in ascending order. A full mesh of n nodes has n(n-1)/2. */
-export function listUsedTunnels(network: Network): readonly number[] {
+export function listUsedTunnels(network: NetworkModel): readonly number[] {
   const keys = new Set(collectChainTunnels(network))
-  for (const { from, to } of filterUsedRoutes(network.routes, route => route === routeKind.tunnel))
-    for (const a of from) for (const b of to) if (a !== b) keys.add(getTunnelKey(network.hosts.length, a, b))
+  for (const { from, to } of filterUsedGroupRoutes(network.routes, route => route === routeCodes.tunnel))
+    for (const a of from) for (const b of to) if (a !== b) keys.add(getTunnelId(network.hosts.length, a, b))
   return [...keys].sort((a, b) => a - b)
 }
 
 /** Creates a network in which every pair of nodes has a direct tunnel. */
-export function createFullMesh(topology: ClusterTopology): Network {
+export function createFullMesh(topology: ClusterTopology): NetworkModel {
   return {
     hosts: topology.nodes.map(node => node.name),
-    routes: createGroupRoutes([topology.nodes.map((_, node) => node)], () => routeKind.tunnel),
+    routes: createRouteTableFromGroups([topology.nodes.map((_, node) => node)], () => routeCodes.tunnel),
     chains: [],
     assumptions: [],
   }

@@ -5,11 +5,11 @@
  */
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
-import { listGateways, listUsedTunnels, type Network, routeKind } from './reachability.ts'
-import { filterUsedRoutes, getDistinctRoutes, type RouteTable } from './route-table.ts'
+import { listGateways, listUsedTunnels, type NetworkModel, routeCodes } from './reachability.ts'
+import { filterUsedGroupRoutes, getDistinctRoutes, type NodeRouteTable } from './route-table.ts'
 
-export interface RouteClasses {
-  readonly network: Network
+export interface RouteEquivalenceClasses {
+  readonly network: NetworkModel
   /**
    * The class of each node. The nodes of a class share a datacenter and, if requested, a rack. A node that forwards
    * traffic is alone in its class.
@@ -29,14 +29,14 @@ export interface RouteClasses {
 /**
  * Returns the route classes of a network. `byRack` puts different racks in different classes, as rack failures require.
  */
-export const getRouteClasses = memoizeWithKey(
-  (topology: ClusterTopology, network: Network, byRack: boolean = false): RouteClasses =>
+export const getNodeRouteClasses = memoizeWithKey(
+  (topology: ClusterTopology, network: NetworkModel, byRack: boolean = false): RouteEquivalenceClasses =>
     computeRouteClasses(topology, deduplicateChains(network), byRack),
   (topology, network, byRack = false) => [network, topology, byRack],
 )
 
 /** Gives identical gateway chains the same index. */
-function deduplicateChains(network: Network): Network {
+function deduplicateChains(network: NetworkModel): NetworkModel {
   if (network.chains.length === 0) return network
   const firstIndexes = new Map<string, number>()
   const renumbered = network.chains.map((chain, index) => {
@@ -52,7 +52,11 @@ function deduplicateChains(network: Network): Network {
   }
 }
 
-function computeRouteClasses(topology: ClusterTopology, network: Network, byRack: boolean): RouteClasses {
+function computeRouteClasses(
+  topology: ClusterTopology,
+  network: NetworkModel,
+  byRack: boolean,
+): RouteEquivalenceClasses {
   const nodeCount = topology.nodes.length
   const { routes } = network
   const gateways = listGateways(network)
@@ -84,7 +88,7 @@ function computeRouteClasses(topology: ClusterTopology, network: Network, byRack
     members,
     gateways,
     tunnelCount: countTunnels(network),
-    isFullMesh: [...getDistinctRoutes(routes)].every(route => route === routeKind.tunnel),
+    isFullMesh: [...getDistinctRoutes(routes)].every(route => route === routeCodes.tunnel),
     isDirect: findDirectDatacenters(topology, routes),
   }
 }
@@ -92,14 +96,14 @@ function computeRouteClasses(topology: ClusterTopology, network: Network, byRack
 /** Returns, for each datacenter, whether its nodes communicate with all other nodes without a gateway. */
 function findDirectDatacenters(
   { nodesByDatacenter, datacenterByNode }: ClusterTopology,
-  { groups, matrix }: RouteTable,
+  { groups, matrix }: NodeRouteTable,
 ): readonly boolean[] {
   const isDirect = nodesByDatacenter.map(() => true)
   const isIndirect = new Uint8Array(groups.length)
   for (let from = 0, index = 0; from < groups.length; from++)
     for (let to = 0; to < groups.length; to++) {
       const route = matrix[index++]!
-      if (route === routeKind.underlay || route === routeKind.tunnel || (from === to && groups[from]!.length < 2))
+      if (route === routeCodes.underlay || route === routeCodes.tunnel || (from === to && groups[from]!.length < 2))
         continue
       isIndirect[from] = isIndirect[to] = 1
     }
@@ -109,7 +113,7 @@ function findDirectDatacenters(
 }
 
 /** Returns a test for whether swapping two nodes leaves all routes unchanged. */
-function createSymmetryTest({ groupByNode, groups, matrix }: RouteTable): (a: number, b: number) => boolean {
+function createSymmetryTest({ groupByNode, groups, matrix }: NodeRouteTable): (a: number, b: number) => boolean {
   const count = groups.length
   return (a, b) => {
     const [groupA, groupB] = [groupByNode[a]!, groupByNode[b]!]
@@ -126,15 +130,15 @@ function createSymmetryTest({ groupByNode, groups, matrix }: RouteTable): (a: nu
   }
 }
 
-function countTunnels(network: Network): number {
+function countTunnels(network: NetworkModel): number {
   const { groupByNode, groups, matrix } = network.routes
   let count = 0
   if ([...getDistinctRoutes(network.routes)].some(route => route >= 0)) return listUsedTunnels(network).length
-  for (const { from, to } of filterUsedRoutes(network.routes, route => route === routeKind.tunnel)) {
+  for (const { from, to } of filterUsedGroupRoutes(network.routes, route => route === routeCodes.tunnel)) {
     const [a, b] = [groupByNode[from[0]!]!, groupByNode[to[0]!]!]
     // A tunnel that is used in both directions is counted once.
     if (a === b) count += (from.length * (from.length - 1)) / 2
-    else if (a < b || matrix[b * groups.length + a] !== routeKind.tunnel) count += from.length * to.length
+    else if (a < b || matrix[b * groups.length + a] !== routeCodes.tunnel) count += from.length * to.length
   }
   return count
 }

@@ -6,7 +6,7 @@
  */
 import { memoize } from '../../cache/memoize.ts'
 
-export interface RouteTable {
+export interface NodeRouteTable {
   /** The group of each node. */
   readonly groupByNode: Int32Array
   /** The nodes of each group, in ascending order. */
@@ -19,12 +19,16 @@ export interface RouteTable {
 }
 
 /** Returns the route from one node to another. The result is meaningless if both are the same node. */
-export function getRoute({ groupByNode, groups, matrix }: RouteTable, from: number, to: number): number {
+export function getRouteBetweenNodes(
+  { groupByNode, groups, matrix }: NodeRouteTable,
+  from: number,
+  to: number,
+): number {
   return matrix[groupByNode[from]! * groups.length + groupByNode[to]!]!
 }
 
 /** Creates a table in which every node is its own group, from a `nodes × nodes` matrix. */
-export function createPairwiseRoutes(matrix: Int32Array): RouteTable {
+export function createPairwiseRoutes(matrix: Int32Array): NodeRouteTable {
   const size = Math.round(Math.sqrt(matrix.length))
   return {
     groupByNode: Int32Array.from({ length: size }, (_, node) => node),
@@ -35,17 +39,17 @@ export function createPairwiseRoutes(matrix: Int32Array): RouteTable {
 
 const createSingletonGroups = (size: number) => Array.from({ length: size }, (_, node) => [node])
 
-export interface GroupRoute {
+export interface RouteBetweenGroups {
   readonly from: readonly number[]
   readonly to: readonly number[]
   readonly route: number
 }
 
 /** Yields the routes between or within groups that some node uses. There can be millions, so `filter` selects which. */
-export function* filterUsedRoutes(
-  { groups, matrix }: RouteTable,
+export function* filterUsedGroupRoutes(
+  { groups, matrix }: NodeRouteTable,
   filter: (route: number) => boolean,
-): Generator<GroupRoute> {
+): Generator<RouteBetweenGroups> {
   const size = groups.length
   for (let a = 0; a < size; a++)
     for (let b = 0; b < size; b++) {
@@ -55,7 +59,7 @@ export function* filterUsedRoutes(
 }
 
 /** Returns the distinct routes that some node uses to reach another node. */
-export const getDistinctRoutes = memoize((routes: RouteTable): ReadonlySet<number> => {
+export const getDistinctRoutes = memoize((routes: NodeRouteTable): ReadonlySet<number> => {
   const { groups, matrix } = routes
   const distinct = new Set<number>()
   for (let from = 0, index = 0; from < groups.length; from++)
@@ -66,10 +70,10 @@ export const getDistinctRoutes = memoize((routes: RouteTable): ReadonlySet<numbe
 
 /** Returns a copy of the table in which the nodes in `cutOff` have the route `none` to and from every node. */
 export function isolateNodes(
-  { groupByNode, groups, matrix }: RouteTable,
+  { groupByNode, groups, matrix }: NodeRouteTable,
   cutOff: readonly number[],
   none: number,
-): RouteTable {
+): NodeRouteTable {
   if (cutOff.length === 0) return { groupByNode, groups, matrix }
   const isolated = new Set(cutOff)
   const remaining = groups.flatMap((nodes, oldGroup) => {
@@ -79,16 +83,16 @@ export function isolateNodes(
   const newGroups = [...remaining, ...[...isolated].map(node => ({ nodes: [node], oldGroup: undefined }))]
   const getOldRoute = (from: number | undefined, to: number | undefined) =>
     from === undefined || to === undefined ? none : matrix[from * groups.length + to]!
-  return createGroupRoutes(
+  return createRouteTableFromGroups(
     newGroups.map(({ nodes }) => nodes),
     (from, to) => getOldRoute(newGroups[from]!.oldGroup, newGroups[to]!.oldGroup),
   )
 }
 
-export function createGroupRoutes(
+export function createRouteTableFromGroups(
   groups: readonly (readonly number[])[],
   getGroupRoute: (from: number, to: number) => number,
-): RouteTable {
+): NodeRouteTable {
   const groupByNode = new Int32Array(groups.reduce((sum, { length }) => sum + length, 0))
   for (const [group, nodes] of groups.entries()) for (const node of nodes) groupByNode[node] = group
   const matrix = new Int32Array(groups.length ** 2)

@@ -32,7 +32,7 @@ export const minIpv6Mtu = 1280
  * Returns the largest TCP segment that fits the path, including padding, when the tunnel's MTU is too large for the
  * path.
  */
-export function computeSafeSegmentSize(underlayMtu: number, outer: OuterIpVersion, inner: 4 | 6): number {
+export function computeSafeTcpSegmentSize(underlayMtu: number, outer: OuterIpVersion, inner: 4 | 6): number {
   return floor16(underlayMtu - getTunnelOverhead(outer)) - (inner === 4 ? 40 : 60)
 }
 

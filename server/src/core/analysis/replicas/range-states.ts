@@ -5,10 +5,10 @@
  * Partition refinement reduces 256,000 ranges to a handful of states, on which every consistency level is then
  * evaluated.
  */
-import { type CoordinatorReach, countMissedReplicas } from '../network/forwarded-writes.ts'
+import { type CoordinatorReach, countReplicasMissingWrite } from '../network/forwarded-writes.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import type { PlacementPart } from './replica-placement.ts'
+import type { ReplicaPlacementPart } from './replica-placement.ts'
 
 export interface RangeState {
   /** The share of the ring in this state, 0 to 1. If the ring's width is unknown, all ranges count equally. */
@@ -24,9 +24,9 @@ export interface RangeState {
 /**
  * Work that is shared by keyspaces with the same ring and views. A caller that evaluates several keyspaces keeps it.
  */
-export interface RangeStateCache {
+export interface TokenRangeStateCache {
   /** The state of each position of a part. Parts are numbered in the order of their first use. */
-  readonly parts: Map<PlacementPart, PartStates>
+  readonly parts: Map<ReplicaPlacementPart, PartStates>
   /**
    * The combined states, keyed by the parts that have more than one state. If a node fails in one datacenter, the RFs
    * of all other datacenters make no difference.
@@ -45,14 +45,14 @@ interface CombinedStates {
   readonly first: readonly number[]
 }
 
-export function createRangeStateCache(): RangeStateCache {
+export function createRangeStateCache(): TokenRangeStateCache {
   return { parts: new Map(), combined: new Map() }
 }
 
 /** Groups all ranges into states, as seen by each of `views`. For reads, the views have no `forwarderReach`. */
 export function computeRangeStates(
   ring: TokenRing,
-  parts: readonly PlacementPart[],
+  parts: readonly ReplicaPlacementPart[],
   views: readonly CoordinatorReach[],
   cache = createRangeStateCache(),
 ): readonly RangeState[] {
@@ -82,7 +82,7 @@ export function computeRangeStates(
   })
 }
 
-type CodedPart = { readonly part: PlacementPart; readonly stateByPosition: Int32Array; readonly count: number }
+type CodedPart = { readonly part: ReplicaPlacementPart; readonly stateByPosition: Int32Array; readonly count: number }
 
 /** Returns the share and the first position of each combination of states that occurs. Each part has several states. */
 function combineStates(ring: TokenRing, varying: readonly CodedPart[]): CombinedStates {
@@ -125,7 +125,7 @@ function combineCodes(
 
 function computePartStates(
   topology: ClusterTopology,
-  part: PlacementPart,
+  part: ReplicaPlacementPart,
   views: readonly CoordinatorReach[],
 ): { stateByPosition: Int32Array; count: number } {
   const { replicaCount, replicas, fullCount } = part
@@ -169,7 +169,7 @@ function computePartStates(
 /** Counts, for each replica set of a part, the replicas in one datacenter that receive a forwarded write. */
 function countReceiversByRange(
   { datacenterByNode }: ClusterTopology,
-  { at, replicaCount, replicas }: PlacementPart,
+  { at, replicaCount, replicas }: ReplicaPlacementPart,
   datacenter: number,
   view: CoordinatorReach,
 ): Int32Array {
@@ -178,7 +178,7 @@ function countReceiversByRange(
     for (let c = i * replicaCount; c < (i + 1) * replicaCount; c++)
       if (view.reaches[replicas[c]!] && datacenterByNode[replicas[c]!] === datacenter) receiving[i]!++
     if (receiving[i]! > 1)
-      receiving[i]! -= countMissedReplicas(
+      receiving[i]! -= countReplicasMissingWrite(
         datacenter,
         replicas.subarray(i * replicaCount, (i + 1) * replicaCount),
         view,
@@ -189,7 +189,7 @@ function countReceiversByRange(
 }
 
 /** Returns whether it makes a difference which nodes of a datacenter are the replicas of a range. */
-export function canDistinguishNodes(
+export function doesReplicaChoiceMatter(
   topology: ClusterTopology,
   datacenter: number,
   views: readonly CoordinatorReach[],

@@ -13,7 +13,7 @@ import {
   type ReplicationFactor,
   type RingReplication,
 } from '../ring/cluster-topology.ts'
-import { findTokenPosition, type TokenRing } from '../ring/token-ring.ts'
+import { findRingPosition, type TokenRing } from '../ring/token-ring.ts'
 
 export interface ReplicaPlacement {
   readonly ring: TokenRing
@@ -30,7 +30,7 @@ export interface ReplicaPlacement {
  * The replica placement in one datacenter or, with SimpleStrategy, on the whole ring. Keyspaces with the same RF there
  * share it, which makes many keyspaces on a large ring cheap. Everything except display works on parts.
  */
-export interface PlacementPart {
+export interface ReplicaPlacementPart {
   /** The index of the datacenter. Undefined with SimpleStrategy. */
   readonly datacenter: number | undefined
   /** The ring positions whose owners are in this part, in ascending order. */
@@ -60,9 +60,9 @@ export function placeReplicas(ring: TokenRing, replication: RingReplication): Re
 
 /** Returns one part for each datacenter that has replicas. The same ring and replication give the same array. */
 export const getPlacementParts = memoizeWithKey(
-  (ring: TokenRing, replication: RingReplication): readonly PlacementPart[] => {
+  (ring: TokenRing, replication: RingReplication): readonly ReplicaPlacementPart[] => {
     const { topology } = ring
-    const parts: PlacementPart[] = []
+    const parts: ReplicaPlacementPart[] = []
     if (replication.kind === 'simple') {
       const part = getPart(ring, undefined, replication.rf)
       if (part) parts.push(part)
@@ -83,11 +83,11 @@ export const getPlacementParts = memoizeWithKey(
  * is false, arbitrary nodes of the datacenter serve as its replicas. Nothing is cached, because the placements of
  * sampled rings would use more memory than everything else.
  */
-export function computeUncachedParts(
+export function computeUncachedPlacementParts(
   ring: TokenRing,
   replication: RingReplication,
   isDistinguished: (datacenter: number) => boolean,
-): readonly PlacementPart[] {
+): readonly ReplicaPlacementPart[] {
   if (replication.kind === 'simple') return [walkRing(ring, undefined, replication.rf) ?? []].flat()
   const zeros = new Int32Array(ring.owners.length)
   return ring.topology.datacenters.flatMap((name, datacenter) => {
@@ -106,7 +106,7 @@ function createUniformPart(
   datacenter: number,
   rf: ReplicationFactor,
   indexOf: Int32Array,
-): PlacementPart | undefined {
+): ReplicaPlacementPart | undefined {
   const nodes = topology.ownersByDatacenter[datacenter]!
   const replicaCount = Math.min(rf.total, nodes.length)
   if (replicaCount <= 0) return undefined
@@ -127,7 +127,7 @@ const countFullReplicas = ({ total, transient }: ReplicationFactor, replicaCount
 
 /** Cached for the lifetime of the ring. */
 const getPart = memoizeWithKey(
-  (ring: TokenRing, datacenter: number | undefined, rf: ReplicationFactor): PlacementPart | undefined =>
+  (ring: TokenRing, datacenter: number | undefined, rf: ReplicationFactor): ReplicaPlacementPart | undefined =>
     walkRing(ring, datacenter, rf, getPositions(ring, datacenter)),
   (ring, datacenter, { total, transient }) => [ring, `${datacenter}:${total}/${transient}`],
 )
@@ -147,7 +147,7 @@ function walkRing(
   datacenter: number | undefined,
   rf: ReplicationFactor,
   { at, indexOf } = computePositions(ring, datacenter),
-): PlacementPart | undefined {
+): ReplicaPlacementPart | undefined {
   const { topology, owners } = ring
   const nodeCount = datacenter === undefined ? countOwners(topology) : topology.ownersByDatacenter[datacenter]!.length
   const replicaCount = Math.min(rf.total, nodeCount)
@@ -279,7 +279,11 @@ function computePositions(ring: TokenRing, datacenter: number | undefined): Part
 }
 
 /** Merges the replicas of all parts in the order in which a clockwise walk finds them. */
-function mergeParts(ring: TokenRing, replication: RingReplication, parts: readonly PlacementPart[]): ReplicaPlacement {
+function mergeParts(
+  ring: TokenRing,
+  replication: RingReplication,
+  parts: readonly ReplicaPlacementPart[],
+): ReplicaPlacement {
   const size = ring.owners.length
   const replicaCount = parts.reduce((sum, part) => sum + part.replicaCount, 0)
   const replicas = new Int32Array(size * replicaCount)
@@ -322,11 +326,11 @@ function insertSorted(distances: Int32Array, count: number, distance: number): n
 
 /** Returns the indexes of the nodes that store the key with this token, in replica order. */
 export function getTokenReplicas(placement: ReplicaPlacement, token: bigint): readonly number[] {
-  const position = findTokenPosition(placement.ring, token)
-  return position < 0 ? [] : getPositionReplicas(placement, position)
+  const position = findRingPosition(placement.ring, token)
+  return position < 0 ? [] : getReplicasAtRingPosition(placement, position)
 }
 
-export function getPositionReplicas(placement: ReplicaPlacement, position: number): readonly number[] {
+export function getReplicasAtRingPosition(placement: ReplicaPlacement, position: number): readonly number[] {
   return [...placement.replicas.subarray(position * placement.replicaCount, (position + 1) * placement.replicaCount)]
 }
 

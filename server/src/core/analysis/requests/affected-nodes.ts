@@ -8,7 +8,7 @@ import type { ForwarderReach } from '../network/forwarded-writes.ts'
 import type { CoordinatorClass } from './range-evaluation.ts'
 
 /** 1 for each node whose reachability has changed for some coordinator or forwarder. */
-export type AffectedNodes = Uint8Array
+export type AffectedNodeMask = Uint8Array
 
 /**
  * Returns the affected nodes, or undefined if the failure changes more than reachability. `majority` has 1 for each
@@ -18,7 +18,7 @@ export function getAffectedNodes(
   healthyGroups: readonly CoordinatorClass[],
   groups: readonly CoordinatorClass[],
   majority: Uint8Array,
-): AffectedNodes | undefined {
+): AffectedNodeMask | undefined {
   const hasBatchlog = ({ localAlive, localNodes }: CoordinatorClass) => localAlive >= Math.min(2, localNodes)
   if (!healthyGroups.every(hasBatchlog) || !groups.every(hasBatchlog)) return undefined
   return diffReachability(healthyGroups, groups, majority)
@@ -29,7 +29,7 @@ const diffReachability = memoizeWithKey(
     healthyGroups: readonly CoordinatorClass[],
     groups: readonly CoordinatorClass[],
     majority: Uint8Array,
-  ): AffectedNodes => {
+  ): AffectedNodeMask => {
     const affected = new Uint8Array(majority.length)
     const compare = (a: Uint8Array, b: Uint8Array) => {
       for (let node = 0; node < affected.length; node++) if (a[node] !== b[node]) affected[node] = 1

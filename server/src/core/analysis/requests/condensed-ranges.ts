@@ -7,17 +7,21 @@
  */
 
 import { memoizeWithKey } from '../../cache/memoize.ts'
-import { countMissedReplicas, type ForwarderReach } from '../network/forwarded-writes.ts'
+import { countReplicasMissingWrite, type ForwarderReach } from '../network/forwarded-writes.ts'
 import type { RangeState } from '../replicas/range-states.ts'
-import type { PlacementPart } from '../replicas/replica-placement.ts'
+import type { ReplicaPlacementPart } from '../replicas/replica-placement.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import { type AffectedNodes, getAffectedNodes } from './affected-nodes.ts'
-import { createRangeClassifier, getReachDeviations, type ReachDeviations } from './deviating-coordinators.ts'
-import type { CoordinatorClass, RangeRequest } from './range-evaluation.ts'
+import { type AffectedNodeMask, getAffectedNodes } from './affected-nodes.ts'
+import {
+  createTokenRangeClassifier,
+  getReachabilityDeviations,
+  type ReachabilityDeviations,
+} from './deviating-coordinators.ts'
+import type { CoordinatorClass, RequestRequirements } from './range-evaluation.ts'
 import { isForwardedWrite } from './request-requirements.ts'
 
-export interface CondensedRanges {
+export interface CondensedTokenRanges {
   readonly states: readonly RangeState[]
   /** The state of each ring position. */
   readonly stateByPosition: Int32Array
@@ -26,20 +30,21 @@ export interface CondensedRanges {
 }
 
 /** Up to this many coordinator classes are evaluated individually, without condensing. */
-export const maxUncondensedGroups = 12
+export const maxUncondensedCoordinatorClasses = 12
 
 /**
  * Condenses the ranges for a request. Returns undefined if that gains nothing, or if one coordinator must serve the
  * whole ring. The caller then evaluates each coordinator class individually.
  */
-export function condenseRanges(
+export function condenseTokenRanges(
   ring: TokenRing,
-  parts: readonly PlacementPart[],
+  parts: readonly ReplicaPlacementPart[],
   { groups, healthyGroups }: CoordinatorSets,
-  request: RangeRequest,
-): CondensedRanges | undefined {
+  request: RequestRequirements,
+): CondensedTokenRanges | undefined {
   const { operation, requirements } = request
-  if (groups.length <= maxUncondensedGroups || operation === 'scan' || operation === 'truncate') return undefined
+  if (groups.length <= maxUncondensedCoordinatorClasses || operation === 'scan' || operation === 'truncate')
+    return undefined
   const forwarderReach = isForwardedWrite(requirements) ? groups[0]!.forwarderReach : undefined
   return condenseAfterFailure(ring, parts, { groups, healthyGroups, forwarderReach }, request)
 }
@@ -48,13 +53,13 @@ export function condenseRanges(
 const condenseAfterFailure = memoizeWithKey(
   (
     ring: TokenRing,
-    parts: readonly PlacementPart[],
+    parts: readonly ReplicaPlacementPart[],
     { groups, healthyGroups, forwarderReach }: CoordinatorSets & Pick<CondenseOptions, 'forwarderReach'>,
-    request: RangeRequest,
-  ): CondensedRanges | undefined => {
+    request: RequestRequirements,
+  ): CondensedTokenRanges | undefined => {
     const healthy =
       healthyGroups && healthyGroups !== groups
-        ? condenseRanges(ring, parts, { groups: healthyGroups }, request)
+        ? condenseTokenRanges(ring, parts, { groups: healthyGroups }, request)
         : undefined
     const affected = healthy && findAffectedNodes(ring, parts, groups, healthyGroups!)
     return buildCondensedRanges(ring, parts, groups, { forwarderReach, ...(affected ? { healthy, affected } : {}) })
@@ -74,13 +79,13 @@ export interface CoordinatorSets {
  */
 function findAffectedNodes(
   { topology }: TokenRing,
-  parts: readonly PlacementPart[],
+  parts: readonly ReplicaPlacementPart[],
   groups: readonly CoordinatorClass[],
   healthyGroups: readonly CoordinatorClass[],
-): AffectedNodes | undefined {
+): AffectedNodeMask | undefined {
   const views = [
-    getReachDeviations(topology.nodes.length, healthyGroups),
-    getReachDeviations(topology.nodes.length, groups),
+    getReachabilityDeviations(topology.nodes.length, healthyGroups),
+    getReachabilityDeviations(topology.nodes.length, groups),
   ]
   const replicaCount = parts.reduce((sum, part) => sum + part.replicaCount, 0)
   const maxDeviations = Math.max(...views.map(({ maxDeviants }) => maxDeviants))
@@ -92,23 +97,23 @@ function findAffectedNodes(
 interface CondenseOptions {
   readonly forwarderReach: ForwarderReach | undefined
   /** The result without the failure. Ranges with no affected node keep their state. */
-  readonly healthy?: CondensedRanges | undefined
-  readonly affected?: AffectedNodes
+  readonly healthy?: CondensedTokenRanges | undefined
+  readonly affected?: AffectedNodeMask
 }
 
 function buildCondensedRanges(
   ring: TokenRing,
-  parts: readonly PlacementPart[],
+  parts: readonly ReplicaPlacementPart[],
   groups: readonly CoordinatorClass[],
   { forwarderReach, ...previous }: CondenseOptions,
-): CondensedRanges | undefined {
+): CondensedTokenRanges | undefined {
   const encoder = createCountEncoder(ring, parts)
   if (!encoder) return undefined
-  const views = getReachDeviations(ring.topology.nodes.length, groups)
+  const views = getReachabilityDeviations(ring.topology.nodes.length, groups)
   const table = createStateTable()
   const representatives = new Set<number>()
   const observe = createObserver(views, groups, forwarderReach && createMissedWeight(ring.topology, forwarderReach))
-  const getKind = createRangeClassifier(ring.topology, views, forwarderReach !== undefined)
+  const getKind = createTokenRangeClassifier(ring.topology, views, forwarderReach !== undefined)
   const stateByKind = new Map<number, number>()
   const getState = (replicas: Int32Array, position: number) => {
     const kind = getKind(replicas)
@@ -205,7 +210,7 @@ interface CountEncoder {
  * Encodes the live and the full live replicas of each datacenter as the digits of one number. Returns undefined if that
  * number would be too large.
  */
-function createCountEncoder({ topology }: TokenRing, parts: readonly PlacementPart[]): CountEncoder | undefined {
+function createCountEncoder({ topology }: TokenRing, parts: readonly ReplicaPlacementPart[]): CountEncoder | undefined {
   const replicaCount = parts.reduce((sum, part) => sum + part.replicaCount, 0)
   const isFull = parts.flatMap(part =>
     Array.from({ length: part.replicaCount }, (_, replica) => replica < part.fullCount),
@@ -258,13 +263,13 @@ function createMissedWeight(
     for (let datacenter = 0; datacenter < datacenters.length; datacenter++)
       weight +=
         encoder.getDatacenterWeight(datacenter) *
-        countMissedReplicas(datacenter, replicas, { reaches, forwarderReach }, datacenterByNode)
+        countReplicasMissingWrite(datacenter, replicas, { reaches, forwarderReach }, datacenterByNode)
     return weight
   }
 }
 
 function createObserver(
-  views: ReachDeviations,
+  views: ReachabilityDeviations,
   groups: readonly CoordinatorClass[],
   getMissed: MissedWeight | undefined,
 ): (replicas: Int32Array, encoder: CountEncoder) => Observation {
@@ -335,7 +340,10 @@ interface DeviationCounter {
   readonly hits: Uint8Array
 }
 
-function createDeviationCounter({ majority, deviants, starts }: ReachDeviations, size: number): DeviationCounter {
+function createDeviationCounter(
+  { majority, deviants, starts }: ReachabilityDeviations,
+  size: number,
+): DeviationCounter {
   const deviating = new Int32Array(size)
   const delta = new Float64Array(size)
   const hits = new Uint8Array(size)

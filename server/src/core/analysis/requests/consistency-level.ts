@@ -17,8 +17,8 @@ export const consistencyLevels = [
 export type ConsistencyLevel = (typeof consistencyLevels)[number]
 export type SerialLevel = 'SERIAL' | 'LOCAL_SERIAL'
 
-export const operations = ['read', 'write', 'lwt', 'counter', 'batch', 'scan', 'truncate'] as const
-export type Operation = (typeof operations)[number]
+export const requestOperations = ['read', 'write', 'lwt', 'counter', 'batch', 'scan', 'truncate'] as const
+export type RequestOperation = (typeof requestOperations)[number]
 
 /** The LWT commit levels that a simulation reports by default. */
 export const defaultCommitLevels = ['QUORUM', 'LOCAL_QUORUM'] as const
@@ -40,7 +40,7 @@ export function isLocalLevel(level: ConsistencyLevel): boolean {
  * Lists the levels that Cassandra accepts for an operation. For an LWT, these are the serial levels. TRUNCATE has no
  * level of its own, because it contacts every node.
  */
-export function listAllowedLevels(operation: Operation): readonly ConsistencyLevel[] {
+export function listAllowedLevels(operation: RequestOperation): readonly ConsistencyLevel[] {
   switch (operation) {
     case 'read':
       return consistencyLevels.filter(level => level !== 'ANY')
@@ -64,7 +64,7 @@ export function computeQuorum(replicas: number): number {
 }
 
 /** Requires at least `needed` live replicas in the datacenter, or in any datacenter if it is null. */
-export interface ReplicaClause {
+export interface LiveReplicaCondition {
   readonly datacenter: string | null
   /**
    * A number derived from the configured RFs, or a majority of the replicas that actually exist (the Paxos electorate).
@@ -77,11 +77,11 @@ export interface ReplicaClause {
  * if there are fewer nodes. EACH_QUORUM has one clause per datacenter in the replication map, and equals QUORUM with
  * SimpleStrategy. For serial levels, only the electorate is returned.
  */
-export function getLevelClauses(
+export function getLiveReplicaConditions(
   level: ConsistencyLevel,
   replication: RingReplication,
   localDatacenter: string,
-): readonly ReplicaClause[] {
+): readonly LiveReplicaCondition[] {
   switch (level) {
     case 'ANY':
       return [{ datacenter: null, needed: 0 }]
@@ -100,7 +100,7 @@ export function getLevelClauses(
     case 'LOCAL_QUORUM':
       return [{ datacenter: localDatacenter, needed: computeQuorum(getDatacenterRf(replication, localDatacenter)) }]
     case 'EACH_QUORUM':
-      if (replication.kind === 'simple') return getLevelClauses('QUORUM', replication, localDatacenter)
+      if (replication.kind === 'simple') return getLiveReplicaConditions('QUORUM', replication, localDatacenter)
       return [...replication.rfByDatacenter].map(([datacenter, rf]) => ({
         datacenter,
         needed: computeQuorum(rf.total),
@@ -121,14 +121,14 @@ export function computeBlockFor(
   if (level === 'ANY') return 1
   if (level === 'SERIAL') return computeQuorum(getTotalRf(replication))
   if (level === 'LOCAL_SERIAL') return computeQuorum(getDatacenterRf(replication, localDatacenter))
-  return getLevelClauses(level, replication, localDatacenter).reduce(
+  return getLiveReplicaConditions(level, replication, localDatacenter).reduce(
     (sum, clause) => sum + (clause.needed as number),
     0,
   )
 }
 
 /** A consistency level and the datacenter of the coordinator that uses it. */
-export interface DatacenterLevel {
+export interface DatacenterConsistencyLevel {
   readonly level: ConsistencyLevel
   readonly datacenter: string
 }
@@ -140,12 +140,14 @@ export interface DatacenterLevel {
  */
 export function isStronglyConsistent(
   replication: RingReplication,
-  read: DatacenterLevel,
-  write: DatacenterLevel,
+  read: DatacenterConsistencyLevel,
+  write: DatacenterConsistencyLevel,
 ): boolean {
   if (write.level === 'ANY') return false
-  const reads = toNumericClauses(getLevelClauses(toNonSerialLevel(read.level), replication, read.datacenter))
-  const writes = toNumericClauses(getLevelClauses(toNonSerialLevel(write.level), replication, write.datacenter))
+  const reads = toNumericClauses(getLiveReplicaConditions(toNonSerialLevel(read.level), replication, read.datacenter))
+  const writes = toNumericClauses(
+    getLiveReplicaConditions(toNonSerialLevel(write.level), replication, write.datacenter),
+  )
   if (reads.some(r => writes.some(w => mustIntersect(replication, r, w)))) return true
   // A set from any datacenters avoids a quorum in each datacenter only if all of them together fit in the total RF.
   const [perDatacenter, otherClauses] = reads.length > 1 ? [reads, writes] : [writes, reads]
@@ -181,6 +183,6 @@ export function getSerialReadLevel(serial: SerialLevel): 'QUORUM' | 'LOCAL_QUORU
   return serial === 'SERIAL' ? 'QUORUM' : 'LOCAL_QUORUM'
 }
 
-function toNumericClauses(clauses: readonly ReplicaClause[]): readonly NumericClause[] {
+function toNumericClauses(clauses: readonly LiveReplicaCondition[]): readonly NumericClause[] {
   return clauses.map(clause => ({ datacenter: clause.datacenter, needed: clause.needed as number }))
 }

@@ -6,7 +6,7 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
 import type { CoordinatorClass } from './range-evaluation.ts'
 
-export interface ReachDeviations {
+export interface ReachabilityDeviations {
   /** 1 for each node that the majority of groups reach. */
   readonly majority: Uint8Array
   /**
@@ -20,8 +20,8 @@ export interface ReachDeviations {
   readonly hasBatchlog: Uint8Array
 }
 
-export const getReachDeviations = memoizeWithKey(
-  (nodeCount: number, groups: readonly CoordinatorClass[]): ReachDeviations => {
+export const getReachabilityDeviations = memoizeWithKey(
+  (nodeCount: number, groups: readonly CoordinatorClass[]): ReachabilityDeviations => {
     const majority = new Uint8Array(nodeCount)
     const starts = new Int32Array(nodeCount + 1)
     const deviants: number[] = []
@@ -63,7 +63,7 @@ const maxPairs = 1 << 22
 const computeNodeKinds = memoizeWithKey(
   (
     { datacenterByNode }: ClusterTopology,
-    { majority, deviants, starts, hasBatchlog }: ReachDeviations,
+    { majority, deviants, starts, hasBatchlog }: ReachabilityDeviations,
   ): NodeKinds | undefined => {
     const nodeCount = majority.length
     const nodesByGroup = Array.from(hasBatchlog, (): number[] => [])
@@ -95,9 +95,9 @@ const computeNodeKinds = memoizeWithKey(
  * If no group deviates on two replicas of a range, the kinds of the replicas determine every count. For forwarded
  * writes, that only holds if no coordinator reaches two replicas.
  */
-export function createRangeClassifier(
+export function createTokenRangeClassifier(
   topology: ClusterTopology,
-  deviations: ReachDeviations,
+  deviations: ReachabilityDeviations,
   isForwarded: boolean,
 ): (replicas: Int32Array) => number {
   const nodeKinds = computeNodeKinds(topology, deviations)

@@ -21,7 +21,7 @@ const getMessageStyle = createSeriesLookup<MessageStyle>({
  * Returns Cassandra's error message, or undefined if the request succeeded. The number of responses that a timeout
  * received is not deterministic, so it is left out.
  */
-export function formatRequestError(
+export function formatCassandraRequestError(
   result: RequestResult,
   request: ClientRequest,
   series: VersionSeries,

@@ -2,7 +2,7 @@
 import type { ConsistencyLevel } from './consistency-level.ts'
 
 /** From the level that needs the fewest replicas to the one that needs the most, then the serial ones. */
-export const levelOrder: readonly ConsistencyLevel[] = [
+export const consistencyLevelOrder: readonly ConsistencyLevel[] = [
   'ANY',
   'ONE',
   'LOCAL_ONE',

@@ -3,15 +3,15 @@
  * and the range with the least slack.
  */
 
-import { type CoordinatorReach, countMissedReplicas } from '../network/forwarded-writes.ts'
+import { type CoordinatorReach, countReplicasMissingWrite } from '../network/forwarded-writes.ts'
 import type { RangeState } from '../replicas/range-states.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
-import type { Operation } from './consistency-level.ts'
-import type { ReplicaRequirement, Requirement } from './request-requirements.ts'
+import type { RequestOperation } from './consistency-level.ts'
+import type { ReplicaRequirement, RequestRequirement } from './request-requirements.ts'
 import {
   type CoordinatorView,
   countNeededReplicas,
-  countNonEmptyReplicas,
+  countReplicasWithData,
   countRespondingReplicas,
   evaluateRequirements,
 } from './request-result.ts'
@@ -41,12 +41,12 @@ export interface RequirementCount {
 }
 
 /** An operation and the requirements that Cassandra checks for it. */
-export interface RangeRequest {
-  readonly operation: Operation
-  readonly requirements: readonly Requirement[]
+export interface RequestRequirements {
+  readonly operation: RequestOperation
+  readonly requirements: readonly RequestRequirement[]
 }
 
-export interface RangeEvaluation {
+export interface TokenRangeEvaluation {
   readonly verdict: 'survives' | 'partial' | 'fails'
   /** The share of the ring that the best coordinator can serve. Exactly 1 for all ranges and exactly 0 for none. */
   readonly fraction: number
@@ -64,20 +64,22 @@ export interface RangeEvaluation {
 export interface WorstRange {
   readonly state: RangeState | undefined
   readonly group: CoordinatorClass
-  readonly requirement: Requirement
+  readonly requirement: RequestRequirement
   readonly required: readonly RequirementCount[]
 }
 
 /** Evaluates a request on all range states. `groups` must not be empty. */
-export function evaluateRanges(
+export function evaluateRequestOnRanges(
   topology: ClusterTopology,
   states: readonly RangeState[],
   groups: readonly CoordinatorClass[],
-  request: RangeRequest,
-): RangeEvaluation {
+  request: RequestRequirements,
+): TokenRangeEvaluation {
   const { operation, requirements } = request
   const succeeds = groups.map(group =>
-    states.map(state => evaluateRequirements(requirements, createRangeView(topology, state, group)).kind === 'ok'),
+    states.map(
+      state => evaluateRequirements(requirements, createRangeCoordinatorView(topology, state, group)).kind === 'ok',
+    ),
   )
   const canServe =
     operation === 'counter' && groups.length > 1 ? evaluateCounterLeaders(states, groups, succeeds) : succeeds
@@ -85,7 +87,7 @@ export function evaluateRanges(
   if (operation === 'scan' || operation === 'truncate') for (const row of canServe) row.fill(row.every(Boolean))
   const isAvailable = states.map((_, s) => canServe.some(row => row[s]))
   let fraction = 0
-  let disagreement: RangeEvaluation['disagreement']
+  let disagreement: TokenRangeEvaluation['disagreement']
   states.forEach((state, s) => {
     if (!isAvailable[s]) return
     fraction += state.share
@@ -138,16 +140,16 @@ function toVerdict(
   isAllAvailable: boolean,
   isAnyAvailable: boolean,
   fraction: number,
-): Pick<RangeEvaluation, 'verdict' | 'fraction'> {
+): Pick<TokenRangeEvaluation, 'verdict' | 'fraction'> {
   if (isAllAvailable) return { verdict: 'survives', fraction: 1 }
   return isAnyAvailable ? { verdict: 'partial', fraction: Math.min(1, fraction) } : { verdict: 'fails', fraction: 0 }
 }
 
-export function getWorstCounts(evaluation: RangeEvaluation): readonly RequirementCount[] {
+export function getWorstReplicaCounts(evaluation: TokenRangeEvaluation): readonly RequirementCount[] {
   return evaluation.worst.required
 }
 
-export function createRangeView(
+export function createRangeCoordinatorView(
   topology: ClusterTopology,
   state: RangeState,
   group: CoordinatorClass,
@@ -166,7 +168,7 @@ export function createRangeView(
     let sum = count(datacenter, node => group.reaches[node] === 1)
     for (let i = 0; group.forwarderReach && sum > 1 && i < topology.datacenters.length; i++)
       if (datacenter === null || topology.datacenters[i] === datacenter)
-        sum -= countMissedReplicas(i, state.replicas, group, topology.datacenterByNode)
+        sum -= countReplicasMissingWrite(i, state.replicas, group, topology.datacenterByNode)
     return sum
   }
   return {
@@ -202,7 +204,7 @@ function findWorstRange(
   topology: ClusterTopology,
   states: readonly RangeState[],
   groups: readonly CoordinatorClass[],
-  { operation, requirements }: RangeRequest,
+  { operation, requirements }: RequestRequirements,
 ): WorstRange {
   const ranges = states.length > 0 ? states : [undefined]
   const pickBest = (candidates: readonly RangeWithSlack[]) => candidates.reduce((a, b) => (b.slack > a.slack ? b : a))
@@ -232,9 +234,9 @@ function findTightestRequirement(
   topology: ClusterTopology,
   state: RangeState | undefined,
   group: CoordinatorClass,
-  requirements: readonly Requirement[],
+  requirements: readonly RequestRequirement[],
 ): RangeWithSlack {
-  const view = state ? createRangeView(topology, state, group) : createEmptyView(group)
+  const view = state ? createRangeCoordinatorView(topology, state, group) : createEmptyView(group)
   let tightest: RangeWithSlack | undefined
   for (const requirement of requirements) {
     const required = getRequirementCounts(requirement, view, {
@@ -254,7 +256,7 @@ function findTightestRequirement(
  * Returns the needed and the live counts of a requirement for one range, as seen by the coordinators of a datacenter.
  */
 export function getRequirementCounts(
-  requirement: Requirement,
+  requirement: RequestRequirement,
   view: CoordinatorView,
   { group, datacenter }: { readonly group: CoordinatorClass; readonly datacenter: string },
 ): readonly RequirementCount[] {
@@ -278,7 +280,7 @@ function getReplicaCounts(requirement: ReplicaRequirement, view: CoordinatorView
     ...(datacenter !== null && requirement.emptyDatacenters?.includes(datacenter) ? { joining: true } : {}),
   }))
   const scope = requirement.clauses.length === 1 ? requirement.clauses[0]!.datacenter : null
-  if (requirement.needsFull && countNonEmptyReplicas(requirement, view.fullAlive, scope) === 0)
+  if (requirement.needsFull && countReplicasWithData(requirement, view.fullAlive, scope) === 0)
     required.push({ datacenter: scope, needed: 1, alive: 0, full: true })
   // EACH_QUORUM requires nothing if the replication map has no datacenters.
   return required.length > 0 ? required : [{ datacenter: null, needed: 0, alive: 0 }]

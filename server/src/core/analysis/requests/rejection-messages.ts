@@ -1,7 +1,7 @@
 /** Messages for requests that Cassandra rejects because the operation does not support the consistency level. */
-import type { ConsistencyLevel, Operation } from './consistency-level.ts'
+import type { ConsistencyLevel, RequestOperation } from './consistency-level.ts'
 
-export function describeUnsupportedLevel(operation: Operation, level: ConsistencyLevel): string {
+export function describeUnsupportedLevel(operation: RequestOperation, level: ConsistencyLevel): string {
   if (level === 'ANY')
     return operation === 'counter' ? 'ANY is not supported for counters' : 'ANY is only supported for writes'
   if (operation === 'lwt') return `${level} is not a serial consistency level (use SERIAL or LOCAL_SERIAL)`

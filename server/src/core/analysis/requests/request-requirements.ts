@@ -11,18 +11,18 @@ import { getTotalRf, type RingReplication } from '../ring/cluster-topology.ts'
 import {
   type ConsistencyLevel,
   computeBlockFor,
-  getLevelClauses,
+  getLiveReplicaConditions,
   getSerialReadLevel,
   isSerialLevel,
+  type LiveReplicaCondition,
   listAllowedLevels,
-  type Operation,
-  type ReplicaClause,
+  type RequestOperation,
   type SerialLevel,
 } from './consistency-level.ts'
 import { describeUnsupportedLevel } from './rejection-messages.ts'
 
 export interface ClientRequest {
-  readonly operation: Operation
+  readonly operation: RequestOperation
   /** For an LWT, the serial level. */
   readonly level: ConsistencyLevel
   /** Only for an LWT. Defaults to QUORUM. */
@@ -38,7 +38,7 @@ export interface ReplicaRequirement {
   /** The level that an error message names. */
   readonly level: ConsistencyLevel
   /** All clauses must be met. */
-  readonly clauses: readonly ReplicaClause[]
+  readonly clauses: readonly LiveReplicaCondition[]
   /** The error for an unmet clause: Unavailable immediately, or a timeout after the request's time limit. */
   readonly errorKind: 'unavailable' | 'timeout'
   /**
@@ -69,15 +69,15 @@ export interface BatchlogRequirement {
 export interface AllNodesRequirement {
   readonly kind: 'every node'
 }
-export type Requirement = ReplicaRequirement | BatchlogRequirement | AllNodesRequirement
+export type RequestRequirement = ReplicaRequirement | BatchlogRequirement | AllNodesRequirement
 
 /** Returns whether the request is a write that replicas forward within remote datacenters. */
-export function isForwardedWrite(requirements: readonly Requirement[]): boolean {
+export function isForwardedWrite(requirements: readonly RequestRequirement[]): boolean {
   return requirements.some(requirement => requirement.kind === 'replicas' && requirement.forwarded)
 }
 
-export type RequirementsResult =
-  | { readonly kind: 'checks'; readonly requirements: readonly Requirement[] }
+export type RequestRequirementsResult =
+  | { readonly kind: 'checks'; readonly requirements: readonly RequestRequirement[] }
   | { readonly kind: 'refused'; readonly reason: string }
 
 interface RequestBehavior {
@@ -117,11 +117,11 @@ export const getRequestBehavior = createSeriesLookup<RequestBehavior>({
  * Returns a request's requirements in the order in which Cassandra checks them, or the reason why it rejects the
  * request.
  */
-export function getRequirements(
+export function getRequestRequirements(
   request: ClientRequest,
   replication: RingReplication,
   series: VersionSeries,
-): RequirementsResult {
+): RequestRequirementsResult {
   const { operation, level } = request
   if (!listAllowedLevels(operation).includes(level))
     return { kind: 'refused', reason: describeUnsupportedLevel(operation, level) }
@@ -175,7 +175,7 @@ function requireLevel(
   overrides: Partial<ReplicaRequirement> = {},
 ): ReplicaRequirement {
   const { replication, behavior, request } = context
-  const clauses = getLevelClauses(level, replication, request.datacenter)
+  const clauses = getLiveReplicaConditions(level, replication, request.datacenter)
   const base: ReplicaRequirement = {
     kind: 'replicas',
     level,
@@ -203,7 +203,11 @@ function requireSerialRead(
   return isPaxosV2(context) ? [] : [requireLevel(context, getSerialReadLevel(serial), { needsFull })]
 }
 
-function getLwtRequirements(context: RequirementContext, serial: SerialLevel, needsFull: boolean): RequirementsResult {
+function getLwtRequirements(
+  context: RequirementContext,
+  serial: SerialLevel,
+  needsFull: boolean,
+): RequestRequirementsResult {
   const commit = context.request.commitLevel ?? 'QUORUM'
   if (isSerialLevel(commit))
     return { kind: 'refused', reason: `${commit} is not supported as a commit consistency level` }
@@ -236,7 +240,7 @@ function requirePaxosV2Commit(
   ]
 }
 
-function toResult(...requirements: readonly Requirement[]): RequirementsResult {
+function toResult(...requirements: readonly RequestRequirement[]): RequestRequirementsResult {
   return { kind: 'checks', requirements }
 }
 

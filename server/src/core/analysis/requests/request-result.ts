@@ -1,7 +1,7 @@
 /**
  * Computes Cassandra's response to a request for one token range, from the replicas that the coordinator sees as alive.
  */
-import type { ReplicaRequirement, Requirement } from './request-requirements.ts'
+import type { ReplicaRequirement, RequestRequirement } from './request-requirements.ts'
 
 /** One coordinator's view of one token range and of the cluster. */
 export interface CoordinatorView {
@@ -40,7 +40,10 @@ export type RequestResult =
   | { readonly kind: 'truncate error' }
 
 /** Evaluates the requirements in order. The first one that fails determines the result. */
-export function evaluateRequirements(requirements: readonly Requirement[], view: CoordinatorView): RequestResult {
+export function evaluateRequirements(
+  requirements: readonly RequestRequirement[],
+  view: CoordinatorView,
+): RequestResult {
   for (const requirement of requirements) {
     const error = checkRequirement(requirement, view)
     if (error) return error
@@ -48,7 +51,7 @@ export function evaluateRequirements(requirements: readonly Requirement[], view:
   return { kind: 'ok' }
 }
 
-function checkRequirement(requirement: Requirement, view: CoordinatorView): RequestResult | undefined {
+function checkRequirement(requirement: RequestRequirement, view: CoordinatorView): RequestResult | undefined {
   switch (requirement.kind) {
     case 'every node':
       return view.reachesAllNodes ? undefined : { kind: 'truncate error' }
@@ -91,7 +94,7 @@ function checkReplicas(requirement: ReplicaRequirement, view: CoordinatorView): 
       }
   }
   const scope = requirement.clauses.length === 1 ? requirement.clauses[0]!.datacenter : null
-  if (requirement.needsFull && countNonEmptyReplicas(requirement, view.fullAlive, scope) === 0) {
+  if (requirement.needsFull && countReplicasWithData(requirement, view.fullAlive, scope) === 0) {
     return { kind: 'unavailable', level: requirement.level, required: 1, alive: 0, datacenter: null }
   }
   return undefined
@@ -103,7 +106,7 @@ export function countRespondingReplicas(
   view: CoordinatorView,
   datacenter: string | null,
 ): number {
-  return countNonEmptyReplicas(
+  return countReplicasWithData(
     requirement,
     requirement.forwarded && view.receiving ? view.receiving : view.alive,
     datacenter,
@@ -111,7 +114,7 @@ export function countRespondingReplicas(
 }
 
 /** Counts the replicas in a datacenter or, for null, in all datacenters, excluding those that have no data yet. */
-export function countNonEmptyReplicas(
+export function countReplicasWithData(
   { emptyDatacenters = [] }: Pick<ReplicaRequirement, 'emptyDatacenters'>,
   count: (datacenter: string | null) => number,
   datacenter: string | null,

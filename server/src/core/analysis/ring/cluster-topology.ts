@@ -7,13 +7,13 @@
  * All functions in the analysis module are pure, take plain data and return data. The text for users is in simulation/.
  * The main entry points are:
  *
- * - Replica placement: `createTopology`, `resolveTokenRing`, `getPlacementParts`, and `computeKeyToken` for one key
- * - Requirements and responses: `getRequirements`, `evaluateRequirements`, `isStronglyConsistent`
- * - Requests while a datacenter is joining: `resolveRequest`
+ * - Replica placement: `createTopology`, `resolveTokenRing`, `getPlacementParts`, and `computePartitionKeyToken` for one key
+ * - Requirements and responses: `getRequestRequirements`, `evaluateRequirements`, `isStronglyConsistent`
+ * - Requests while a datacenter is joining: `resolveClientRequest`
  * - Reachability during a failure: `resolveFailureUnits`, `getLiveCoordinators`
- * - Effects of a failure: `computeFailureOutcomes`, `createRequestEvaluator` for one request, `evaluateBounds` for
+ * - Effects of a failure: `computeFailureOutcomes`, `createRequestEvaluator` for one request, `evaluateTokenFreeBounds` for
  *   unknown tokens
- * - Resilience: `computeResilienceRows`, `planRestartBatches`, `evaluateExpansions`
+ * - Resilience: `computeResilienceRows`, `planRestartBatches`, `evaluateClusterExpansions`
  * - Token allocation: `allocateTokens`
  * - Events after a failure: `buildTimeline`
  * - Estimates: `computeMinLatency`, `estimateHintBacklog`, `estimateStreamingTime`, `computeReadLoad`,

@@ -20,14 +20,14 @@ export function createJavaRandom(seed: number): () => number {
 }
 
 /** A binary max-heap that breaks ties in the same way as java.util.PriorityQueue. */
-export interface JavaMaxHeap<T> {
+export interface JavaPriorityQueue<T> {
   add(weight: number, value: T): void
   /** Removes and returns the entry with the highest weight, or undefined if the heap is empty. */
   poll(): { readonly weight: number; readonly value: T } | undefined
   peek(): { readonly weight: number; readonly value: T } | undefined
 }
 
-export function createJavaMaxHeap<T>(): JavaMaxHeap<T> {
+export function createJavaMaxHeap<T>(): JavaPriorityQueue<T> {
   const heap: { readonly weight: number; readonly value: T }[] = []
   const compare = (a: { readonly weight: number }, b: { readonly weight: number }) => compareDoubles(b.weight, a.weight)
   return {

@@ -5,7 +5,7 @@
 import { computeMurmur3Token } from './murmur3.ts'
 import { computeRandomPartitionerToken } from './random-partitioner-token.ts'
 
-export const keyTypes = [
+export const partitionKeyTypes = [
   'ascii',
   'bigint',
   'blob',
@@ -26,10 +26,10 @@ export const keyTypes = [
   'varchar',
   'varint',
 ] as const
-export type KeyType = (typeof keyTypes)[number]
+export type PartitionKeyType = (typeof partitionKeyTypes)[number]
 
-export interface KeyColumn {
-  readonly type: KeyType
+export interface PartitionKeyColumn {
+  readonly type: PartitionKeyType
   /**
    * The value as cqlsh accepts it, without quotes: `42`, `2024-02-29`, `0x00ff`. A timestamp is in milliseconds or an
    * ISO date, in UTC unless it has a time zone.
@@ -37,17 +37,17 @@ export interface KeyColumn {
   readonly value: string
 }
 
-export type SerializedKey =
+export type SerializedPartitionKey =
   | { readonly kind: 'bytes'; readonly bytes: Uint8Array }
   | { readonly kind: 'refused'; readonly reason: string }
 
-export function isKeyType(text: string): text is KeyType {
-  return (keyTypes as readonly string[]).includes(text)
+export function isPartitionKeyType(text: string): text is PartitionKeyType {
+  return (partitionKeyTypes as readonly string[]).includes(text)
 }
 
 /** Returns the token of a partition key, or the reason why a value is invalid for its type. */
-export function computeKeyToken(
-  columns: readonly KeyColumn[],
+export function computePartitionKeyToken(
+  columns: readonly PartitionKeyColumn[],
   partitioner: 'murmur3' | 'random' = 'murmur3',
 ): { readonly kind: 'token'; readonly token: bigint } | { readonly kind: 'refused'; readonly reason: string } {
   const key = serializePartitionKey(columns)
@@ -58,10 +58,10 @@ export function computeKeyToken(
   }
 }
 
-export function serializePartitionKey(columns: readonly KeyColumn[]): SerializedKey {
+export function serializePartitionKey(columns: readonly PartitionKeyColumn[]): SerializedPartitionKey {
   const parts: Uint8Array[] = []
   for (const column of columns) {
-    const part = serializeColumn(column)
+    const part = serializePartitionKeyColumn(column)
     if (part.kind === 'refused') return part
     parts.push(part.bytes)
   }
@@ -83,12 +83,12 @@ function reject(reason: string): { readonly kind: 'refused'; readonly reason: st
   return { kind: 'refused', reason }
 }
 
-export function serializeColumn({ type, value }: KeyColumn): SerializedKey {
+export function serializePartitionKeyColumn({ type, value }: PartitionKeyColumn): SerializedPartitionKey {
   const bytes = serializers[type](value)
   return bytes ? { kind: 'bytes', bytes } : reject(`${JSON.stringify(value)} is not a valid ${type} value.`)
 }
 
-const serializers: { readonly [T in KeyType]: (value: string) => Uint8Array | undefined } = {
+const serializers: { readonly [T in PartitionKeyType]: (value: string) => Uint8Array | undefined } = {
   ascii: value => ([...value].every(c => c.codePointAt(0)! < 128) ? encodeJavaUtf8(value) : undefined),
   text: encodeJavaUtf8,
   varchar: encodeJavaUtf8,

@@ -6,7 +6,7 @@
  * the variance of ownership. Ties and rounding match Cassandra, so that a plan predicts what a bootstrap will do.
  */
 import { createJavaMaxHeap } from './java-util.ts'
-import { computeMidpoint, computeRangeSize } from './token-arithmetic.ts'
+import { computeRangeSize, computeTokenMidpoint } from './token-arithmetic.ts'
 
 interface Group {
   seen: boolean
@@ -44,7 +44,7 @@ interface Candidate extends TokenInfo {
   next: Candidate
 }
 
-export interface NewNodeOptions {
+export interface NewNodeTokenOptions {
   readonly newNode: string
   /** Returns the rack of a node, or the node itself if racks are ignored. */
   readonly getGroupName: (node: string) => string
@@ -58,7 +58,7 @@ export interface NewNodeOptions {
  */
 export function allocateReplicationAwareTokens(
   ring: readonly { readonly token: bigint; readonly node: string }[],
-  { newNode, getGroupName, replicas, numTokens }: NewNodeOptions,
+  { newNode, getGroupName, replicas, numTokens }: NewNodeTokenOptions,
 ): readonly bigint[] | undefined {
   if (new Set(ring.map(entry => entry.node)).size < replicas || numTokens > ring.length) return undefined
   const optimal = (1.0 * replicas) / (ring.length + numTokens)
@@ -133,7 +133,7 @@ function createVnodeList(
 function createCandidates(first: Vnode, unit: Unit, ownership: number, replicas: number): Candidate {
   const candidates: Candidate[] = []
   for (let vnode = first; ; ) {
-    const token = computeMidpoint(vnode.prev.token, vnode.token)
+    const token = computeTokenMidpoint(vnode.prev.token, vnode.token)
     const candidate = { token, unit, start: token, threshold: token, ownership, split: vnode } as Candidate
     populateRange(candidate, vnode.prev, unit.group, replicas)
     candidates.push(candidate)

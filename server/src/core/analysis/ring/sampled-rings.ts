@@ -5,7 +5,13 @@
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { type ClusterTopology, groupInterchangeableRacks, type RingNode } from './cluster-topology.ts'
 import { allocateTokens } from './token-allocation.ts'
-import { buildTokenRing, type ClaimedTokens, type Int64Halves, type TokenRing, viewAsHalves } from './token-ring.ts'
+import {
+  buildTokenRing,
+  type ClaimedTokens,
+  type Int64Halves,
+  type TokenRing,
+  viewAsInt64Halves,
+} from './token-ring.ts'
 
 export type RingAllocation =
   | { readonly kind: 'random' }
@@ -144,7 +150,7 @@ function createRandomSampler(nodes: readonly RingNode[], scale: number, next: Ha
   const claimants = listClaimants(nodes.map(node => node.tokens?.length ?? countSampledTokens(node)))
   return () => {
     const claimed = new BigInt64Array(claimants.length)
-    const halves = viewAsHalves(claimed)
+    const halves = viewAsInt64Halves(claimed)
     let index = 0
     for (const node of nodes) {
       if (node.tokens) for (const token of node.tokens) claimed[index++] = token

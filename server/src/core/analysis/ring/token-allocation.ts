@@ -11,7 +11,7 @@ import { formatTokenTakenError, formatTooFewRacksError } from './allocation-mess
 import { createTopology, type RingNode } from './cluster-topology.ts'
 import { createJavaMaxHeap, createJavaRandom } from './java-util.ts'
 import { allocateReplicationAwareTokens } from './replication-aware-allocator.ts'
-import { compareTokens, computeRangeSize, sortTokens, splitRange } from './token-arithmetic.ts'
+import { compareTokens, computeRangeSize, sortTokens, splitTokenRange } from './token-arithmetic.ts'
 import { buildTokenRing } from './token-ring.ts'
 
 export interface JoiningNode {
@@ -20,7 +20,7 @@ export interface JoiningNode {
   readonly rack: string
 }
 
-export interface AllocationPlan {
+export interface TokenAllocationPlan {
   readonly nodes: readonly AllocatedNode[]
   /** The number of start tokens that were used. */
   readonly startsUsed: number
@@ -33,7 +33,7 @@ export type AllocatedNode = JoiningNode &
     | { readonly kind: 'refused'; readonly reason: string }
   )
 
-export interface AllocationOptions {
+export interface TokenAllocationOptions {
   readonly localReplicationFactor: number
   readonly numTokens: number
   /** The first token of each empty allocation ring, used in order. Cassandra picks these at random. */
@@ -59,7 +59,7 @@ interface AllocationStrategy {
 }
 
 /** Allocates tokens for nodes in the order in which they join. */
-export function allocateTokens(joining: readonly JoiningNode[], options: AllocationOptions): AllocationPlan {
+export function allocateTokens(joining: readonly JoiningNode[], options: TokenAllocationOptions): TokenAllocationPlan {
   const ring: OwnedToken[] = (options.existing ?? []).flatMap(node =>
     (node.tokens ?? []).map(token => ({ token, node })),
   )
@@ -166,7 +166,7 @@ function splitWidestRanges(ring: readonly OwnedToken[], numTokens: number, nextS
         widestIndex = i
       }
     }
-    const token = splitRange(
+    const token = splitTokenRange(
       allTokens[widestIndex === 0 ? allTokens.length - 1 : widestIndex - 1]!,
       allTokens[widestIndex]!,
       minSplitRatio + (maxSplitRatio - minSplitRatio) * random(),
@@ -247,7 +247,7 @@ function allocateUnreplicatedTokens(
         takeOver < widestTotal
           ? Math.min(maxTakeoverRatio, Math.max(minTakeoverRatio, takeOver / widestTotal))
           : maxTakeoverRatio
-      const token = splitRange(vnode.previous, vnode.token, slice)
+      const token = splitTokenRange(vnode.previous, vnode.token, slice)
       vnode.previous = token
       tokens.push(token)
     }
@@ -286,7 +286,7 @@ export function measureRingBalance(nodes: readonly RingNode[], datacenter: strin
 }
 
 /** Converts the nodes of a plan that received tokens to ring nodes. */
-export function listAllocatedNodes(plan: AllocationPlan): readonly RingNode[] {
+export function listAllocatedNodes(plan: TokenAllocationPlan): readonly RingNode[] {
   return plan.nodes.flatMap(node =>
     node.kind === 'allocated'
       ? [

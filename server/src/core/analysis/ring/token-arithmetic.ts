@@ -15,7 +15,7 @@ export function computeRangeSize(from: bigint, to: bigint): number {
   return share > 0 ? share : share + 1
 }
 
-export function computeMidpoint(left: bigint, right: bigint): bigint {
+export function computeTokenMidpoint(left: bigint, right: bigint): bigint {
   if (left < right) return (left + right) >> 1n
   const middle = (maxToken - minToken + left + right) >> 1n
   return middle > maxToken ? minToken + (middle - maxToken) : middle
@@ -25,7 +25,7 @@ export function computeMidpoint(left: bigint, right: bigint): bigint {
  * Returns the token at `ratio` of the distance from `left` to `right`. The ratio is read as its shortest decimal
  * representation, like BigDecimal.valueOf(double).
  */
-export function splitRange(left: bigint, right: bigint, ratio: number): bigint {
+export function splitTokenRange(left: bigint, right: bigint, ratio: number): bigint {
   const { digits, scale } = toDecimal(ratio)
   const width = left < right ? right - left : maxToken - minToken + right - left
   const token = (width * digits + left * scale) / scale

@@ -110,7 +110,7 @@ export interface Int64Halves {
   readonly high: number
 }
 
-export function viewAsHalves(values: BigInt64Array): Int64Halves {
+export function viewAsInt64Halves(values: BigInt64Array): Int64Halves {
   const words = new Uint32Array(values.buffer, values.byteOffset, values.length * 2)
   return isLittleEndian ? { words, low: 0, high: 1 } : { words, low: 1, high: 0 }
 }
@@ -118,14 +118,14 @@ export function viewAsHalves(values: BigInt64Array): Int64Halves {
 /** Returns a test for whether the tokens at two indexes are equal. */
 function createEqualityTest(tokens: ClaimedTokens['claimed']): (a: number, b: number) => boolean {
   if (!(tokens instanceof BigInt64Array)) return (a, b) => tokens[a] === tokens[b]
-  const { words } = viewAsHalves(tokens)
+  const { words } = viewAsInt64Halves(tokens)
   return (a, b) => words[2 * a] === words[2 * b] && words[2 * a + 1] === words[2 * b + 1]
 }
 
 function selectTokens(tokens: ClaimedTokens['claimed'], indexes: Uint32Array): TokenRing['tokens'] {
   if (!(tokens instanceof BigInt64Array)) return Array.from(indexes, index => tokens[index]!)
   const selected = new BigInt64Array(indexes.length)
-  const [from, to] = [viewAsHalves(tokens).words, viewAsHalves(selected).words]
+  const [from, to] = [viewAsInt64Halves(tokens).words, viewAsInt64Halves(selected).words]
   for (let i = 0; i < indexes.length; i++) {
     to[2 * i] = from[2 * indexes[i]!]!
     to[2 * i + 1] = from[2 * indexes[i]! + 1]!
@@ -139,7 +139,7 @@ function selectTokens(tokens: ClaimedTokens['claimed'], indexes: Uint32Array): T
  */
 function radixSortIndexes(values: BigInt64Array): Uint32Array {
   const size = values.length
-  const { words, low, high } = viewAsHalves(values)
+  const { words, low, high } = viewAsInt64Halves(values)
   let order = new Uint32Array(size)
   for (let i = 0; i < size; i++) order[i] = i
   let next = new Uint32Array(size)
@@ -186,7 +186,7 @@ function computeRangeShares(
   }
   shares[0] = Number(tokens[0]! - tokens[tokens.length - 1]! + width) / scale
   if (tokens instanceof BigInt64Array) {
-    const { words, low, high } = viewAsHalves(tokens)
+    const { words, low, high } = viewAsInt64Halves(tokens)
     for (let i = 2; i < words.length; i += 2) {
       const upper = (words[i + high]! | 0) - (words[i - 2 + high]! | 0)
       shares[i / 2] = (upper * 2 ** 32 + (words[i + low]! - words[i - 2 + low]!)) / scale
@@ -201,7 +201,7 @@ function computeRangeShares(
  * Finds the position whose range contains the token, by binary search: the first at or after the token, wrapping around
  * to 0. Returns -1 for an empty ring.
  */
-export function findTokenPosition(ring: TokenRing, token: bigint): number {
+export function findRingPosition(ring: TokenRing, token: bigint): number {
   const { tokens } = ring
   if (tokens.length === 0) return -1
   let low = 0

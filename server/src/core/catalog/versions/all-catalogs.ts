@@ -10,7 +10,7 @@ import series50 from './5.0.json'
 import series60 from './6.0.json'
 import type { VersionSeries } from './version-series.ts'
 
-export const catalogData: { readonly [L in VersionSeries]: unknown } = {
+export const settingsCatalogData: { readonly [L in VersionSeries]: unknown } = {
   '3.11': series311,
   '4.0': series40,
   '4.1': series41,

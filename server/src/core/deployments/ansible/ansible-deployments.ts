@@ -6,17 +6,17 @@
 import { isRendered } from '../../source/rendered-file.ts'
 import { dirName } from '../../source/source-file.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
-import { readWithinNodeLimit } from '../node-limit.ts'
-import { buildHostNode } from './host-nodes.ts'
-import { type AnsibleFiles, collectAnsibleFiles, getTemplateRoot } from './inventory/ansible-files.ts'
+import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
+import { buildAnsibleHostNode } from './host-nodes.ts'
+import { type AnsibleFiles, collectAnsibleFiles, getAnsibleTemplateRoot } from './inventory/ansible-files.ts'
 import { matchHostPattern } from './inventory/host-patterns.ts'
 import type { Inventory, InventoryHost } from './inventory/inventory.ts'
 import { type InventorySource, listInventorySources, readInventory } from './inventory/inventory-sources.ts'
-import { createVariableStore, type VariableStore } from './inventory/variable-store.ts'
-import { undefinedValue } from './jinja/value.ts'
-import { renderValue } from './jinja/value-rendering.ts'
-import { guessNodeHosts, inferFileTasks } from './plays/conventions.ts'
-import { collectFileTasks, type FileTask } from './plays/file-tasks.ts'
+import { type AnsibleVariableStore, createAnsibleVariableStore } from './inventory/variable-store.ts'
+import { jinjaUndefinedValue } from './jinja/value.ts'
+import { renderJinjaValue } from './jinja/value-rendering.ts'
+import { guessCassandraInventoryHosts, inferAnsibleFileTasks } from './plays/conventions.ts'
+import { type AnsibleFileTask, collectAnsibleFileTasks } from './plays/file-tasks.ts'
 import { type Play, parsePlaybook } from './plays/playbooks.ts'
 import type { AnsibleRepository } from './plays/roles.ts'
 
@@ -27,9 +27,9 @@ export function readAnsibleDeployments(sources: DeploymentSources): readonly Dep
     const repository: AnsibleRepository = { ...files, byPath: sources.byPath, cache: sources.cache }
     const plays = files.playbooks
       .flatMap(parsePlaybook)
-      .map(play => ({ play, tasks: collectFileTasks(play, repository) }))
+      .map(play => ({ play, tasks: collectAnsibleFileTasks(play, repository) }))
       .filter(({ tasks }) => tasks.length > 0)
-    return readWithinNodeLimit(listInventorySources(files.inventories), source =>
+    return readDeploymentsWithinNodeLimit(listInventorySources(files.inventories), source =>
       readDeployment(source, plays, repository),
     )
   })
@@ -38,7 +38,7 @@ export function readAnsibleDeployments(sources: DeploymentSources): readonly Dep
 /** A play and the file tasks that it runs on its hosts. */
 interface PlayTasks {
   readonly play: Play
-  readonly tasks: readonly FileTask[]
+  readonly tasks: readonly AnsibleFileTask[]
 }
 
 /** File tasks with the hosts they run on. The playbook's folder supplies additional `group_vars` and `host_vars`. */
@@ -46,7 +46,7 @@ interface PlayRun {
   readonly playbook: string
   readonly playbookFolder: string
   readonly hosts: readonly InventoryHost[]
-  readonly tasks: readonly FileTask[]
+  readonly tasks: readonly AnsibleFileTask[]
 }
 
 function readDeployment(
@@ -56,14 +56,14 @@ function readDeployment(
 ): Deployment | undefined {
   const inventory = readInventory(source, repository.cache)
   if (inventory.hosts.size === 0) return undefined
-  const storesByFolder = new Map<string, VariableStore>()
-  const getVariableStore = (playbookFolder: string): VariableStore => {
+  const storesByFolder = new Map<string, AnsibleVariableStore>()
+  const getVariableStore = (playbookFolder: string): AnsibleVariableStore => {
     const cached = storesByFolder.get(playbookFolder)
     if (cached) return cached
     const folders = [...new Set([source.folder, playbookFolder])].map(
       folder => (kind: string, name: string) => repository.variables.get(`${folder}/${kind}/${name}`) ?? [],
     )
-    const store = createVariableStore(source.path, inventory, folders, repository.cache)
+    const store = createAnsibleVariableStore(source.path, inventory, folders, repository.cache)
     storesByFolder.set(playbookFolder, store)
     return store
   }
@@ -76,7 +76,7 @@ function readDeployment(
         hostRuns.filter(run => run.playbook === playbook).flatMap(run => run.tasks),
       )
       const store = getVariableStore(first.playbookFolder)
-      return buildHostNode({ store, host, playHosts: first.hosts, repository }, tasksByPlaybook) ?? []
+      return buildAnsibleHostNode({ store, host, playHosts: first.hosts, repository }, tasksByPlaybook) ?? []
     })
   const nodesFromPlays = buildNodes(listPlayRuns(source, inventory, plays))
   const nodes = nodesFromPlays.length > 0 ? nodesFromPlays : buildNodes(inferPlayRuns(source, inventory, repository))
@@ -85,8 +85,8 @@ function readDeployment(
 
 function createDeployment(source: InventorySource, nodes: readonly DeployedNode[], files: AnsibleFiles): Deployment {
   const usedPaths = new Set([...files.variableFiles, ...files.playbooks, ...source.files].map(({ path }) => path))
-  const templateRoots = new Set(nodes.flatMap(listTemplates).map(({ path }) => getTemplateRoot(path)))
-  for (const { path } of files.templates) if (templateRoots.has(getTemplateRoot(path))) usedPaths.add(path)
+  const templateRoots = new Set(nodes.flatMap(listTemplates).map(({ path }) => getAnsibleTemplateRoot(path)))
+  for (const { path } of files.templates) if (templateRoots.has(getAnsibleTemplateRoot(path))) usedPaths.add(path)
   for (const root of templateRoots) for (const { path } of files.roles.get(root) ?? []) usedPaths.add(path)
   return { kind: 'ansible', scope: source.path, nodes, nonNodes: [], schemas: [], usedPaths }
 }
@@ -129,15 +129,17 @@ function listPlayRuns(source: InventorySource, inventory: Inventory, plays: read
  * only known at run time may match any host.
  */
 function resolvePlayHosts(play: Play, inventory: Inventory): readonly InventoryHost[] {
-  const pattern = renderValue(play.hosts, {
+  const pattern = renderJinjaValue(play.hosts, {
     budget: { steps: 1000, depth: 0 },
-    lookup: name => play.variables.get(name) ?? undefinedValue,
+    lookup: name => play.variables.get(name) ?? jinjaUndefinedValue,
   })
   const items = pattern.kind === 'list' ? pattern.items : [pattern]
   const patterns = items.flatMap(item => (item.kind === 'text' ? [item.text] : []))
   if (patterns.length > 0) return matchHostPattern(patterns.join(','), inventory)
   const fallbackPattern = play.hosts.kind === 'template' ? play.hosts.text.replace(/\{\{[^{}]*\}\}/g, 'all') : 'all'
-  return fallbackPattern === 'all' ? guessNodeHosts(inventory, []) : matchHostPattern(fallbackPattern, inventory)
+  return fallbackPattern === 'all'
+    ? guessCassandraInventoryHosts(inventory, [])
+    : matchHostPattern(fallbackPattern, inventory)
 }
 
 function inferPlayRuns(
@@ -145,9 +147,9 @@ function inferPlayRuns(
   inventory: Inventory,
   repository: AnsibleRepository,
 ): readonly PlayRun[] {
-  const inferred = inferFileTasks(repository, folder => scoreProximity(folder, source.folder))
+  const inferred = inferAnsibleFileTasks(repository, folder => scoreProximity(folder, source.folder))
   if (!inferred) return []
-  const hosts = guessNodeHosts(inventory, inferred.templates)
+  const hosts = guessCassandraInventoryHosts(inventory, inferred.templates)
   return hosts.length === 0
     ? []
     : [{ playbook: '', playbookFolder: inferred.projectFolder, hosts, tasks: inferred.tasks }]

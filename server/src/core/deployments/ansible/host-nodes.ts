@@ -7,11 +7,16 @@ import { isSameRenderedFile, type RenderedFile } from '../../source/rendered-fil
 import type { SourceFile } from '../../source/source-file.ts'
 import { located } from '../../source/span.ts'
 import type { DeployedNode } from '../deployment.ts'
-import { areReadsUnchanged, createHostContext, type HostScope, type VariableReads } from './inventory/host-variables.ts'
+import {
+  type AnsibleHostScope,
+  type AnsibleVariableReads,
+  areVariableReadsUnchanged,
+  createAnsibleHostContext,
+} from './inventory/host-variables.ts'
 import type { InventoryHost } from './inventory/inventory.ts'
-import type { VariableStore } from './inventory/variable-store.ts'
-import type { FileTask } from './plays/file-tasks.ts'
-import { findCassandraVersion, type HostFile, renderTaskFiles } from './plays/host-file.ts'
+import type { AnsibleVariableStore } from './inventory/variable-store.ts'
+import type { AnsibleFileTask } from './plays/file-tasks.ts'
+import { type AnsibleHostFile, findAnsibleCassandraVersion, renderAnsibleTaskFiles } from './plays/host-file.ts'
 import type { AnsibleRepository } from './plays/roles.ts'
 
 /**
@@ -23,13 +28,13 @@ const maxInventorySteps = 12_000_000
 
 interface CacheEntry<T> {
   readonly value: T
-  readonly reads: VariableReads
+  readonly reads: AnsibleVariableReads
   readonly fileReads: ReadonlyMap<string, SourceFile | undefined>
-  readonly task: FileTask
+  readonly task: AnsibleFileTask
 }
 
-export interface HostContext {
-  readonly store: VariableStore
+export interface AnsibleHostContext {
+  readonly store: AnsibleVariableStore
   readonly host: InventoryHost
   readonly playHosts: readonly InventoryHost[]
   readonly repository: AnsibleRepository
@@ -39,9 +44,9 @@ export interface HostContext {
  * Builds the node for a host from the file tasks of each playbook. Returns undefined if no task writes a cassandra.yaml
  * to the host. Playbooks that write a cassandra.yaml are alternatives, and the last one wins.
  */
-export function buildHostNode(
-  context: HostContext,
-  tasksByPlaybook: readonly (readonly FileTask[])[],
+export function buildAnsibleHostNode(
+  context: AnsibleHostContext,
+  tasksByPlaybook: readonly (readonly AnsibleFileTask[])[],
 ): DeployedNode | undefined {
   const { store, host, repository } = context
   const key = `${host.name} of ${store.path}`
@@ -64,27 +69,27 @@ export function buildHostNode(
   return repository.cache.getOrCompute(`node ${key}`, inputs, () => createNode(host, facts, renderedFiles))
 }
 
-type TaskOutput = HostFile & { readonly task: FileTask }
+type TaskOutput = AnsibleHostFile & { readonly task: AnsibleFileTask }
 
 /** Renders the files that one playbook writes to the host. Of several files with the same name, the last one wins. */
 function renderPlaybookFiles(
-  context: HostContext,
-  tasks: readonly FileTask[],
+  context: AnsibleHostContext,
+  tasks: readonly AnsibleFileTask[],
   playbookIndex: number,
 ): readonly TaskOutput[] {
   const { byPath, templates } = context.repository
   const files = new Map<string, TaskOutput>()
   for (const [i, task] of tasks.entries()) {
     const slot = { key: `file ${i} of playbook ${playbookIndex}`, task }
-    const taskFiles = computeForHost<readonly HostFile[]>(context, slot, (scope, fileReads, previous) =>
-      reuseUnchangedFiles(renderTaskFiles(task, scope, { byPath, templates, fileReads }), previous),
+    const taskFiles = computeForHost<readonly AnsibleHostFile[]>(context, slot, (scope, fileReads, previous) =>
+      reuseUnchangedFiles(renderAnsibleTaskFiles(task, scope, { byPath, templates, fileReads }), previous),
     )
     for (const file of taskFiles) files.set(file.target.name, { ...file, task })
   }
   return [...files.values()]
 }
 
-type NodeFile = { readonly kind: HostFile['target']['kind']; readonly file: RenderedFile }
+type NodeFile = { readonly kind: AnsibleHostFile['target']['kind']; readonly file: RenderedFile }
 
 function createNode(host: InventoryHost, facts: HostFacts, renderedFiles: readonly NodeFile[]): DeployedNode {
   const getFiles = (kind: NodeFile['kind']) =>
@@ -109,11 +114,11 @@ function createNode(host: InventoryHost, facts: HostFacts, renderedFiles: readon
 
 type HostFacts = Pick<DeployedNode, 'version' | 'addresses' | 'hostNames'>
 
-function readHostFacts(scope: HostScope): HostFacts {
-  const context = createHostContext(scope)
+function readHostFacts(scope: AnsibleHostScope): HostFacts {
+  const context = createAnsibleHostContext(scope)
   const { name, span } = scope.host
   const ansibleHost = context.lookup('ansible_host')
-  const version = findCassandraVersion(context)
+  const version = findAnsibleCassandraVersion(context)
   const names = [name, name.split('.')[0]!, ansibleHost.kind === 'text' ? ansibleHost.text : name]
   const isAddress = (candidate: string) => parseIpAddress(candidate) !== undefined
   return {
@@ -125,17 +130,17 @@ function readHostFacts(scope: HostScope): HostFacts {
 
 /** Reuses the cached value while the task, and every variable and file that it read, are unchanged. */
 function computeForHost<T>(
-  { store, host, playHosts, repository }: HostContext,
-  { key, task }: { readonly key: string; readonly task: FileTask },
-  make: (scope: HostScope, fileReads: Map<string, SourceFile | undefined>, previous: T | undefined) => T,
+  { store, host, playHosts, repository }: AnsibleHostContext,
+  { key, task }: { readonly key: string; readonly task: AnsibleFileTask },
+  make: (scope: AnsibleHostScope, fileReads: Map<string, SourceFile | undefined>, previous: T | undefined) => T,
 ): T {
   const { play } = task
   const isValid = (cached: CacheEntry<T>) =>
     isSameTask(cached.task, task) &&
-    areReadsUnchanged(cached.reads, { store, host, play }) &&
+    areVariableReadsUnchanged(cached.reads, { store, host, play }) &&
     [...cached.fileReads].every(([path, file]) => repository.byPath.get(path) === file)
   const compute = (outdated: CacheEntry<T> | undefined): CacheEntry<T> => {
-    const reads: VariableReads = { local: new Map(), crossHost: new Map() }
+    const reads: AnsibleVariableReads = { local: new Map(), crossHost: new Map() }
     const fileReads = new Map<string, SourceFile | undefined>()
     const steps = Math.min(
       computeHostStepLimit(store.inventory.hosts.size),
@@ -147,7 +152,7 @@ function computeForHost<T>(
   return repository.cache.getOrCompute(`${key} for ${host.name} of ${store.path}`, [], compute, isValid).value
 }
 
-const isSameTask = (a: FileTask, b: FileTask): boolean =>
+const isSameTask = (a: AnsibleFileTask, b: AnsibleFileTask): boolean =>
   a === b ||
   (a.src === b.src &&
     a.dest === b.dest &&
@@ -159,7 +164,10 @@ const isSameTask = (a: FileTask, b: FileTask): boolean =>
 /**
  * Reuses the previous object for each file that rendered identically, so that the file is not parsed or checked again.
  */
-function reuseUnchangedFiles(current: readonly HostFile[], previous: readonly HostFile[] = []): readonly HostFile[] {
+function reuseUnchangedFiles(
+  current: readonly AnsibleHostFile[],
+  previous: readonly AnsibleHostFile[] = [],
+): readonly AnsibleHostFile[] {
   return current.map((hostFile, i) => {
     const old = previous[i]
     return hostFile.file && old?.file && isSameRenderedFile(hostFile.file, old.file) ? old : hostFile

@@ -7,7 +7,7 @@
  */
 import { RE2JS, RE2JSException } from 're2js'
 
-export type MatchMode = 'match' | 'search' | 'fullmatch'
+export type PythonRegexMatchMode = 'match' | 'search' | 'fullmatch'
 
 /** Limit on the number of tokens after counted repetitions are expanded. It bounds compile and match time. */
 const maxExpandedSize = 2000
@@ -36,7 +36,7 @@ const operators: ReadonlyMap<string, string> = new Map([
 /** Returns undefined if the pattern is invalid, unsupported or too large. */
 export function compilePythonRegex(pattern: string): RE2JS | undefined {
   const tokens = pattern.match(tokenSyntax) ?? []
-  if (!isSupportedText(pattern) || !hasSupportedCounts(tokens)) return undefined
+  if (!isSupportedRegexInput(pattern) || !hasSupportedCounts(tokens)) return undefined
   const translated = tokens.map(translateToken)
   if (translated.includes(undefined)) return undefined
   try {
@@ -48,7 +48,7 @@ export function compilePythonRegex(pattern: string): RE2JS | undefined {
 }
 
 /** False for a form feed, which masks newlines, and for control characters that only Python counts as whitespace. */
-export const isSupportedText = (text: string): boolean => !/[\v\f\x1c-\x1f]/.test(text)
+export const isSupportedRegexInput = (text: string): boolean => !/[\v\f\x1c-\x1f]/.test(text)
 
 const isQuantifier = (token: string): boolean => /^[*+?]|^\{\d+(?:,\d*)?\}/.test(token)
 
@@ -103,7 +103,7 @@ function translateClassMember(member: string): string | undefined {
 const escapeCharacter = (character: string): string => `\\x{${character.codePointAt(0)!.toString(16)}}`
 
 /** Whether Python's `re.match`, `re.search` or `re.fullmatch` succeeds. */
-export function matchesRegex(regex: RE2JS, subject: string, mode: MatchMode): boolean {
+export function matchesCompiledRegex(regex: RE2JS, subject: string, mode: PythonRegexMatchMode): boolean {
   const matcher = regex.matcher(maskInnerNewlines(subject))
   if (mode === 'search') return matcher.find()
   return mode === 'match' ? matcher.lookingAt() : matcher.matches()
@@ -115,7 +115,11 @@ export function matchesRegex(regex: RE2JS, subject: string, mode: MatchMode): bo
  * Known differences: Python also looks for a longer match at the position of an empty one (`a*?`), and lets a loop end
  * with an empty iteration (`(a*)*`).
  */
-export function replaceMatches(regex: RE2JS, subject: string, replace: (groups: readonly string[]) => string): string {
+export function replacePythonRegexMatches(
+  regex: RE2JS,
+  subject: string,
+  replace: (groups: readonly string[]) => string,
+): string {
   const matcher = regex.matcher(maskInnerNewlines(subject))
   let result = ''
   let position = 0

@@ -5,28 +5,28 @@ import type { MappedText } from '../../source/mapped-text.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
 import { toSchemaFiles } from '../embedded-cql/schemas-in-scripts.ts'
-import { readWithinNodeLimit } from '../node-limit.ts'
-import { type ComposeProject, findComposeProjects, loadProjectFiles } from './compose-projects.ts'
+import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
+import { type ComposeProject, findComposeProjects, loadComposeProjectFiles } from './compose-projects.ts'
 import { collectComposeServices } from './compose-service.ts'
-import { readImageDeployments } from './image-deployments.ts'
+import { readDockerfileDeployments } from './image-deployments.ts'
 import { readServiceLinks } from './service-networks.ts'
-import { buildServiceNodes } from './service-nodes.ts'
-import { cacheWithFileReads, type WorkspaceFiles } from './tracked-sources.ts'
+import { buildComposeServiceNodes } from './service-nodes.ts'
+import { type ComposeWorkspaceFiles, cacheWithFileReads } from './tracked-sources.ts'
 
 export function readComposeDeployments(sources: DeploymentSources): readonly Deployment[] {
-  const projects = readWithinNodeLimit(findComposeProjects(sources), project => {
+  const projects = readDeploymentsWithinNodeLimit(findComposeProjects(sources), project => {
     const paths = project.files.map(({ path }) => path).join(' ')
     return cacheWithFileReads(sources, { key: `compose ${paths}` }, files => readProject(files, project))
   })
-  return [...projects, ...readImageDeployments(sources)]
+  return [...projects, ...readDockerfileDeployments(sources)]
 }
 
-function readProject(sources: WorkspaceFiles, project: ComposeProject): Deployment | undefined {
-  const files = loadProjectFiles(sources, project)
+function readProject(sources: ComposeWorkspaceFiles, project: ComposeProject): Deployment | undefined {
+  const files = loadComposeProjectFiles(sources, project)
   const services = collectComposeServices(sources, files)
   const links = services.flatMap(readServiceLinks)
   const seedWords = new Set(files.flatMap(({ file }) => listSeedWords(file.text)))
-  const results = readWithinNodeLimit(services, service => {
+  const results = readDeploymentsWithinNodeLimit(services, service => {
     const isSeed = seedWords.has(service.name)
     const linkAliases = links.filter(link => link.service === service.name).map(({ alias }) => alias)
     const cacheKey = {
@@ -40,7 +40,7 @@ function readProject(sources: WorkspaceFiles, project: ComposeProject): Deployme
       ],
     }
     return cacheWithFileReads(sources, cacheKey, tracked =>
-      buildServiceNodes(tracked, { service, files, linkAliases, isSeed }),
+      buildComposeServiceNodes(tracked, { service, files, linkAliases, isSeed }),
     )
   })
   const nodes = deduplicateFaults(results.flatMap(result => result.nodes))

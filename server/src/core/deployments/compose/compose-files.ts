@@ -8,7 +8,7 @@ import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yam
 import { parseEnvFile } from './env-file.ts'
 import type { ComposeEnvironment } from './interpolation.ts'
 import { buildStableComposeTree } from './stable-tree.ts'
-import type { WorkspaceFiles } from './tracked-sources.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export interface ComposeFile {
   readonly root: YamlMapping
@@ -30,7 +30,7 @@ export const parseComposeRoot: (file: SourceFile) => YamlMapping | undefined = m
 
 /** Loads a Compose file of the workspace. Each service keeps its object identity while its text is unchanged. */
 export function loadComposeFile(
-  { byPath, cache }: WorkspaceFiles,
+  { byPath, cache }: ComposeWorkspaceFiles,
   path: string,
   { folder, environment }: Pick<ComposeFile, 'folder' | 'environment'>,
 ): ComposeFile | undefined {
@@ -46,7 +46,7 @@ export function findChildMapping(mapping: YamlMapping | undefined, key: string):
   return value?.kind === 'mapping' ? value : undefined
 }
 
-export function getSequenceItems(node: YamlNode | undefined): readonly YamlNode[] {
+export function getYamlSequenceItems(node: YamlNode | undefined): readonly YamlNode[] {
   return node?.kind === 'sequence' ? node.items.flatMap(item => item ?? []) : []
 }
 
@@ -67,4 +67,4 @@ const getDotEnvLoader = memoize((outer: ComposeEnvironment) =>
   }),
 )
 
-export const emptyEnvironment: ComposeEnvironment = new Map()
+export const emptyComposeEnvironment: ComposeEnvironment = new Map()

@@ -5,18 +5,21 @@
 
 import { dirName, joinPath } from '../../source/source-file.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { type ComposeFile, getSequenceItems, loadComposeFile, loadDotEnv } from './compose-files.ts'
+import { type ComposeFile, getYamlSequenceItems, loadComposeFile, loadDotEnv } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
 import type { ComposeEnvironment } from './interpolation.ts'
-import type { WorkspaceFiles } from './tracked-sources.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 /** Returns the given files, preceded by all files that they include, which have lower precedence. */
-export function resolveIncludes(sources: WorkspaceFiles, files: readonly ComposeFile[]): readonly ComposeFile[] {
+export function resolveComposeIncludes(
+  sources: ComposeWorkspaceFiles,
+  files: readonly ComposeFile[],
+): readonly ComposeFile[] {
   const seen = new Set(files.map(({ file }) => file.path))
   const queue = [...files]
   // Breadth-first traversal: the loop also visits the files that it appends.
   for (const parent of queue)
-    for (const item of getSequenceItems(findYamlEntry(parent.root, 'include')?.value))
+    for (const item of getYamlSequenceItems(findYamlEntry(parent.root, 'include')?.value))
       for (const file of loadIncludedFiles(sources, parent, item)) {
         if (seen.has(file.file.path)) continue
         seen.add(file.file.path)
@@ -25,8 +28,12 @@ export function resolveIncludes(sources: WorkspaceFiles, files: readonly Compose
   return [...queue.slice(files.length).reverse(), ...files]
 }
 
-function loadIncludedFiles(sources: WorkspaceFiles, parent: ComposeFile, item: YamlNode): readonly ComposeFile[] {
-  const { paths, folder, envFiles } = parseInclude(parent, item)
+function loadIncludedFiles(
+  sources: ComposeWorkspaceFiles,
+  parent: ComposeFile,
+  item: YamlNode,
+): readonly ComposeFile[] {
+  const { paths, folder, envFiles } = parseComposeInclude(parent, item)
   const environment = envFiles.reduceRight<ComposeEnvironment>(
     (outer, path) => loadDotEnv(sources.byPath.get(path), outer),
     parent.environment,
@@ -35,10 +42,10 @@ function loadIncludedFiles(sources: WorkspaceFiles, parent: ComposeFile, item: Y
 }
 
 /** Returns the workspace paths that an `include` item names, in short or long syntax. */
-export function parseInclude(parent: Pick<ComposeFile, 'folder' | 'environment'>, item: YamlNode) {
+export function parseComposeInclude(parent: Pick<ComposeFile, 'folder' | 'environment'>, item: YamlNode) {
   const longSyntax: YamlMapping | undefined = item.kind === 'mapping' ? item : undefined
   const resolvePaths = (node: YamlNode | undefined) =>
-    (node?.kind === 'sequence' ? getSequenceItems(node) : [node])
+    (node?.kind === 'sequence' ? getYamlSequenceItems(node) : [node])
       .flatMap(pathNode => readComposeScalar(pathNode, parent.environment)?.text ?? [])
       .map(path => joinPath(parent.folder, path))
   const paths = resolvePaths(longSyntax ? findYamlEntry(longSyntax, 'path')?.value : item)

@@ -9,16 +9,16 @@ import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../deployment.ts'
 import {
   type ComposeFile,
-  emptyEnvironment,
+  emptyComposeEnvironment,
   findChildMapping,
-  getSequenceItems,
+  getYamlSequenceItems,
   loadComposeFile,
   loadDotEnv,
   parseComposeRoot,
 } from './compose-files.ts'
-import { parseInclude, resolveIncludes } from './compose-includes.ts'
+import { parseComposeInclude, resolveComposeIncludes } from './compose-includes.ts'
 import { readComposeScalar } from './compose-scalar.ts'
-import type { WorkspaceFiles } from './tracked-sources.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export interface ComposeProject {
   readonly folder: string
@@ -84,8 +84,8 @@ const listReferencedPaths: (file: SourceFile) => readonly string[] = memoize(fil
     const path = readComposeScalar(base && findYamlEntry(base, 'file')?.value, environment)?.text
     return path === undefined ? [] : [joinPath(folder, path)]
   })
-  const included = getSequenceItems(findYamlEntry(root, 'include')?.value)
-  return [...extended, ...included.flatMap(item => parseInclude({ folder, environment }, item).paths)].filter(
+  const included = getYamlSequenceItems(findYamlEntry(root, 'include')?.value)
+  return [...extended, ...included.flatMap(item => parseComposeInclude({ folder, environment }, item).paths)].filter(
     path => path !== file.path,
   )
 })
@@ -98,9 +98,12 @@ const isPartial: (file: SourceFile) => boolean = memoize(file =>
   ),
 )
 
-export function loadProjectFiles(sources: WorkspaceFiles, project: ComposeProject): readonly ComposeFile[] {
+export function loadComposeProjectFiles(
+  sources: ComposeWorkspaceFiles,
+  project: ComposeProject,
+): readonly ComposeFile[] {
   const { folder } = project
-  const environment = loadDotEnv(sources.byPath.get(joinPath(folder, '.env')), emptyEnvironment)
+  const environment = loadDotEnv(sources.byPath.get(joinPath(folder, '.env')), emptyComposeEnvironment)
   const files = project.files.flatMap(({ path }) => loadComposeFile(sources, path, { folder, environment }) ?? [])
-  return resolveIncludes(sources, files)
+  return resolveComposeIncludes(sources, files)
 }

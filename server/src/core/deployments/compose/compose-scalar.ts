@@ -3,7 +3,7 @@
  * strings in its own format.
  */
 
-import { computedText, type MappedText } from '../../source/mapped-text.ts'
+import { createComputedMappedText, type MappedText } from '../../source/mapped-text.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { type ComposeEnvironment, interpolateCompose } from './interpolation.ts'
@@ -16,7 +16,7 @@ export function readComposeScalar(node: YamlNode | undefined, environment: Compo
   const normalized = normalizeScalar(node.text)
   return normalized === node.text
     ? interpolateCompose(toMappedScalar(node), environment)
-    : computedText(normalized, node.span)
+    : createComputedMappedText(normalized, node.span)
 }
 
 /** `1.10` → `1.1`, `0x10` → `16`, `True` → `true`. */

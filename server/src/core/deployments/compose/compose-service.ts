@@ -9,9 +9,9 @@ import type { Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { type ComposeFile, findChildMapping, loadComposeFile } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
-import type { WorkspaceFiles } from './tracked-sources.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
-export interface ServiceLayer {
+export interface ComposeServiceLayer {
   readonly mapping: YamlMapping
   readonly composeFile: ComposeFile
 }
@@ -21,20 +21,20 @@ export interface ComposeService {
   /** The first declaration of the service. */
   readonly span: Span
   /** From lowest to highest precedence. */
-  readonly layers: readonly ServiceLayer[]
+  readonly layers: readonly ComposeServiceLayer[]
 }
 
-export interface LayeredValue {
+export interface ComposeLayerValue {
   readonly node: YamlNode
   readonly composeFile: ComposeFile
 }
 
 /** Collects the services of a project. `files` is ordered from lowest to highest precedence. */
 export function collectComposeServices(
-  sources: WorkspaceFiles,
+  sources: ComposeWorkspaceFiles,
   files: readonly ComposeFile[],
 ): readonly ComposeService[] {
-  const services = new Map<string, { name: string; span: Span; layers: ServiceLayer[] }>()
+  const services = new Map<string, { name: string; span: Span; layers: ComposeServiceLayer[] }>()
   for (const file of files)
     for (const { key } of findChildMapping(file.root, 'services')?.entries ?? []) {
       const service = services.get(key.text) ?? { name: key.text, span: key.span, layers: [] }
@@ -48,11 +48,11 @@ export function collectComposeServices(
 const maxLayers = 50
 
 function resolveLayers(
-  sources: WorkspaceFiles,
+  sources: ComposeWorkspaceFiles,
   file: ComposeFile,
   name: string,
   seen: Set<YamlMapping>,
-): readonly ServiceLayer[] {
+): readonly ComposeServiceLayer[] {
   const mapping = findChildMapping(findChildMapping(file.root, 'services'), name)
   if (!mapping || seen.has(mapping) || seen.size > maxLayers) return []
   seen.add(mapping)
@@ -67,7 +67,7 @@ function resolveLayers(
 }
 
 /** Loads an extended file. Its paths are relative to its own folder, but its variables are the project's. */
-function loadExtendedFile(sources: WorkspaceFiles, { folder, environment }: ComposeFile, path: string) {
+function loadExtendedFile(sources: ComposeWorkspaceFiles, { folder, environment }: ComposeFile, path: string) {
   const resolvedPath = joinPath(folder, path)
   return loadComposeFile(sources, resolvedPath, { folder: dirName(resolvedPath), environment })
 }
@@ -76,8 +76,11 @@ function loadExtendedFile(sources: WorkspaceFiles, { folder, environment }: Comp
  * Returns each layer's value at a key path, from lowest to highest precedence. `!reset` and `!override` discard the
  * values of earlier layers.
  */
-export function getLayeredValues({ layers }: ComposeService, ...keys: readonly string[]): readonly LayeredValue[] {
-  let values: LayeredValue[] = []
+export function getComposeLayerValues(
+  { layers }: ComposeService,
+  ...keys: readonly string[]
+): readonly ComposeLayerValue[] {
+  let values: ComposeLayerValue[] = []
   for (const { mapping, composeFile } of layers) {
     const node = keys.slice(0, -1).reduce<YamlMapping | undefined>(findChildMapping, mapping)
     const value = findYamlEntry(node, keys.at(-1)!)?.value
@@ -89,6 +92,6 @@ export function getLayeredValues({ layers }: ComposeService, ...keys: readonly s
 
 /** Returns the interpolated scalar at a key path, from the layer with the highest precedence. */
 export function getServiceScalar(service: ComposeService, ...keys: readonly string[]): MappedText | undefined {
-  const last = getLayeredValues(service, ...keys).at(-1)
+  const last = getComposeLayerValues(service, ...keys).at(-1)
   return last && readComposeScalar(last.node, last.composeFile.environment)
 }

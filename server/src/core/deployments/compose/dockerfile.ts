@@ -1,7 +1,7 @@
 /** Parser for Dockerfile instructions and for their arguments in exec form and shell form. Spans are preserved. */
-import { concatMapped, type MappedText, sliceMapped, wholeFileText } from '../../source/mapped-text.ts'
+import { concatMappedText, type MappedText, mapWholeFile, sliceMappedText } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { joinSegments, scanWord } from '../../syntax/shell/shell-words.ts'
+import { joinShellWordSegments, scanShellWord } from '../../syntax/shell/shell-words.ts'
 
 export interface DockerInstruction {
   /** The keyword in upper case, such as `FROM`. */
@@ -14,19 +14,19 @@ export interface DockerInstruction {
 const maxDockerfileLength = 100_000
 
 export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] {
-  const text = sliceMapped(wholeFileText(file), 0, maxDockerfileLength)
+  const text = sliceMappedText(mapWholeFile(file), 0, maxDockerfileLength)
   const instructions: DockerInstruction[] = []
   let parts: MappedText[] = []
   const flush = () => {
-    const instruction = concatMapped(parts)
+    const instruction = concatMappedText(parts)
     parts = []
     const name = /^\s*([A-Za-z]+)\s+/.exec(instruction.text)
-    if (name) instructions.push({ name: name[1]!.toUpperCase(), args: sliceMapped(instruction, name[0].length) })
+    if (name) instructions.push({ name: name[1]!.toUpperCase(), args: sliceMappedText(instruction, name[0].length) })
   }
   for (const { 0: line, index } of text.text.matchAll(/[^\n]+/g)) {
     if (/^\s*(?:#|$)/.test(line)) continue
     const continuation = /\\[ \t\r]*$/.exec(line)
-    parts.push(sliceMapped(text, index, index + (continuation?.index ?? line.trimEnd().length)))
+    parts.push(sliceMappedText(text, index, index + (continuation?.index ?? line.trimEnd().length)))
     if (!continuation) flush()
   }
   flush()
@@ -39,7 +39,7 @@ export function parseExecForm(args: MappedText): readonly MappedText[] | undefin
   if (!list) return undefined
   const start = args.text.indexOf('[') + 1
   return [...list[1]!.matchAll(/"((?:[^"\\]|\\[\s\S]?)*)"?/g)].map(({ 1: word, index }) =>
-    sliceMapped(args, start + index + 1, start + index + 1 + word!.length),
+    sliceMappedText(args, start + index + 1, start + index + 1 + word!.length),
   )
 }
 
@@ -50,8 +50,8 @@ export function splitShellForm(args: MappedText): readonly MappedText[] {
     const whitespaceLength = /^\s+/.exec(args.text.slice(offset, offset + 1000))?.[0].length ?? 0
     offset += whitespaceLength
     if (whitespaceLength > 0 || offset >= args.text.length) continue
-    const word = scanWord(args.text, offset, 'shell')
-    words.push(joinSegments(args, word.segments))
+    const word = scanShellWord(args.text, offset, 'shell')
+    words.push(joinShellWordSegments(args, word.segments))
     offset = word.end
   }
   return words

@@ -3,12 +3,12 @@
  * interpolation of earlier variables.
  */
 import {
-  computedText,
-  concatMapped,
+  concatMappedText,
+  createComputedMappedText,
   findMappedSpan,
   type MappedText,
-  sliceMapped,
-  wholeFileText,
+  mapWholeFile,
+  sliceMappedText,
 } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { type ComposeEnvironment, interpolateCompose } from './interpolation.ts'
@@ -24,7 +24,7 @@ const entryPattern =
 
 /** Returns the variables in file order. The last definition of a name wins. */
 export function parseEnvFile(file: SourceFile, outer: ComposeEnvironment): readonly EnvFileEntry[] {
-  const text = wholeFileText(file)
+  const text = mapWholeFile(file)
   const variables: EnvFileEntry[] = []
   const scope = new Map(outer)
   entryPattern.lastIndex = 0
@@ -36,7 +36,7 @@ export function parseEnvFile(file: SourceFile, outer: ComposeEnvironment): reado
     const nameStart = match.index + match[0].lastIndexOf(name)
     const parsed = separator === undefined ? undefined : parseValue(text, start)
     const value = parsed?.isLiteral ? parsed.value : parsed && interpolateCompose(parsed.value, scope)
-    variables.push({ name: sliceMapped(text, nameStart, nameStart + name.length), value })
+    variables.push({ name: sliceMappedText(text, nameStart, nameStart + name.length), value })
     if (value && !outer.has(name)) scope.set(name, value)
     offset = parsed?.end ?? start
   }
@@ -54,7 +54,7 @@ function parseValue(text: MappedText, start: number): ParsedValue {
   if (quote === "'" || quote === '"') {
     const close = findClosingQuote(text.text, start + 1, quote)
     if (close !== undefined) {
-      const inner = sliceMapped(text, start + 1, close)
+      const inner = sliceMappedText(text, start + 1, close)
       const end = close + 1
       return quote === "'"
         ? { value: inner, end, isLiteral: true }
@@ -66,7 +66,7 @@ function parseValue(text: MappedText, start: number): ParsedValue {
   const line = text.text.slice(start, end)
   const commentStart = line.search(/(?:^|\s)#/)
   const trimmed = (commentStart < 0 ? line : line.slice(0, commentStart)).trimEnd()
-  return { value: sliceMapped(text, start, start + trimmed.length), end, isLiteral: false }
+  return { value: sliceMappedText(text, start, start + trimmed.length), end, isLiteral: false }
 }
 
 function findClosingQuote(text: string, from: number, quote: string): number | undefined {
@@ -84,9 +84,12 @@ function unescapeValue(text: MappedText): MappedText {
   const parts: MappedText[] = []
   let offset = 0
   for (const { 0: match, 1: char, index } of text.text.matchAll(/\\([\s\S])/g)) {
-    const sequence = sliceMapped(text, index, index + match.length)
-    parts.push(sliceMapped(text, offset, index), computedText(escapes[char!] ?? char!, findMappedSpan(sequence)!))
+    const sequence = sliceMappedText(text, index, index + match.length)
+    parts.push(
+      sliceMappedText(text, offset, index),
+      createComputedMappedText(escapes[char!] ?? char!, findMappedSpan(sequence)!),
+    )
     offset = index + match.length
   }
-  return concatMapped([...parts, sliceMapped(text, offset)])
+  return concatMappedText([...parts, sliceMappedText(text, offset)])
 }

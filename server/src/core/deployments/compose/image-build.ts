@@ -1,16 +1,16 @@
 /** Models the image that a Dockerfile builds: its base image, files, variables, entrypoint and command. */
 
-import { computedText, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
+import { createComputedMappedText, findMappedSpan, type MappedText, sliceMappedText } from '../../source/mapped-text.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
-import { findWrittenSettings } from '../../syntax/image-script.ts'
+import { findSettingsWrittenByScript } from '../../syntax/image-script.ts'
 import type { Container, ContainerMount, ContainerVariable } from '../image/container.ts'
 import { identifyCassandraImage } from '../image/image-name.ts'
 import { type DockerInstruction, parseDockerfile, parseExecForm, splitShellForm } from './dockerfile.ts'
 import { interpolateCompose } from './interpolation.ts'
-import type { WorkspaceFiles } from './tracked-sources.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
-export interface BuildOptions {
+export interface ImageBuildOptions {
   readonly dockerfile: SourceFile
   /** The build context, which COPY takes its files from. */
   readonly context: string
@@ -34,7 +34,7 @@ interface Stage {
   command?: readonly MappedText[]
 }
 
-export function simulateImageBuild(sources: WorkspaceFiles, options: BuildOptions): BuiltImage | undefined {
+export function simulateImageBuild(sources: ComposeWorkspaceFiles, options: ImageBuildOptions): BuiltImage | undefined {
   const stages = new Map<string, Stage>()
   const scope = new Map(options.buildArgs)
   let stage: Stage | undefined
@@ -83,7 +83,7 @@ function resolveImageName({ image, mounts }: Stage, dockerfile: SourceFile): Loc
 function applyArg(args: MappedText, scope: Map<string, MappedText>): void {
   const equals = args.text.indexOf('=')
   const name = (equals < 0 ? args.text : args.text.slice(0, equals)).trim()
-  const value = equals < 0 ? undefined : splitShellForm(sliceMapped(args, equals + 1))[0]
+  const value = equals < 0 ? undefined : splitShellForm(sliceMappedText(args, equals + 1))[0]
   if (value && !scope.has(name)) scope.set(name, interpolateCompose(value, scope))
 }
 
@@ -93,8 +93,8 @@ interface BuildState {
 }
 
 function applyInstruction(
-  sources: WorkspaceFiles,
-  options: BuildOptions,
+  sources: ComposeWorkspaceFiles,
+  options: ImageBuildOptions,
   { stage, scope }: BuildState,
   { name, args }: DockerInstruction,
 ): void {
@@ -114,7 +114,8 @@ function applyInstruction(
       stage.mounts.push(...resolveCopy(sources, options, stage.workdir, interpolateCompose(args, scope)))
       break
     case 'RUN':
-      for (const setting of findWrittenSettings(args.text)) stage.rewrittenSettings.set(setting, findMappedSpan(args)!)
+      for (const setting of findSettingsWrittenByScript(args.text))
+        stage.rewrittenSettings.set(setting, findMappedSpan(args)!)
       break
     case 'ENTRYPOINT':
       stage.entryPoint = parseCommand(args)
@@ -128,21 +129,22 @@ function applyInstruction(
 /** Parses `NAME=value …` and the legacy form `NAME value`. */
 function parseEnvArgs(args: MappedText): readonly { readonly name: MappedText; readonly value: MappedText }[] {
   const legacy = /^([A-Za-z_]\w*)[ \t]+(?!=)/.exec(args.text)
-  if (legacy) return [{ name: sliceMapped(args, 0, legacy[1]!.length), value: sliceMapped(args, legacy[0].length) }]
+  if (legacy)
+    return [{ name: sliceMappedText(args, 0, legacy[1]!.length), value: sliceMappedText(args, legacy[0].length) }]
   return splitShellForm(args).flatMap(word => {
     const equals = word.text.indexOf('=')
-    return equals <= 0 ? [] : [{ name: sliceMapped(word, 0, equals), value: sliceMapped(word, equals + 1) }]
+    return equals <= 0 ? [] : [{ name: sliceMappedText(word, 0, equals), value: sliceMappedText(word, equals + 1) }]
   })
 }
 
 function parseCommand(args: MappedText): readonly MappedText[] {
   const span = findMappedSpan(args)!
-  return parseExecForm(args) ?? [computedText('/bin/sh', span), computedText('-c', span), args]
+  return parseExecForm(args) ?? [createComputedMappedText('/bin/sh', span), createComputedMappedText('-c', span), args]
 }
 
 function resolveCopy(
-  { byPath, listPaths }: WorkspaceFiles,
-  { context }: BuildOptions,
+  { byPath, listPaths }: ComposeWorkspaceFiles,
+  { context }: ImageBuildOptions,
   workdir: string,
   args: MappedText,
 ): readonly ContainerMount[] {

@@ -6,7 +6,7 @@ import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { analyzeStartCommand } from '../image/start-command.ts'
 import { type BuiltImage, simulateImageBuild } from './image-build.ts'
-import { cacheWithFileReads, type WorkspaceFiles } from './tracked-sources.ts'
+import { type ComposeWorkspaceFiles, cacheWithFileReads } from './tracked-sources.ts'
 
 const isDockerfile = (path: string): boolean =>
   /^(?:dockerfile|containerfile)(?:[.-][\w.-]+)?$|\.dockerfile$/i.test(baseName(path))
@@ -14,14 +14,14 @@ const isDockerfile = (path: string): boolean =>
 const configFilePattern =
   /(?:^|\/)(?:cassandra[\w.-]*\.ya?ml|cassandra-(?:rackdc|topology)\.properties|cassandra-env\.sh|jvm[\w-]*\.options)$/
 
-export function readImageDeployments(sources: DeploymentSources): readonly Deployment[] {
+export function readDockerfileDeployments(sources: DeploymentSources): readonly Deployment[] {
   return [...sources.byPath.values()].flatMap(file => {
     if (!isDockerfile(file.path) || !/cassandra/i.test(file.text)) return []
     return cacheWithFileReads(sources, { key: `image ${file.path}` }, files => readImage(files, file.path)) ?? []
   })
 }
 
-function readImage(sources: WorkspaceFiles, path: string): Deployment | undefined {
+function readImage(sources: ComposeWorkspaceFiles, path: string): Deployment | undefined {
   const dockerfile = sources.byPath.get(path)!
   const built = simulateImageBuild(sources, { dockerfile, context: dirName(path), buildArgs: new Map() })
   if (!built || startsUnmodified(built, path)) return undefined

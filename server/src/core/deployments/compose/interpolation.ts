@@ -3,13 +3,13 @@
  * value nor a default stays as the placeholder `${NAME}`, because the caller's environment may set it.
  */
 import {
-  computedText,
-  concatMapped,
-  createExpansionBudget,
+  concatMappedText,
+  createComputedMappedText,
+  createInterpolationBudget,
   emptyMappedText,
   findMappedSpan,
   type MappedText,
-  sliceMapped,
+  sliceMappedText,
 } from '../../source/mapped-text.ts'
 import type { Span } from '../../source/span.ts'
 
@@ -20,7 +20,7 @@ const referencePattern = /\$(?:\$|(?<name>[A-Za-z_]\w*)|\{(?<braced>[A-Za-z_]\w*
 const maxDepth = 10
 
 export function interpolateCompose(text: MappedText, environment: ComposeEnvironment): MappedText {
-  return interpolate(text, { environment, hasRoom: createExpansionBudget(text) }, 0)
+  return interpolate(text, { environment, hasRoom: createInterpolationBudget(text) }, 0)
 }
 
 interface InterpolationContext {
@@ -40,10 +40,10 @@ function interpolate(text: MappedText, context: InterpolationContext, depth: num
     // An unclosed default extends to the end of the text.
     if (!reference && groups.sign) break
     if (!reference) continue
-    parts.push(sliceMapped(text, offset, index), resolveReference(text, reference, context, depth))
+    parts.push(sliceMappedText(text, offset, index), resolveReference(text, reference, context, depth))
     offset = reference.end
   }
-  return concatMapped([...parts, sliceMapped(text, offset)])
+  return concatMappedText([...parts, sliceMappedText(text, offset)])
 }
 
 interface VariableReference {
@@ -67,7 +67,7 @@ function parseReference(
   if (operator === '' && text.text[end] !== '}') return undefined
   const close = findClosingBrace(text.text, end)
   if (close === undefined) return undefined
-  return { name: braced, operator, word: sliceMapped(text, end, close), start: index, end: close + 1 }
+  return { name: braced, operator, word: sliceMappedText(text, end, close), start: index, end: close + 1 }
 }
 
 function findClosingBrace(text: string, from: number): number | undefined {
@@ -86,26 +86,26 @@ function resolveReference(
   depth: number,
 ): MappedText {
   const { name, operator, word, start: from, end } = reference
-  const source = sliceMapped(text, from, end)
+  const source = sliceMappedText(text, from, end)
   const span = findMappedSpan(source)!
-  if (name === undefined) return computedText('$', span)
+  if (name === undefined) return createComputedMappedText('$', span)
   const value = context.environment.get(name)
   const isSet = value !== undefined && !(operator.startsWith(':') && value.text === '')
   const expandWord = () => interpolate(word, context, depth + 1)
   if (operator.endsWith('+') && value !== undefined) return isSet ? expandWord() : emptyMappedText
   if (operator.endsWith('+')) return keepPlaceholder(name, source, span)
-  if (isSet) return context.hasRoom(value) ? prependOrigin(value, span) : keepPlaceholder(name, source, span)
+  if (isSet) return context.hasRoom(value) ? prependOriginSpan(value, span) : keepPlaceholder(name, source, span)
   if (operator.endsWith('-')) return expandWord()
   return value ?? keepPlaceholder(name, source, span)
 }
 
 function keepPlaceholder(name: string, source: MappedText, span: Span): MappedText {
   const placeholder = `\${${name}}`
-  return source.text === placeholder ? source : computedText(placeholder, span)
+  return source.text === placeholder ? source : createComputedMappedText(placeholder, span)
 }
 
 /** Prepends a span to the origins of a value, to record the reference through which the value is used. */
-export function prependOrigin(value: MappedText, span: Span): MappedText {
+export function prependOriginSpan(value: MappedText, span: Span): MappedText {
   return {
     text: value.text,
     segments: value.segments.map(segment => ({ ...segment, origins: [span, ...segment.origins] })),

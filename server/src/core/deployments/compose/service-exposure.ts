@@ -6,15 +6,15 @@
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode } from '../deployment.ts'
-import { type ComposeFile, findChildMapping, getSequenceItems } from './compose-files.ts'
+import { type ComposeFile, findChildMapping, getYamlSequenceItems } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
-import { type ComposeService, getLayeredValues, getServiceScalar } from './compose-service.ts'
+import { type ComposeService, getComposeLayerValues, getServiceScalar } from './compose-service.ts'
 import type { ComposeEnvironment } from './interpolation.ts'
 import type { ServiceInProject } from './service-in-project.ts'
 
 const clientPort = 9042
 
-export function getServiceExposure({
+export function getComposeServiceExposure({
   service,
   files,
 }: ServiceInProject): Pick<DeployedNode, 'machine' | 'clientScope'> {
@@ -32,7 +32,7 @@ export function getServiceExposure({
  * network.
  */
 function mayRunOnSeveralHosts(service: ComposeService, files: readonly ComposeFile[]): boolean {
-  if (getLayeredValues(service, 'deploy', 'placement').length > 0) return true
+  if (getComposeLayerValues(service, 'deploy', 'placement').length > 0) return true
   if (getServiceScalar(service, 'deploy', 'mode')?.text === 'global') return true
   return files.some(({ root, environment }) =>
     (findChildMapping(root, 'networks')?.entries ?? []).some(
@@ -45,8 +45,8 @@ function mayRunOnSeveralHosts(service: ComposeService, files: readonly ComposeFi
 
 /** Returns where clients can connect from, or undefined if a port depends on an unknown variable. */
 function getClientScope(service: ComposeService): DeployedNode['clientScope'] {
-  const ports = getLayeredValues(service, 'ports').flatMap(({ node, composeFile }) =>
-    getSequenceItems(node).map(item => classifyPublishedPort(item, composeFile.environment)),
+  const ports = getComposeLayerValues(service, 'ports').flatMap(({ node, composeFile }) =>
+    getYamlSequenceItems(node).map(item => classifyPublishedPort(item, composeFile.environment)),
   )
   if (ports.includes('network')) return 'network'
   return ports.includes(undefined) ? undefined : 'machine'
@@ -60,9 +60,9 @@ const shortPortPattern = /^(?:(?:(\[[^\]]*\]|[^:]*):)?[^:]*:)?([^:/]+)(?:\/\w+)?
 
 /** The container ports under `ports` and `expose`. A range counts as its first port. */
 export function listContainerPorts(service: ComposeService): readonly number[] {
-  return [...getLayeredValues(service, 'ports'), ...getLayeredValues(service, 'expose')].flatMap(
+  return [...getComposeLayerValues(service, 'ports'), ...getComposeLayerValues(service, 'expose')].flatMap(
     ({ node, composeFile }) =>
-      getSequenceItems(node).flatMap(item => {
+      getYamlSequenceItems(node).flatMap(item => {
         const text =
           readComposeScalar(
             item.kind === 'mapping' ? findYamlEntry(item, 'target')?.value : item,

@@ -6,22 +6,22 @@ import { joinPath } from '../../source/source-file.ts'
 import { trimEndChars } from '../../strings/trim.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerMount } from '../image/container.ts'
-import { type ComposeFile, findChildMapping, getSequenceItems } from './compose-files.ts'
+import { type ComposeFile, findChildMapping, getYamlSequenceItems } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
-import { type ComposeService, getLayeredValues } from './compose-service.ts'
-import type { WorkspaceFiles } from './tracked-sources.ts'
+import { type ComposeService, getComposeLayerValues } from './compose-service.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export function readServiceMounts(
-  sources: WorkspaceFiles,
+  sources: ComposeWorkspaceFiles,
   service: ComposeService,
   files: readonly ComposeFile[],
 ): readonly ContainerMount[] {
-  const volumes = getLayeredValues(service, 'volumes').flatMap(({ node, composeFile }) =>
-    getSequenceItems(node).flatMap(item => readVolume(sources, composeFile, item) ?? []),
+  const volumes = getComposeLayerValues(service, 'volumes').flatMap(({ node, composeFile }) =>
+    getYamlSequenceItems(node).flatMap(item => readVolume(sources, composeFile, item) ?? []),
   )
   const configsAndSecrets = (['configs', 'secrets'] as const).flatMap(kind =>
-    getLayeredValues(service, kind).flatMap(({ node, composeFile }) =>
-      getSequenceItems(node).flatMap(item => readConfigOrSecret(sources, { kind, composeFile, files }, item) ?? []),
+    getComposeLayerValues(service, kind).flatMap(({ node, composeFile }) =>
+      getYamlSequenceItems(node).flatMap(item => readConfigOrSecret(sources, { kind, composeFile, files }, item) ?? []),
     ),
   )
   // The last mount for a target wins.
@@ -31,7 +31,11 @@ export function readServiceMounts(
 
 const stripTrailingSlash = (path: string): string => trimEndChars(path, '/') || path.slice(0, 1)
 
-function readVolume(sources: WorkspaceFiles, composeFile: ComposeFile, item: YamlNode): ContainerMount | undefined {
+function readVolume(
+  sources: ComposeWorkspaceFiles,
+  composeFile: ComposeFile,
+  item: YamlNode,
+): ContainerMount | undefined {
   if (item.kind === 'mapping') return readLongVolume(sources, composeFile, item)
   const text = readComposeScalar(item, composeFile.environment)
   // A Windows drive letter is part of the source path, not a source of its own.
@@ -45,7 +49,7 @@ function readVolume(sources: WorkspaceFiles, composeFile: ComposeFile, item: Yam
 }
 
 function readLongVolume(
-  sources: WorkspaceFiles,
+  sources: ComposeWorkspaceFiles,
   composeFile: ComposeFile,
   item: YamlMapping,
 ): ContainerMount | undefined {
@@ -65,7 +69,7 @@ const getVolumeContent = (type: string): 'as-image' | 'unknown' => (type === 'vo
  * image's content at the target.
  */
 function resolveSource(
-  { byPath, listPaths }: WorkspaceFiles,
+  { byPath, listPaths }: ComposeWorkspaceFiles,
   { folder }: ComposeFile,
   source: string,
 ): ContainerMount['content'] {
@@ -88,7 +92,7 @@ interface ConfigContext {
 
 /** Reads a config or secret mount. Its file or content is declared at the top level of a Compose file. */
 function readConfigOrSecret(
-  sources: WorkspaceFiles,
+  sources: ComposeWorkspaceFiles,
   { kind, composeFile, files }: ConfigContext,
   item: YamlNode,
 ): ContainerMount | undefined {
@@ -111,7 +115,7 @@ function readConfigOrSecret(
   return { target: stripTrailingSlash(path), content, isReadOnly: 'always', span: item.span }
 }
 
-function readContent(sources: WorkspaceFiles, file: ComposeFile, block: YamlMapping): ContainerMount['content'] {
+function readContent(sources: ComposeWorkspaceFiles, file: ComposeFile, block: YamlMapping): ContainerMount['content'] {
   const path = readComposeScalar(findYamlEntry(block, 'file')?.value, file.environment)?.text
   if (path !== undefined) return resolveSource(sources, file, path.replace(/^(?![./~])/, './'))
   const content = findYamlEntry(block, 'content')?.value

@@ -3,9 +3,9 @@
 import type { MappedText } from '../../source/mapped-text.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { findYamlEntry, type YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
-import { getSequenceItems } from './compose-files.ts'
+import { getYamlSequenceItems } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
-import { type ComposeService, getLayeredValues, getServiceScalar } from './compose-service.ts'
+import { type ComposeService, getComposeLayerValues, getServiceScalar } from './compose-service.ts'
 import type { ServiceInProject } from './service-in-project.ts'
 
 export interface ServiceNetworks {
@@ -20,8 +20,8 @@ export function readServiceNetworks({ service, linkAliases }: ServiceInProject):
   const networks = new Set<string>()
   const aliases: string[] = []
   const addresses: MappedText[] = []
-  for (const { node, composeFile } of getLayeredValues(service, 'networks')) {
-    for (const item of getSequenceItems(node))
+  for (const { node, composeFile } of getComposeLayerValues(service, 'networks')) {
+    for (const item of getYamlSequenceItems(node))
       networks.add(readComposeScalar(item, composeFile.environment)?.text ?? '')
     for (const { key, value } of node.kind === 'mapping' ? node.entries : []) {
       networks.add(key.text)
@@ -30,7 +30,7 @@ export function readServiceNetworks({ service, linkAliases }: ServiceInProject):
         readComposeScalar(settings && findYamlEntry(settings, name)?.value, composeFile.environment)
       addresses.push(...[readField('ipv4_address'), readField('ipv6_address')].flatMap(address => address ?? []))
       aliases.push(
-        ...getSequenceItems(findYamlEntry(settings, 'aliases')?.value).flatMap(
+        ...getYamlSequenceItems(findYamlEntry(settings, 'aliases')?.value).flatMap(
           alias => readComposeScalar(alias, composeFile.environment)?.text ?? [],
         ),
       )
@@ -53,8 +53,8 @@ export function readServiceNetworks({ service, linkAliases }: ServiceInProject):
 export function readServiceLinks(
   service: ComposeService,
 ): readonly { readonly service: string; readonly alias: string }[] {
-  return getLayeredValues(service, 'links').flatMap(({ node, composeFile }) =>
-    getSequenceItems(node).flatMap(item => {
+  return getComposeLayerValues(service, 'links').flatMap(({ node, composeFile }) =>
+    getYamlSequenceItems(node).flatMap(item => {
       const [name, alias] = readComposeScalar(item, composeFile.environment)?.text.split(':') ?? []
       return name !== undefined && alias !== undefined ? [{ service: name, alias }] : []
     }),

@@ -2,26 +2,26 @@
 
 import { emptyMappedText, findMappedSpan, type MappedText } from '../../source/mapped-text.ts'
 import { joinPath } from '../../source/source-file.ts'
-import { joinSegments, scanWord } from '../../syntax/shell/shell-words.ts'
+import { joinShellWordSegments, scanShellWord } from '../../syntax/shell/shell-words.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import type { DeployedNode, NonNode } from '../deployment.ts'
+import type { DeployedNode, NonCassandraService } from '../deployment.ts'
 import { findCqlInArgv } from '../embedded-cql/cql-in-shell.ts'
 import type { Container } from '../image/container.ts'
 import { simulateContainerStart } from '../image/start-container.ts'
-import { getSequenceItems } from './compose-files.ts'
+import { getYamlSequenceItems } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
-import { type ComposeService, getLayeredValues, getServiceScalar } from './compose-service.ts'
+import { type ComposeService, getComposeLayerValues, getServiceScalar } from './compose-service.ts'
 import { type BuiltImage, simulateImageBuild } from './image-build.ts'
-import { getServiceExposure, listContainerPorts } from './service-exposure.ts'
+import { getComposeServiceExposure, listContainerPorts } from './service-exposure.ts'
 import type { ServiceInProject } from './service-in-project.ts'
 import { readServiceMounts } from './service-mounts.ts'
 import { readServiceNetworks } from './service-networks.ts'
-import { parseVariableEntries, readServiceVariables } from './service-variables.ts'
-import type { WorkspaceFiles } from './tracked-sources.ts'
+import { parseComposeVariableEntries, readServiceVariables } from './service-variables.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
-export interface ServiceNodes {
+export interface ComposeServiceNodes {
   readonly nodes: readonly DeployedNode[]
-  readonly nonNode?: NonNode
+  readonly nonNode?: NonCassandraService
   /** The CQL that the service's commands run. */
   readonly cql: readonly MappedText[]
   readonly usedPaths: readonly string[]
@@ -30,7 +30,10 @@ export interface ServiceNodes {
 /** More replicas than any real Compose file declares. */
 const maxReplicas = 200
 
-export function buildServiceNodes(sources: WorkspaceFiles, projectService: ServiceInProject): ServiceNodes {
+export function buildComposeServiceNodes(
+  sources: ComposeWorkspaceFiles,
+  projectService: ServiceInProject,
+): ComposeServiceNodes {
   const { service } = projectService
   const base = createContainer(sources, projectService)
   if (!base) return { nodes: [], cql: [], usedPaths: [] }
@@ -56,7 +59,7 @@ export function buildServiceNodes(sources: WorkspaceFiles, projectService: Servi
       ...files,
       addresses,
       hostNames,
-      ...getServiceExposure(projectService),
+      ...getComposeServiceExposure(projectService),
       ...faultFields,
     })
   }
@@ -75,7 +78,7 @@ function getReplicaCount(service: ComposeService): number {
 }
 
 function createContainer(
-  sources: WorkspaceFiles,
+  sources: ComposeWorkspaceFiles,
   { service, files, isSeed = false }: ServiceInProject,
 ): Container | undefined {
   const built = buildServiceImage(sources, service)
@@ -84,7 +87,10 @@ function createContainer(
     built?.image ?? (imageName && { value: imageName.text, span: findMappedSpan(imageName) ?? service.span })
   if (!image) return undefined
   const { variables, hasMissingEnvFile } = readServiceVariables(sources, service, built?.variables ?? new Map())
-  const [entryPoint, command] = [readServiceCommand(service, 'entrypoint'), readServiceCommand(service, 'command')]
+  const [entryPoint, command] = [
+    readComposeServiceCommand(service, 'entrypoint'),
+    readComposeServiceCommand(service, 'command'),
+  ]
   const { address } = readServiceNetworks({ service, files, linkAliases: [] })
   return {
     path: '',
@@ -111,15 +117,15 @@ function omitUndefined<T extends object>(fields: T): { [K in keyof T]?: Exclude<
  * Reads `entrypoint` or `command`. A string is split into words as a shell would, without expansion. An empty value
  * counts as not set.
  */
-export function readServiceCommand(
+export function readComposeServiceCommand(
   service: ComposeService,
   key: 'entrypoint' | 'command',
 ): readonly MappedText[] | undefined {
-  const value = getLayeredValues(service, key).at(-1)
+  const value = getComposeLayerValues(service, key).at(-1)
   if (!value) return undefined
   const { node, composeFile } = value
   if (node.kind === 'sequence')
-    return getSequenceItems(node).map(item => readComposeScalar(item, composeFile.environment) ?? emptyMappedText)
+    return getYamlSequenceItems(node).map(item => readComposeScalar(item, composeFile.environment) ?? emptyMappedText)
   const text = readComposeScalar(node, composeFile.environment)
   return text && splitComposeCommand(text)
 }
@@ -132,15 +138,15 @@ export function splitComposeCommand(text: MappedText): readonly MappedText[] {
     whitespacePattern.lastIndex = offset
     offset += whitespacePattern.exec(text.text)?.[0].length ?? 0
     if (offset >= text.text.length || ';&|<>'.includes(text.text[offset]!)) break
-    const word = scanWord(text.text, offset, 'compose')
-    words.push(joinSegments(text, word.segments))
+    const word = scanShellWord(text.text, offset, 'compose')
+    words.push(joinShellWordSegments(text, word.segments))
     offset = word.end
   }
   return words
 }
 
-function buildServiceImage(sources: WorkspaceFiles, service: ComposeService): BuiltImage | undefined {
-  const value = getLayeredValues(service, 'build').at(-1)
+function buildServiceImage(sources: ComposeWorkspaceFiles, service: ComposeService): BuiltImage | undefined {
+  const value = getComposeLayerValues(service, 'build').at(-1)
   if (!value) return undefined
   const { node, composeFile } = value
   const longSyntax = node.kind === 'mapping' ? node : undefined
@@ -155,7 +161,7 @@ function buildServiceImage(sources: WorkspaceFiles, service: ComposeService): Bu
   const dockerfile = inline ? undefined : sources.byPath.get(path)
   if (!dockerfile) return undefined
   const argsNode = longSyntax && findYamlEntry(longSyntax, 'args')?.value
-  const args = argsNode ? parseVariableEntries(argsNode, composeFile.environment) : []
+  const args = argsNode ? parseComposeVariableEntries(argsNode, composeFile.environment) : []
   const buildArgs = args.flatMap(({ name, value: argument }) => (argument ? [[name.text, argument] as const] : []))
   const target = readField('target')?.toLowerCase()
   return simulateImageBuild(sources, {

@@ -3,17 +3,17 @@
  * which overrides the image's variables.
  */
 
-import { computedText, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
+import { createComputedMappedText, findMappedSpan, type MappedText, sliceMappedText } from '../../source/mapped-text.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerVariable } from '../image/container.ts'
-import { getSequenceItems } from './compose-files.ts'
+import { getYamlSequenceItems } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
-import { type ComposeService, getLayeredValues, type LayeredValue } from './compose-service.ts'
+import { type ComposeLayerValue, type ComposeService, getComposeLayerValues } from './compose-service.ts'
 import { parseEnvFile } from './env-file.ts'
 import type { ComposeEnvironment } from './interpolation.ts'
-import type { WorkspaceFiles } from './tracked-sources.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export interface ServiceVariables {
   readonly variables: ReadonlyMap<string, ContainerVariable>
@@ -22,20 +22,20 @@ export interface ServiceVariables {
 }
 
 export function readServiceVariables(
-  { byPath }: WorkspaceFiles,
+  { byPath }: ComposeWorkspaceFiles,
   service: ComposeService,
   imageVariables: ReadonlyMap<string, ContainerVariable>,
 ): ServiceVariables {
   const inline = new Map<string, ContainerVariable>()
-  for (const { node, composeFile } of getLayeredValues(service, 'environment'))
-    for (const { name, value } of parseVariableEntries(node, composeFile.environment))
+  for (const { node, composeFile } of getComposeLayerValues(service, 'environment'))
+    for (const { name, value } of parseComposeVariableEntries(node, composeFile.environment))
       inline.set(name.text, createVariable(name, value, composeFile.environment))
   const resolved = [...inline].flatMap(([name, { value }]) =>
     value.text === `\${${name}}` ? [] : [[name, value] as const],
   )
   const variables = new Map(imageVariables)
   let hasMissingEnvFile = false
-  for (const { path, environment } of getLayeredValues(service, 'env_file').flatMap(listEnvFiles)) {
+  for (const { path, environment } of getComposeLayerValues(service, 'env_file').flatMap(listEnvFiles)) {
     const file = byPath.get(path)
     hasMissingEnvFile ||= file === undefined
     // Values in an env file may refer to the service's variables, but the project's variables take precedence.
@@ -53,11 +53,14 @@ function createVariable(
   environment: ComposeEnvironment,
 ): ContainerVariable {
   const span: Span = findMappedSpan(name)!
-  return { value: value ?? environment.get(name.text) ?? computedText(`\${${name.text}}`, span), name: span }
+  return {
+    value: value ?? environment.get(name.text) ?? createComputedMappedText(`\${${name.text}}`, span),
+    name: span,
+  }
 }
 
-function listEnvFiles({ node, composeFile }: LayeredValue) {
-  const items = node.kind === 'sequence' ? getSequenceItems(node) : [node]
+function listEnvFiles({ node, composeFile }: ComposeLayerValue) {
+  const items = node.kind === 'sequence' ? getYamlSequenceItems(node) : [node]
   return items.flatMap(item => {
     const path = readComposeScalar(
       item.kind === 'mapping' ? findYamlEntry(item, 'path')?.value : item,
@@ -68,21 +71,23 @@ function listEnvFiles({ node, composeFile }: LayeredValue) {
 }
 
 /** Parses both `NAME: value` and `- NAME=value`. */
-export function parseVariableEntries(node: YamlNode, environment: ComposeEnvironment) {
+export function parseComposeVariableEntries(node: YamlNode, environment: ComposeEnvironment) {
   if (node.kind === 'mapping')
     return node.entries.flatMap(({ key, value }) => {
       const name = readComposeScalar(key, new Map())
       const isEmpty = value?.kind === 'scalar' && value.text === '' && value.style !== 'plain'
-      return name ? [{ name, value: isEmpty ? computedText('', key.span) : readComposeScalar(value, environment) }] : []
+      return name
+        ? [{ name, value: isEmpty ? createComputedMappedText('', key.span) : readComposeScalar(value, environment) }]
+        : []
     })
-  return getSequenceItems(node).flatMap(item => {
+  return getYamlSequenceItems(node).flatMap(item => {
     const text = readComposeScalar(item, environment)
     if (!text || text.text === '') return []
     const equals = text.text.indexOf('=')
     return [
       equals < 0
         ? { name: text, value: undefined }
-        : { name: sliceMapped(text, 0, equals), value: sliceMapped(text, equals + 1) },
+        : { name: sliceMappedText(text, 0, equals), value: sliceMappedText(text, equals + 1) },
     ]
   })
 }

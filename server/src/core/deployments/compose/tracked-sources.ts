@@ -5,7 +5,7 @@
 import type { SourceFile } from '../../source/source-file.ts'
 import type { DeploymentSources } from '../deployment.ts'
 
-export interface WorkspaceFiles {
+export interface ComposeWorkspaceFiles {
   readonly byPath: Pick<DeploymentSources['byPath'], 'get'>
   readonly listPaths: DeploymentSources['listPaths']
   readonly cache: DeploymentSources['cache']
@@ -17,7 +17,7 @@ interface Reads {
   readonly folders: Map<string, string>
 }
 
-export interface CacheKey {
+export interface ComposeCacheKey {
   readonly key: string
   /** The dependencies other than files. */
   readonly inputs?: readonly unknown[]
@@ -25,9 +25,9 @@ export interface CacheKey {
 
 /** Calls `read` again only when an input has changed, or a file or folder that it read. */
 export function cacheWithFileReads<T>(
-  sources: WorkspaceFiles,
-  { key, inputs = [] }: CacheKey,
-  read: (files: WorkspaceFiles) => T,
+  sources: ComposeWorkspaceFiles,
+  { key, inputs = [] }: ComposeCacheKey,
+  read: (files: ComposeWorkspaceFiles) => T,
 ): T {
   const compute = () => {
     const reads: Reads = { files: new Map(), folders: new Map() }
@@ -39,7 +39,10 @@ export function cacheWithFileReads<T>(
   return sources.cache.getOrCompute(key, inputs, compute, isValid).value
 }
 
-function trackReads({ byPath, listPaths, cache }: WorkspaceFiles, { files, folders }: Reads): WorkspaceFiles {
+function trackReads(
+  { byPath, listPaths, cache }: ComposeWorkspaceFiles,
+  { files, folders }: Reads,
+): ComposeWorkspaceFiles {
   return {
     cache,
     byPath: {

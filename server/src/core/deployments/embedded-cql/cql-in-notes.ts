@@ -1,18 +1,18 @@
 /** Keyspace statements in `.sql` and `.txt` files that are not CQL scripts: notes, tutorials and cqlsh transcripts. */
 
-import { emptyMappedText, type MappedText, sliceMapped, wholeFileText } from '../../source/mapped-text.ts'
+import { emptyMappedText, type MappedText, mapWholeFile, sliceMappedText } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { candidatePrefixLength } from '../../syntax/cql/schema-candidates.ts'
+import { maxSchemaSearchLength } from '../../syntax/cql/schema-candidates.ts'
 import { extractKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
-import { replaceMatches } from './placeholders.ts'
+import { replaceInMappedText } from './placeholders.ts'
 
 /** cqlsh prints `...` before each further line of a statement. */
 const continuationPromptPattern = /^[ \t]{0,99}\.\.\. /gm
 const commentStartPattern = /^[ \t]*(?:--|\/\/|#)/
 
-export function findStatementsInNotes(file: SourceFile): readonly MappedText[] {
-  const prefix = sliceMapped(wholeFileText(file), 0, Math.min(file.text.length, candidatePrefixLength))
-  const notes = replaceMatches(prefix, continuationPromptPattern, () => emptyMappedText)
+export function findCqlInNotes(file: SourceFile): readonly MappedText[] {
+  const prefix = sliceMappedText(mapWholeFile(file), 0, Math.min(file.text.length, maxSchemaSearchLength))
+  const notes = replaceInMappedText(prefix, continuationPromptPattern, () => emptyMappedText)
   const { text } = notes
   const statements: MappedText[] = []
   let isInBlockComment = false

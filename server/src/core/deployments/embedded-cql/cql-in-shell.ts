@@ -4,7 +4,13 @@
  * unknown.
  */
 
-import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
+import {
+  concatMappedText,
+  createComputedMappedText,
+  findMappedSpan,
+  type MappedText,
+  sliceMappedText,
+} from '../../source/mapped-text.ts'
 import { baseName } from '../../source/source-file.ts'
 import { looksLikeCql } from '../../syntax/cql/detection.ts'
 import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'
@@ -28,7 +34,7 @@ function scanScript(script: MappedText, depth: number): readonly MappedText[] {
     for (const word of command.words) {
       const assigned = /^([A-Za-z_]\w*)=/.exec(word.text)
       if (!assigned) break
-      variables.set(assigned[1]!, sliceMapped(word, assigned[0].length))
+      variables.set(assigned[1]!, sliceMappedText(word, assigned[0].length))
     }
     return scanCommand(command, variables, depth)
   })
@@ -50,9 +56,9 @@ function scanCommand(command: ShellCommand, variables: Variables, depth: number)
 function getCqlshInput(command: ShellCommand, options: readonly MappedText[]): readonly MappedText[] {
   for (const [index, option] of options.entries()) {
     const prefixLength = /^--execute=/.exec(option.text)?.[0].length
-    if (prefixLength !== undefined) return [sliceMapped(option, prefixLength)]
+    if (prefixLength !== undefined) return [sliceMappedText(option, prefixLength)]
     if (/^(?:-e|--execute)$/.test(option.text)) return options.slice(index + 1, index + 2)
-    if (/^-e./s.test(option.text)) return [sliceMapped(option, 2)]
+    if (/^-e./s.test(option.text)) return [sliceMappedText(option, 2)]
   }
   if (command.input) return [command.input]
   return command.pipedFrom ? getCommandOutput(command.pipedFrom) : []
@@ -65,8 +71,11 @@ function getCommandOutput(command: ShellCommand): readonly MappedText[] {
   if (name !== 'echo' && name !== 'printf') return []
   const firstOperand = args.findIndex(({ text }) => !/^-[neE]+$/.test(text))
   const words = firstOperand < 0 ? [] : args.slice(firstOperand)
-  const createSeparator = (word: MappedText) => computedText(' ', findMappedSpan(word) ?? findMappedSpan(program!)!)
-  const output = concatMapped(words.flatMap((word, index) => (index === 0 ? [word] : [createSeparator(word), word])))
+  const createSeparator = (word: MappedText) =>
+    createComputedMappedText(' ', findMappedSpan(word) ?? findMappedSpan(program!)!)
+  const output = concatMappedText(
+    words.flatMap((word, index) => (index === 0 ? [word] : [createSeparator(word), word])),
+  )
   return [expandEscapes(output)]
 }
 
@@ -78,12 +87,12 @@ function expandEscapes(text: MappedText): MappedText {
   let offset = 0
   for (const { 0: match, index } of text.text.matchAll(/\\[nt]/g)) {
     parts.push(
-      sliceMapped(text, offset, index),
-      computedText(match === '\\n' ? '\n' : '\t', findMappedSpan(sliceMapped(text, index, index + 2))!),
+      sliceMappedText(text, offset, index),
+      createComputedMappedText(match === '\\n' ? '\n' : '\t', findMappedSpan(sliceMappedText(text, index, index + 2))!),
     )
     offset = index + 2
   }
-  return concatMapped([...parts, sliceMapped(text, offset)])
+  return concatMappedText([...parts, sliceMappedText(text, offset)])
 }
 
 /** Substitutes a text that consists of one variable, if the script has assigned that variable. */

@@ -1,28 +1,28 @@
 /** Keyspace statements in the string literals of source code. Every character keeps its position in the file. */
 
 import {
-  computedText,
-  concatMapped,
+  concatMappedText,
+  createComputedMappedText,
   findMappedSpan,
   type MappedText,
-  sliceMapped,
-  verbatimText,
+  mapVerbatimText,
+  sliceMappedText,
 } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import { mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import { splitCqlStatements } from '../../syntax/cql/statement-splitter.ts'
-import type { Language } from '../../syntax/source-code/languages.ts'
-import type { StringPart } from '../../syntax/source-code/source-lexer.ts'
-import { findStringExpressions, type StringExpression } from '../../syntax/source-code/string-expressions.ts'
+import type { ProgrammingLanguage } from '../../syntax/source-code/languages.ts'
+import type { StringLiteralPart } from '../../syntax/source-code/source-lexer.ts'
+import { findSourceCodeStrings, type SourceCodeString } from '../../syntax/source-code/string-expressions.ts'
 import { extractKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
 import {
-  findReplacedMarkers,
-  makePlaceholder,
-  normalizeFormatString,
-  replaceMarkers,
-  replaceMatches,
-  toPlaceholder,
+  createCqlPlaceholder,
+  findReplaceCallSearchStrings,
+  normalizeFormatPlaceholders,
+  replaceFormatMarkers,
+  replaceInMappedText,
+  toCqlPlaceholder,
 } from './placeholders.ts'
 
 /** Functions that print, log, throw or compare a string. They do not execute it. */
@@ -33,13 +33,13 @@ const nonExecutingCallees: readonly RegExp[] = [
   /(?:^|\.)(?:assert\w{0,30}|expect|equals|equalsIgnoreCase|contains|includes|startsWith|indexOf|compile)$/i,
 ]
 
-export function findStatementsInSource(file: SourceFile, language: Language): readonly MappedText[] {
-  const markers = findReplacedMarkers(file.text)
+export function findCqlInSourceCode(file: SourceFile, language: ProgrammingLanguage): readonly MappedText[] {
+  const markers = findReplaceCallSearchStrings(file.text)
   const statements: MappedText[] = []
-  for (const expression of findStringExpressions(file.text, language)) {
+  for (const expression of findSourceCodeStrings(file.text, language)) {
     if (!mayBeExecuted(expression) || !hasKeyspaceText(file, expression)) continue
-    const value = concatMapped(expression.parts.map(part => evaluatePart(file, part)))
-    const cql = normalizeFormatString(replaceMarkers(value, markers))
+    const value = concatMappedText(expression.parts.map(part => evaluatePart(file, part)))
+    const cql = normalizeFormatPlaceholders(replaceFormatMarkers(value, markers))
     for (const start of findStatementStarts(cql.text).slice(0, maxStatementsPerFile)) {
       const statement = extractKeyspaceStatement(cql, start)
       if (statement) statements.push(nameAfterArgument(replaceBindMarkers(statement), file, expression))
@@ -49,18 +49,18 @@ export function findStatementsInSource(file: SourceFile, language: Language): re
   return statements
 }
 
-function mayBeExecuted({ isDocstring, callee = '' }: StringExpression): boolean {
+function mayBeExecuted({ isDocstring, callee = '' }: SourceCodeString): boolean {
   return !isDocstring && !nonExecutingCallees.some(pattern => pattern.test(callee))
 }
 
-function hasKeyspaceText({ text }: SourceFile, { parts }: StringExpression): boolean {
+function hasKeyspaceText({ text }: SourceFile, { parts }: SourceCodeString): boolean {
   return parts.some(({ kind, start, end }) => kind === 'text' && mentionsKeyspaceStatement(text.slice(start, end)))
 }
 
-function evaluatePart(file: SourceFile, part: StringPart): MappedText {
+function evaluatePart(file: SourceFile, part: StringLiteralPart): MappedText {
   const span = createSpan(file, part.start, part.end)
-  if (part.kind === 'escape') return computedText(part.value, span)
-  return part.kind === 'text' ? verbatimText(span) : makePlaceholder(getSpanText(span), span)
+  if (part.kind === 'escape') return createComputedMappedText(part.value, span)
+  return part.kind === 'text' ? mapVerbatimText(span) : createCqlPlaceholder(getSpanText(span), span)
 }
 
 /** A statement starts the string, follows another statement, or is the argument of `cqlsh -e`. Prose is skipped. */
@@ -76,7 +76,7 @@ function findStatementStarts(cql: string): readonly number[] {
 const substitutedValuePattern = /(?<=':\s{0,9})(?:\?|[:@]?[A-Z_]{2,40}@?|[:@]\w{1,40}@?)(?=\s{0,200}[,}])/g
 
 function replaceBindMarkers(statement: MappedText): MappedText {
-  return replaceMatches(statement, substitutedValuePattern, toPlaceholder)
+  return replaceInMappedText(statement, substitutedValuePattern, toCqlPlaceholder)
 }
 
 const positionalNamePattern = /^\w+\s+keyspace\s+(?:if\s+not\s+exists\s+)?"?(?=\$\{value\})/i
@@ -84,14 +84,18 @@ const firstArgumentPattern =
   /^\s{0,99}(?:%\s{0,9}\(?|,|\(\s{0,99})\s{0,99}["']?([A-Za-z_][\w.]{0,60})["']?\s{0,99}[,)\n]/
 
 /** Names a `%s` or `{}` keyspace after its argument, so that the keyspaces of different programs can be told apart. */
-function nameAfterArgument(statement: MappedText, file: SourceFile, expression: StringExpression): MappedText {
+function nameAfterArgument(statement: MappedText, file: SourceFile, expression: SourceCodeString): MappedText {
   const start = positionalNamePattern.exec(statement.text)?.[0].length
   if (start === undefined) return statement
   const end = statement.text.indexOf('}', start) + 1
-  const span = findMappedSpan(sliceMapped(statement, start, end))!
+  const span = findMappedSpan(sliceMappedText(statement, start, end))!
   const literalEnd = expression.parts.at(-1)!.end
   const following = file.text.slice(literalEnd, literalEnd + 300).replace(/^["'`]{1,3}(?:\.format(?:ted)?)?/, '')
   const isFirstField = !/[%{]/.test(file.text.slice(expression.start, span.start)) && /^[%{]/.test(getSpanText(span))
   const name = (isFirstField ? firstArgumentPattern.exec(following)?.[1] : undefined) ?? 'keyspace'
-  return concatMapped([sliceMapped(statement, 0, start), makePlaceholder(name, span), sliceMapped(statement, end)])
+  return concatMappedText([
+    sliceMappedText(statement, 0, start),
+    createCqlPlaceholder(name, span),
+    sliceMappedText(statement, end),
+  ])
 }

@@ -5,35 +5,35 @@ import { findMappedSpan, toRenderedFile } from '../../source/mapped-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
-import { isCqlScript, isForOtherProduct } from '../../syntax/cql/script-detection.ts'
+import { isCqlScript, isNonCassandraKeyspaceCql } from '../../syntax/cql/script-detection.ts'
 import { isSchemaCandidate } from '../../syntax/file-kind.ts'
-import { detectLanguage } from '../../syntax/source-code/languages.ts'
-import { classifySource } from '../../syntax/source-code/source-role.ts'
+import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
+import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
-import { findStatementsInNotes } from './cql-in-notes.ts'
-import { findStatementsInSource } from './cql-in-source.ts'
+import { findCqlInNotes } from './cql-in-notes.ts'
+import { findCqlInSourceCode } from './cql-in-source.ts'
 
 /**
  * Extracts the statements of a file, whether or not it is application code. Returns none for a CQL script, which is
  * parsed whole.
  */
-export const extractStatements = memoize((file: SourceFile): readonly RenderedFile[] => {
+export const extractEmbeddedCql = memoize((file: SourceFile): readonly RenderedFile[] => {
   const { path } = file
   if (!isSchemaCandidate(path) || !mentionsKeyspaceStatement(file.text)) return []
   if (isSqlOrText(path) && isCqlScript(file.text)) return []
-  const language = detectLanguage(path)
-  const statements = language ? findStatementsInSource(file, language) : findStatementsInNotes(file)
+  const language = detectProgrammingLanguage(path)
+  const statements = language ? findCqlInSourceCode(file, language) : findCqlInNotes(file)
   return statements.map((statement, index) => ({
     ...toRenderedFile(statement, `${path}/statement-${index + 1}.cql`, findMappedSpan(statement)!),
-    embedding: language && !isForOtherProduct(statement.text) ? 'program' : 'notes',
+    embedding: language && !isNonCassandraKeyspaceCql(statement.text) ? 'program' : 'notes',
   }))
 })
 
 export function findEmbeddedSchemas({ byPath }: DeploymentSources): readonly Deployment[] {
   const base = dirName([...byPath.keys()].find(path => baseName(path) === 'foretell.yaml') ?? '')
   return [...byPath.values()].flatMap(file => {
-    const schemas = extractStatements(file)
-    if (schemas.length === 0 || classifySource(file, base) !== 'application') return []
+    const schemas = extractEmbeddedCql(file)
+    if (schemas.length === 0 || classifySourceCodeFile(file, base) !== 'application') return []
     return [
       { kind: 'source', scope: dirName(file.path), nodes: [], nonNodes: [], schemas, usedPaths: new Set<string>() },
     ]

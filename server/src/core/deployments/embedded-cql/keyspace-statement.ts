@@ -3,8 +3,14 @@
  * with or without a semicolon, so that nothing that follows it is parsed or shown.
  */
 
-import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
-import { isSymbol, isWord } from '../../syntax/cql/cursor.ts'
+import {
+  concatMappedText,
+  createComputedMappedText,
+  findMappedSpan,
+  type MappedText,
+  sliceMappedText,
+} from '../../source/mapped-text.ts'
+import { isCqlSymbol, isCqlWord } from '../../syntax/cql/cursor.ts'
 import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
 
 /** Enough for a hundred datacenters, and it keeps the work for one statement constant. */
@@ -18,22 +24,24 @@ export const maxStatementsPerFile = 200
  * incomplete, as when a loop appends the datacenters, becomes a placeholder.
  */
 export function extractKeyspaceStatement(source: MappedText, start: number): MappedText | undefined {
-  const text = sliceMapped(source, start, Math.min(source.text.length, start + maxStatementLength))
+  const text = sliceMappedText(source, start, Math.min(source.text.length, start + maxStatementLength))
   const tokens = tokenizeCql(text.text, 0, text.text.length)
-  const withIndex = tokens.slice(0, maxHeaderTokens).findIndex(token => isWord(token, 'with') || isSymbol(token, ';'))
-  if (!isWord(tokens[1], 'keyspace') || !isWord(tokens[withIndex], 'with') || withIndex < 3) return undefined
+  const withIndex = tokens
+    .slice(0, maxHeaderTokens)
+    .findIndex(token => isCqlWord(token, 'with') || isCqlSymbol(token, ';'))
+  if (!isCqlWord(tokens[1], 'keyspace') || !isCqlWord(tokens[withIndex], 'with') || withIndex < 3) return undefined
   let end = 0
   let hasReplication = false
-  for (let i = withIndex; isWord(tokens[i], 'with', 'and') && isSymbol(tokens[i + 2], '='); ) {
-    const isReplication = isWord(tokens[i + 1], 'replication')
+  for (let i = withIndex; isCqlWord(tokens[i], 'with', 'and') && isCqlSymbol(tokens[i + 2], '='); ) {
+    const isReplication = isCqlWord(tokens[i + 1], 'replication')
     const last = findValueEnd(tokens, i + 3, isReplication)
-    if (last === undefined && isReplication) return appendUnknownValue(sliceMapped(text, 0, tokens[i + 2]!.end))
+    if (last === undefined && isReplication) return appendUnknownValue(sliceMappedText(text, 0, tokens[i + 2]!.end))
     if (last === undefined) break
     hasReplication ||= isReplication
     end = tokens[last]!.end
     i = last + 1
   }
-  return hasReplication ? sliceMapped(text, 0, end) : undefined
+  return hasReplication ? sliceMappedText(text, 0, end) : undefined
 }
 
 /** Returns the index of the last token of a property value, or undefined if the value is incomplete. */
@@ -41,15 +49,15 @@ function findValueEnd(tokens: readonly CqlToken[], first: number, mustBeMap: boo
   const token = tokens[first]
   if (!token || token.kind === 'refused') return undefined
   if (token.kind === 'placeholder') return first
-  if (!isSymbol(token, '{')) return mustBeMap || token.kind === 'symbol' ? undefined : first
+  if (!isCqlSymbol(token, '{')) return mustBeMap || token.kind === 'symbol' ? undefined : first
   for (let i = first + 1; i < tokens.length; i++) {
-    if (isSymbol(tokens[i], '}')) return i
-    if (tokens[i]!.kind === 'refused' || isSymbol(tokens[i], ';') || isSymbol(tokens[i], '{')) break
+    if (isCqlSymbol(tokens[i], '}')) return i
+    if (tokens[i]!.kind === 'refused' || isCqlSymbol(tokens[i], ';') || isCqlSymbol(tokens[i], '{')) break
   }
   return undefined
 }
 
 function appendUnknownValue(beginning: MappedText): MappedText {
-  const equalsSign = findMappedSpan(sliceMapped(beginning, beginning.text.length - 1))!
-  return concatMapped([beginning, computedText(` \${value}`, equalsSign)])
+  const equalsSign = findMappedSpan(sliceMappedText(beginning, beginning.text.length - 1))!
+  return concatMappedText([beginning, createComputedMappedText(` \${value}`, equalsSign)])
 }

@@ -1,34 +1,34 @@
 /** Rewrites the placeholders of format strings as `${name}`, which the CQL parser reads as an unknown value. */
 import {
-  computedText,
-  concatMapped,
+  concatMappedText,
+  createComputedMappedText,
   emptyMappedText,
   findMappedSpan,
   type MappedText,
-  sliceMapped,
+  sliceMappedText,
 } from '../../source/mapped-text.ts'
 import type { Span } from '../../source/span.ts'
 
 /** Only a plain variable name is repeated in the output. Any other expression could contain a secret. */
-export function makePlaceholder(expression: string, span: Span): MappedText {
+export function createCqlPlaceholder(expression: string, span: Span): MappedText {
   const name = /^(?:%\(|[$#{\s]{0,9})([A-Za-z_][\w.]{0,60})(?:\(\))?(?:[)}\s]{1,9}[a-z]?)?$/.exec(expression)?.[1]
-  return computedText(`\${${name?.split('.').at(-1) || 'value'}}`, span)
+  return createComputedMappedText(`\${${name?.split('.').at(-1) || 'value'}}`, span)
 }
 
 type Replacer = (match: MappedText) => MappedText
 
 /** `pattern` must be global and must not match the empty string. */
-export function replaceMatches(text: MappedText, pattern: RegExp, replace: Replacer): MappedText {
+export function replaceInMappedText(text: MappedText, pattern: RegExp, replace: Replacer): MappedText {
   const parts: MappedText[] = []
   let offset = 0
   for (const { 0: match, index } of text.text.matchAll(pattern)) {
-    parts.push(sliceMapped(text, offset, index), replace(sliceMapped(text, index, index + match.length)))
+    parts.push(sliceMappedText(text, offset, index), replace(sliceMappedText(text, index, index + match.length)))
     offset = index + match.length
   }
-  return concatMapped([...parts, sliceMapped(text, offset)])
+  return concatMappedText([...parts, sliceMappedText(text, offset)])
 }
 
-export const toPlaceholder: Replacer = match => makePlaceholder(match.text, findMappedSpan(match)!)
+export const toCqlPlaceholder: Replacer = match => createCqlPlaceholder(match.text, findMappedSpan(match)!)
 
 /** Scala's `stripMargin` and Kotlin's `trimMargin`. */
 const marginPattern = /^[ \t]{0,200}[|#]/gm
@@ -40,32 +40,32 @@ const braceFieldPattern = /(?<![${])\{[\w.[\]]{0,60}(?:![rsa])?(?::\w{0,9})?\}/g
 const escapedBracesPattern = /\{\{(?:\s{0,200}['{])/
 const escapedBraceOrField = /\$\{[^{}]{0,99}\}|\{\{|\}\}|\{[^{}']{0,99}\}/g
 
-export function normalizeFormatString(text: MappedText): MappedText {
-  const withoutMargin = replaceMatches(text, marginPattern, () => emptyMappedText)
+export function normalizeFormatPlaceholders(text: MappedText): MappedText {
+  const withoutMargin = replaceInMappedText(text, marginPattern, () => emptyMappedText)
   const withBraceFields = escapedBracesPattern.test(text.text)
-    ? replaceMatches(withoutMargin, escapedBraceOrField, unescapeBraces)
-    : replaceMatches(withoutMargin, braceFieldPattern, toPlaceholder)
-  return replaceMatches(withBraceFields, printfFieldPattern, match =>
-    match.text === '%n' ? computedText('\n', findMappedSpan(match)!) : toPlaceholder(match),
+    ? replaceInMappedText(withoutMargin, escapedBraceOrField, unescapeBraces)
+    : replaceInMappedText(withoutMargin, braceFieldPattern, toCqlPlaceholder)
+  return replaceInMappedText(withBraceFields, printfFieldPattern, match =>
+    match.text === '%n' ? createComputedMappedText('\n', findMappedSpan(match)!) : toCqlPlaceholder(match),
   )
 }
 
 function unescapeBraces(match: MappedText): MappedText {
-  if (match.text === '{{') return sliceMapped(match, 1)
-  if (match.text === '}}') return sliceMapped(match, 0, 1)
-  return match.text.startsWith('$') ? match : toPlaceholder(match)
+  if (match.text === '{{') return sliceMappedText(match, 1)
+  if (match.text === '}}') return sliceMappedText(match, 0, 1)
+  return match.text.startsWith('$') ? match : toCqlPlaceholder(match)
 }
 
 const replaceCallPattern = /\breplace\w{0,9}\(\s{0,40}(?:[\w.]{1,60},\s{0,40})?["'/]([^"'/\n]{2,60})["'/]/gi
 const maxMarkers = 50
 
 /** Finds the search strings of a file's `replace` calls, such as `DC_NAME` in `template.replace("DC_NAME", dc)`. */
-export function findReplacedMarkers(source: string): readonly string[] {
+export function findReplaceCallSearchStrings(source: string): readonly string[] {
   const markers = new Set(Array.from(source.matchAll(replaceCallPattern), match => match[1]!))
   return [...markers].filter(marker => /[A-Za-z]{2}/.test(marker) && !/\s/.test(marker)).slice(0, maxMarkers)
 }
 
-export function replaceMarkers(text: MappedText, markers: readonly string[]): MappedText {
+export function replaceFormatMarkers(text: MappedText, markers: readonly string[]): MappedText {
   return markers.reduce((result, marker) => {
     const parts: MappedText[] = []
     let offset = 0
@@ -78,9 +78,9 @@ export function replaceMarkers(text: MappedText, markers: readonly string[]): Ma
       // A marker is a whole word, and not the name inside a placeholder.
       const isInWord = /^\w/.test(marker) && /[\w$]$|\$\{$/.test(result.text.slice(Math.max(0, start - 2), start))
       if (isInWord || (/\w$/.test(marker) && /\w/.test(result.text.charAt(end)))) continue
-      parts.push(sliceMapped(result, offset, start), toPlaceholder(sliceMapped(result, start, end)))
+      parts.push(sliceMappedText(result, offset, start), toCqlPlaceholder(sliceMappedText(result, start, end)))
       offset = end
     }
-    return concatMapped([...parts, sliceMapped(result, offset)])
+    return concatMappedText([...parts, sliceMappedText(result, offset)])
   }, text)
 }

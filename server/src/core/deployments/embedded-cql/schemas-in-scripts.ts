@@ -3,7 +3,7 @@
  * that location would.
  */
 import { memoize } from '../../cache/memoize.ts'
-import { findMappedSpan, type MappedText, toRenderedFile, wholeFileText } from '../../source/mapped-text.ts'
+import { findMappedSpan, type MappedText, mapWholeFile, toRenderedFile } from '../../source/mapped-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
@@ -20,10 +20,10 @@ export function toSchemaFiles(texts: readonly MappedText[], path: string): reado
 }
 
 const extractSchemas: (file: SourceFile) => readonly RenderedFile[] = memoize(file =>
-  file.text.includes('cqlsh') ? toSchemaFiles(findCqlInShell(wholeFileText(file)), file.path) : [],
+  file.text.includes('cqlsh') ? toSchemaFiles(findCqlInShell(mapWholeFile(file)), file.path) : [],
 )
 
-export function readScriptDeployments({ byPath }: DeploymentSources): readonly Deployment[] {
+export function readShellSchemaDeployments({ byPath }: DeploymentSources): readonly Deployment[] {
   return [...byPath.values()].flatMap(file => {
     const schemas = /\.(?:sh|bash)$/i.test(file.path) ? extractSchemas(file) : []
     if (schemas.length === 0) return []

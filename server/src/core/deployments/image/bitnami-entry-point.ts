@@ -2,10 +2,10 @@
  * Simulates the entrypoint of the Bitnami image. It has its own variables and defaults, quotes the values that it
  * writes, and does not modify a cassandra.yaml that is mounted in its configuration folder.
  */
-import { concatMapped, defaultText, type MappedText } from '../../source/mapped-text.ts'
+import { concatMappedText, createDefaultMappedText, type MappedText } from '../../source/mapped-text.ts'
 import type { Container } from './container.ts'
 import { findNonEmptyVariable, getContainerAddress, getSelfSeed } from './container-variables.ts'
-import { type EditedFile, type LineSubstitution, substituteLines } from './line-substitution.ts'
+import { type EntrypointEditedFile, type LineSubstitution, substituteLines } from './line-substitution.ts'
 
 /** Settings that are commented out in the image's cassandra.yaml and that the entrypoint writes. */
 const commentedSettings = ['data_file_directories', 'commitlog_directory', 'hints_directory', 'cdc_raw_directory']
@@ -14,7 +14,7 @@ const dataFolder = '/bitnami/cassandra/data'
 /** Builds the Bitnami image's cassandra.yaml, of which only the uncommented settings are known. */
 export function buildBitnamiYaml(defaultYaml: MappedText, { image }: Container): MappedText {
   const lines = [...commentedSettings, 'saved_caches_directory'].map(name => `# ${name}:\n`)
-  return concatMapped([defaultYaml, defaultText(lines.join(''), image.span)])
+  return concatMappedText([defaultYaml, createDefaultMappedText(lines.join(''), image.span)])
 }
 
 interface Setting {
@@ -24,7 +24,7 @@ interface Setting {
   readonly isUnquoted?: boolean
 }
 
-export function writeBitnamiYaml(container: Container, yaml: EditedFile): void {
+export function writeBitnamiYaml(container: Container, yaml: EntrypointEditedFile): void {
   for (const setting of listSettings(container)) writeSetting(yaml, setting)
   // User-defined settings are written last.
   for (const [variable, { value }] of container.variables) {
@@ -34,7 +34,7 @@ export function writeBitnamiYaml(container: Container, yaml: EditedFile): void {
 }
 
 function listSettings(container: Container): readonly Setting[] {
-  const imageDefault = (text: string) => defaultText(text, container.image.span)
+  const imageDefault = (text: string) => createDefaultMappedText(text, container.image.span)
   const setting = (name: string, variable: string, defaultValue: MappedText | string): Setting => {
     const fromFile = container.variables.has(`${variable}_FILE`)
     const value = fromFile ? imageDefault(`\${${variable}_FILE}`) : findNonEmptyVariable(container, variable)
@@ -90,7 +90,7 @@ const classLinePattern = /(?<![^\n])(?<kept>(?<key>auth\w+):)[^\n]*(?:\n[ \t]+cl
 const propertyLinePattern = /(?<![^\n])(?:#[ \t]*)?(?<kept>(?<key>\w+)=)[^\n]*/g
 const script: LineSubstitution['script'] = { isSlashDelimited: false, isQuoted: true }
 
-function writeSetting(yaml: EditedFile, { name, value, variable = name, isUnquoted = false }: Setting): void {
+function writeSetting(yaml: EntrypointEditedFile, { name, value, variable = name, isUnquoted = false }: Setting): void {
   substituteLines(yaml, {
     variable,
     value,
@@ -103,7 +103,7 @@ function writeSetting(yaml: EditedFile, { name, value, variable = name, isUnquot
   })
 }
 
-export function writeBitnamiRackdc(container: Container, rackdc: EditedFile): void {
+export function writeBitnamiRackdc(container: Container, rackdc: EntrypointEditedFile): void {
   const writeProperty = (key: string, variable: string, value: MappedText) =>
     substituteLines(rackdc, {
       variable,
@@ -115,7 +115,7 @@ export function writeBitnamiRackdc(container: Container, rackdc: EditedFile): vo
       format: 'properties',
       script,
     })
-  const imageDefault = (text: string) => defaultText(text, container.image.span)
+  const imageDefault = (text: string) => createDefaultMappedText(text, container.image.span)
   writeProperty(
     'dc',
     'CASSANDRA_DATACENTER',

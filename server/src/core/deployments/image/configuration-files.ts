@@ -3,16 +3,16 @@
  * mounts that cover them.
  */
 
-import { parseVersion } from '../../catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { getDefaultYamlFiles } from '../../catalog/default-config-files.ts'
 import { latestStableSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import {
-  computedText,
-  concatMapped,
-  defaultText,
+  concatMappedText,
+  createComputedMappedText,
+  createDefaultMappedText,
   emptyMappedText,
   type MappedText,
-  wholeFileText,
+  mapWholeFile,
 } from '../../source/mapped-text.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
@@ -60,34 +60,37 @@ function findInMount(mount: ContainerMount, path: string): ContainerFile | undef
 }
 
 /** Returns the text of a configuration file before the entrypoint edits it. */
-export function getInitialText(containerFile: ContainerFile | 'image' | undefined, imageText: MappedText): MappedText {
+export function getTextBeforeEntrypoint(
+  containerFile: ContainerFile | 'image' | undefined,
+  imageText: MappedText,
+): MappedText {
   if (containerFile === 'image') return imageText
   if (!containerFile) return emptyMappedText
   return containerFile.file
-    ? wholeFileText(containerFile.file)
-    : createUnknownFile(baseName(containerFile.path), containerFile.mount.span)
+    ? mapWholeFile(containerFile.file)
+    : createUnknownFileText(baseName(containerFile.path), containerFile.mount.span)
 }
 
 /**
  * Creates a stand-in for an unavailable file. Every value that an entrypoint may write is unknown, as is the rest of
  * the file.
  */
-export function createUnknownFile(name: string, span: Span): MappedText {
+export function createUnknownFileText(name: string, span: Span): MappedText {
   return name.endsWith('.yaml')
     ? createUnknownYaml('a cassandra.yaml that is not here', span)
-    : computedText('dc=${datacenter}\nrack=${rack}\n', span)
+    : createComputedMappedText('dc=${datacenter}\nrack=${rack}\n', span)
 }
 
 /**
  * Returns the cassandra.yaml of an image. If the version is unknown, only the settings common to all versions are
  * known.
  */
-export function getImageYaml({ image }: Container, version: string | undefined): MappedText {
-  const series = version === undefined ? undefined : parseVersion(version)?.series
-  if (series) return defaultText(getDefaultYamlFiles(series).usual, image.span)
+export function getImageCassandraYaml({ image }: Container, version: string | undefined): MappedText {
+  const series = version === undefined ? undefined : parseCassandraVersion(version)?.series
+  if (series) return createDefaultMappedText(getDefaultYamlFiles(series).usual, image.span)
   const common = getCommonSettings(latestStableSeries)
-  return concatMapped([
-    defaultText(common, image.span),
+  return concatMappedText([
+    createDefaultMappedText(common, image.span),
     createUnknownYaml('the cassandra.yaml of the image', image.span, common),
   ])
 }
@@ -117,5 +120,5 @@ function createUnknownYaml(description: string, span: Span, knownText = ''): Map
     : 'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n' +
       `    parameters:\n      - seeds: "\${seeds of ${description}}"\n`
   const broadcastLines = knownText.includes('# broadcast') ? '' : '# broadcast_address:\n# broadcast_rpc_address:\n'
-  return defaultText(`${lines.join('')}${seeds}${broadcastLines}{% include "${description}" %}\n`, span)
+  return createDefaultMappedText(`${lines.join('')}${seeds}${broadcastLines}{% include "${description}" %}\n`, span)
 }

@@ -1,12 +1,12 @@
 /** Reads the variables of a container as its entrypoint sees them. */
-import { computedText, type MappedText } from '../../source/mapped-text.ts'
+import { createComputedMappedText, type MappedText } from '../../source/mapped-text.ts'
 import type { Container } from './container.ts'
 
 /** Returns the value of a variable, a placeholder if an unreadable source may set it, or undefined if it is not set. */
 export function findContainerVariable(container: Container, name: string): MappedText | undefined {
   const variable = container.variables.get(name)
   if (variable) return variable.value
-  return container.mayHaveMoreVariables ? computedText(`\${${name}}`, container.declaration) : undefined
+  return container.mayHaveMoreVariables ? createComputedMappedText(`\${${name}}`, container.declaration) : undefined
 }
 
 /** Reads a variable like `${NAME:-…}`, where an empty value counts as unset. */
@@ -16,10 +16,10 @@ export function findNonEmptyVariable(container: Container, name: string): Mapped
 }
 
 export function getContainerAddress({ address, declaration }: Container): MappedText {
-  return address ?? computedText('${address of the container}', declaration)
+  return address ?? createComputedMappedText('${address of the container}', declaration)
 }
 
 /** Returns the seed entry for a node that is its own seed. */
 export function getSelfSeed({ address, uniqueName, declaration }: Container): MappedText {
-  return address ?? computedText(uniqueName, declaration)
+  return address ?? createComputedMappedText(uniqueName, declaration)
 }

@@ -6,7 +6,7 @@ import type { MappedText } from '../../source/mapped-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
-import type { DeploymentFault, SettingsLocation } from '../deployment.ts'
+import type { DeploymentFault, SettingInsertionTarget } from '../deployment.ts'
 
 export interface ContainerVariable {
   /** Unknown parts appear as placeholders: `${NAME}`. */
@@ -66,7 +66,7 @@ export interface CassandraContainer {
   readonly version?: Located<string>
   /** The image's handling of variables is unknown, so each variable is assumed to do what its name suggests. */
   readonly isAssumed: boolean
-  readonly settingsLocation: SettingsLocation
+  readonly settingsLocation: SettingInsertionTarget
   readonly cassandraYaml?: RenderedFile
   readonly rackdc?: RenderedFile
   readonly topology?: SourceFile

@@ -40,7 +40,7 @@ const alternativesByImage: { readonly [image in 'official' | 'bitnami']: Alterna
  * Reports each ignored variable, unless the correct variable is also set or the container's command reads the variable
  * itself.
  */
-export function findIgnoredVariables(
+export function findIgnoredImageVariables(
   container: Container,
   entryPoint: CassandraImage['entryPoint'],
 ): readonly DeploymentFault[] {

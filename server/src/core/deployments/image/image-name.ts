@@ -1,5 +1,5 @@
 /** Identifies Cassandra images by name: which entrypoint an image has, and which version its tag implies. */
-import { isVersionSeries, parseVersion } from '../../catalog/cassandra-version.ts'
+import { isVersionSeries, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { Located } from '../../source/span.ts'
 
@@ -27,7 +27,7 @@ export function isScyllaImage(image: string): boolean {
 /**
  * The words of an image's name other than `cassandra`, without registry and tag: `nginx` for `acme/nginx-cassandra:1`.
  */
-export function listExtraWords(image: string): readonly string[] {
+export function listExtraImageNameWords(image: string): readonly string[] {
   const name = stripTag(image)
   const lastPart = name.slice(maskVariables(name).lastIndexOf('/') + 1).toLowerCase()
   return (lastPart.match(/[a-z]+/g) ?? []).filter(word => word !== 'cassandra')
@@ -89,6 +89,6 @@ function parseTagVersion(tag: string): string | undefined {
   if (!match) return undefined
   const [, major, minor, patch] = match
   const series = minor === undefined ? seriesByMajor[major!] : `${major}.${minor}`
-  if (series === undefined || !(isVersionSeries(series) || parseVersion(series))) return undefined
+  if (series === undefined || !(isVersionSeries(series) || parseCassandraVersion(series))) return undefined
   return patch === undefined ? series : `${series}.${patch}`
 }

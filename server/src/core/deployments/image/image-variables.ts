@@ -48,5 +48,5 @@ export function listImageVariables(entryPoint: CassandraImage['entryPoint']): re
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-export const getSettingsWithVariables = (entryPoint: CassandraImage['entryPoint']): ReadonlySet<string> =>
+export const getSettingsWithImageVariables = (entryPoint: CassandraImage['entryPoint']): ReadonlySet<string> =>
   new Set(listImageVariables(entryPoint).map(({ target }) => (target === 'seeds' ? 'seed_provider' : target)))

@@ -2,10 +2,10 @@
  * Simulates docker-entrypoint.sh of the official image. It uses sed to write variables, unquoted, into cassandra.yaml
  * and cassandra-rackdc.properties, on every line that starts with the setting's name.
  */
-import { defaultText, emptyMappedText, type MappedText } from '../../source/mapped-text.ts'
+import { createDefaultMappedText, emptyMappedText, type MappedText } from '../../source/mapped-text.ts'
 import type { Container } from './container.ts'
 import { findContainerVariable, findNonEmptyVariable, getContainerAddress, getSelfSeed } from './container-variables.ts'
-import { type EditedFile, type LineSubstitution, substituteLines } from './line-substitution.ts'
+import { type EntrypointEditedFile, type LineSubstitution, substituteLines } from './line-substitution.ts'
 
 const seedsLinePattern = /(?<kept>- seeds:)[^\n]*/g
 const settingLinePattern = /(?<![^\n])(# )?(?<kept>(?<key>\w+):)[^\n]*/g
@@ -22,12 +22,20 @@ const writtenSettings = [
   'start_rpc',
 ]
 
-export function runOfficialEntryPoint(container: Container, yaml: EditedFile, rackdc: EditedFile): void {
+export function runOfficialEntryPoint(
+  container: Container,
+  yaml: EntrypointEditedFile,
+  rackdc: EntrypointEditedFile,
+): void {
   writeValues(container, resolveVariables(container), yaml, rackdc)
 }
 
 /** Writes only the variables that are set, without the official image's defaults. */
-export function writeExplicitVariables(container: Container, yaml: EditedFile, rackdc: EditedFile): void {
+export function writeExplicitImageVariables(
+  container: Container,
+  yaml: EntrypointEditedFile,
+  rackdc: EntrypointEditedFile,
+): void {
   const explicit = [...container.variables].map(
     ([name, { value }]) => [name, value.text === 'auto' ? emptyMappedText : value] as const,
   )
@@ -37,8 +45,8 @@ export function writeExplicitVariables(container: Container, yaml: EditedFile, r
 function writeValues(
   container: Container,
   values: ReadonlyMap<string, MappedText>,
-  yaml: EditedFile,
-  rackdc: EditedFile,
+  yaml: EntrypointEditedFile,
+  rackdc: EntrypointEditedFile,
 ): void {
   const createSubstitution = (
     variable: string,
@@ -91,11 +99,14 @@ function resolveVariables(container: Container): ReadonlyMap<string, MappedText>
   const broadcast = resolveAuto(read('CASSANDRA_BROADCAST_ADDRESS') ?? listen)
   const hasLinkName = (container.variables.get('CASSANDRA_NAME')?.value.text ?? '') !== ''
   const getDefaultSeeds = () => {
-    if (hasLinkName) return defaultText('cassandra', container.image.span)
+    if (hasLinkName) return createDefaultMappedText('cassandra', container.image.span)
     return broadcast === containerAddress ? getSelfSeed(container) : broadcast
   }
   const values = new Map<string, MappedText>([
-    ['CASSANDRA_RPC_ADDRESS', read('CASSANDRA_RPC_ADDRESS') ?? defaultText('0.0.0.0', container.image.span)],
+    [
+      'CASSANDRA_RPC_ADDRESS',
+      read('CASSANDRA_RPC_ADDRESS') ?? createDefaultMappedText('0.0.0.0', container.image.span),
+    ],
     ['CASSANDRA_LISTEN_ADDRESS', listen],
     ['CASSANDRA_BROADCAST_ADDRESS', broadcast],
     ['CASSANDRA_BROADCAST_RPC_ADDRESS', readNonEmpty('CASSANDRA_BROADCAST_RPC_ADDRESS') ?? broadcast],

@@ -3,13 +3,13 @@
  * variables that the official entrypoint would need for the same result.
  */
 import {
-  computedText,
-  concatMapped,
-  defaultText,
+  concatMappedText,
+  createComputedMappedText,
+  createDefaultMappedText,
   emptyMappedText,
   findMappedSpan,
   type MappedText,
-  sliceMapped,
+  sliceMappedText,
 } from '../../source/mapped-text.ts'
 import type { Container, ContainerVariable } from './container.ts'
 
@@ -21,7 +21,7 @@ const snitchVariable = 'CASSANDRA_ENDPOINT_SNITCH'
  * Translates Google's sample image: it uses the pod's address, and setting both datacenter and rack also selects the
  * snitch.
  */
-export function translateGoogleSample(container: Container): Container {
+export function translateGoogleSampleImage(container: Container): Container {
   const variables: Variables = new Map(container.variables)
   for (const name of ['LISTEN_ADDRESS', 'BROADCAST_ADDRESS', 'BROADCAST_RPC_ADDRESS'])
     variables.delete(`CASSANDRA_${name}`)
@@ -30,7 +30,7 @@ export function translateGoogleSample(container: Container): Container {
 }
 
 /** Translates an unknown image. If a datacenter or rack is set, the image is assumed to apply it. */
-export function translateUnknownImage(container: Container): Container {
+export function translateUnknownImageVariables(container: Container): Container {
   const variables: Variables = new Map(container.variables)
   const datacenter = variables.get('CASSANDRA_DC') ?? variables.get('CASSANDRA_DATACENTER')
   if (datacenter) variables.set('CASSANDRA_DC', datacenter)
@@ -50,10 +50,13 @@ export function maskLoopbackAddresses(yaml: MappedText, { declaration }: Contain
   let offset = 0
   for (const { 0: match, index, groups } of yaml.text.matchAll(loopbackLinePattern)) {
     const end = index + groups!.key!.length
-    parts.push(sliceMapped(yaml, offset, end), computedText(' "${as the image writes it}"', declaration))
+    parts.push(
+      sliceMappedText(yaml, offset, end),
+      createComputedMappedText(' "${as the image writes it}"', declaration),
+    )
     offset = index + match.length
   }
-  return concatMapped([...parts, sliceMapped(yaml, offset)])
+  return concatMappedText([...parts, sliceMappedText(yaml, offset)])
 }
 
 function isSet(variables: Variables, name: string): boolean {
@@ -61,18 +64,21 @@ function isSet(variables: Variables, name: string): boolean {
 }
 
 function setGossipingSnitch({ image }: Container, variables: Variables): void {
-  variables.set(snitchVariable, { value: defaultText('GossipingPropertyFileSnitch', image.span), name: image.span })
+  variables.set(snitchVariable, {
+    value: createDefaultMappedText('GossipingPropertyFileSnitch', image.span),
+    name: image.span,
+  })
 }
 
 /**
  * Returns assignments for the variables that size the heap and add JVM flags. The start script sees them before any of
  * its own lines.
  */
-export function renderJvmVariables({ variables }: Container): readonly MappedText[] {
+export function renderJvmEnvAssignments({ variables }: Container): readonly MappedText[] {
   return ['MAX_HEAP_SIZE', 'HEAP_NEWSIZE', 'JVM_OPTS', 'JVM_EXTRA_OPTS', 'LOCAL_JMX'].flatMap(name => {
     const value = variables.get(name)?.value ?? emptyMappedText
     const span = findMappedSpan(value)
     if (!span || /["\\`\n]/.test(value.text)) return []
-    return [defaultText(`${name}="`, span), value, defaultText('"\n', span)]
+    return [createDefaultMappedText(`${name}="`, span), value, createDefaultMappedText('"\n', span)]
   })
 }

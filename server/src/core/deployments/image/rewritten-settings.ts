@@ -1,6 +1,11 @@
 /** Marks cassandra.yaml settings as unknown when a script modifies them in a way that cannot be analyzed. */
 import { getLatestSettingName } from '../../catalog/settings-catalog.ts'
-import { concatMapped, defaultText, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
+import {
+  concatMappedText,
+  createDefaultMappedText,
+  type MappedText,
+  sliceMappedText,
+} from '../../source/mapped-text.ts'
 import type { Span } from '../../source/span.ts'
 
 /**
@@ -9,7 +14,8 @@ import type { Span } from '../../source/span.ts'
  */
 export function markSettingsUnknown(yaml: MappedText, names: ReadonlySet<string>, span: Span): MappedText {
   if (names.size === 0) return yaml
-  const createUnknownLine = (name: string) => defaultText(`${name}: \${${name} as a script writes it}\n`, span)
+  const createUnknownLine = (name: string) =>
+    createDefaultMappedText(`${name}: \${${name} as a script writes it}\n`, span)
   const parts: MappedText[] = []
   const missing = new Set(names)
   let offset = 0
@@ -18,11 +24,11 @@ export function markSettingsUnknown(yaml: MappedText, names: ReadonlySet<string>
     /(?<![^\n])([\w-]+):[^\n]*\n?(?:(?:[ \t#-][^\n]*)?\n)*/g,
   )) {
     if (!names.has(getLatestSettingName(name!))) continue
-    parts.push(sliceMapped(yaml, offset, index), createUnknownLine(name!))
+    parts.push(sliceMappedText(yaml, offset, index), createUnknownLine(name!))
     missing.delete(getLatestSettingName(name!))
     offset = index + match.length
   }
-  const rest = sliceMapped(yaml, offset)
-  const finalNewline = rest.text === '' || rest.text.endsWith('\n') ? [] : [defaultText('\n', span)]
-  return concatMapped([...parts, rest, ...finalNewline, ...[...missing].map(createUnknownLine)])
+  const rest = sliceMappedText(yaml, offset)
+  const finalNewline = rest.text === '' || rest.text.endsWith('\n') ? [] : [createDefaultMappedText('\n', span)]
+  return concatMappedText([...parts, rest, ...finalNewline, ...[...missing].map(createUnknownLine)])
 }

@@ -2,14 +2,20 @@
  * Simulates how GNU sed interprets a value that a script pastes into `s/…/VALUE/`. `&` and `\1` expand to the matched
  * text, and a slash ends the value early.
  */
-import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
+import {
+  concatMappedText,
+  createComputedMappedText,
+  findMappedSpan,
+  type MappedText,
+  sliceMappedText,
+} from '../../source/mapped-text.ts'
 
 /**
  * The expanded value. `stops` means that sed rejects the script; `unknown` covers case conversion and numeric escapes.
  */
 export type SedReplacement = MappedText | 'stops' | 'unknown'
 
-export interface SedScript {
+export interface SedScriptSyntax {
   /** The script uses slashes as delimiters. */
   readonly isSlashDelimited: boolean
   /** The script has a quote after the value. */
@@ -19,7 +25,11 @@ export interface SedScript {
 const namedCharacters: Readonly<Record<string, string>> = { n: '\n', t: '\t', a: '\x07', f: '\f', v: '\v', r: '\r' }
 
 /** Expands a replacement. `groups` holds the whole match, followed by its capture groups. */
-export function expandSedReplacement(value: MappedText, groups: readonly string[], script: SedScript): SedReplacement {
+export function expandSedReplacement(
+  value: MappedText,
+  groups: readonly string[],
+  script: SedScriptSyntax,
+): SedReplacement {
   const { text } = value
   const parts: MappedText[] = []
   let offset = 0
@@ -27,17 +37,17 @@ export function expandSedReplacement(value: MappedText, groups: readonly string[
     if (token === '/' && !script.isSlashDelimited) continue
     // After a slash, sed expects flags or a comment. No real value consists of flags.
     if (token === '/' && /^[gIi]*\s*#/.test(text.slice(index + 1)))
-      return concatMapped([...parts, sliceMapped(value, offset, index)])
+      return concatMappedText([...parts, sliceMappedText(value, offset, index)])
     const replacement = expandToken(token, groups, script.isQuoted)
     if (replacement === 'stops' || replacement === 'unknown') return replacement
     const end = index + token.length
     parts.push(
-      sliceMapped(value, offset, index),
-      computedText(replacement.text, findMappedSpan(sliceMapped(value, index, end))!),
+      sliceMappedText(value, offset, index),
+      createComputedMappedText(replacement.text, findMappedSpan(sliceMappedText(value, index, end))!),
     )
     offset = end
   }
-  return concatMapped([...parts, sliceMapped(value, offset)])
+  return concatMappedText([...parts, sliceMappedText(value, offset)])
 }
 
 function expandToken(token: string, groups: readonly string[], isQuoted: boolean) {

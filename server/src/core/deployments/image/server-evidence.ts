@@ -4,7 +4,7 @@
  * decide.
  */
 import type { Container } from './container.ts'
-import { listExtraWords } from './image-name.ts'
+import { listExtraImageNameWords } from './image-name.ts'
 
 const toWordSet = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/))
 
@@ -28,9 +28,9 @@ const clusterVariablePattern = /^(?:CASSANDRA_(?:SEEDS?|CLUSTER_NAME|DC|RACK)|SE
 const clientVariablePattern = /^CASSANDRA_(?:HOSTS?|CONTACT_?POINTS?|URL|URI|KEYSPACE)$/
 const serverFolderPattern = /^\/(?:etc|var\/lib|opt|bitnami|opt\/bitnami)\/cassandra(?:\/|$)|^\/cassandra[_-]data$/
 
-export function runsApplication(container: Container): boolean {
+export function runsNonCassandraApplication(container: Container): boolean {
   const { image, uniqueName, ports = [], mounts, isSeed } = container
-  const words = listExtraWords(image.value)
+  const words = listExtraImageNameWords(image.value)
   const hasVariable = (pattern: RegExp) => [...container.variables.keys()].some(name => pattern.test(name))
   const startsServer = [...(container.entryPoint ?? []), ...(container.command ?? [])].some(({ text }) =>
     /(?:^|[ /])cassandra -f/.test(text),

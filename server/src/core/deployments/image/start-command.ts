@@ -2,15 +2,15 @@
  * Determines what a container runs: the image's entrypoint, which writes the configuration; Cassandra directly, with
  * unmodified files; or a program that is not a server.
  */
-import { isSince, parseVersion } from '../../catalog/cassandra-version.ts'
-import { findMappedSpan, type MappedText, wholeFileText } from '../../source/mapped-text.ts'
+import { isSince, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
+import { findMappedSpan, type MappedText, mapWholeFile } from '../../source/mapped-text.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'
 import { findContainerFile } from './configuration-files.ts'
 import type { Container } from './container.ts'
 
-export type StartCommand =
+export type ContainerStartCommand =
   /**
    * `missingScript` is set if the entrypoint is called by a path that does not exist. `scripts` run before the
    * entrypoint.
@@ -45,7 +45,7 @@ export function analyzeStartCommand(
   container: Container,
   version: string | undefined,
   entryPointPattern: RegExp,
-): StartCommand {
+): ContainerStartCommand {
   const { entryPoint, command } = container
   const context: CommandContext = { container, entryPointPattern, version, scripts: [] }
   if (!entryPoint && !command) return { kind: 'entry-point', scripts: [] }
@@ -62,8 +62,8 @@ export function analyzeStartCommand(
 function analyzeEntryPointArgs(
   context: CommandContext,
   argv: readonly MappedText[],
-  extra: Pick<Extract<StartCommand, { kind: 'entry-point' }>, 'missingScript'>,
-): StartCommand {
+  extra: Pick<Extract<ContainerStartCommand, { kind: 'entry-point' }>, 'missingScript'>,
+): ContainerStartCommand {
   const first = argv[0]?.text
   if (first === undefined || first === 'cassandra' || first.startsWith('-'))
     return { kind: 'entry-point', ...extra, scripts: context.scripts }
@@ -72,7 +72,7 @@ function analyzeEntryPointArgs(
 
 const maxDepth = 5
 
-function analyzeArgv(context: CommandContext, argv: readonly MappedText[], depth: number): StartCommand {
+function analyzeArgv(context: CommandContext, argv: readonly MappedText[], depth: number): ContainerStartCommand {
   const { container, entryPointPattern, scripts } = context
   const [first, ...args] = argv
   const span = (first && findMappedSpan(first)) ?? container.declaration
@@ -86,7 +86,7 @@ function analyzeArgv(context: CommandContext, argv: readonly MappedText[], depth
     return analyzeArgv(context, unwrapCommand(program, args), depth + 1)
   if (shellPattern.test(program)) return analyzeShell(context, args, depth + 1)
   const script = findScript(container, first.text)
-  if (script) return analyzeScript(context, wholeFileText(script), script, depth + 1)
+  if (script) return analyzeScript(context, mapWholeFile(script), script, depth + 1)
   // `wait-for-it.sh db:9042 -- docker-entrypoint.sh cassandra -f`
   const programIndex = args.findIndex(({ text }) => entryPointPattern.test(baseName(text)) || text === 'cassandra')
   return programIndex < 0 ? { kind: 'unknown', span } : analyzeArgv(context, args.slice(programIndex), depth + 1)
@@ -99,13 +99,13 @@ function unwrapCommand(program: string, argv: readonly MappedText[]): readonly M
 }
 
 /** Analyzes `bash -c TEXT` and `bash SCRIPT`. */
-function analyzeShell(context: CommandContext, argv: readonly MappedText[], depth: number): StartCommand {
+function analyzeShell(context: CommandContext, argv: readonly MappedText[], depth: number): ContainerStartCommand {
   const option = argv.findIndex(({ text }) => /^-\w*c$/.test(text))
   const text = option < 0 ? undefined : argv[option + 1]
   if (text) return analyzeScript(context, text, undefined, depth)
   const path = argv.find(word => !/^[-+]/.test(word.text))
   const script = path && findScript(context.container, path.text)
-  if (script) return analyzeScript(context, wholeFileText(script), script, depth)
+  if (script) return analyzeScript(context, mapWholeFile(script), script, depth)
   return { kind: 'unknown', span: (path && findMappedSpan(path)) ?? context.container.declaration }
 }
 
@@ -125,12 +125,12 @@ function analyzeScript(
   text: MappedText,
   file: SourceFile | undefined,
   depth: number,
-): StartCommand {
+): ContainerStartCommand {
   if (file) context.scripts.push(file)
   const relevantPattern = /cassandra|cqlsh|nodetool|\.sh\b|"\$@"/i
   const relevant = parseShellCommands(text).filter(({ words }) => words.some(word => relevantPattern.test(word.text)))
   const results = relevant.map(command => analyzeArgv(context, toArgv(context, command), depth))
-  const order: readonly StartCommand['kind'][] = ['entry-point', 'bypassed', 'helper']
+  const order: readonly ContainerStartCommand['kind'][] = ['entry-point', 'bypassed', 'helper']
   const best = order.flatMap(kind => results.find(result => result.kind === kind) ?? [])[0]
   return best ?? { kind: 'unknown', span: findMappedSpan(text) ?? context.container.declaration }
 }
@@ -149,7 +149,7 @@ function toArgv({ container }: CommandContext, { words }: ShellCommand): readonl
  * had a link in the root folder.
  */
 function detectMissingScript({ version }: CommandContext, { text }: MappedText, span: Span) {
-  const series = version === undefined ? undefined : parseVersion(version)?.series
+  const series = version === undefined ? undefined : parseCassandraVersion(version)?.series
   return text === '/docker-entrypoint.sh' && series && isSince(series, '4.0')
     ? { missingScript: { path: text, span } }
     : {}

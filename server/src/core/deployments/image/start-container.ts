@@ -3,35 +3,41 @@
  * cover them, and the entrypoint's edits to both.
  */
 import { defaultRackdcText } from '../../catalog/default-config-files.ts'
-import { concatMapped, defaultText, type MappedText, toRenderedFile, wholeFileText } from '../../source/mapped-text.ts'
+import {
+  concatMappedText,
+  createDefaultMappedText,
+  type MappedText,
+  mapWholeFile,
+  toRenderedFile,
+} from '../../source/mapped-text.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { trimEndChars } from '../../strings/trim.ts'
-import { findWrittenSettings } from '../../syntax/image-script.ts'
-import type { DeploymentFault, SettingsLocation } from '../deployment.ts'
+import { findSettingsWrittenByScript } from '../../syntax/image-script.ts'
+import type { DeploymentFault, SettingInsertionTarget } from '../deployment.ts'
 import { buildBitnamiYaml, writeBitnamiRackdc, writeBitnamiYaml } from './bitnami-entry-point.ts'
 import {
   type ContainerFile,
-  createUnknownFile,
+  createUnknownFileText,
   findContainerFile,
-  getImageYaml,
-  getInitialText,
+  getImageCassandraYaml,
+  getTextBeforeEntrypoint,
 } from './configuration-files.ts'
 import type { CassandraContainer, Container, ContainerStartResult } from './container.ts'
-import { findIgnoredVariables } from './ignored-variables.ts'
+import { findIgnoredImageVariables } from './ignored-variables.ts'
 import { type CassandraImage, identifyCassandraImage, isScyllaImage } from './image-name.ts'
-import { getSettingsWithVariables } from './image-variables.ts'
-import type { EditedFile } from './line-substitution.ts'
-import { runOfficialEntryPoint, writeExplicitVariables } from './official-entry-point.ts'
+import { getSettingsWithImageVariables } from './image-variables.ts'
+import type { EntrypointEditedFile } from './line-substitution.ts'
+import { runOfficialEntryPoint, writeExplicitImageVariables } from './official-entry-point.ts'
 import {
   maskLoopbackAddresses,
-  renderJvmVariables,
-  translateGoogleSample,
-  translateUnknownImage,
+  renderJvmEnvAssignments,
+  translateGoogleSampleImage,
+  translateUnknownImageVariables,
 } from './other-entry-points.ts'
 import { markSettingsUnknown } from './rewritten-settings.ts'
-import { runsApplication } from './server-evidence.ts'
-import { analyzeStartCommand, type StartCommand } from './start-command.ts'
+import { runsNonCassandraApplication } from './server-evidence.ts'
+import { analyzeStartCommand, type ContainerStartCommand } from './start-command.ts'
 
 type FileLookup = ContainerFile | 'image' | undefined
 
@@ -39,7 +45,7 @@ type FileLookup = ContainerFile | 'image' | undefined
 interface Startup {
   readonly container: Container
   readonly image: CassandraImage
-  readonly command: Exclude<StartCommand, { kind: 'helper' }>
+  readonly command: Exclude<ContainerStartCommand, { kind: 'helper' }>
   readonly yaml: FileLookup
   readonly rackdc: FileLookup
 }
@@ -51,7 +57,7 @@ export function simulateContainerStart(container: Container): ContainerStartResu
   const entryPointPattern = isBitnami ? /^(?:entrypoint|run|setup)\.sh$/ : /^docker-entrypoint(?:\.sh)?$/
   const command = analyzeStartCommand(container, image.version?.value, entryPointPattern)
   if (command.kind === 'helper') return { kind: 'no-node', reason: `runs only ${command.program}` }
-  if (image.entryPoint === 'other' && command.kind !== 'bypassed' && runsApplication(container))
+  if (image.entryPoint === 'other' && command.kind !== 'bypassed' && runsNonCassandraApplication(container))
     return { kind: 'no-node', reason: 'runs an application, although its image has "cassandra" in its name' }
   if (command.kind === 'unknown' && !looksLikeServer(container))
     return { kind: 'no-node', reason: 'starts a program that is not in the workspace' }
@@ -82,8 +88,8 @@ function renderNodeFiles(startup: Startup, findFile: (name: string) => FileLooku
   const { container, image, command } = startup
   const { path, declaration } = container
   const faults: DeploymentFault[] = []
-  const yaml: EditedFile = { text: getInitialYaml(startup), faults }
-  const rackdc: EditedFile = { text: getInitialRackdc(startup), faults }
+  const yaml: EntrypointEditedFile = { text: getInitialYaml(startup), faults }
+  const rackdc: EntrypointEditedFile = { text: getInitialRackdc(startup), faults }
   if (command.kind !== 'bypassed') runEntryPoint(startup, yaml, rackdc)
   faults.push(...findStartupFaults(startup))
   const scripts = command.kind === 'unknown' ? [] : command.scripts
@@ -115,10 +121,10 @@ function renderNodeFiles(startup: Startup, findFile: (name: string) => FileLooku
   }
 }
 
-function getSettingsLocation({ image, yaml }: Startup): SettingsLocation {
+function getSettingsLocation({ image, yaml }: Startup): SettingInsertionTarget {
   const file = getMountedFile(yaml)
   if (file) return { kind: 'file', path: listOriginFiles(file)[0]!.path }
-  const variables = getSettingsWithVariables(image.entryPoint)
+  const variables = getSettingsWithImageVariables(image.entryPoint)
   return image.entryPoint === 'bitnami'
     ? { kind: 'variable', prefix: 'CASSANDRA_CFG_YAML_', variables }
     : { kind: 'mount', variables }
@@ -132,14 +138,14 @@ function getMountedFile(lookup: FileLookup): SourceFile | undefined {
 function getInitialYaml(startup: Startup): MappedText {
   const { container, image, command, yaml } = startup
   const imageYaml = hasUnknownEntryPoint(startup)
-    ? createUnknownFile('cassandra.yaml', container.image.span)
-    : getImageYaml(container, image.version?.value)
-  const initial = getInitialText(
+    ? createUnknownFileText('cassandra.yaml', container.image.span)
+    : getImageCassandraYaml(container, image.version?.value)
+  const initial = getTextBeforeEntrypoint(
     yaml,
     image.entryPoint === 'bitnami' ? buildBitnamiYaml(imageYaml, container) : imageYaml,
   )
   const scripts = command.kind === 'unknown' ? [] : command.scripts
-  const scriptSettings = scripts.flatMap(script => [...findWrittenSettings(script.text)])
+  const scriptSettings = scripts.flatMap(script => [...findSettingsWrittenByScript(script.text)])
   const names = new Set([...scriptSettings, ...(container.rewrittenSettings?.keys() ?? [])])
   const marked = markSettingsUnknown(initial, names, container.declaration)
   return hasUnknownEntryPoint(startup) ? maskLoopbackAddresses(marked, container) : marked
@@ -148,9 +154,11 @@ function getInitialYaml(startup: Startup): MappedText {
 function getInitialRackdc(startup: Startup): MappedText {
   const { span } = startup.container.image
   const name = 'cassandra-rackdc.properties'
-  return getInitialText(
+  return getTextBeforeEntrypoint(
     startup.rackdc,
-    hasUnknownEntryPoint(startup) ? createUnknownFile(name, span) : defaultText(defaultRackdcText, span),
+    hasUnknownEntryPoint(startup)
+      ? createUnknownFileText(name, span)
+      : createDefaultMappedText(defaultRackdcText, span),
   )
 }
 
@@ -158,11 +166,13 @@ function getInitialRackdc(startup: Startup): MappedText {
 const hasUnknownEntryPoint = ({ image, command }: Startup): boolean =>
   image.entryPoint === 'other' || command.kind === 'unknown'
 
-function runEntryPoint(startup: Startup, yaml: EditedFile, rackdc: EditedFile): void {
+function runEntryPoint(startup: Startup, yaml: EntrypointEditedFile, rackdc: EntrypointEditedFile): void {
   const { container, image } = startup
   const isMounted = (lookup: FileLookup) => typeof lookup === 'object' && lookup.mount.target.startsWith('/bitnami/')
-  if (hasUnknownEntryPoint(startup)) writeExplicitVariables(translateUnknownImage(container), yaml, rackdc)
-  else if (image.entryPoint === 'google-samples') runOfficialEntryPoint(translateGoogleSample(container), yaml, rackdc)
+  if (hasUnknownEntryPoint(startup))
+    writeExplicitImageVariables(translateUnknownImageVariables(container), yaml, rackdc)
+  else if (image.entryPoint === 'google-samples')
+    runOfficialEntryPoint(translateGoogleSampleImage(container), yaml, rackdc)
   else if (image.entryPoint === 'official') runOfficialEntryPoint(container, yaml, rackdc)
   else {
     if (!isMounted(startup.yaml)) writeBitnamiYaml(container, yaml)
@@ -171,16 +181,16 @@ function runEntryPoint(startup: Startup, yaml: EditedFile, rackdc: EditedFile): 
 }
 
 function renderEnvironmentScript(container: Container, lookup: FileLookup): MappedText | undefined {
-  const variables = renderJvmVariables(container)
+  const variables = renderJvmEnvAssignments(container)
   const mounted = getMountedFile(lookup)
   if (variables.length === 0 && !mounted) return undefined
-  return concatMapped([...variables, ...(mounted ? [wholeFileText(mounted)] : [])])
+  return concatMappedText([...variables, ...(mounted ? [mapWholeFile(mounted)] : [])])
 }
 
 const officialVariablePattern = /^CASSANDRA_(?:CLUSTER_NAME|ENDPOINT_SNITCH|NUM_TOKENS|SEEDS|DC|RACK|\w+_ADDRESS)$/
 
 function findStartupFaults({ container, image, command, yaml, rackdc }: Startup): readonly DeploymentFault[] {
-  const faults = [...findIgnoredVariables(container, image.entryPoint)]
+  const faults = [...findIgnoredImageVariables(container, image.entryPoint)]
   if (image.entryPoint !== 'official' || command.kind === 'unknown') return faults
   const setVariables = [...container.variables.keys()].filter(name => officialVariablePattern.test(name))
   if (command.kind === 'bypassed') {

@@ -1,5 +1,5 @@
 /** Checks whether a value that is pasted into a file without quotes is read back as intended. */
-import { parseProperties } from '../../syntax/properties/properties.ts'
+import { parseSnitchProperties } from '../../syntax/properties/properties.ts'
 import { parseYamlDocument } from '../../syntax/yaml/yaml-document.ts'
 
 /** Returns the value that Cassandra reads from `key: VALUE`, or undefined if the value makes the file invalid. */
@@ -14,9 +14,9 @@ export function readBackFromYaml(value: string): string | undefined {
 }
 
 /** Returns the value that java.util.Properties reads from `key= VALUE`. */
-export function readBackFromProperties(value: string): string | undefined {
+export function readBackJavaPropertyValue(value: string): string | undefined {
   if (/^[\w.-]*$/.test(value)) return value
-  const { entries } = parseProperties({ path: '', text: `key= ${value}\n` }, 'rackdc')
+  const { entries } = parseSnitchProperties({ path: '', text: `key= ${value}\n` }, 'rackdc')
   return entries.length === 1 ? entries[0]!.value.trim() : undefined
 }
 
@@ -24,7 +24,7 @@ export function readBackFromProperties(value: string): string | undefined {
  * Compares a value with what is read back. Surrounding whitespace is always lost, and enclosing quotes are taken as
  * YAML syntax.
  */
-export function isReadAsIntended(value: string, actual: string | undefined): boolean {
+export function isValueReadBackAsIntended(value: string, actual: string | undefined): boolean {
   if (actual === undefined) return false
   const intended = value.trim()
   return actual === intended || actual === /^(["'])(.*)\1$/.exec(intended)?.[2]

@@ -1,21 +1,21 @@
 /** Reads the CassandraDatacenter resources of cass-operator, and reproduces the validation of its webhook. */
-import { parseVersion } from '../../catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Located, Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
-import { parseImplicitSettings } from './implicit-settings.ts'
-import { mergeMappings } from './merge-mappings.ts'
+import { parseImplicitSettingsYaml } from './implicit-settings.ts'
+import { mergeYamlMappings } from './merge-mappings.ts'
 import type { KubernetesObject } from './objects.ts'
 import type { OperatorDatacenter } from './operator-datacenter.ts'
-import { readJvmOptionLines } from './option-lines.ts'
+import { readOperatorJvmOptionLines } from './option-lines.ts'
 import {
-  findField,
-  findMappingField,
-  readBooleanField,
-  readCountField,
-  readListField,
-  readStringField,
+  findManifestField,
+  findManifestMapping,
+  readKubernetesListField,
+  readManifestBoolean,
+  readManifestCount,
+  readManifestString,
 } from './resource-fields.ts'
 
 const newBuilderAnnotation = 'cassandra.datastax.com/use-new-config-builder'
@@ -23,31 +23,31 @@ const newBuilderAnnotation = 'cassandra.datastax.com/use-new-config-builder'
 /** Reads a datacenter. Returns undefined if the resource does not specify its size and cluster name. */
 export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDatacenter | undefined {
   const { root, name, namespace, file } = object
-  const spec = findMappingField(root, 'spec')
-  const clusterName = readStringField(spec, 'clusterName')
-  const size = readCountField(spec, 'size')
+  const spec = findManifestMapping(root, 'spec')
+  const clusterName = readManifestString(spec, 'clusterName')
+  const size = readManifestCount(spec, 'size')
   if (!clusterName || size === undefined || size === 'unknown') return undefined
-  const config = findMappingField(spec, 'config')
-  const hasSecret = readStringField(spec, 'configSecret') !== undefined
-  const serverVersion = readStringField(spec, 'serverVersion')
+  const config = findManifestMapping(spec, 'config')
+  const hasSecret = readManifestString(spec, 'configSecret') !== undefined
+  const serverVersion = readManifestString(spec, 'serverVersion')
   const rejected = hasSecret || !serverVersion ? [] : findRejectedSections(config, serverVersion)
   return {
     file,
     objectName: name,
     namespace,
     clusterName,
-    datacenterName: readStringField(spec, 'datacenterName') ?? name,
+    datacenterName: readManifestString(spec, 'datacenterName') ?? name,
     size,
-    racks: readRackNames(spec),
+    racks: readOperatorRackNames(spec),
     serverVersion,
-    hasNewBuilder: readStringField(root, 'metadata', 'annotations', newBuilderAnnotation)?.value === 'true',
-    isStopped: readBooleanField(spec, 'stopped') === true,
-    settings: hasSecret ? undefined : addNodePortSettings(findMappingField(config, 'cassandra-yaml'), spec),
+    hasNewBuilder: readManifestString(root, 'metadata', 'annotations', newBuilderAnnotation)?.value === 'true',
+    isStopped: readManifestBoolean(spec, 'stopped') === true,
+    settings: hasSecret ? undefined : addNodePortSettings(findManifestMapping(config, 'cassandra-yaml'), spec),
     settingsField: 'spec.config.cassandra-yaml',
-    incompleteKeys: findIncompleteSettings(object, findField(config, 'cassandra-yaml')),
-    options: hasSecret ? [] : readJvmOptionLines(removeRejected(config, rejected)),
-    hasAdditionalSeeds: readListField(spec, 'additionalSeeds').length > 0,
-    isExposed: isExposedOnHosts(spec),
+    incompleteKeys: findHalfTypedSettingKeys(object, findManifestField(config, 'cassandra-yaml')),
+    options: hasSecret ? [] : readOperatorJvmOptionLines(removeRejected(config, rejected)),
+    hasAdditionalSeeds: readKubernetesListField(spec, 'additionalSeeds').length > 0,
+    isExposed: usesHostNetworkOrNodePort(spec),
     computedTokenPods: 0,
     faults: rejected,
   }
@@ -57,7 +57,7 @@ export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDa
  * Finds half-typed keys in a settings block. Until it has a colon, the first key of a block parses as the block's
  * value.
  */
-export function findIncompleteSettings(
+export function findHalfTypedSettingKeys(
   { incompleteKeys, file }: KubernetesObject,
   value: YamlNode | undefined,
 ): readonly Span[] {
@@ -76,15 +76,15 @@ export function findIncompleteSettings(
   return [...incompleteKeys.filter(isSetting), ...(value?.kind === 'scalar' ? [value.span] : [])]
 }
 
-export function isExposedOnHosts(spec: YamlMapping | undefined): boolean {
+export function usesHostNetworkOrNodePort(spec: YamlMapping | undefined): boolean {
   return (
-    readBooleanField(spec, 'networking', 'hostNetwork') === true ||
-    findField(spec, 'networking', 'nodePort') !== undefined
+    readManifestBoolean(spec, 'networking', 'hostNetwork') === true ||
+    findManifestField(spec, 'networking', 'nodePort') !== undefined
   )
 }
 
-export function readRackNames(spec: YamlMapping | undefined): readonly Located<string>[] {
-  return readListField(spec, 'racks').flatMap(rack => readStringField(rack, 'name') ?? [])
+export function readOperatorRackNames(spec: YamlMapping | undefined): readonly Located<string>[] {
+  return readKubernetesListField(spec, 'racks').flatMap(rack => readManifestString(rack, 'name') ?? [])
 }
 
 /** Adds the node ports to the settings. If both specify a port, the operator turns the two values into a list. */
@@ -96,22 +96,22 @@ export function addNodePortSettings(settings: YamlMapping | undefined, spec: Yam
     if (!port || !entry.value) return entry
     return { ...entry, value: { kind: 'sequence', items: [port, entry.value], flow: false, span: entry.value.span } }
   })
-  return mergeMappings(ports, { ...settings, entries: combined }, () => true)
+  return mergeYamlMappings(ports, { ...settings, entries: combined }, () => true)
 }
 
 function getPortSettings(spec: YamlMapping | undefined): YamlMapping {
-  const ports = findMappingField(spec, 'networking', 'nodePort')
+  const ports = findManifestMapping(spec, 'networking', 'nodePort')
   const pairs = [
     ['nativeSSL', 'native_transport_port_ssl', 'native', 'native_transport_port'],
     ['internodeSSL', 'ssl_storage_port', 'internode', 'storage_port'],
   ] as const
   const lines = pairs.flatMap(([tlsField, tlsSetting, plainField, setting]) => {
-    const [port, name] = findField(ports, tlsField)
-      ? ([readStringField(ports, tlsField), tlsSetting] as const)
-      : ([readStringField(ports, plainField), setting] as const)
+    const [port, name] = findManifestField(ports, tlsField)
+      ? ([readManifestString(ports, tlsField), tlsSetting] as const)
+      : ([readManifestString(ports, plainField), setting] as const)
     return port && port.value !== '0' ? [`${name}: ${port.value}\n`] : []
   })
-  return parseImplicitSettings(lines.join(''))
+  return parseImplicitSettingsYaml(lines.join(''))
 }
 
 /**
@@ -119,7 +119,7 @@ function getPortSettings(spec: YamlMapping | undefined): YamlMapping {
  * versions.
  */
 function* listInvalidSections(version: string): Generator<{ readonly section: string; readonly alternative?: string }> {
-  const isOldest = parseVersion(version)?.series === allVersionSeries[0]
+  const isOldest = parseCassandraVersion(version)?.series === allVersionSeries[0]
   yield isOldest
     ? { section: 'jvm-server-options', alternative: 'jvm-options' }
     : { section: 'jvm-options', alternative: 'jvm-server-options' }
@@ -142,7 +142,7 @@ function removeRejected(
 }
 
 /** Reports a datacenter with fewer nodes than racks. The operator then stops without creating any node. */
-export function findSizeFaults({ size, racks }: OperatorDatacenter): readonly DeploymentFault[] {
+export function findDatacenterSizeFaults({ size, racks }: OperatorDatacenter): readonly DeploymentFault[] {
   return size.value < racks.length
     ? [{ kind: 'fewer-nodes-than-racks', span: size.span, nodes: size.value, racks: racks.length }]
     : []

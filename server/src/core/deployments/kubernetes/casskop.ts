@@ -9,12 +9,18 @@ import type { Located, Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, Deployment, DeploymentFault } from '../deployment.ts'
 import { mapWithinNodeLimit } from '../node-limit.ts'
-import { parseImplicitSettings, trackImplicitSettings } from './implicit-settings.ts'
-import { isGoZeroValue, mergeMappings } from './merge-mappings.ts'
+import { parseImplicitSettingsYaml, trackImplicitSettings } from './implicit-settings.ts'
+import { isGoZeroValue, mergeYamlMappings } from './merge-mappings.ts'
 import type { KubernetesObject } from './objects.ts'
 import { renderJvmOptionFiles, renderRackdcFile } from './option-files.ts'
-import { readJvmOptionLines } from './option-lines.ts'
-import { findField, findMappingField, readCountField, readListField, readStringField } from './resource-fields.ts'
+import { readOperatorJvmOptionLines } from './option-lines.ts'
+import {
+  findManifestField,
+  findManifestMapping,
+  readKubernetesListField,
+  readManifestCount,
+  readManifestString,
+} from './resource-fields.ts'
 import { printYamlEntries } from './yaml-printer.ts'
 
 interface Rack {
@@ -42,8 +48,8 @@ export function readCasskopDeployment(object: KubernetesObject): Deployment | un
   const clusters = object.kind === 'MultiCasskop' ? readMultiCluster(object) : readCluster(object, object.root)
   const [first] = clusters
   if (!first) return undefined
-  const explicitSeeds = readListField(object.root, 'spec', 'base', 'status', 'seedlist').flatMap(
-    item => readStringField(item) ?? [],
+  const explicitSeeds = readKubernetesListField(object.root, 'spec', 'base', 'status', 'seedlist').flatMap(
+    item => readManifestString(item) ?? [],
   )
   const seeds = explicitSeeds.length > 0 ? explicitSeeds.map(({ value }) => value) : clusters.flatMap(listSeeds)
   const racks = clusters.flatMap(cluster => cluster.racks.map(rack => ({ cluster, rack })))
@@ -64,23 +70,23 @@ export function readCasskopDeployment(object: KubernetesObject): Deployment | un
 
 /** Reads the specification for each Kubernetes cluster: its override merged over the base. */
 function readMultiCluster(object: KubernetesObject): readonly Cluster[] {
-  const base = findMappingField(object.root, 'spec', 'base')
-  const contexts = findMappingField(object.root, 'spec', 'override')?.entries ?? []
+  const base = findManifestMapping(object.root, 'spec', 'base')
+  const contexts = findManifestMapping(object.root, 'spec', 'override')?.entries ?? []
   return contexts.flatMap(({ value }) =>
     base && value?.kind === 'mapping'
       ? readCluster(
           object,
-          mergeMappings(base, value, node => !isGoZeroValue(node)),
+          mergeYamlMappings(base, value, node => !isGoZeroValue(node)),
         )
       : [],
   )
 }
 
 function readCluster(object: KubernetesObject, root: YamlMapping): readonly Cluster[] {
-  const spec = findMappingField(root, 'spec')
-  const name = readStringField(root, 'metadata', 'name') ?? object.name
+  const spec = findManifestMapping(root, 'spec')
+  const name = readManifestString(root, 'metadata', 'name') ?? object.name
   if (!spec) return []
-  const namespace = readStringField(root, 'metadata', 'namespace')?.value ?? object.namespace
+  const namespace = readManifestString(root, 'metadata', 'namespace')?.value ?? object.namespace
   return [
     { path: joinPath(object.file.path, namespace ?? ''), name, namespace, spec, racks: readRacks(spec, name.span) },
   ]
@@ -88,27 +94,27 @@ function readCluster(object: KubernetesObject, root: YamlMapping): readonly Clus
 
 function readRacks(spec: YamlMapping, span: Span): readonly Rack[] {
   const defaultName = (value: string) => ({ value, span })
-  const datacenters: readonly (YamlNode | undefined)[] = readListField(spec, 'topology', 'dc')
+  const datacenters: readonly (YamlNode | undefined)[] = readKubernetesListField(spec, 'topology', 'dc')
   return (datacenters.length > 0 ? datacenters : [undefined]).flatMap(datacenter => {
-    const racks: readonly (YamlNode | undefined)[] = readListField(datacenter, 'rack')
+    const racks: readonly (YamlNode | undefined)[] = readKubernetesListField(datacenter, 'rack')
     const nodesPerRack =
-      (racks.length > 0 && readCountField(datacenter, 'nodesPerRacks')) || readCountField(spec, 'nodesPerRacks')
+      (racks.length > 0 && readManifestCount(datacenter, 'nodesPerRacks')) || readManifestCount(spec, 'nodesPerRacks')
     if (nodesPerRack === 'unknown') return []
     return (racks.length > 0 ? racks : [undefined]).map(rack => ({
-      datacenter: readStringField(datacenter, 'name') ?? defaultName('dc1'),
-      rack: readStringField(rack, 'name') ?? defaultName('rack1'),
+      datacenter: readManifestString(datacenter, 'name') ?? defaultName('dc1'),
+      rack: readManifestString(rack, 'name') ?? defaultName('rack1'),
       nodeCount: Math.min(nodesPerRack?.value ?? 1, maxNodesPerRack),
       rackCount: Math.max(1, racks.length),
       config: overlay(
-        overlay(findMappingField(spec, 'config'), findMappingField(datacenter, 'config')),
-        findMappingField(rack, 'config'),
+        overlay(findManifestMapping(spec, 'config'), findManifestMapping(datacenter, 'config')),
+        findManifestMapping(rack, 'config'),
       ),
     }))
   })
 }
 
 function overlay(base: YamlMapping | undefined, override: YamlMapping | undefined): YamlMapping | undefined {
-  return base && override ? mergeMappings(base, override, () => true) : (override ?? base)
+  return base && override ? mergeYamlMappings(base, override, () => true) : (override ?? base)
 }
 
 const getPodName = ({ name }: Cluster, { datacenter, rack }: Rack, ordinal: number): string =>
@@ -136,9 +142,10 @@ function listSeeds(cluster: Cluster): readonly string[] {
 
 function buildRackNodes(cluster: Cluster, rack: Rack, seeds: readonly string[]): readonly DeployedNode[] {
   const { name, spec } = cluster
-  const version = readStringField(spec, 'serverVersion') ?? parseTagVersion(readStringField(spec, 'cassandraImage'))
+  const version =
+    readManifestString(spec, 'serverVersion') ?? parseTagVersion(readManifestString(spec, 'cassandraImage'))
   const yaml = renderCassandraYaml(cluster, rack, seeds)
-  const options = renderJvmOptionFiles(readJvmOptionLines(rack.config), name.span)
+  const options = renderJvmOptionFiles(readOperatorJvmOptionLines(rack.config), name.span)
   const script = options.find(({ path }) => path === 'cassandra-env.sh')
   return Array.from({ length: rack.nodeCount }, (_, ordinal) => {
     const pod = getPodName(cluster, rack, ordinal)
@@ -180,8 +187,8 @@ const defaultTimeouts =
 /** Renders cassandra.yaml. Any further settings from the config builder or from scripts in a ConfigMap are unknown. */
 function renderCassandraYaml({ name, spec }: Cluster, { config }: Rack, seeds: readonly string[]): RenderedFile {
   const builder = createRenderedFileBuilder()
-  const span = findField(spec, 'cassandraImage')?.span ?? name.span
-  const settings = overlay(parseImplicitSettings(defaultTimeouts), findMappingField(config, 'cassandra-yaml'))!
+  const span = findManifestField(spec, 'cassandraImage')?.span ?? name.span
+  const settings = overlay(parseImplicitSettingsYaml(defaultTimeouts), findManifestMapping(config, 'cassandra-yaml'))!
   const operatorSettings = new Set(['cluster_name', 'seed_provider', 'listen_address', 'broadcast_rpc_address'])
   builder.appendDefault("{% include 'what the builder has' %}\n", span)
   printYamlEntries(trackImplicitSettings(builder, span), {

@@ -6,8 +6,8 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlEntry, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { type KubernetesObject, type Manifest, parseManifest } from './objects.ts'
-import { findMappingField, readStringField } from './resource-fields.ts'
+import { type KubernetesManifest, type KubernetesObject, parseKubernetesManifest } from './objects.ts'
+import { findManifestMapping, readManifestString } from './resource-fields.ts'
 
 export interface ConfigMapEntry {
   readonly key: Span
@@ -26,7 +26,7 @@ export type ConfigMaps = ReadonlyMap<string, KubernetesObject>
 /** Finds the ConfigMaps that an object refers to. Only documents that contain a referenced name are parsed. */
 export function resolveConfigMaps(
   referrer: KubernetesObject,
-  manifests: readonly Manifest[],
+  manifests: readonly KubernetesManifest[],
   generated: readonly KubernetesObject[],
 ): ConfigMaps {
   const names = new Set(listReferencedNames(referrer.root))
@@ -34,7 +34,7 @@ export function resolveConfigMaps(
     [...names].flatMap((name): [string, KubernetesObject][] => {
       const fromManifests = manifests
         .filter(({ kind, file, part }) => kind !== 'Service' && file.text.slice(part.start, part.end).includes(name))
-        .flatMap(parseManifest)
+        .flatMap(parseKubernetesManifest)
       const candidates = [...fromManifests, ...generated].filter(
         object => object.kind === 'ConfigMap' && object.name.value === name && isVisible(object, referrer),
       )
@@ -50,7 +50,7 @@ function listReferencedNames(node: YamlNode | undefined, depth = 0): readonly st
   if (depth > maxDepth || !node || node.kind === 'scalar') return []
   if (node.kind === 'sequence') return node.items.flatMap(item => listReferencedNames(item, depth + 1))
   return node.entries.flatMap(({ key, value }) => {
-    const name = referenceKeys.has(key.text) ? readStringField(value, 'name') : undefined
+    const name = referenceKeys.has(key.text) ? readManifestString(value, 'name') : undefined
     return name ? [name.value] : listReferencedNames(value, depth + 1)
   })
 }
@@ -76,7 +76,7 @@ function countSharedParts(a: string, b: string): number {
 
 /** Returns the `data` entries of a ConfigMap. */
 export const getConfigMapData = memoize((object: KubernetesObject): ConfigMap => {
-  const entries = findMappingField(object.root, 'data')?.entries ?? []
+  const entries = findManifestMapping(object.root, 'data')?.entries ?? []
   return new Map(entries.flatMap(entry => (entry.value?.kind === 'scalar' ? [[entry.key.text, toEntry(entry)]] : [])))
 })
 

@@ -2,15 +2,15 @@
  * Renders the files that cass-operator pods start with. The operator's config builder merges the resource's settings
  * over the image's, and sets the values that only it can know.
  */
-import { isSince, parseVersion } from '../../catalog/cassandra-version.ts'
+import { isSince, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { getDefaultYamlFiles } from '../../catalog/default-config-files.ts'
 import { latestStableSeries } from '../../catalog/versions/version-series.ts'
 import { createRenderedFileBuilder, type RenderedFile, type RenderedFileBuilder } from '../../source/rendered-file.ts'
 import { getSpanText, type Located } from '../../source/span.ts'
 import { resolveImplicitType } from '../../syntax/yaml/snake-yaml.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { parseImplicitSettings, trackImplicitSettings } from './implicit-settings.ts'
-import { isGoZeroValue, mergeMappings } from './merge-mappings.ts'
+import { parseImplicitSettingsYaml, trackImplicitSettings } from './implicit-settings.ts'
+import { isGoZeroValue, mergeYamlMappings } from './merge-mappings.ts'
 import { getSeedServices, type OperatorDatacenter } from './operator-datacenter.ts'
 import { printYamlEntries } from './yaml-printer.ts'
 
@@ -25,7 +25,7 @@ const overwrittenSettings = new Set([
 const seedProvider = 'org.apache.cassandra.locator.K8SeedProvider'
 
 /** Checks whether the builder replaces a setting of the resource with its own value. */
-export function isOverwrittenByBuilder(name: string, settings: YamlMapping): boolean {
+export function isOverwrittenByConfigBuilder(name: string, settings: YamlMapping): boolean {
   return overwrittenSettings.has(name) || (name === 'endpoint_snitch' && !findYamlEntry(settings, 'node_proximity'))
 }
 
@@ -34,12 +34,12 @@ export function isOverwrittenByBuilder(name: string, settings: YamlMapping): boo
  * are unknown.
  */
 export function startsFromImageConfig({ serverVersion, hasNewBuilder }: OperatorDatacenter): boolean {
-  const version = serverVersion && parseVersion(serverVersion.value)
+  const version = serverVersion && parseCassandraVersion(serverVersion.value)
   return hasNewBuilder || (version !== undefined && isSince(version.series, '4.1'))
 }
 
 /** Renders the cassandra.yaml for a datacenter. It is the same for every pod, except for its path. */
-export function renderDatacenterYaml(datacenter: OperatorDatacenter): RenderedFile {
+export function renderOperatorCassandraYaml(datacenter: OperatorDatacenter): RenderedFile {
   const { objectName, serverVersion, clusterName } = datacenter
   const builder = createRenderedFileBuilder()
   const origin = serverVersion?.span ?? objectName.span
@@ -47,7 +47,7 @@ export function renderDatacenterYaml(datacenter: OperatorDatacenter): RenderedFi
   const settings = mergeWithDefaults(datacenter)
   // The older builder keeps an explicitly set snitch.
   const isReplaced = (name: string) =>
-    isOverwrittenByBuilder(name, settings) && (name !== 'endpoint_snitch' || startsFromImageConfig(datacenter))
+    isOverwrittenByConfigBuilder(name, settings) && (name !== 'endpoint_snitch' || startsFromImageConfig(datacenter))
   if (!startsFromImageConfig(datacenter) || !datacenter.settings)
     builder.appendDefault("{% include 'what the builder has' %}\n", origin)
   printYamlEntries(output, {
@@ -79,14 +79,14 @@ const oldBuilderPorts = 'storage_port: 7000\nnative_transport_port: 9042\n'
 
 function mergeWithDefaults(datacenter: OperatorDatacenter): YamlMapping {
   const { serverVersion, settings } = datacenter
-  const series = (serverVersion && parseVersion(serverVersion.value)?.series) ?? latestStableSeries
+  const series = (serverVersion && parseCassandraVersion(serverVersion.value)?.series) ?? latestStableSeries
   const defaults = getDefaultYamlFiles(series)
   // A secret may set anything.
-  if (!settings) return parseImplicitSettings('')
-  const base = parseImplicitSettings(
+  if (!settings) return parseImplicitSettingsYaml('')
+  const base = parseImplicitSettingsYaml(
     startsFromImageConfig(datacenter) ? (defaults.latest ?? defaults.usual) : oldBuilderPorts,
   )
-  return mergeMappings(base, settings, overridesDefault)
+  return mergeYamlMappings(base, settings, overridesDefault)
 }
 
 /**

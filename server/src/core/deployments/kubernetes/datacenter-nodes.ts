@@ -1,12 +1,12 @@
 /** Builds a node, with its rendered files, for each pod of a cass-operator datacenter. */
-import { parseVersion } from '../../catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { DeployedNode, DeploymentFault } from '../deployment.ts'
-import { findSizeFaults } from './cass-operator.ts'
-import { isOverwrittenByBuilder, renderDatacenterYaml, startsFromImageConfig } from './datacenter-files.ts'
+import { findDatacenterSizeFaults } from './cass-operator.ts'
+import { isOverwrittenByConfigBuilder, renderOperatorCassandraYaml, startsFromImageConfig } from './datacenter-files.ts'
 import {
-  getAllPodsService,
+  getAllPodsServiceName,
   getSeedServices,
   listOperatorPods,
   type OperatorDatacenter,
@@ -18,17 +18,17 @@ import { renderJvmOptionFiles, renderRackdcFile } from './option-files.ts'
  * Builds the nodes of a datacenter. `listSeedHostNames` lists every host name that nodes of the cluster use to look up
  * seeds.
  */
-export function buildDatacenterNodes(
+export function buildOperatorDatacenterNodes(
   datacenter: OperatorDatacenter,
   seedNames: readonly string[],
 ): readonly DeployedNode[] {
   const { objectName, serverVersion, file, isStopped } = datacenter
   const { span } = objectName
   const folder = joinPath(file.path, datacenter.namespace ?? '')
-  const yaml = renderDatacenterYaml(datacenter)
+  const yaml = renderOperatorCassandraYaml(datacenter)
   const options = renderJvmOptionFiles(datacenter.options, span)
-  const versionField = serverVersion && parseVersion(serverVersion.value) ? { version: serverVersion } : {}
-  const faults = [...datacenter.faults, ...findSizeFaults(datacenter), ...findOverwrittenSettings(datacenter)]
+  const versionField = serverVersion && parseCassandraVersion(serverVersion.value) ? { version: serverVersion } : {}
+  const faults = [...datacenter.faults, ...findDatacenterSizeFaults(datacenter), ...findOverwrittenSettings(datacenter)]
   return listOperatorPods(datacenter).map((pod, index) => {
     const inPod = (rendered: RenderedFile): RenderedFile => ({
       ...rendered,
@@ -60,7 +60,7 @@ function listHostNames(
   { name, isSeed }: OperatorPod,
   seedNames: readonly string[],
 ): readonly string[] {
-  const podNames = [name, `${name}.${getAllPodsService(datacenter)}`]
+  const podNames = [name, `${name}.${getAllPodsServiceName(datacenter)}`]
   return isSeed ? [...podNames, ...seedNames] : podNames
 }
 
@@ -94,7 +94,7 @@ function findOverwrittenSettings(datacenter: OperatorDatacenter): readonly Deplo
   const { settings } = datacenter
   if (!settings || !startsFromImageConfig(datacenter)) return []
   return settings.entries
-    .filter(({ key }) => key.span.file.path !== '' && isOverwrittenByBuilder(key.text, settings))
+    .filter(({ key }) => key.span.file.path !== '' && isOverwrittenByConfigBuilder(key.text, settings))
     .filter(({ key, value }) => value?.kind !== 'scalar' || !matchesOperatorValue(key.text, value.text, datacenter))
     .map(({ key }) => ({ kind: 'setting-overwritten', span: key.span, setting: key.text }))
 }

@@ -4,7 +4,7 @@
  */
 import { addToGroup } from '../../collections/group-by.ts'
 
-export interface ObjectLocation {
+export interface KubernetesObjectLocation {
   /** Kind, namespace and name, which are unique in a Kubernetes cluster. */
   readonly identity: string
   readonly path: string
@@ -14,7 +14,7 @@ export interface ObjectLocation {
  * Returns a function that maps a path to the folder of its environment, or to the empty string if nothing there is
  * declared twice.
  */
-export function detectEnvironments(objects: readonly ObjectLocation[]): (path: string) => string {
+export function detectKubernetesEnvironments(objects: readonly KubernetesObjectLocation[]): (path: string) => string {
   const pathsByIdentity = new Map<string, string[]>()
   for (const { identity, path } of objects) addToGroup(pathsByIdentity, identity, path)
   const folders = new Set<string>()

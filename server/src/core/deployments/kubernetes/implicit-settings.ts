@@ -8,7 +8,7 @@ import { createSpan, type Span } from '../../source/span.ts'
 import { parseYamlDocument } from '../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 
-export function parseImplicitSettings(text: string): YamlMapping {
+export function parseImplicitSettingsYaml(text: string): YamlMapping {
   const file = { path: '', text }
   const { root } = parseYamlDocument(file)
   return root?.kind === 'mapping'

@@ -10,17 +10,22 @@ import type { YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, Deployment } from '../deployment.ts'
 import type { KubernetesObject } from './objects.ts'
 import { renderRackdcFile } from './option-files.ts'
-import { findMappingField, readCountField, readListField, readStringField } from './resource-fields.ts'
+import {
+  findManifestMapping,
+  readKubernetesListField,
+  readManifestCount,
+  readManifestString,
+} from './resource-fields.ts'
 
 const maxNodes = 1000
 
 export function readInstaclustrDeployment(object: KubernetesObject): Deployment | undefined {
   const { root, name, namespace } = object
-  const spec = findMappingField(root, 'spec')
-  const [cluster, datacenter] = [readStringField(root, 'cluster'), readStringField(root, 'datacenter')]
-  const nodeCount = readCountField(spec, 'nodes')
+  const spec = findManifestMapping(root, 'spec')
+  const [cluster, datacenter] = [readManifestString(root, 'cluster'), readManifestString(root, 'datacenter')]
+  const nodeCount = readManifestCount(spec, 'nodes')
   if (!cluster || !datacenter || nodeCount === undefined || nodeCount === 'unknown') return undefined
-  const rackNames = readListField(spec, 'racks').flatMap(rack => readStringField(rack, 'name') ?? [])
+  const rackNames = readKubernetesListField(spec, 'racks').flatMap(rack => readManifestString(rack, 'name') ?? [])
   const racks =
     rackNames.length > 0 ? rackNames.sort((a, b) => (a.value < b.value ? -1 : 1)) : [createDefaultRack(name)]
   const size = Math.min(nodeCount.value, maxNodes)
@@ -55,8 +60,8 @@ function buildNode(object: KubernetesObject, location: NodeLocation, ordinal: nu
     ...file,
     path: `${joinPath(object.file.path, object.namespace ?? '')}/${pod}/${file.path}`,
   })
-  const spec = findMappingField(object.root, 'spec')
-  const image = readStringField(spec, 'cassandraImage')
+  const spec = findManifestMapping(object.root, 'spec')
+  const image = readManifestString(spec, 'cassandraImage')
   const version = image && /cassandra-(\d+\.\d+(?:\.\d+)?)/.exec(image.value)?.[1]
   return {
     name: pod,
@@ -88,7 +93,7 @@ function renderCassandraYaml(
     ['authorizer', 'AllowAllAuthorizer'],
   ] as const
   for (const [setting, defaultValue] of settings) {
-    const explicit = readStringField(spec, 'cassandraAuth', setting)
+    const explicit = readManifestString(spec, 'cassandraAuth', setting)
     if (explicit) builder.appendComputed(`${setting}: ${explicit.value}\n`, explicit.span)
     else builder.appendDefault(`${setting}: ${defaultValue}\n`, span)
   }

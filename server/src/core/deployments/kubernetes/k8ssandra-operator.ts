@@ -2,73 +2,80 @@
  * Reads k8ssandra-operator clusters. The operator merges the cluster-wide and per-datacenter specifications, adds its
  * own defaults, and passes the result to cass-operator.
  */
-import { parseVersion } from '../../catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Located } from '../../source/span.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
-import { addNodePortSettings, findIncompleteSettings, isExposedOnHosts, readRackNames } from './cass-operator.ts'
-import { parseImplicitSettings } from './implicit-settings.ts'
+import {
+  addNodePortSettings,
+  findHalfTypedSettingKeys,
+  readOperatorRackNames,
+  usesHostNetworkOrNodePort,
+} from './cass-operator.ts'
+import { parseImplicitSettingsYaml } from './implicit-settings.ts'
 import { readK8ssandraJvmOptions } from './k8ssandra-options.ts'
-import { isGoZeroValue, mergeMappings } from './merge-mappings.ts'
+import { isGoZeroValue, mergeYamlMappings } from './merge-mappings.ts'
 import { isDnsLabel } from './object-names.ts'
 import type { KubernetesObject } from './objects.ts'
 import type { OperatorDatacenter } from './operator-datacenter.ts'
 import {
-  findField,
-  findMappingField,
-  isNullNode,
-  readBooleanField,
-  readCountField,
-  readListField,
-  readStringField,
+  findManifestField,
+  findManifestMapping,
+  isNullYamlNode,
+  readKubernetesListField,
+  readManifestBoolean,
+  readManifestCount,
+  readManifestString,
 } from './resource-fields.ts'
 
 /** Reads the datacenters in order, omitting those whose size or name is unknown. */
 export function readK8ssandraDatacenters(object: KubernetesObject): readonly OperatorDatacenter[] {
-  const cluster = findMappingField(object.root, 'spec', 'cassandra')
-  const datacenters = readListField(cluster, 'datacenters').flatMap(item => readDatacenter(object, item) ?? [])
-  return assignComputedTokens(datacenters, readListField(cluster, 'datacenters'))
+  const cluster = findManifestMapping(object.root, 'spec', 'cassandra')
+  const datacenters = readKubernetesListField(cluster, 'datacenters').flatMap(
+    item => readDatacenter(object, item) ?? [],
+  )
+  return assignComputedTokens(datacenters, readKubernetesListField(cluster, 'datacenters'))
 }
 
 function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatacenter | undefined {
   const { root, name, namespace, file } = object
-  const cluster = findMappingField(root, 'spec', 'cassandra')
-  const objectName = readStringField(item, 'metadata', 'name')
-  const size = readCountField(item, 'size')
+  const cluster = findManifestMapping(root, 'spec', 'cassandra')
+  const objectName = readManifestString(item, 'metadata', 'name')
+  const size = readManifestCount(item, 'size')
   if (!cluster || item.kind !== 'mapping' || !objectName || size === undefined || size === 'unknown') return undefined
-  const merged = mergeMappings(cluster, item, value => !isGoZeroValue(value))
-  const serverVersion = readStringField(merged, 'serverVersion')
-  const series = serverVersion && parseVersion(serverVersion.value)?.series
-  const hasPerNodeConfig = readStringField(item, 'perNodeConfigMapRef', 'name') !== undefined
+  const merged = mergeYamlMappings(cluster, item, value => !isGoZeroValue(value))
+  const serverVersion = readManifestString(merged, 'serverVersion')
+  const series = serverVersion && parseCassandraVersion(serverVersion.value)?.series
+  const hasPerNodeConfig = readManifestString(item, 'perNodeConfigMapRef', 'name') !== undefined
   const settings = addOperatorDefaults(
-    findMappingField(merged, 'config', 'cassandraYaml'),
+    findManifestMapping(merged, 'config', 'cassandraYaml'),
     series,
-    readBooleanField(root, 'spec', 'auth') !== false,
+    readManifestBoolean(root, 'spec', 'auth') !== false,
   )
   return {
     file,
     objectName,
-    namespace: readStringField(item, 'metadata', 'namespace')?.value ?? namespace,
-    clusterName: readStringField(cluster, 'clusterName') ?? name,
-    datacenterName: readStringField(item, 'datacenterName') ?? objectName,
+    namespace: readManifestString(item, 'metadata', 'namespace')?.value ?? namespace,
+    clusterName: readManifestString(cluster, 'clusterName') ?? name,
+    datacenterName: readManifestString(item, 'datacenterName') ?? objectName,
     size,
-    racks: mergeRacks(readRackNames(cluster), readRackNames(item)),
+    racks: mergeRacks(readOperatorRackNames(cluster), readOperatorRackNames(item)),
     serverVersion,
     hasNewBuilder: false,
-    isStopped: readBooleanField(item, 'stopped') === true,
+    isStopped: readManifestBoolean(item, 'stopped') === true,
     settings: hasPerNodeConfig ? undefined : addNodePortSettings(settings, merged),
     settingsField: 'spec.cassandra.config.cassandraYaml',
-    incompleteKeys: findIncompleteSettings(object, findField(merged, 'config', 'cassandraYaml')),
-    options: readK8ssandraJvmOptions(findMappingField(merged, 'config', 'jvmOptions'), series),
-    hasAdditionalSeeds: readListField(cluster, 'additionalSeeds').length > 0,
-    isExposed: isExposedOnHosts(merged),
+    incompleteKeys: findHalfTypedSettingKeys(object, findManifestField(merged, 'config', 'cassandraYaml')),
+    options: readK8ssandraJvmOptions(findManifestMapping(merged, 'config', 'jvmOptions'), series),
+    hasAdditionalSeeds: readKubernetesListField(cluster, 'additionalSeeds').length > 0,
+    isExposed: usesHostNetworkOrNodePort(merged),
     computedTokenPods: 0,
     faults: [
       ...(isDnsLabel(objectName.value) ? [] : [createRejectedName(objectName)]),
       ...findIgnoredOverrides(
-        findMappingField(cluster, 'config', 'cassandraYaml'),
-        findMappingField(item, 'config', 'cassandraYaml'),
+        findManifestMapping(cluster, 'config', 'cassandraYaml'),
+        findManifestMapping(item, 'config', 'cassandraYaml'),
       ),
     ],
   }
@@ -87,9 +94,9 @@ function findIgnoredOverrides(
 ): readonly DeploymentFault[] {
   if (!clusterSettings || !overrides || depth > maxDepth) return []
   return overrides.entries.flatMap(({ key, value }): readonly DeploymentFault[] => {
-    const base = findField(clusterSettings, key.text)
+    const base = findManifestField(clusterSettings, key.text)
     if (base?.kind === 'mapping' && value?.kind === 'mapping') return findIgnoredOverrides(base, value, depth + 1)
-    if (base?.kind !== 'scalar' || value?.kind !== 'scalar' || isNullNode(value)) return []
+    if (base?.kind !== 'scalar' || value?.kind !== 'scalar' || isNullYamlNode(value)) return []
     if (!isGoZeroValue(value) || isGoZeroValue(base)) return []
     const clusterValue = { value: base.text, span: base.span }
     return [{ kind: 'override-ignored', span: value.span, setting: key.text, clusterValue }]
@@ -115,7 +122,7 @@ function addOperatorDefaults(
   isAuthEnabled: boolean,
 ): YamlMapping {
   const isOldest = series === allVersionSeries[0]
-  const defaults = parseImplicitSettings(
+  const defaults = parseImplicitSettingsYaml(
     [
       `authenticator: ${isAuthEnabled ? 'PasswordAuthenticator' : 'AllowAllAuthenticator'}`,
       `authorizer: ${isAuthEnabled ? 'CassandraAuthorizer' : 'AllowAllAuthorizer'}`,
@@ -125,7 +132,7 @@ function addOperatorDefaults(
       '',
     ].join('\n'),
   )
-  return settings ? mergeMappings(defaults, settings, () => true) : defaults
+  return settings ? mergeYamlMappings(defaults, settings, () => true) : defaults
 }
 
 /** With at least this many tokens, nodes choose their own tokens. */
@@ -138,13 +145,13 @@ function assignComputedTokens(
   items: readonly YamlNode[],
 ): readonly OperatorDatacenter[] {
   const counts = datacenters.map(({ settings }) => {
-    const tokens = readCountField(settings, 'num_tokens')
+    const tokens = readManifestCount(settings, 'num_tokens')
     return tokens === undefined || tokens === 'unknown' ? minSelfAllocatedTokens : tokens.value
   })
   const allHaveFewTokens = datacenters.length === items.length && counts.every(count => count < minSelfAllocatedTokens)
   if (!allHaveFewTokens) return datacenters
   return datacenters.map(datacenter => {
-    const rf = readCountField(datacenter.settings, 'allocate_tokens_for_local_replication_factor')
+    const rf = readManifestCount(datacenter.settings, 'allocate_tokens_for_local_replication_factor')
     const podCount = rf === undefined || rf === 'unknown' ? defaultReplicationFactor : rf.value
     return { ...datacenter, computedTokenPods: Math.min(podCount, datacenter.size.value) }
   })

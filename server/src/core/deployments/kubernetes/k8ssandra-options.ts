@@ -4,9 +4,9 @@
  */
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { type JvmOptionLine, translateNamedOption, translateRawOption } from './option-lines.ts'
+import { type JvmOptionLine, translateOperatorJvmOption, translateRawJvmOption } from './option-lines.ts'
 import { parseKubernetesQuantity } from './quantities.ts'
-import { findField, readListField } from './resource-fields.ts'
+import { findManifestField, readKubernetesListField } from './resource-fields.ts'
 
 interface OptionMapping {
   /** The name of the option in cass-operator. */
@@ -47,13 +47,18 @@ export function readK8ssandraJvmOptions(
 ): readonly JvmOptionLine[] {
   const isOldest = series === allVersionSeries[0]
   const lines = Object.entries(filesByListField).flatMap(([name, file]) =>
-    readListField(options, name).flatMap(item => translateRawOption(file, item)),
+    readKubernetesListField(options, name).flatMap(item => translateRawJvmOption(file, item)),
   )
   for (const [name, option] of Object.entries(optionMappings)) {
     const newerFile = option.isJava11Option ? 'jvm11-server.options' : 'jvm-server.options'
-    const value = findField(options, name) ?? findLegacyValue(options, name)
+    const value = findManifestField(options, name) ?? findLegacyValue(options, name)
     lines.push(
-      ...translateNamedOption(isOldest ? 'jvm.options' : newerFile, option.name, value, toByteCount(option, value)),
+      ...translateOperatorJvmOption(
+        isOldest ? 'jvm.options' : newerFile,
+        option.name,
+        value,
+        toByteCount(option, value),
+      ),
     )
   }
   return lines
@@ -61,7 +66,7 @@ export function readK8ssandraJvmOptions(
 
 /** Returns `heapSize`, which sets both the initial and the maximum heap size unless they are set individually. */
 function findLegacyValue(options: YamlMapping | undefined, name: string): YamlNode | undefined {
-  return name.startsWith('heap_') ? findField(options, 'heapSize') : undefined
+  return name.startsWith('heap_') ? findManifestField(options, 'heapSize') : undefined
 }
 
 /** Converts a quantity to a number of bytes, which is how it reaches the JVM. */

@@ -7,13 +7,13 @@ import { memoize } from '../../cache/memoize.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
-import { readWithinNodeLimit } from '../node-limit.ts'
+import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
 import { readCasskopDeployment } from './casskop.ts'
 import { readInstaclustrDeployment } from './instaclustr.ts'
 import { applyKustomizations } from './kustomize/kustomizations.ts'
 import { readManifestDeployments } from './manifest-clusters.ts'
-import { extractManifestSchemas } from './manifest-schemas.ts'
-import { findObjectsByKind, listManifests, type Manifest } from './objects.ts'
+import { extractCqlFromManifests } from './manifest-schemas.ts'
+import { findKubernetesObjectsByKind, type KubernetesManifest, listManifests } from './objects.ts'
 import { readOperatorDeployments } from './operator-clusters.ts'
 
 const operatorKinds = new Set([
@@ -26,7 +26,7 @@ const operatorKinds = new Set([
 
 interface ManifestScan {
   /** Documents that may declare nodes. */
-  readonly manifests: readonly Manifest[]
+  readonly manifests: readonly KubernetesManifest[]
   readonly schemas: readonly RenderedFile[]
 }
 
@@ -35,7 +35,7 @@ export const scanManifestFile = memoize((file: SourceFile): ManifestScan | undef
   if (!/cassandra|cqlsh|\.cql\b/i.test(file.text)) return undefined
   const documents = listManifests(file)
   const manifests = documents.filter(({ part }) => /cassandra/i.test(file.text.slice(part.start, part.end)))
-  return documents.length === 0 ? undefined : { manifests, schemas: extractManifestSchemas(documents) }
+  return documents.length === 0 ? undefined : { manifests, schemas: extractCqlFromManifests(documents) }
 })
 
 export function readKubernetesDeployments(sources: DeploymentSources): readonly Deployment[] {
@@ -45,13 +45,13 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
     if (scan) scans.push(scan)
   }
   const manifests = scans.flatMap(scan => scan.manifests)
-  const objects = applyKustomizations(findObjectsByKind(manifests, operatorKinds), sources)
+  const objects = applyKustomizations(findKubernetesObjectsByKind(manifests, operatorKinds), sources)
   const instaclustr = objects.filter(({ kind }) => kind === 'CassandraDataCenter')
   const casskop = objects.filter(({ group }) => group.endsWith('db.orange.com'))
   return [
     ...readOperatorDeployments(objects, sources),
-    ...readWithinNodeLimit(instaclustr, readInstaclustrDeployment),
-    ...readWithinNodeLimit(casskop, readCasskopDeployment),
+    ...readDeploymentsWithinNodeLimit(instaclustr, readInstaclustrDeployment),
+    ...readDeploymentsWithinNodeLimit(casskop, readCasskopDeployment),
     ...readManifestDeployments(manifests, sources),
     ...scans.flatMap(({ schemas }) => (schemas.length > 0 ? [createSchemaDeployment(schemas)] : [])),
   ]

@@ -9,14 +9,25 @@ import { getSpanText } from '../../source/span.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
 import { mapWithinNodeLimit } from '../node-limit.ts'
 import { resolveConfigMaps } from './config-maps.ts'
-import { detectEnvironments } from './environments.ts'
+import { detectKubernetesEnvironments } from './environments.ts'
 import { generateConfigMaps } from './kustomize/config-map-generator.ts'
 import { applyKustomizations } from './kustomize/kustomizations.ts'
 import { mergeScopesBySeeds } from './linked-environments.ts'
-import { findObjectsByKind, isListKind, type KubernetesObject, listManifests, type Manifest } from './objects.ts'
+import {
+  findKubernetesObjectsByKind,
+  isKubernetesListKind,
+  type KubernetesManifest,
+  type KubernetesObject,
+  listManifests,
+} from './objects.ts'
 import { createPodNameResolver, isInternalPod } from './pod-host-names.ts'
-import { findMappingField } from './resource-fields.ts'
-import { readWorkloadPods, type WorkloadNode, type WorkloadPods, workloadKinds } from './workloads.ts'
+import { findManifestMapping } from './resource-fields.ts'
+import {
+  type KubernetesWorkloadNode,
+  type KubernetesWorkloadPods,
+  kubernetesWorkloadKinds,
+  readWorkloadPods,
+} from './workloads.ts'
 
 const serviceKinds: ReadonlySet<string> = new Set(['Service'])
 
@@ -24,13 +35,13 @@ const serviceKinds: ReadonlySet<string> = new Set(['Service'])
  * Lists the supporting documents of a file: objects that configure or expose pods, whether or not they mention
  * Cassandra.
  */
-const listSupportingManifests = memoize((file: SourceFile): readonly Manifest[] =>
-  listManifests(file).filter(({ kind }) => kind === 'ConfigMap' || kind === 'Service' || isListKind(kind)),
+const listSupportingManifests = memoize((file: SourceFile): readonly KubernetesManifest[] =>
+  listManifests(file).filter(({ kind }) => kind === 'ConfigMap' || kind === 'Service' || isKubernetesListKind(kind)),
 )
 
 /** Lists the supporting documents of all files. The list keeps its identity until one of its files is edited. */
-function collectSupportingManifests({ byPath, cache }: DeploymentSources): readonly Manifest[] {
-  const lists: (readonly Manifest[])[] = []
+function collectSupportingManifests({ byPath, cache }: DeploymentSources): readonly KubernetesManifest[] {
+  const lists: (readonly KubernetesManifest[])[] = []
   for (const file of byPath.values()) {
     const supporting = listSupportingManifests(file)
     if (supporting.length > 0) lists.push(supporting)
@@ -40,10 +51,10 @@ function collectSupportingManifests({ byPath, cache }: DeploymentSources): reado
 
 /** Builds the deployments. `cassandraManifests` are the documents that mention Cassandra. */
 export function readManifestDeployments(
-  cassandraManifests: readonly Manifest[],
+  cassandraManifests: readonly KubernetesManifest[],
   sources: DeploymentSources,
 ): readonly Deployment[] {
-  const objects = applyKustomizations(findObjectsByKind(cassandraManifests, workloadKinds), sources)
+  const objects = applyKustomizations(findKubernetesObjectsByKind(cassandraManifests, kubernetesWorkloadKinds), sources)
   if (objects.length === 0) return []
   const manifests = collectSupportingManifests(sources)
   const generated = generateConfigMaps(sources)
@@ -56,12 +67,12 @@ export function readManifestDeployments(
   const findServices = () => findCandidateServices(nodes, manifests)
   const services = sources.cache.getOrCompute('services for Cassandra', [...objects, manifests], findServices)
   const getHostNames = createPodNameResolver(nodes, services)
-  const getExposure = (pod: WorkloadNode): Exposure => ({
+  const getExposure = (pod: KubernetesWorkloadNode): Exposure => ({
     hostNames: getHostNames(pod),
     ...(isInternalPod(pod, services) ? { clientScope: 'network' } : {}),
   })
   const exposedNodes = new Map(nodes.map(pod => [pod, addExposure(pod, getExposure(pod), sources)]))
-  const getEnvironment = detectEnvironments(
+  const getEnvironment = detectKubernetesEnvironments(
     workloads.map(({ object: { kind, name, file }, workload }) => ({
       // A Deployment and a StatefulSet that run Cassandra under one name are alternatives.
       identity: `${workload.nodes.length > 0 ? 'Cassandra' : kind}/${getSpanText(name.span)}`,
@@ -88,7 +99,11 @@ export function readManifestDeployments(
 
 type Exposure = Pick<DeployedNode, 'hostNames' | 'clientScope'>
 
-function addExposure({ node, object }: WorkloadNode, exposure: Exposure, { cache }: DeploymentSources): DeployedNode {
+function addExposure(
+  { node, object }: KubernetesWorkloadNode,
+  exposure: Exposure,
+  { cache }: DeploymentSources,
+): DeployedNode {
   const key = `pod:${object.file.path}:${object.namespace ?? ''}:${node.name}`
   return cache.getOrCompute(key, [node, exposure.hostNames?.join(), exposure.clientScope], () => ({
     ...node,
@@ -101,17 +116,17 @@ function addExposure({ node, object }: WorkloadNode, exposure: Exposure, { cache
  * parsed.
  */
 function findCandidateServices(
-  nodes: readonly WorkloadNode[],
-  manifests: readonly Manifest[],
+  nodes: readonly KubernetesWorkloadNode[],
+  manifests: readonly KubernetesManifest[],
 ): readonly KubernetesObject[] {
   const templates = new Set(nodes.map(({ template }) => template))
-  const labels = [...templates].flatMap(template => findMappingField(template, 'metadata', 'labels')?.entries ?? [])
+  const labels = [...templates].flatMap(template => findManifestMapping(template, 'metadata', 'labels')?.entries ?? [])
   const labelValues = new Set(labels.flatMap(({ value }) => (value?.kind === 'scalar' ? value.text : [])))
   const candidates = manifests.filter(({ file, part }) => {
     const document = file.text.slice(part.start, part.end)
     return [...labelValues].some(label => document.includes(label))
   })
-  return findObjectsByKind(candidates, serviceKinds)
+  return findKubernetesObjectsByKind(candidates, serviceKinds)
 }
 
 function getCachedWorkload(
@@ -119,9 +134,9 @@ function getCachedWorkload(
   {
     manifests,
     generated,
-  }: { readonly manifests: readonly Manifest[]; readonly generated: readonly KubernetesObject[] },
+  }: { readonly manifests: readonly KubernetesManifest[]; readonly generated: readonly KubernetesObject[] },
   { cache }: DeploymentSources,
-): WorkloadPods {
+): KubernetesWorkloadPods {
   const key = `workload:${object.file.path}:${object.kind}/${object.name.value}`
   const findMaps = () => resolveConfigMaps(object, manifests, generated)
   const configMaps = cache.getOrCompute(`maps of ${key}`, [object, manifests, ...generated], findMaps)

@@ -8,20 +8,20 @@ import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { findCqlInArgv, findCqlInShell } from '../embedded-cql/cql-in-shell.ts'
 import { getConfigMapData } from './config-maps.ts'
-import { findObjectsByKind, type KubernetesObject, type Manifest } from './objects.ts'
-import { readListField } from './resource-fields.ts'
-import { findPodTemplate, workloadKinds } from './workloads.ts'
+import { findKubernetesObjectsByKind, type KubernetesManifest, type KubernetesObject } from './objects.ts'
+import { readKubernetesListField } from './resource-fields.ts'
+import { findPodTemplate, kubernetesWorkloadKinds } from './workloads.ts'
 
-const kindsWithSchemas: ReadonlySet<string> = new Set(['ConfigMap', ...workloadKinds])
+const kindsWithSchemas: ReadonlySet<string> = new Set(['ConfigMap', ...kubernetesWorkloadKinds])
 const statementPattern = /\b(?:create|alter|drop)\s+(?:keyspace|table|columnfamily|type|materialized|index|role)\b/i
 
 /**
  * Skips documents without a CQL statement. The rendered paths are under the declaring file, so the CQL belongs to the
  * closest cluster.
  */
-export function extractManifestSchemas(manifests: readonly Manifest[]): readonly RenderedFile[] {
+export function extractCqlFromManifests(manifests: readonly KubernetesManifest[]): readonly RenderedFile[] {
   const candidates = manifests.filter(({ file, part }) => statementPattern.test(file.text.slice(part.start, part.end)))
-  return findObjectsByKind(candidates, kindsWithSchemas).flatMap(object => {
+  return findKubernetesObjectsByKind(candidates, kindsWithSchemas).flatMap(object => {
     const texts = object.kind === 'ConfigMap' ? findCqlInData(object) : findCqlInCommands(object)
     return texts.flatMap((text, index) => {
       const span = findMappedSpan(text)
@@ -43,7 +43,7 @@ function findCqlInData(object: KubernetesObject): readonly MappedText[] {
 
 function findCqlInCommands(object: KubernetesObject): readonly MappedText[] {
   const template = findPodTemplate(object)
-  const containers = ['initContainers', 'containers'].flatMap(key => readListField(template, 'spec', key))
+  const containers = ['initContainers', 'containers'].flatMap(key => readKubernetesListField(template, 'spec', key))
   return containers.flatMap(container => [
     ...findCqlInArgv([...readArgv(container, 'command'), ...readArgv(container, 'args')]),
     ...findCqlInArgv(readArgv(container, 'lifecycle', 'postStart', 'exec', 'command')),
@@ -51,5 +51,7 @@ function findCqlInCommands(object: KubernetesObject): readonly MappedText[] {
 }
 
 function readArgv(container: YamlNode, ...path: readonly string[]): readonly MappedText[] {
-  return readListField(container, ...path).flatMap(item => (item.kind === 'scalar' ? [toMappedScalar(item)] : []))
+  return readKubernetesListField(container, ...path).flatMap(item =>
+    item.kind === 'scalar' ? [toMappedScalar(item)] : [],
+  )
 }

@@ -11,18 +11,18 @@ import {
 import { findYamlEntry, type YamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 
 /** Decides whether a value overrides the base value. `depth` is 0 for top-level keys. */
-export type OverridePredicate = (value: YamlNode | undefined, depth: number) => boolean
+export type MergeOverridePredicate = (value: YamlNode | undefined, depth: number) => boolean
 
 /** Merges mappings key by key. Any other value is replaced. */
-export function mergeMappings(
+export function mergeYamlMappings(
   base: YamlMapping,
   overlay: YamlMapping,
-  overrides: OverridePredicate,
+  overrides: MergeOverridePredicate,
   depth = 0,
 ): YamlMapping {
   const mergeEntry = (entry: YamlEntry, overlayEntry: YamlEntry): YamlEntry => {
     if (entry.value?.kind === 'mapping' && overlayEntry.value?.kind === 'mapping')
-      return { ...overlayEntry, value: mergeMappings(entry.value, overlayEntry.value, overrides, depth + 1) }
+      return { ...overlayEntry, value: mergeYamlMappings(entry.value, overlayEntry.value, overrides, depth + 1) }
     return overrides(overlayEntry.value, depth) ? overlayEntry : entry
   }
   const entries = base.entries.flatMap((entry): YamlEntry[] => {

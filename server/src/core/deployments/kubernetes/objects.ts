@@ -9,7 +9,7 @@ import { createSpan, type Located, type Span } from '../../source/span.ts'
 import { parseYamlDocument, splitYamlDocuments, type YamlDocumentRange } from '../../syntax/yaml/yaml-document.ts'
 import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { readListField, readStringField } from './resource-fields.ts'
+import { readKubernetesListField, readManifestString } from './resource-fields.ts'
 
 export interface KubernetesObject {
   readonly kind: string
@@ -24,7 +24,7 @@ export interface KubernetesObject {
 }
 
 /** One document of a file, not yet parsed. */
-export interface Manifest {
+export interface KubernetesManifest {
   readonly file: SourceFile
   readonly part: YamlDocumentRange
   /** The kind as written at the start of the document. */
@@ -35,7 +35,7 @@ const rootKindPattern = /^kind[ \t]*:[ \t]*["']?(\w+)/m
 const anyKindPattern = /["']?\bkind["']?[ \t]*:[ \t]*["']?(\w+)/
 
 /** Lists the documents of a file that declare a kind. */
-export const listManifests = memoize((file: SourceFile): readonly Manifest[] => {
+export const listManifests = memoize((file: SourceFile): readonly KubernetesManifest[] => {
   const { text } = file
   if (!/\.(?:ya?ml|json)$/i.test(file.path) || !text.includes('apiVersion')) return []
   return splitYamlDocuments(text).flatMap(part => {
@@ -46,23 +46,31 @@ export const listManifests = memoize((file: SourceFile): readonly Manifest[] => 
 })
 
 /** Parses the object in a document, or the items of a list. Returns none for a template. */
-export const parseManifest = memoize((manifest: Manifest): readonly KubernetesObject[] => {
+export const parseKubernetesManifest = memoize((manifest: KubernetesManifest): readonly KubernetesObject[] => {
   const { file, part } = manifest
   const document = file.text.slice(part.start, part.end)
   const { root, incompleteKeys } = parseWithRecovery(manifest)
   if (!root || (/\{[{%]/.test(document) && isTemplate(root, manifest))) return []
-  const items = isListKind(manifest.kind) ? readListField(root, 'items') : []
+  const items = isKubernetesListKind(manifest.kind) ? readKubernetesListField(root, 'items') : []
   return (items.length > 0 ? items : [root]).flatMap(node => readObject(node, file, incompleteKeys))
 })
 
 function readObject(root: YamlNode, file: SourceFile, incompleteKeys: readonly Span[]): KubernetesObject[] {
-  const kind = readStringField(root, 'kind')?.value
-  const name = readStringField(root, 'metadata', 'name')
+  const kind = readManifestString(root, 'kind')?.value
+  const name = readManifestString(root, 'metadata', 'name')
   if (root.kind !== 'mapping' || kind === undefined || !name) return []
-  const version = readStringField(root, 'apiVersion')?.value ?? ''
+  const version = readManifestString(root, 'apiVersion')?.value ?? ''
   const group = version.includes('/') ? version.slice(0, version.indexOf('/')) : ''
   return [
-    { kind, group, name, namespace: readStringField(root, 'metadata', 'namespace')?.value, root, file, incompleteKeys },
+    {
+      kind,
+      group,
+      name,
+      namespace: readManifestString(root, 'metadata', 'namespace')?.value,
+      root,
+      file,
+      incompleteKeys,
+    },
   ]
 }
 
@@ -73,7 +81,7 @@ const maxIncompleteKeys = 3
  * Parses a document with half-typed keys blanked out, because a key without a colon would break the rest of the
  * document.
  */
-function parseWithRecovery({ file, part: range }: Manifest): {
+function parseWithRecovery({ file, part: range }: KubernetesManifest): {
   root: YamlNode | undefined
   incompleteKeys: readonly Span[]
 } {
@@ -104,7 +112,7 @@ function findKeyWithoutColon({ kind, span }: YamlProblem, text: string): Span | 
 }
 
 /** Detects templates such as Helm's, which have expressions outside block scalars. Block scalars are data. */
-function isTemplate(root: YamlNode, { file, part }: Manifest): boolean {
+function isTemplate(root: YamlNode, { file, part }: KubernetesManifest): boolean {
   const blockScalars = listBlockScalars(root)
   const expression = /\{[{%]/g
   expression.lastIndex = part.start
@@ -137,19 +145,20 @@ function listBlockScalars(root: YamlNode): readonly YamlNode[] {
 }
 
 /** Parses the objects of the given kinds, standalone or in a list. No other document is parsed. */
-export function findObjectsByKind(
-  manifests: readonly Manifest[],
+export function findKubernetesObjectsByKind(
+  manifests: readonly KubernetesManifest[],
   kinds: ReadonlySet<string>,
 ): readonly KubernetesObject[] {
   const kindNames = [...kinds]
   return manifests
     .filter(
-      ({ kind, file }) => kinds.has(kind) || (isListKind(kind) && kindNames.some(name => file.text.includes(name))),
+      ({ kind, file }) =>
+        kinds.has(kind) || (isKubernetesListKind(kind) && kindNames.some(name => file.text.includes(name))),
     )
-    .flatMap(parseManifest)
+    .flatMap(parseKubernetesManifest)
     .filter(({ kind }) => kinds.has(kind))
 }
 
-export function isListKind(kind: string): boolean {
+export function isKubernetesListKind(kind: string): boolean {
   return kind.endsWith('List')
 }

@@ -1,15 +1,21 @@
 /** Reads the clusters that Kubernetes operators create. Datacenters that share their seeds form one cluster. */
 
 import type { SourceFile } from '../../source/source-file.ts'
-import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources, NonNode } from '../deployment.ts'
-import { mapWithinNodeLimit, readWithinNodeLimit } from '../node-limit.ts'
+import type {
+  DeployedNode,
+  Deployment,
+  DeploymentFault,
+  DeploymentSources,
+  NonCassandraService,
+} from '../deployment.ts'
+import { mapWithinNodeLimit, readDeploymentsWithinNodeLimit } from '../node-limit.ts'
 import { readCassOperatorDatacenter } from './cass-operator.ts'
-import { buildDatacenterNodes, listSeedServiceNames } from './datacenter-nodes.ts'
-import { detectEnvironments } from './environments.ts'
+import { buildOperatorDatacenterNodes, listSeedServiceNames } from './datacenter-nodes.ts'
+import { detectKubernetesEnvironments } from './environments.ts'
 import { readK8ssandraDatacenters } from './k8ssandra-operator.ts'
 import type { KubernetesObject } from './objects.ts'
-import { getClusterLabel, type OperatorDatacenter } from './operator-datacenter.ts'
-import { findMappingField, readListField, readStringField } from './resource-fields.ts'
+import { getOperatorClusterLabel, type OperatorDatacenter } from './operator-datacenter.ts'
+import { findManifestMapping, readKubernetesListField, readManifestString } from './resource-fields.ts'
 import { renderSystemKeyspaces } from './system-keyspaces.ts'
 
 interface OperatorCluster {
@@ -27,7 +33,7 @@ export function readOperatorDeployments(
   { cache }: DeploymentSources,
 ): readonly Deployment[] {
   const resources = objects.filter(({ kind, group }) => apiGroupsByKind[kind] === group)
-  const getEnvironment = detectEnvironments(
+  const getEnvironment = detectKubernetesEnvironments(
     resources.map(({ kind, namespace, name, file }) => ({
       identity: `${kind}/${namespace}/${name.value}`,
       path: file.path,
@@ -40,7 +46,9 @@ export function readOperatorDeployments(
   )
   const namesByScope = findFirstNames(clusters)
   return [
-    ...readWithinNodeLimit(clusters, cluster => createDeployment(cluster, namesByScope.get(cluster.scope), cache)),
+    ...readDeploymentsWithinNodeLimit(clusters, cluster =>
+      createDeployment(cluster, namesByScope.get(cluster.scope), cache),
+    ),
     ...otherServers.map(createNonNodeDeployment),
   ]
 }
@@ -55,14 +63,14 @@ function groupIntoClusters(
   getEnvironment: (path: string) => string,
 ): readonly OperatorCluster[] {
   const getScope = (datacenter: OperatorDatacenter) =>
-    [getEnvironment(datacenter.file.path), datacenter.namespace ?? '', getClusterLabel(datacenter)].join(':')
+    [getEnvironment(datacenter.file.path), datacenter.namespace ?? '', getOperatorClusterLabel(datacenter)].join(':')
   const byName = new Map<string, OperatorCluster>()
   const clusters: OperatorCluster[] = []
   for (const object of objects) {
     if (object.kind === 'K8ssandraCluster') {
       const datacenters = readK8ssandraDatacenters(object)
-      const otherDatacenters = readListField(object.root, 'spec', 'externalDatacenters').flatMap(
-        item => readStringField(item)?.value ?? [],
+      const otherDatacenters = readKubernetesListField(object.root, 'spec', 'externalDatacenters').flatMap(
+        item => readManifestString(item)?.value ?? [],
       )
       const [first] = datacenters
       if (first) clusters.push({ kind: 'k8ssandra', scope: getScope(first), datacenters, otherDatacenters, object })
@@ -101,7 +109,7 @@ function createDeployment(
   const getNodes = (datacenter: OperatorDatacenter) => {
     const { file, objectName, clusterName } = datacenter
     const key = `kubernetes:${file.path}:${objectName.value}:${clusterName.value}`
-    const build = () => buildDatacenterNodes(datacenter, seedNames)
+    const build = () => buildOperatorDatacenterNodes(datacenter, seedNames)
     return cache.getOrCompute(key, [objectName.span, seedNames.join()], build)
   }
   const nodes = mapWithinNodeLimit(datacenters, getNodes, built => built).flat()
@@ -123,7 +131,7 @@ function findNameCollisions(
 ): DeploymentFault[] {
   const [datacenter] = datacenters
   if (!firstName || !datacenter || firstName.value === datacenter.clusterName.value) return []
-  const sharedName = getClusterLabel(datacenter)
+  const sharedName = getOperatorClusterLabel(datacenter)
   return [{ kind: 'names-collide', span: datacenter.clusterName.span, otherName: firstName, sharedName }]
 }
 
@@ -135,14 +143,14 @@ function addFaults(nodes: readonly DeployedNode[], faults: readonly DeploymentFa
 /** Returns the server type unless it is Cassandra. DataStax servers have different settings and are not checked. */
 function findOtherServerType({ root }: KubernetesObject): string | undefined {
   const server =
-    readStringField(findMappingField(root, 'spec'), 'serverType') ??
-    readStringField(findMappingField(root, 'spec', 'cassandra'), 'serverType')
+    readManifestString(findManifestMapping(root, 'spec'), 'serverType') ??
+    readManifestString(findManifestMapping(root, 'spec', 'cassandra'), 'serverType')
   return server && server.value !== 'cassandra' ? server.value : undefined
 }
 
 function createNonNodeDeployment(object: KubernetesObject): Deployment {
   const { name, file } = object
-  const nonNode: NonNode = {
+  const nonNode: NonCassandraService = {
     name: name.value,
     span: name.span,
     reason: `runs ${findOtherServerType(object)?.toUpperCase()}`,

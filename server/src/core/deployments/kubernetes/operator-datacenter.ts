@@ -68,7 +68,7 @@ export function listOperatorPods(datacenter: OperatorDatacenter): readonly Opera
   const size = Math.min(datacenter.size.value, maxPods)
   const seedCount = size < targetSeedCount ? size : Math.max(targetSeedCount, racks.length)
   return racks.flatMap((rack, rackIndex) => {
-    const statefulSet = `${getClusterLabel(datacenter)}-${toDnsLabel(datacenter.objectName.value)}-${toDnsSubdomain(rack.value)}-sts`
+    const statefulSet = `${getOperatorClusterLabel(datacenter)}-${toDnsLabel(datacenter.objectName.value)}-${toDnsSubdomain(rack.value)}-sts`
     const rackSeedCount = computeShare(seedCount, racks.length, rackIndex)
     return Array.from({ length: computeShare(size, racks.length, rackIndex) }, (_, ordinal) => ({
       name: `${statefulSet}-${ordinal}`,
@@ -83,7 +83,7 @@ function computeShare(total: number, rackCount: number, rackIndex: number): numb
   return Math.floor(total / rackCount) + (rackIndex < total % rackCount ? 1 : 0)
 }
 
-export function getClusterLabel({ clusterName }: OperatorDatacenter): string {
+export function getOperatorClusterLabel({ clusterName }: OperatorDatacenter): string {
   return toDnsLabel(clusterName.value)
 }
 
@@ -92,11 +92,11 @@ export function getClusterLabel({ clusterName }: OperatorDatacenter): string {
  * additional seeds.
  */
 export function getSeedServices(datacenter: OperatorDatacenter): readonly [string, string] {
-  const cluster = getClusterLabel(datacenter)
+  const cluster = getOperatorClusterLabel(datacenter)
   return [`${cluster}-seed-service`, `${cluster}-${toDnsLabel(datacenter.objectName.value)}-additional-seed-service`]
 }
 
 /** Returns the service that gives each pod its own DNS name. */
-export function getAllPodsService(datacenter: OperatorDatacenter): string {
-  return `${getClusterLabel(datacenter)}-${toDnsLabel(datacenter.objectName.value)}-all-pods-service`
+export function getAllPodsServiceName(datacenter: OperatorDatacenter): string {
+  return `${getOperatorClusterLabel(datacenter)}-${toDnsLabel(datacenter.objectName.value)}-all-pods-service`
 }

@@ -5,7 +5,7 @@
 
 import type { Span } from '../../source/span.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { findField, readListField } from './resource-fields.ts'
+import { findManifestField, readKubernetesListField } from './resource-fields.ts'
 
 export interface JvmOptionLine {
   /** The target file, such as `jvm-server.options` or `cassandra-env.sh`. */
@@ -18,7 +18,7 @@ export interface JvmOptionLine {
 }
 
 /** The file for each section of a resource's `config`. */
-export const optionFilesBySection: { readonly [section: string]: string } = {
+export const jvmOptionFilesBySection: { readonly [section: string]: string } = {
   'jvm-options': 'jvm.options',
   'jvm-server-options': 'jvm-server.options',
   'jvm8-server-options': 'jvm8-server.options',
@@ -53,17 +53,20 @@ const flagsByName: { readonly [name: string]: string } = {
 const additionalOptionsField = 'additional-jvm-opts'
 
 /** Translates the sections of a `config` to option lines. */
-export function readJvmOptionLines(config: YamlMapping | undefined): readonly JvmOptionLine[] {
-  return Object.entries(optionFilesBySection).flatMap(([section, file]) => {
-    const options = findField(config, section)
+export function readOperatorJvmOptionLines(config: YamlMapping | undefined): readonly JvmOptionLine[] {
+  return Object.entries(jvmOptionFilesBySection).flatMap(([section, file]) => {
+    const options = findManifestField(config, section)
     if (options?.kind !== 'mapping') return []
-    const named = options.entries.flatMap(({ key, value }) => translateNamedOption(file, key.text, value))
-    return [...readListField(options, additionalOptionsField).flatMap(item => translateRawOption(file, item)), ...named]
+    const named = options.entries.flatMap(({ key, value }) => translateOperatorJvmOption(file, key.text, value))
+    return [
+      ...readKubernetesListField(options, additionalOptionsField).flatMap(item => translateRawJvmOption(file, item)),
+      ...named,
+    ]
   })
 }
 
 /** Translates an option by its name in a section. */
-export function translateNamedOption(
+export function translateOperatorJvmOption(
   file: string,
   name: string,
   value: YamlNode | undefined,
@@ -74,7 +77,7 @@ export function translateNamedOption(
   return [{ file, flag, computedValue: computedValue ?? unquote(value), span: value.span }]
 }
 
-export function translateRawOption(file: string, item: YamlNode): readonly JvmOptionLine[] {
+export function translateRawJvmOption(file: string, item: YamlNode): readonly JvmOptionLine[] {
   return item.kind === 'scalar' ? [{ file, flag: '', computedValue: unquote(item), span: item.span }] : []
 }
 

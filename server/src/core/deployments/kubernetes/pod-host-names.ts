@@ -7,19 +7,25 @@ import { memoize } from '../../cache/memoize.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode } from '../deployment.ts'
 import type { KubernetesObject } from './objects.ts'
-import { findField, findMappingField, readBooleanField, readListField, readStringField } from './resource-fields.ts'
-import type { WorkloadNode } from './workloads.ts'
+import {
+  findManifestField,
+  findManifestMapping,
+  readKubernetesListField,
+  readManifestBoolean,
+  readManifestString,
+} from './resource-fields.ts'
+import type { KubernetesWorkloadNode } from './workloads.ts'
 
 /**
  * Returns a function that lists a pod's host names: those that always exist, and the qualified forms that any pod uses
  * as a seed.
  */
 export function createPodNameResolver(
-  nodes: readonly WorkloadNode[],
+  nodes: readonly KubernetesWorkloadNode[],
   services: readonly KubernetesObject[],
-): (pod: WorkloadNode) => readonly string[] {
+): (pod: KubernetesWorkloadNode) => readonly string[] {
   const seeds = [...new Set(nodes.flatMap(({ node }) => listSeedHostNames(node)))]
-  const listServiceNames = memoize(({ object, service, template }: WorkloadNode): readonly string[] => {
+  const listServiceNames = memoize(({ object, service, template }: KubernetesWorkloadNode): readonly string[] => {
     const names = services
       .filter(candidate => isSameNamespace(candidate.namespace, object.namespace) && selects(candidate, template))
       .map(candidate => candidate.name.value)
@@ -36,12 +42,18 @@ export function createPodNameResolver(
 }
 
 /** Checks whether only other pods can reach a pod: it has no host port, and no service exposes it externally. */
-export function isInternalPod({ object, template }: WorkloadNode, services: readonly KubernetesObject[]): boolean {
-  const ports = readListField(template, 'spec', 'containers').flatMap(container => readListField(container, 'ports'))
+export function isInternalPod(
+  { object, template }: KubernetesWorkloadNode,
+  services: readonly KubernetesObject[],
+): boolean {
+  const ports = readKubernetesListField(template, 'spec', 'containers').flatMap(container =>
+    readKubernetesListField(container, 'ports'),
+  )
   const hasHostPort =
-    readBooleanField(template, 'spec', 'hostNetwork') === true || ports.some(port => findField(port, 'hostPort'))
+    readManifestBoolean(template, 'spec', 'hostNetwork') === true ||
+    ports.some(port => findManifestField(port, 'hostPort'))
   const published = services.filter(({ root }) =>
-    /^(?:LoadBalancer|NodePort)$/.test(readStringField(root, 'spec', 'type')?.value ?? ''),
+    /^(?:LoadBalancer|NodePort)$/.test(readManifestString(root, 'spec', 'type')?.value ?? ''),
   )
   const exposesPod = (service: KubernetesObject) =>
     isSameNamespace(service.namespace, object.namespace) && selects(service, template)
@@ -60,13 +72,13 @@ function isSameNamespace(a: string | undefined, b: string | undefined): boolean 
 }
 
 function selects(service: KubernetesObject, template: YamlNode): boolean {
-  const selector = findMappingField(service.root, 'spec', 'selector')
-  const labels = findField(template, 'metadata', 'labels')
+  const selector = findManifestMapping(service.root, 'spec', 'selector')
+  const labels = findManifestField(template, 'metadata', 'labels')
   const requiredLabels = selector?.entries ?? []
   return (
     requiredLabels.length > 0 &&
     requiredLabels.every(
-      ({ key }) => readStringField(selector, key.text)?.value === readStringField(labels, key.text)?.value,
+      ({ key }) => readManifestString(selector, key.text)?.value === readManifestString(labels, key.text)?.value,
     )
   )
 }

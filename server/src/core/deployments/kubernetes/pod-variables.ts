@@ -4,12 +4,12 @@
  */
 
 import {
-  computedText,
-  concatMapped,
-  createExpansionBudget,
+  concatMappedText,
+  createComputedMappedText,
+  createInterpolationBudget,
   findMappedSpan,
   type MappedText,
-  sliceMapped,
+  sliceMappedText,
 } from '../../source/mapped-text.ts'
 import type { Span } from '../../source/span.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
@@ -17,7 +17,12 @@ import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerVariable } from '../image/container.ts'
 import { type ConfigMap, type ConfigMaps, getConfigMapData } from './config-maps.ts'
 import type { KubernetesObject } from './objects.ts'
-import { findField, readBooleanField, readListField, readStringField } from './resource-fields.ts'
+import {
+  findManifestField,
+  readKubernetesListField,
+  readManifestBoolean,
+  readManifestString,
+} from './resource-fields.ts'
 
 export interface PodInstance {
   readonly name: string
@@ -34,14 +39,14 @@ export interface PodVariables {
 export function readPodVariables(container: YamlNode, pod: PodInstance, configMaps: ConfigMaps): PodVariables {
   const variables = new Map<string, ContainerVariable>()
   let mayHaveMoreVariables = false
-  for (const source of readListField(container, 'envFrom')) {
-    const map = findConfigMap(findField(source, 'configMapRef'), configMaps)
-    const prefix = readStringField(source, 'prefix')?.value ?? ''
+  for (const source of readKubernetesListField(container, 'envFrom')) {
+    const map = findConfigMap(findManifestField(source, 'configMapRef'), configMaps)
+    const prefix = readManifestString(source, 'prefix')?.value ?? ''
     if (!map) mayHaveMoreVariables = true
     for (const [name, { key, value }] of map ?? []) variables.set(prefix + name, { value, name: key })
   }
-  for (const item of readListField(container, 'env')) {
-    const name = readStringField(item, 'name')
+  for (const item of readKubernetesListField(container, 'env')) {
+    const name = readManifestString(item, 'name')
     const value = name && resolveVariable(item, pod, { configMaps, variables })
     if (value) variables.set(name.value, { value, name: name.span })
   }
@@ -59,31 +64,34 @@ function resolveVariable(
   pod: PodInstance,
   { configMaps, variables }: VariableSources,
 ): MappedText | undefined {
-  const literal = findField(item, 'value')
+  const literal = findManifestField(item, 'value')
   if (literal?.kind === 'scalar') return expandReferences(toMappedScalar(literal), variables)
-  const source = findField(item, 'valueFrom')
+  const source = findManifestField(item, 'valueFrom')
   if (!source) return { text: '', segments: [] }
-  const reference = findField(source, 'configMapKeyRef')
+  const reference = findManifestField(source, 'configMapKeyRef')
   const map = findConfigMap(reference, configMaps)
-  const entry = map?.get(readStringField(reference, 'key')?.value ?? '')
+  const entry = map?.get(readManifestString(reference, 'key')?.value ?? '')
   if (entry) return entry.value
-  if (map && readBooleanField(reference, 'optional') === true) return undefined
-  const path = readStringField(source, 'fieldRef', 'fieldPath')
-  return (path && resolveFieldRef(path.value, path.span, pod)) ?? computedText('${value of the machine}', source.span)
+  if (map && readManifestBoolean(reference, 'optional') === true) return undefined
+  const path = readManifestString(source, 'fieldRef', 'fieldPath')
+  return (
+    (path && resolveFieldRef(path.value, path.span, pod)) ??
+    createComputedMappedText('${value of the machine}', source.span)
+  )
 }
 
 function findConfigMap(reference: YamlNode | undefined, configMaps: ConfigMaps): ConfigMap | undefined {
-  const object = configMaps.get(readStringField(reference, 'name')?.value ?? '')
+  const object = configMaps.get(readManifestString(reference, 'name')?.value ?? '')
   return object && getConfigMapData(object)
 }
 
 /** Resolves a `fieldRef` from the manifest. Returns undefined for a value that is only known at run time. */
 function resolveFieldRef(path: string, span: Span, { name, object, template }: PodInstance): MappedText | undefined {
-  if (path === 'metadata.name') return computedText(name, span)
+  if (path === 'metadata.name') return createComputedMappedText(name, span)
   if (path === 'metadata.namespace')
-    return object.namespace === undefined ? undefined : computedText(object.namespace, span)
+    return object.namespace === undefined ? undefined : createComputedMappedText(object.namespace, span)
   const [, kind, key] = /^metadata\.(labels|annotations)\['([^']+)'\]$/.exec(path) ?? []
-  const value = kind && key ? findField(template, 'metadata', kind, key) : undefined
+  const value = kind && key ? findManifestField(template, 'metadata', kind, key) : undefined
   return value?.kind === 'scalar' ? toMappedScalar(value) : undefined
 }
 
@@ -94,17 +102,17 @@ function resolveFieldRef(path: string, span: Span, { name, object, template }: P
 function expandReferences(value: MappedText, variables: ReadonlyMap<string, ContainerVariable>): MappedText {
   if (!value.text.includes('$')) return value
   const parts: MappedText[] = []
-  const hasRoom = createExpansionBudget(value)
+  const hasRoom = createInterpolationBudget(value)
   let offset = 0
   for (const match of value.text.matchAll(/\$\$|\$\(([^()]+)\)/g)) {
     const { index, 0: reference, 1: name } = match
-    const resolved = name === undefined ? sliceMapped(value, index, index + 1) : variables.get(name)?.value
+    const resolved = name === undefined ? sliceMappedText(value, index, index + 1) : variables.get(name)?.value
     if (!resolved) continue
     parts.push(
-      sliceMapped(value, offset, index),
-      !name || hasRoom(resolved) ? resolved : computedText(`\${${name}}`, findMappedSpan(value)!),
+      sliceMappedText(value, offset, index),
+      !name || hasRoom(resolved) ? resolved : createComputedMappedText(`\${${name}}`, findMappedSpan(value)!),
     )
     offset = index + reference.length
   }
-  return concatMapped([...parts, sliceMapped(value, offset)])
+  return concatMappedText([...parts, sliceMappedText(value, offset)])
 }

@@ -8,7 +8,7 @@ import { joinPath } from '../../source/source-file.ts'
 import type { Located } from '../../source/span.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import type { DeployedNode, NonNode } from '../deployment.ts'
+import type { DeployedNode, NonCassandraService } from '../deployment.ts'
 import type { Container } from '../image/container.ts'
 import { simulateContainerStart } from '../image/start-container.ts'
 import type { ConfigMaps } from './config-maps.ts'
@@ -16,17 +16,17 @@ import { isKustomization } from './kustomize/kustomizations.ts'
 import { type KubernetesObject, listManifests } from './objects.ts'
 import { readPodMounts } from './pod-mounts.ts'
 import { type PodInstance, readPodVariables } from './pod-variables.ts'
-import { findField, readCountField, readListField, readStringField } from './resource-fields.ts'
+import { findManifestField, readKubernetesListField, readManifestCount, readManifestString } from './resource-fields.ts'
 
-export interface WorkloadPods {
-  readonly nodes: readonly WorkloadNode[]
-  readonly nonNodes: readonly NonNode[]
+export interface KubernetesWorkloadPods {
+  readonly nodes: readonly KubernetesWorkloadNode[]
+  readonly nonNodes: readonly NonCassandraService[]
   readonly usedPaths: readonly string[]
   /** The manifest does not determine the number of pods. */
   readonly mayHaveMorePods: boolean
 }
 
-export interface WorkloadNode {
+export interface KubernetesWorkloadNode {
   readonly node: DeployedNode
   readonly object: KubernetesObject
   /** The service that gives each pod its own DNS name. */
@@ -48,17 +48,17 @@ const podTemplatePaths: { readonly [kind: string]: readonly string[] } = {
   Job: ['spec', 'template'],
   CronJob: ['spec', 'jobTemplate', 'spec', 'template'],
 }
-export const workloadKinds: ReadonlySet<string> = new Set(Object.keys(podTemplatePaths))
+export const kubernetesWorkloadKinds: ReadonlySet<string> = new Set(Object.keys(podTemplatePaths))
 
 /** Returns the pod template of an object. */
 export function findPodTemplate({ root, kind }: KubernetesObject): YamlNode | undefined {
-  return findField(root, ...(podTemplatePaths[kind] ?? []))
+  return findManifestField(root, ...(podTemplatePaths[kind] ?? []))
 }
 
-export function readWorkloadPods(object: KubernetesObject, configMaps: ConfigMaps): WorkloadPods {
+export function readWorkloadPods(object: KubernetesObject, configMaps: ConfigMaps): KubernetesWorkloadPods {
   const template = findPodTemplate(object)
-  const containers = readListField(template, 'spec', 'containers')
-  const empty: WorkloadPods = { nodes: [], nonNodes: [], usedPaths: [], mayHaveMorePods: false }
+  const containers = readKubernetesListField(template, 'spec', 'containers')
+  const empty: KubernetesWorkloadPods = { nodes: [], nonNodes: [], usedPaths: [], mayHaveMorePods: false }
   if (!template) return empty
   return containers.reduce((total, container) => {
     const started = startPods(object, template, { container, configMaps })
@@ -80,13 +80,14 @@ function startPods(
   object: KubernetesObject,
   template: YamlNode,
   { container, configMaps }: ContainerSource,
-): WorkloadPods {
-  const image = readStringField(container, 'image')
-  const empty: WorkloadPods = { nodes: [], nonNodes: [], usedPaths: [], mayHaveMorePods: false }
+): KubernetesWorkloadPods {
+  const image = readManifestString(container, 'image')
+  const empty: KubernetesWorkloadPods = { nodes: [], nonNodes: [], usedPaths: [], mayHaveMorePods: false }
   if (!image) return empty
   const { names, isCertain } = listPodNames(object)
-  const service = object.kind === 'StatefulSet' ? readStringField(object.root, 'spec', 'serviceName')?.value : undefined
-  const nodes: WorkloadNode[] = []
+  const service =
+    object.kind === 'StatefulSet' ? readManifestString(object.root, 'spec', 'serviceName')?.value : undefined
+  const nodes: KubernetesWorkloadNode[] = []
   const usedPaths: string[] = []
   for (const name of names) {
     const pod: PodInstance = { name, object, template }
@@ -120,11 +121,11 @@ function isJob({ kind }: KubernetesObject): boolean {
 /** Lists the pod names. StatefulSet pods are numbered; other pods get random names, which numbers stand in for here. */
 function listPodNames({ kind, root, name }: KubernetesObject): { names: readonly string[]; isCertain: boolean } {
   if (kind === 'Pod' || isJob({ kind } as KubernetesObject)) return { names: [name.value], isCertain: true }
-  const replicas = readCountField(root, 'spec', 'replicas')
+  const replicas = readManifestCount(root, 'spec', 'replicas')
   const isKnown = kind !== 'DaemonSet' && replicas !== 'unknown'
   const count = isKnown && replicas !== undefined ? Math.min(replicas.value, maxPods) : 1
   if (kind !== 'StatefulSet' && count === 1) return { names: [name.value], isCertain: isKnown }
-  const start = readCountField(root, 'spec', 'ordinals', 'start')
+  const start = readManifestCount(root, 'spec', 'ordinals', 'start')
   const first = start === undefined || start === 'unknown' ? 0 : start.value
   return { names: Array.from({ length: count }, (_, index) => `${name.value}-${first + index}`), isCertain: isKnown }
 }
@@ -137,7 +138,7 @@ function createContainer(
   const { object, template, name } = pod
   const { variables, mayHaveMoreVariables } = readPodVariables(container, pod, configMaps)
   const readArgv = (key: string) =>
-    readListField(container, key).flatMap(item => (item.kind === 'scalar' ? [toMappedScalar(item)] : []))
+    readKubernetesListField(container, key).flatMap(item => (item.kind === 'scalar' ? [toMappedScalar(item)] : []))
   const [command, args] = [readArgv('command'), readArgv('args')]
   return {
     path: `${joinPath(object.file.path, object.namespace ?? '')}/${name}`,
@@ -146,11 +147,11 @@ function createContainer(
     image,
     variables,
     mayHaveMoreVariables,
-    ports: readListField(container, 'ports').flatMap(
-      port => Number(readStringField(port, 'containerPort')?.value) || [],
+    ports: readKubernetesListField(container, 'ports').flatMap(
+      port => Number(readManifestString(port, 'containerPort')?.value) || [],
     ),
     ...(command.length > 0 ? { entryPoint: command } : {}),
     ...(args.length > 0 ? { command: args } : {}),
-    mounts: readPodMounts(container, findField(template, 'spec') ?? template, configMaps),
+    mounts: readPodMounts(container, findManifestField(template, 'spec') ?? template, configMaps),
   }
 }

@@ -14,13 +14,13 @@ import { takeSuffixWhile } from '../../strings/trim.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { parseCassandraYaml } from '../../syntax/yaml/cassandra-yaml.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { findSettingAtOffset, type KeyPathSegment } from './key-path.ts'
+import { findSettingAtOffset, type SettingKeyPathSegment } from './key-path.ts'
 
 export interface SettingCompletionContext {
   /** The part being typed: a key, the value of the last of `keys`, or an item of that key's list. */
   readonly target: 'key' | 'value' | 'item'
   /** The parent keys. For a value or an item, also the key that it belongs to. */
-  readonly keys: readonly KeyPathSegment[]
+  readonly keys: readonly SettingKeyPathSegment[]
   /** When a key is being typed, the other keys that are already in the same block. */
   readonly siblingKeys: ReadonlySet<string>
   /** The text typed before the cursor. For a quoted value or a list, only the last part. */
@@ -113,7 +113,7 @@ function findValueContext(
 function findParsedValueKeys(
   yaml: ParsedCassandraYaml,
   { start, offset }: CursorLine,
-): readonly KeyPathSegment[] | undefined {
+): readonly SettingKeyPathSegment[] | undefined {
   const match = findSettingAtOffset(yaml, offset)
   return match?.part === 'value' && match.entry.key.span.start >= start ? match.keys : undefined
 }
@@ -122,7 +122,7 @@ function findPartialValueKeys(
   yaml: ParsedCassandraYaml,
   line: CursorLine,
   key: string,
-): readonly KeyPathSegment[] | undefined {
+): readonly SettingKeyPathSegment[] | undefined {
   const block = findEnclosingBlock(yaml, line)
   return block && [...block.parentKeys, { key, siblingClassName: block.className }]
 }
@@ -159,7 +159,7 @@ function findKeyContext(yaml: ParsedCassandraYaml, line: CursorLine): SettingCom
 
 /** The block that contains the entry on a line. */
 interface EnclosingBlock {
-  readonly parentKeys: readonly KeyPathSegment[]
+  readonly parentKeys: readonly SettingKeyPathSegment[]
   /** The keys of the block's other entries. */
   readonly siblingKeys: readonly string[]
   readonly className: string | undefined

@@ -5,7 +5,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { type CassandraVersion, isSince } from '../../catalog/cassandra-version.ts'
-import { listClassParameters, listFreeFormKeys } from '../../catalog/nested-settings-prose.ts'
+import { listClassParameters, listFreeFormSettingKeys } from '../../catalog/nested-settings-prose.ts'
 import {
   acceptsDottedKeys,
   findClassSchema,
@@ -22,9 +22,14 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
 import { findSettingCompletionContext, type SettingCompletionContext } from './completion-context.ts'
 import { describeComputedDefault } from './computed-defaults.ts'
-import { resolveYamlVersion } from './file-version.ts'
+import { resolveFileCassandraVersion } from './file-version.ts'
 import { renderSettingDocs } from './hover.ts'
-import { type BlockSchema, findBlockSchema, type KeyPathSegment, resolveKeyPath } from './key-path.ts'
+import {
+  findSettingBlockSchema,
+  resolveSettingKeyPath,
+  type SettingBlockSchema,
+  type SettingKeyPathSegment,
+} from './key-path.ts'
 import { describeSettingDefault, describeSettingType, isSecretSetting } from './setting-messages.ts'
 import { getSettingSnippet } from './snippets.ts'
 import { completeSettingValue, suggestSeedList } from './value-completion.ts'
@@ -46,16 +51,16 @@ export function getCassandraYamlCompletions(
   const cursor = findSettingCompletionContext(yaml, offset)
   if (!cursor) return []
   const { path } = yaml.file
-  const version = resolveYamlVersion(snapshot, yaml)
+  const version = resolveFileCassandraVersion(snapshot, yaml)
   if (cursor.target !== 'key') return completeSettingValue(snapshot, path, version.series, cursor)
   const dotIndex = cursor.keys.length === 0 && acceptsDottedKeys(version.series) ? cursor.prefix.lastIndexOf('.') : -1
   if (dotIndex > 0) return completeDottedKeys(cursor.prefix.slice(0, dotIndex), cursor, version)
-  const block = findBlockSchema(version.series, cursor.keys)
+  const block = findSettingBlockSchema(version.series, cursor.keys)
   if (block) return completeBlockKeys(block, { cursor, version, seeds: suggestSeedList(snapshot, path) })
   return cursor.inListItem ? completeSettingValue(snapshot, path, version.series, { ...cursor, target: 'item' }) : []
 }
 
-function completeBlockKeys(block: BlockSchema, context: KeyCompletionContext): readonly CompletionItem[] {
+function completeBlockKeys(block: SettingBlockSchema, context: KeyCompletionContext): readonly CompletionItem[] {
   if (block.kind === 'class') return completeClassKeys(block.className, context)
   const { cursor, version, seeds } = context
   return listKnownKeys(block, cursor.keys)
@@ -68,10 +73,10 @@ function completeBlockKeys(block: BlockSchema, context: KeyCompletionContext): r
 
 /** Returns the common key names for a block whose keys are not defined by a class. */
 function listKnownKeys(
-  block: Exclude<BlockSchema, { readonly kind: 'class' }>,
-  keys: readonly KeyPathSegment[],
+  block: Exclude<SettingBlockSchema, { readonly kind: 'class' }>,
+  keys: readonly SettingKeyPathSegment[],
 ): readonly string[] {
-  if (block.kind === 'map') return listFreeFormKeys(keys.map(({ key }) => key))
+  if (block.kind === 'map') return listFreeFormSettingKeys(keys.map(({ key }) => key))
   return block.ownerClass === undefined ? [] : listClassParameters(block.ownerClass)
 }
 
@@ -115,7 +120,7 @@ function completeDottedKeys(
   cursor: SettingCompletionContext,
   version: CassandraVersion,
 ): readonly CompletionItem[] {
-  const block = findBlockSchema(version.series, [{ key: parentKey, siblingClassName: undefined }])
+  const block = findSettingBlockSchema(version.series, [{ key: parentKey, siblingClassName: undefined }])
   const shape = block?.kind === 'class' ? findClassSchema(version.series, block.className) : undefined
   return Object.entries(shape?.properties ?? {}).flatMap(([name, property]) => {
     const dottedKey = `${parentKey}.${name}`
@@ -134,7 +139,7 @@ function buildBlockSnippet(
   { cursor, version, seeds }: KeyCompletionContext,
 ): string | undefined {
   const { series } = version
-  const resolved = resolveKeyPath(series, [...cursor.keys, { key: name, siblingClassName: undefined }])
+  const resolved = resolveSettingKeyPath(series, [...cursor.keys, { key: name, siblingClassName: undefined }])
   if (resolved && (isTopLevel || name === 'parameters')) {
     const snippet = getSettingSnippet(name, series, seeds)
     if (snippet !== undefined) return snippet
@@ -155,7 +160,7 @@ function createKeyItem(
   { cursor, version }: Pick<KeyCompletionContext, 'cursor' | 'version'>,
   { rank, deprecated, snippet }: KeyItemOptions,
 ): CompletionItem {
-  const keys: readonly KeyPathSegment[] = [...cursor.keys, { key: name, siblingClassName: undefined }]
+  const keys: readonly SettingKeyPathSegment[] = [...cursor.keys, { key: name, siblingClassName: undefined }]
   const documentation = getKeyDocumentation(keys, cursor, version)
   const detail = formatKeyDetail(keys, version.series)
   return {
@@ -178,7 +183,7 @@ function createKeyItem(
 const getTopLevelDocsCache = memoize((_: SettingsCatalog) => new Map<string, string | undefined>())
 
 function getKeyDocumentation(
-  keys: readonly KeyPathSegment[],
+  keys: readonly SettingKeyPathSegment[],
   cursor: SettingCompletionContext,
   version: CassandraVersion,
 ): string | undefined {
@@ -190,8 +195,8 @@ function getKeyDocumentation(
 }
 
 /** Formats the type and default of a setting, such as `duration (ms, s, m, h, d) · default: 3h`. */
-function formatKeyDetail(keys: readonly KeyPathSegment[], series: VersionSeries): string | undefined {
-  const resolved = resolveKeyPath(series, keys)
+function formatKeyDetail(keys: readonly SettingKeyPathSegment[], series: VersionSeries): string | undefined {
+  const resolved = resolveSettingKeyPath(series, keys)
   const definition = resolved?.definition
   if (!definition) return undefined
   const key = keys.at(-1)!.key

@@ -5,7 +5,7 @@ import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-export function resolveYamlVersion(snapshot: Snapshot, yaml: ParsedCassandraYaml): CassandraVersion {
+export function resolveFileCassandraVersion(snapshot: Snapshot, yaml: ParsedCassandraYaml): CassandraVersion {
   const node =
     snapshot.nodes.find(candidate => candidate.yaml === yaml) ??
     snapshot.templates.find(candidate => candidate.yaml === yaml)

@@ -5,15 +5,15 @@
 
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import {
-  findOptionDescription,
-  findParameterDescription,
-  findPathDescription,
+  findClassParameterDescription,
+  findFreeFormSettingDescription,
+  findNestedSettingDescription,
 } from '../../catalog/nested-settings-prose.ts'
 import {
   findSettingNameInSeries,
   getLatestSettingName,
   listSettingAliases,
-  type ResolvedProperty,
+  type ResolvedSettingSchema,
   rootConfigClass,
 } from '../../catalog/settings-catalog.ts'
 import { findSettingDoc } from '../../catalog/settings-prose.ts'
@@ -25,13 +25,13 @@ import { describeSettingRange } from '../../validation/cassandra-yaml/startup/st
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
 import { describeComputedDefault } from './computed-defaults.ts'
-import { resolveYamlVersion } from './file-version.ts'
+import { resolveFileCassandraVersion } from './file-version.ts'
 import {
   findSettingAtOffset,
-  type KeyPathSegment,
-  type ResolvedKey,
-  resolveKeyPath,
-  translateKeyPath,
+  type ResolvedSettingPath,
+  resolveSettingKeyPath,
+  type SettingKeyPathSegment,
+  translateSettingKeyPath,
 } from './key-path.ts'
 import { describeSettingOnNodes } from './node-values.ts'
 import { describeSettingDefault, describeSettingType, isSecretSetting } from './setting-messages.ts'
@@ -44,7 +44,7 @@ export function getCassandraYamlHover(
 ): Hover | undefined {
   const match = findSettingAtOffset(yaml, offset)
   if (!match || match.entry.key.placeholder) return undefined
-  const version = resolveYamlVersion(snapshot, yaml)
+  const version = resolveFileCassandraVersion(snapshot, yaml)
   // Other products have keys of their own, so do not tell their users that Cassandra rejects a key.
   const docs = buildSettingDocs(match.keys, version, version.stated || detectOtherProduct(yaml) === undefined)
   if (docs === undefined) return undefined
@@ -56,7 +56,10 @@ export function getCassandraYamlHover(
 }
 
 /** Renders the documentation of a setting in a version, without the values on nodes. Used for completion items. */
-export function renderSettingDocs(keys: readonly KeyPathSegment[], version: CassandraVersion): string | undefined {
+export function renderSettingDocs(
+  keys: readonly SettingKeyPathSegment[],
+  version: CassandraVersion,
+): string | undefined {
   const docs = buildSettingDocs(keys, version)
   return docs && [...docs.description, ...docs.facts, ...docs.source].join('\n\n')
 }
@@ -78,7 +81,7 @@ interface SettingDocs {
 
 /** A setting, resolved in the version series that its documentation describes. */
 interface DocumentedSetting {
-  readonly keys: readonly KeyPathSegment[]
+  readonly keys: readonly SettingKeyPathSegment[]
   readonly key: string
   readonly series: VersionSeries
   /** Every version series that has the setting. */
@@ -87,19 +90,19 @@ interface DocumentedSetting {
   readonly isSupported: boolean
   /** Whether this is a top-level setting under its own name, without dots. */
   readonly isTopLevel: boolean
-  readonly resolved: ResolvedKey
+  readonly resolved: ResolvedSettingPath
 }
 
 function buildSettingDocs(
-  keys: readonly KeyPathSegment[],
+  keys: readonly SettingKeyPathSegment[],
   version: CassandraVersion,
   isValidated = true,
 ): SettingDocs | undefined {
-  const supportedSeries = allVersionSeries.filter(candidate => resolveKeyPath(candidate, keys))
+  const supportedSeries = allVersionSeries.filter(candidate => resolveSettingKeyPath(candidate, keys))
   const isSupported = supportedSeries.includes(version.series)
   const candidateSeries = version.candidates.find(candidate => supportedSeries.includes(candidate))
   const series = isSupported ? version.series : (candidateSeries ?? supportedSeries.at(-1))
-  const resolved = series && resolveKeyPath(series, keys)
+  const resolved = series && resolveSettingKeyPath(series, keys)
   if (!series || !resolved) return undefined
   const { definition } = resolved
   const isTopLevel = keys.length === 1 && resolved.names.length === 1
@@ -121,7 +124,7 @@ function buildSettingDocs(
 }
 
 /** Lists the default, valid range, versions, other names and deprecation, in display order. */
-function listSettingFacts(setting: DocumentedSetting, found: ResolvedProperty): string[] {
+function listSettingFacts(setting: DocumentedSetting, found: ResolvedSettingSchema): string[] {
   const { key, series, supportedSeries, isSupported } = setting
   const defaultText = describeDefault(setting, found)
   const validRange = describeValidRange(setting)
@@ -140,7 +143,7 @@ function listSettingFacts(setting: DocumentedSetting, found: ResolvedProperty): 
 /** Describes the default. Where 0 or −1 means "compute at startup", describes the computed default instead. */
 function describeDefault(
   { key, isTopLevel, resolved }: DocumentedSetting,
-  found: ResolvedProperty,
+  found: ResolvedSettingSchema,
 ): string | undefined {
   const computed = isTopLevel ? describeComputedDefault(getLatestSettingName(key)) : undefined
   const staticDefault = describeSettingDefault(found, key)
@@ -157,20 +160,23 @@ function describeValidRange({ series, resolved }: DocumentedSetting): string | u
   return text?.includes('2147483647') ? undefined : text
 }
 
-function describeNameHistory({ keys, key, isTopLevel }: DocumentedSetting, found: ResolvedProperty): readonly string[] {
+function describeNameHistory(
+  { keys, key, isTopLevel }: DocumentedSetting,
+  found: ResolvedSettingSchema,
+): readonly string[] {
   if (found.renamed && found.renamed.by !== key)
     return [`Renamed to \`${found.name}\` in ${findFirstSeriesWithName(keys, found.name)}`]
   return isTopLevel ? describeOtherNames(key) : []
 }
 
 function getDescription(
-  resolved: ResolvedKey,
-  keys: readonly KeyPathSegment[],
+  resolved: ResolvedSettingPath,
+  keys: readonly SettingKeyPathSegment[],
 ): { readonly description: readonly string[]; readonly source?: string } {
   const { owner, names } = resolved
   const key = names.at(-1)!
   if (owner.kind === 'parameters') {
-    const text = owner.ownerClass === undefined ? undefined : findParameterDescription(owner.ownerClass, key)
+    const text = owner.ownerClass === undefined ? undefined : findClassParameterDescription(owner.ownerClass, key)
     const reader = owner.ownerClass === undefined ? 'the class' : `\`${owner.ownerClass}\``
     return {
       description: [text ?? `A parameter that is passed to ${reader}.`],
@@ -178,7 +184,7 @@ function getDescription(
     }
   }
   if (owner.kind === 'map') {
-    const text = findPathDescription(names)
+    const text = findFreeFormSettingDescription(names)
     return {
       description: [
         text ??
@@ -198,7 +204,7 @@ function getDescription(
       }
     return { description: [] }
   }
-  const text = findOptionDescription(owner.className, key)
+  const text = findNestedSettingDescription(owner.className, key)
   return { description: text === undefined ? [] : [text], source: `Cassandra: ${owner.className}` }
 }
 
@@ -221,23 +227,23 @@ function describeAvailability(supportedSeries: readonly VersionSeries[]): string
 }
 
 function describeUnsupportedKey(
-  keys: readonly KeyPathSegment[],
+  keys: readonly SettingKeyPathSegment[],
   series: VersionSeries,
   supportedSeries: readonly VersionSeries[],
 ): string {
-  const translatedKeys = translateKeyPath(series, keys)
+  const translatedKeys = translateSettingKeyPath(series, keys)
   const nameInSeries = translatedKeys?.map(({ key }) => key).join('.')
   const replacement = nameInSeries === undefined ? '' : ` In ${series}, it is called \`${nameInSeries}\`.`
   return `**Cassandra ${series} rejects this setting.**${replacement} ${describeAvailability(supportedSeries)}`
 }
 
 /** Finds the first version series that has the last key of a path under its new name. */
-function findFirstSeriesWithName(keys: readonly KeyPathSegment[], name: string): VersionSeries {
+function findFirstSeriesWithName(keys: readonly SettingKeyPathSegment[], name: string): VersionSeries {
   const renamed = [...keys.slice(0, -1), { key: name, siblingClassName: undefined }]
   return allVersionSeries.find(
     series =>
-      resolveKeyPath(series, renamed)?.definition?.name === name &&
-      !resolveKeyPath(series, renamed)?.definition?.renamed,
+      resolveSettingKeyPath(series, renamed)?.definition?.name === name &&
+      !resolveSettingKeyPath(series, renamed)?.definition?.renamed,
   )!
 }
 

@@ -6,9 +6,9 @@
 import { computeConvictionSeconds } from '../../analysis/failure/failure-detection.ts'
 import { findQuantityType, parseQuantity, type QuantityType } from '../../catalog/quantity.ts'
 import {
-  findConfigProperty,
+  findConfigClassProperty,
   getLatestSettingName,
-  type ResolvedProperty,
+  type ResolvedSettingSchema,
   rootConfigClass,
 } from '../../catalog/settings-catalog.ts'
 import { createSpan, type Span } from '../../source/span.ts'
@@ -17,19 +17,19 @@ import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { InlayHint } from '../editor-types.ts'
 import { describeComputedDefault, evaluateComputedDefault, type MachineFacts } from './computed-defaults.ts'
-import { resolveYamlVersion } from './file-version.ts'
+import { resolveFileCassandraVersion } from './file-version.ts'
 import { getMachineFacts } from './machine-facts.ts'
-import { findFileOwners } from './node-values.ts'
-import { convertLegacyNumber, formatAmount, getQuantityKind } from './setting-messages.ts'
+import { findNodesUsingFile } from './node-values.ts'
+import { convertLegacyNumber, formatQuantityAmount, getQuantityKind } from './setting-messages.ts'
 
 export function getCassandraYamlInlayHints(snapshot: Snapshot, yaml: ParsedCassandraYaml): readonly InlayHint[] {
-  const { series } = resolveYamlVersion(snapshot, yaml)
+  const { series } = resolveFileCassandraVersion(snapshot, yaml)
   const facts = getSharedMachineFacts(snapshot, yaml)
   const hints: InlayHint[] = []
   const seenSettings = new Set<string>()
   for (const entry of yaml.root?.entries ?? []) {
     if (entry.key.placeholder) continue
-    const definition = findConfigProperty(series, rootConfigClass, entry.key.text)
+    const definition = findConfigClassProperty(series, rootConfigClass, entry.key.text)
     if (!definition) continue
     const settingName = getLatestSettingName(entry.key.text)
     seenSettings.add(settingName)
@@ -52,7 +52,7 @@ export function getCassandraYamlInlayHints(snapshot: Snapshot, yaml: ParsedCassa
     // Skip a default that is the same on every machine.
     if (
       seenSettings.has(settingName) ||
-      !findConfigProperty(series, rootConfigClass, match[1]!) ||
+      !findConfigClassProperty(series, rootConfigClass, match[1]!) ||
       value === undefined ||
       evaluateComputedDefault(settingName, {}) !== undefined
     )
@@ -72,7 +72,7 @@ export function getCassandraYamlInlayHints(snapshot: Snapshot, yaml: ParsedCassa
 
 /** Returns the machine facts that are equal on all nodes that use the file. */
 function getSharedMachineFacts(snapshot: Snapshot, yaml: ParsedCassandraYaml): MachineFacts {
-  const nodeFacts = (findFileOwners(snapshot, yaml.file.path)?.nodes ?? []).map(getMachineFacts)
+  const nodeFacts = (findNodesUsingFile(snapshot, yaml.file.path)?.nodes ?? []).map(getMachineFacts)
   const pickIfShared = (fact: keyof MachineFacts) =>
     new Set(nodeFacts.map(facts => facts[fact])).size === 1 ? { [fact]: nodeFacts[0]![fact] } : {}
   const facts = {
@@ -98,7 +98,7 @@ function createComputedDefaultHint(settingName: string, keySpan: Span, facts: Ma
 
 function createReadableValueHint(
   entry: YamlEntry,
-  definition: ResolvedProperty,
+  definition: ResolvedSettingSchema,
   settingName: string,
 ): InlayHint | undefined {
   const { value } = entry
@@ -110,7 +110,7 @@ function createReadableValueHint(
 /** A smaller number is as easy to read as its converted form. */
 const minConvertedNumber = 1000
 
-function formatReadableValue(text: string, definition: ResolvedProperty, settingName: string): string | undefined {
+function formatReadableValue(text: string, definition: ResolvedSettingSchema, settingName: string): string | undefined {
   if (settingName === 'phi_convict_threshold') return describeConvictionTime(Number(text))
   const kind = getQuantityKind(definition)
   const digits = /^\d{1,18}(?=$|[A-Za-z])/.exec(text)?.[0]
@@ -120,9 +120,11 @@ function formatReadableValue(text: string, definition: ResolvedProperty, setting
   if (!amount) return undefined
   // Convert a number of Mbit/s to bytes.
   if (kind === 'rate')
-    return quantity || amount % 1048576 === 0 ? undefined : `= ${formatAmount(amount, kind).replace(/ \(.*/, '')}`
+    return quantity || amount % 1048576 === 0
+      ? undefined
+      : `= ${formatQuantityAmount(amount, kind).replace(/ \(.*/, '')}`
   return Number(digits) >= minConvertedNumber && (kind === 'storage' || amount >= 60_000)
-    ? `= ${formatAmount(amount, kind)}`
+    ? `= ${formatQuantityAmount(amount, kind)}`
     : undefined
 }
 
@@ -142,7 +144,7 @@ function parseAmount(text: string, quantity: QuantityType): number | undefined {
 }
 
 /** Parses a number without a unit, the format that settings used before they had quantities. */
-function parseUnitlessAmount(text: string, digits: string, definition: ResolvedProperty): number | undefined {
+function parseUnitlessAmount(text: string, digits: string, definition: ResolvedSettingSchema): number | undefined {
   return text === digits ? convertLegacyNumber(definition, Number(digits)) : undefined
 }
 

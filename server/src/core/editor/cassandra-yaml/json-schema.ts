@@ -2,13 +2,13 @@
  * JSON Schema for the cassandra.yaml of a version, generated from the settings catalog. Used by editors that support
  * schemas and by `foretell schema`.
  */
-import { findQuantityType, listAcceptedUnits } from '../../catalog/quantity.ts'
+import { findQuantityType, listAcceptedQuantityUnits } from '../../catalog/quantity.ts'
 import {
   type CatalogValue,
   type ClassSchema,
   getSettingsCatalog,
-  type PropertySchema,
   rootConfigClass,
+  type SettingSchema,
 } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 
@@ -72,7 +72,7 @@ function buildClassSchema(series: VersionSeries, name: string, shape: ClassSchem
   return alternatives.length > 0 ? { anyOf: [object, ...alternatives] } : object
 }
 
-function buildPropertySchema(series: VersionSeries, property: PropertySchema): JsonSchema {
+function buildPropertySchema(series: VersionSeries, property: SettingSchema): JsonSchema {
   const defaultValue = property.default as CatalogValue | undefined
   return {
     ...allowNull(buildTypeSchema(series, property.type, property.of)),
@@ -99,7 +99,7 @@ function buildTypeSchema(
   if (integerTypes.has(type)) return { type: 'integer' }
   if (floatTypes.has(type)) return { type: 'number' }
   const quantity = findQuantityType(type)
-  if (quantity) return { type: 'string', pattern: `^\\d+(?:${listAcceptedUnits(quantity).join('|')})$` }
+  if (quantity) return { type: 'string', pattern: `^\\d+(?:${listAcceptedQuantityUnits(quantity).join('|')})$` }
   const members = Object.hasOwn(enums, type) ? enums[type]! : undefined
   if (members)
     return { enum: [...new Set(members.flatMap(member => [member, member.toLowerCase(), member.toUpperCase()]))] }

@@ -5,10 +5,10 @@
 import { findQuantityType } from '../../catalog/quantity.ts'
 import {
   findClassSchema,
-  findConfigProperty,
-  findPropertyPath,
+  findConfigClassProperty,
   findSettingNameInSeries,
-  type ResolvedProperty,
+  findSettingSchemaPath,
+  type ResolvedSettingSchema,
   rootConfigClass,
 } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
@@ -25,36 +25,39 @@ export interface ClassBlockSchema {
  * The schema of a YAML mapping: a class of options, a map with free-form keys, or the parameters that a named class
  * reads itself.
  */
-export type BlockSchema =
+export type SettingBlockSchema =
   | ClassBlockSchema
   | { readonly kind: 'map'; readonly valueType: string | undefined }
   | { readonly kind: 'parameters'; readonly ownerClass: string | undefined }
 
-export interface KeyPathSegment {
+export interface SettingKeyPathSegment {
   readonly key: string
   /** The value of the sibling `class_name` key, if there is one. */
   readonly siblingClassName: string | undefined
 }
 
-export interface ResolvedKey {
+export interface ResolvedSettingPath {
   /** The names that the version uses for the keys, with dotted keys split into their parts. */
   readonly names: readonly string[]
-  readonly owner: BlockSchema
+  readonly owner: SettingBlockSchema
   /** Undefined for free-form keys and parameters. */
-  readonly definition: ResolvedProperty | undefined
+  readonly definition: ResolvedSettingSchema | undefined
   /** The schema under the key, if its value is a block or a list of blocks. */
-  readonly block: BlockSchema | undefined
+  readonly block: SettingBlockSchema | undefined
 }
 
-const topLevelBlock: BlockSchema = { kind: 'class', className: rootConfigClass }
+const topLevelBlock: SettingBlockSchema = { kind: 'class', className: rootConfigClass }
 const classesWithParameters = new Set(['ParameterizedClass', 'InheritingClass'])
 
 /**
  * Resolves a key path from the top level, passing through lists. Returns undefined if the version series rejects one of
  * the keys.
  */
-export function resolveKeyPath(series: VersionSeries, keys: readonly KeyPathSegment[]): ResolvedKey | undefined {
-  let resolved: ResolvedKey | undefined
+export function resolveSettingKeyPath(
+  series: VersionSeries,
+  keys: readonly SettingKeyPathSegment[],
+): ResolvedSettingPath | undefined {
+  let resolved: ResolvedSettingPath | undefined
   for (const [depth, key] of keys.entries()) {
     resolved = depth === 0 ? resolveTopLevelKey(series, key) : resolved && resolveNestedKey(series, resolved, key)
     if (!resolved) return undefined
@@ -63,8 +66,11 @@ export function resolveKeyPath(series: VersionSeries, keys: readonly KeyPathSegm
 }
 
 /** Resolves a top-level key, which may name a nested option with dots. */
-function resolveTopLevelKey(series: VersionSeries, { key, siblingClassName }: KeyPathSegment): ResolvedKey | undefined {
-  const steps = findPropertyPath(series, key)
+function resolveTopLevelKey(
+  series: VersionSeries,
+  { key, siblingClassName }: SettingKeyPathSegment,
+): ResolvedSettingPath | undefined {
+  const steps = findSettingSchemaPath(series, key)
   const definition = steps?.at(-1)
   if (!steps || !definition || definition.property.readOnly) return undefined
   const owner: ClassBlockSchema = { kind: 'class', className: steps.at(-2)?.type ?? rootConfigClass }
@@ -78,12 +84,12 @@ function resolveTopLevelKey(series: VersionSeries, { key, siblingClassName }: Ke
 
 function resolveNestedKey(
   series: VersionSeries,
-  { names, block: owner }: ResolvedKey,
-  { key, siblingClassName }: KeyPathSegment,
-): ResolvedKey | undefined {
+  { names, block: owner }: ResolvedSettingPath,
+  { key, siblingClassName }: SettingKeyPathSegment,
+): ResolvedSettingPath | undefined {
   if (!owner) return undefined
   if (owner.kind === 'class') {
-    const definition = findConfigProperty(series, owner.className, key)
+    const definition = findConfigClassProperty(series, owner.className, key)
     if (!definition || definition.property.readOnly) return undefined
     return {
       names: [...names, definition.name],
@@ -100,9 +106,9 @@ function resolveNestedKey(
 function findPropertyBlock(
   series: VersionSeries,
   { className }: ClassBlockSchema,
-  { name, type, of }: ResolvedProperty,
+  { name, type, of }: ResolvedSettingSchema,
   siblingClassName: string | undefined,
-): BlockSchema | undefined {
+): SettingBlockSchema | undefined {
   if (name !== 'parameters' || !classesWithParameters.has(className)) return findTypeBlock(series, type, of)
   return {
     kind: 'parameters',
@@ -111,15 +117,18 @@ function findPropertyBlock(
 }
 
 /** Finds the schema of the block under a key path. The empty path gives the top level. */
-export function findBlockSchema(series: VersionSeries, keys: readonly KeyPathSegment[]): BlockSchema | undefined {
-  return keys.length === 0 ? topLevelBlock : resolveKeyPath(series, keys)?.block
+export function findSettingBlockSchema(
+  series: VersionSeries,
+  keys: readonly SettingKeyPathSegment[],
+): SettingBlockSchema | undefined {
+  return keys.length === 0 ? topLevelBlock : resolveSettingKeyPath(series, keys)?.block
 }
 
 function findTypeBlock(
   series: VersionSeries,
   type: string,
   typeArguments: readonly (string | null)[] | undefined,
-): BlockSchema | undefined {
+): SettingBlockSchema | undefined {
   if (findQuantityType(type)) return undefined
   if (type.endsWith('Map')) return { kind: 'map', valueType: typeArguments?.[1] ?? undefined }
   const className = getItemType(type, typeArguments) ?? type
@@ -137,8 +146,8 @@ export function getSimpleClassName(className: string): string {
   return className.slice(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1)
 }
 
-export interface SettingMatch {
-  readonly keys: readonly KeyPathSegment[]
+export interface SettingAtCursor {
+  readonly keys: readonly SettingKeyPathSegment[]
   /** The mapping that contains the entry. */
   readonly mapping: YamlMapping
   readonly entry: YamlEntry
@@ -148,7 +157,7 @@ export interface SettingMatch {
 }
 
 /** Finds the innermost entry whose key or scalar value contains the offset, including entries in lists. */
-export function findSettingAtOffset(yaml: ParsedCassandraYaml, offset: number): SettingMatch | undefined {
+export function findSettingAtOffset(yaml: ParsedCassandraYaml, offset: number): SettingAtCursor | undefined {
   return yaml.root ? findInMapping(yaml.root, offset, []) : undefined
 }
 
@@ -159,8 +168,8 @@ function touchesOffset(span: Span, offset: number): boolean {
 function findInMapping(
   mapping: YamlMapping,
   offset: number,
-  parentKeys: readonly KeyPathSegment[],
-): SettingMatch | undefined {
+  parentKeys: readonly SettingKeyPathSegment[],
+): SettingAtCursor | undefined {
   for (const entry of mapping.entries) {
     const isOnKey = touchesOffset(entry.key.span, offset)
     if (!isOnKey && !(entry.value && touchesOffset(entry.value.span, offset))) continue
@@ -176,8 +185,8 @@ function findInMapping(
 function findInNode(
   node: YamlNode,
   offset: number,
-  match: Pick<SettingMatch, 'keys' | 'mapping' | 'entry'>,
-): SettingMatch | undefined {
+  match: Pick<SettingAtCursor, 'keys' | 'mapping' | 'entry'>,
+): SettingAtCursor | undefined {
   if (node.kind === 'mapping') return findInMapping(node, offset, match.keys)
   if (node.kind === 'scalar') return { ...match, part: 'value', span: node.span }
   for (const item of node.items) {
@@ -197,14 +206,14 @@ function findClassName(mapping: YamlMapping): string | undefined {
  * Translates a key path that uses another version's names to the names of a version series. Only the first key may
  * differ.
  */
-export function translateKeyPath(
+export function translateSettingKeyPath(
   series: VersionSeries,
-  keys: readonly KeyPathSegment[],
-): readonly KeyPathSegment[] | undefined {
+  keys: readonly SettingKeyPathSegment[],
+): readonly SettingKeyPathSegment[] | undefined {
   const [first, ...rest] = keys
   if (!first) return undefined
-  if (resolveKeyPath(series, keys)) return keys
+  if (resolveSettingKeyPath(series, keys)) return keys
   const name = findSettingNameInSeries(series, first.key)
   const renamed = name === undefined ? undefined : [{ ...first, key: name }, ...rest]
-  return renamed && resolveKeyPath(series, renamed) ? renamed : undefined
+  return renamed && resolveSettingKeyPath(series, renamed) ? renamed : undefined
 }

@@ -5,7 +5,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import {
-  findConfigProperty,
+  findConfigClassProperty,
   findSettingNameInSeries,
   getLatestSettingName,
   rootConfigClass,
@@ -21,18 +21,18 @@ import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { getEffectiveSetting, type SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { evaluateComputedDefault } from './computed-defaults.ts'
-import { type KeyPathSegment, resolveKeyPath } from './key-path.ts'
+import { resolveSettingKeyPath, type SettingKeyPathSegment } from './key-path.ts'
 import { getMachineFacts } from './machine-facts.ts'
 import { describeSettingEffects } from './setting-effects.ts'
 import { formatSettingValue, getQuantityKind, isSecretSetting } from './setting-messages.ts'
 
-export interface FileOwners {
+export interface NodesUsingFile {
   readonly cluster: Cluster | undefined
   /** The nodes or templates that read the file. */
   readonly nodes: readonly Node[]
 }
 
-const indexOwnersByPath = memoize((snapshot: Snapshot): ReadonlyMap<string, FileOwners> => {
+const indexOwnersByPath = memoize((snapshot: Snapshot): ReadonlyMap<string, NodesUsingFile> => {
   const ownersByPath = new Map<string, { cluster: Cluster | undefined; nodes: Node[] }>()
   const add = (cluster: Cluster | undefined, node: Node) => {
     const path = node.yaml?.file.path
@@ -48,7 +48,7 @@ const indexOwnersByPath = memoize((snapshot: Snapshot): ReadonlyMap<string, File
 })
 
 /** Finds the nodes that use a cassandra.yaml, and their cluster. */
-export function findFileOwners(snapshot: Snapshot, path: string): FileOwners | undefined {
+export function findNodesUsingFile(snapshot: Snapshot, path: string): NodesUsingFile | undefined {
   return indexOwnersByPath(snapshot).get(path)
 }
 
@@ -74,9 +74,9 @@ interface SettingQuery {
 export function describeSettingOnNodes(
   snapshot: Snapshot,
   yaml: ParsedCassandraYaml,
-  keys: readonly KeyPathSegment[],
+  keys: readonly SettingKeyPathSegment[],
 ): readonly string[] {
-  const owners = findFileOwners(snapshot, yaml.file.path)
+  const owners = findNodesUsingFile(snapshot, yaml.file.path)
   const node = owners?.nodes[0]
   if (!owners || !node || keys.some(({ key }) => isSecretSetting(key))) return []
   const query = createSettingQuery(yaml, node.version.series, keys)
@@ -94,16 +94,16 @@ export function describeSettingOnNodes(
 function createSettingQuery(
   yaml: ParsedCassandraYaml,
   series: VersionSeries,
-  keys: readonly KeyPathSegment[],
+  keys: readonly SettingKeyPathSegment[],
 ): SettingQuery | undefined {
-  const resolved = resolveKeyPath(series, keys)
+  const resolved = resolveSettingKeyPath(series, keys)
   if (!resolved) return undefined
   const [first = '', ...rest] = resolved.names
   const topLevelName = getLatestSettingName(first)
   const isTopLevel = rest.length === 0
   const nameInSeries = isTopLevel ? findSettingNameInSeries(series, topLevelName) : undefined
   const definition =
-    nameInSeries === undefined ? resolved.definition : findConfigProperty(series, rootConfigClass, nameInSeries)
+    nameInSeries === undefined ? resolved.definition : findConfigClassProperty(series, rootConfigClass, nameInSeries)
   const kind = definition && getQuantityKind(definition)
   const key = keys.at(-1)!.key
   return {

@@ -1,15 +1,15 @@
 /** Display text for the types, defaults and values of settings in the editor, with units and without secrets. */
 
-import { findQuantityType, listAcceptedUnits, type QuantityKind } from '../../catalog/quantity.ts'
-import { type CatalogValue, findEnumConstants, type ResolvedProperty } from '../../catalog/settings-catalog.ts'
+import { findQuantityType, listAcceptedQuantityUnits, type QuantityKind } from '../../catalog/quantity.ts'
+import { type CatalogValue, findEnumConstants, type ResolvedSettingSchema } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatBytes, formatDecimal } from '../../format/text-format.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
 import {
-  findConverterUnit,
+  findLegacyConverterUnit,
   findLegacyUnit,
-  type ImpliedUnit,
+  type LegacySettingUnit,
 } from '../../validation/cassandra-yaml/load/legacy-converters.ts'
 import type { SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 
@@ -19,18 +19,18 @@ const unitNames: { readonly [unit: string]: string } = { ms: 'milliseconds', s: 
  * Describes the type of a setting, such as `duration (ms, s, m, h, d)`, `one of all, dc, none` or `integer, in
  * milliseconds`.
  */
-export function describeSettingType(series: VersionSeries, definition: ResolvedProperty): string {
+export function describeSettingType(series: VersionSeries, definition: ResolvedSettingSchema): string {
   const { of } = definition
   // The setting kept its name when its format changed, so a plain number is still accepted.
   const newQuantity =
     definition.renamed?.by === definition.name && definition.type === 'String'
       ? findQuantityType(definition.property.type)
       : undefined
-  if (newQuantity) return `duration (${listAcceptedUnits(newQuantity).join(', ')}), or a number of seconds`
+  if (newQuantity) return `duration (${listAcceptedQuantityUnits(newQuantity).join(', ')}), or a number of seconds`
   const { type } = definition
   const quantity = findQuantityType(type)
   if (quantity)
-    return `${{ duration: 'duration', storage: 'size', rate: 'rate' }[quantity.kind]} (${listAcceptedUnits(quantity).join(', ')})`
+    return `${{ duration: 'duration', storage: 'size', rate: 'rate' }[quantity.kind]} (${listAcceptedQuantityUnits(quantity).join(', ')})`
   const constants = findEnumConstants(series, type)
   if (constants) return `one of ${constants.join(', ')}`
   switch (type) {
@@ -65,17 +65,17 @@ export function describeSettingType(series: VersionSeries, definition: ResolvedP
 }
 
 /** Returns the unit of a plain number under an old setting name. */
-function findImpliedUnit(definition: ResolvedProperty): ImpliedUnit | undefined {
-  return definition.renamed ? findConverterUnit(definition) : findLegacyUnit(definition.name)
+function findImpliedUnit(definition: ResolvedSettingSchema): LegacySettingUnit | undefined {
+  return definition.renamed ? findLegacyConverterUnit(definition) : findLegacyUnit(definition.name)
 }
 
-function formatUnitSuffix(definition: ResolvedProperty): string {
+function formatUnitSuffix(definition: ResolvedSettingSchema): string {
   const unit = findImpliedUnit(definition)?.unit
   return unit === undefined ? '' : `, in ${unitNames[unit] ?? unit}`
 }
 
 /** Returns the kind of quantity that a setting measures, or undefined for a plain number. */
-export function getQuantityKind(definition: ResolvedProperty): QuantityKind | undefined {
+export function getQuantityKind(definition: ResolvedSettingSchema): QuantityKind | undefined {
   return findQuantityType(definition.type)?.kind ?? findImpliedUnit(definition)?.kind
 }
 
@@ -83,13 +83,13 @@ export function getQuantityKind(definition: ResolvedProperty): QuantityKind | un
  * Converts a number under an old setting name, such as `10800000` for `max_hint_window_in_ms`, to milliseconds, bytes
  * or bytes per second.
  */
-export function convertLegacyNumber(definition: ResolvedProperty, number: number): number | undefined {
+export function convertLegacyNumber(definition: ResolvedSettingSchema, number: number): number | undefined {
   const unit = findImpliedUnit(definition)
   return unit && number * unit.amount
 }
 
 /** Formats milliseconds, bytes or bytes per second, such as `3 h`, `8 GiB` or `25 MB/s (200 Mbit/s)`. */
-export function formatAmount(amount: number, kind: QuantityKind): string {
+export function formatQuantityAmount(amount: number, kind: QuantityKind): string {
   if (amount === 0) return '0'
   if (kind === 'duration') return formatDuration(amount)
   if (kind === 'storage') return formatBytes(amount)
@@ -118,7 +118,7 @@ export function formatSettingValue(
   kind: QuantityKind | undefined,
 ): string | undefined {
   if (isSecretSetting(key)) return undefined
-  if (typeof value === 'number' && kind !== undefined) return formatAmount(value, kind)
+  if (typeof value === 'number' && kind !== undefined) return formatQuantityAmount(value, kind)
   const text = stringifyValue(value)
   if (text === undefined) return undefined
   const redacted = redactLine(`${key}: ${text}`).slice(key.length + 2)
@@ -138,7 +138,7 @@ function stringifyValue(value: SettingValue): string | undefined {
 }
 
 /** Describes the version's default as a code span or in words. Returns undefined if there is no default. */
-export function describeSettingDefault(definition: ResolvedProperty, key: string): string | undefined {
+export function describeSettingDefault(definition: ResolvedSettingSchema, key: string): string | undefined {
   const value = definition.property.default as CatalogValue | undefined
   if (value === undefined || value === null) return undefined
   if (isSecretSetting(key)) return 'a built-in value (not shown)'
@@ -151,7 +151,7 @@ export function describeSettingDefault(definition: ResolvedProperty, key: string
     return definition.renamed.converter === 'IDENTITY' ? literal : `${literal} (as \`${definition.name}\`)`
   const amount = typeof value === 'number' ? convertLegacyNumber(definition, value) : undefined
   const kind = getQuantityKind(definition)
-  const readable = amount !== undefined && kind ? formatAmount(amount, kind) : undefined
+  const readable = amount !== undefined && kind ? formatQuantityAmount(amount, kind) : undefined
   return readable === undefined ? literal : `${literal} (${readable})`
 }
 

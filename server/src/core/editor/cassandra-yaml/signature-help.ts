@@ -1,7 +1,7 @@
 /** Signature help for a block of options in cassandra.yaml: lists the options and describes the one at the cursor. */
 import {
-  findOptionDescription,
-  findParameterDescription,
+  findClassParameterDescription,
+  findNestedSettingDescription,
   listClassParameters,
 } from '../../catalog/nested-settings-prose.ts'
 import { findClassSchema } from '../../catalog/settings-catalog.ts'
@@ -10,8 +10,8 @@ import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SignatureHelp } from '../editor-types.ts'
 import { findSettingCompletionContext, type SettingCompletionContext } from './completion-context.ts'
-import { resolveYamlVersion } from './file-version.ts'
-import { type BlockSchema, findBlockSchema, resolveKeyPath } from './key-path.ts'
+import { resolveFileCassandraVersion } from './file-version.ts'
+import { findSettingBlockSchema, resolveSettingKeyPath, type SettingBlockSchema } from './key-path.ts'
 import { describeSettingType } from './setting-messages.ts'
 
 /** A longer list would not be useful. */
@@ -27,8 +27,8 @@ export function getCassandraYamlSignatureHelp(
   if (!cursor || cursor.target === 'item') return undefined
   const parentKeys = cursor.target === 'value' ? cursor.keys.slice(0, -1) : cursor.keys
   const parent = parentKeys.at(-1)
-  const { series } = resolveYamlVersion(snapshot, yaml)
-  const block = parent && findBlockSchema(series, parentKeys)
+  const { series } = resolveFileCassandraVersion(snapshot, yaml)
+  const block = parent && findSettingBlockSchema(series, parentKeys)
   if (!block || block.kind === 'map') return undefined
   const names = listOptions(block, series)
   if (names.length === 0 || names.length > maxOptions) return undefined
@@ -40,14 +40,17 @@ export function getCassandraYamlSignatureHelp(
   const parameters = names.map(name => {
     const start = labelOffset
     labelOffset += name.length + 2
-    const definition = resolveKeyPath(series, [...parentKeys, { key: name, siblingClassName: undefined }])?.definition
+    const definition = resolveSettingKeyPath(series, [
+      ...parentKeys,
+      { key: name, siblingClassName: undefined },
+    ])?.definition
     const parts = [definition ? describeSettingType(series, definition) : '', describeOption(block, name) ?? '']
     return { start, end: start + name.length, documentation: parts.filter(Boolean).join(' · ') }
   })
   return { label: labelPrefix + names.join(', '), parameters, activeParameter: Math.max(0, activeIndex) }
 }
 
-type OptionsBlock = Exclude<BlockSchema, { readonly kind: 'map' }>
+type OptionsBlock = Exclude<SettingBlockSchema, { readonly kind: 'map' }>
 
 /** Lists the options of a block. For a class, omits read-only and deprecated options. */
 function listOptions(block: OptionsBlock, series: VersionSeries): readonly string[] {
@@ -69,6 +72,6 @@ function findActiveOption(
 
 function describeOption(block: OptionsBlock, name: string): string | undefined {
   return block.kind === 'class'
-    ? findOptionDescription(block.className, name)
-    : findParameterDescription(block.ownerClass ?? '', name)
+    ? findNestedSettingDescription(block.className, name)
+    : findClassParameterDescription(block.ownerClass ?? '', name)
 }

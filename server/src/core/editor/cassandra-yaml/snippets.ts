@@ -1,7 +1,7 @@
 /**
  * Snippets for the cassandra.yaml settings whose values are blocks. `$1`, `${2:word}` and `${3|a,b|}` are tab stops.
  */
-import { isBefore } from '../../catalog/cassandra-version.ts'
+import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 
 type Snippet = readonly string[] | ((series: VersionSeries, seeds: string) => readonly string[])
@@ -76,9 +76,9 @@ const snippets: { readonly [key: string]: Snippet } = {
     '  configurations:',
     '    skiplist:',
     '      class_name: SkipListMemtable',
-    ...(isBefore(series, '5.0') ? [] : ['    trie:', '      class_name: TrieMemtable']),
+    ...(isSeriesBefore(series, '5.0') ? [] : ['    trie:', '      class_name: TrieMemtable']),
     '    default:',
-    `      inherits: ${isBefore(series, '5.0') ? '${1|skiplist|}' : '${1|skiplist,trie|}'}`,
+    `      inherits: ${isSeriesBefore(series, '5.0') ? '${1|skiplist|}' : '${1|skiplist,trie|}'}`,
   ],
   sstable: ['sstable:', '  selected_format: ${1|big,bti|}'],
   default_compaction: [

@@ -31,7 +31,7 @@ const getSortedTokens = memoize(({ nodes }: Cluster): readonly OwnedToken[] =>
  * Returns the hover at an offset, or undefined outside the numbers of `initial_token` and for partitioners other than
  * Murmur3Partitioner.
  */
-export function getTokenHover(snapshot: Snapshot, yaml: ParsedCassandraYaml, offset: number): Hover | undefined {
+export function getInitialTokenHover(snapshot: Snapshot, yaml: ParsedCassandraYaml, offset: number): Hover | undefined {
   const value = findYamlEntry(yaml.root, 'initial_token')?.value
   if (!value || offset < value.span.start || offset > value.span.end) return undefined
   const node = snapshot.nodes.find(candidate => candidate.yaml === yaml)

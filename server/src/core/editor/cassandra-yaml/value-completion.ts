@@ -4,12 +4,12 @@
  */
 import { listSuggestedClasses } from '../../catalog/bundled-classes.ts'
 import { listCompactionStrategies } from '../../catalog/cql-table-options.ts'
-import { findQuantityType, listAcceptedUnits, type QuantityType } from '../../catalog/quantity.ts'
+import { findQuantityType, listAcceptedQuantityUnits, type QuantityType } from '../../catalog/quantity.ts'
 import {
   findClassSchema,
   findEnumConstants,
   getSettingsCatalog,
-  type ResolvedProperty,
+  type ResolvedSettingSchema,
 } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -19,8 +19,8 @@ import { knownValue } from '../../source/fact.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem, CompletionKind } from '../editor-types.ts'
 import type { SettingCompletionContext } from './completion-context.ts'
-import { resolveKeyPath } from './key-path.ts'
-import { findFileOwners } from './node-values.ts'
+import { resolveSettingKeyPath } from './key-path.ts'
+import { findNodesUsingFile } from './node-values.ts'
 import { describeSettingDefault, isSecretSetting } from './setting-messages.ts'
 
 type Suggestion = Omit<CompletionItem, 'replace'>
@@ -34,7 +34,7 @@ export function completeSettingValue(
 ): readonly CompletionItem[] {
   const { keys, prefix, replace } = cursor
   const last = keys.at(-1)
-  const resolved = resolveKeyPath(series, keys)
+  const resolved = resolveSettingKeyPath(series, keys)
   if (!last || !resolved) return []
   const suggestions =
     suggestWorkspaceNames(snapshot, path, last.key) ??
@@ -67,7 +67,7 @@ interface ValueContext {
   readonly path: readonly string[]
   readonly key: string
   /** Undefined for free-form keys and parameters. */
-  readonly definition: ResolvedProperty | undefined
+  readonly definition: ResolvedSettingSchema | undefined
   readonly prefix: string
   readonly isItem: boolean
 }
@@ -110,14 +110,14 @@ function suggestQuantities(quantity: QuantityType, defaultValue: unknown, prefix
   const digits = /^\d+/.exec(prefix)?.[0]
   if (digits === undefined)
     return typeof defaultValue === 'string' ? [suggest(defaultValue, 'value', 0, 'default')] : []
-  return listAcceptedUnits(quantity).map((unit, rank) => ({
+  return listAcceptedQuantityUnits(quantity).map((unit, rank) => ({
     ...suggest(`${digits}${unit}`, 'unit', rank),
     detail: unitNames[unit] ?? unit,
   }))
 }
 
 /** Suggests values for strings and numbers: the keywords of settings that accept only a few, or else the default. */
-function suggestScalars({ key, prefix }: ValueContext, definition: ResolvedProperty): readonly Suggestion[] {
+function suggestScalars({ key, prefix }: ValueContext, definition: ResolvedSettingSchema): readonly Suggestion[] {
   const defaultValue = definition.property.default
   if (key === 'selected_format') return suggestKeywords(['big', 'bti'], defaultValue)
   if (key === 'require_client_auth') return suggestKeywords(['true', 'false'], undefined)
@@ -147,7 +147,7 @@ function listClassesForKey(series: VersionSeries, key: string): readonly string[
 
 /** Suggests names from the workspace. Returns undefined for keys that do not take such names. */
 function suggestWorkspaceNames(snapshot: Snapshot, path: string, key: string): readonly Suggestion[] | undefined {
-  const owners = findFileOwners(snapshot, path)
+  const owners = findNodesUsingFile(snapshot, path)
   switch (key) {
     case 'hinted_handoff_disabled_datacenters':
     case 'ignore_dcs':
@@ -193,7 +193,7 @@ function suggestWorkspaceNames(snapshot: Snapshot, path: string, key: string): r
  * clusters with the same cluster name, or else all clusters.
  */
 function findCandidateClusters(snapshot: Snapshot, path: string): readonly Cluster[] {
-  const owners = findFileOwners(snapshot, path)
+  const owners = findNodesUsingFile(snapshot, path)
   const ownCluster = owners?.cluster
   if (ownCluster && ownCluster.nodes.length > 1) return [ownCluster]
   const name = owners?.nodes[0] && knownValue(owners.nodes[0].clusterName)

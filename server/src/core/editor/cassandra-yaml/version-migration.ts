@@ -41,7 +41,7 @@ const severityOrder = { error: 0, warning: 1, info: 2, hint: 3 } as const
  * Computes the migration to a version without changing the snapshot or its files. `today` is the date that the
  * workspace was given, for suppressions.
  */
-export function computeMigration(
+export function computeVersionMigration(
   snapshot: Snapshot,
   version: CassandraVersion,
   today: string | undefined,

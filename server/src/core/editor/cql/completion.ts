@@ -3,14 +3,14 @@
  * of the workspace.
  */
 
-import { isBefore } from '../../catalog/cassandra-version.ts'
+import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { listKeyspaceProperties, usableStrategies } from '../../catalog/cql-replication.ts'
 import {
+  type CqlMapOptionType,
   findTableMapOptions,
   legacyCompressionNames,
   listCompressors,
-  type MapOptionType,
 } from '../../catalog/cql-table-map-options.ts'
 import { findTableOption, listCompactionStrategies, listTableOptionNames } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
@@ -19,13 +19,13 @@ import type { Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem, CompletionKind } from '../editor-types.ts'
 import {
+  type CqlMapLiteralContext,
+  type CqlStatementPrefix,
   findCqlFile,
   findKeyspaceAtOffset,
   findMapLiteralContext,
-  getStatementPrefix,
+  getCqlStatementPrefix,
   listCandidateDatacenters,
-  type MapLiteralContext,
-  type StatementPrefix,
 } from './cursor-context.ts'
 import { suggestNextCqlWords } from './statement-completion.ts'
 
@@ -50,13 +50,13 @@ interface CqlCompletionContext {
   readonly path: string
   /** The version series that the statement is parsed for. */
   readonly series: VersionSeries
-  readonly prefix: StatementPrefix
+  readonly prefix: CqlStatementPrefix
 }
 
 export function getCqlCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
   const parsed = findCqlFile(snapshot, path)
   if (!parsed) return []
-  const prefix = getStatementPrefix(parsed, offset)
+  const prefix = getCqlStatementPrefix(parsed, offset)
   const context: CqlCompletionContext = { snapshot, path, series: resolveSeries(snapshot, path, offset), prefix }
   const mapContext = findMapLiteralContext(prefix.tokens)
   if (mapContext) return completeInMap(context, mapContext)
@@ -208,9 +208,10 @@ function completePropertyValues(context: CqlCompletionContext, property: string)
     )
   if (value?.kind === 'speculation')
     return createItems(
-      (isBefore(series, '4.0') ? ['99PERCENTILE', '50ms', 'ALWAYS', 'NONE'] : ['99p', '50ms', 'ALWAYS', 'NEVER']).map(
-        quote,
-      ),
+      (isSeriesBefore(series, '4.0')
+        ? ['99PERCENTILE', '50ms', 'ALWAYS', 'NONE']
+        : ['99p', '50ms', 'ALWAYS', 'NEVER']
+      ).map(quote),
       'value',
       word,
     )
@@ -219,7 +220,7 @@ function completePropertyValues(context: CqlCompletionContext, property: string)
   return []
 }
 
-function completeInMap(context: CqlCompletionContext, mapContext: MapLiteralContext): readonly CompletionItem[] {
+function completeInMap(context: CqlCompletionContext, mapContext: CqlMapLiteralContext): readonly CompletionItem[] {
   const { property, side, key, entries } = mapContext
   if (side === 'value' && key === 'class') return completeClassNames(context, property)
   if (property === 'replication')
@@ -234,7 +235,7 @@ function completeInMap(context: CqlCompletionContext, mapContext: MapLiteralCont
 }
 
 /** Lists the keywords of an option that accepts only a fixed set. */
-function listKeywords(valueType: MapOptionType | undefined): readonly string[] {
+function listKeywords(valueType: CqlMapOptionType | undefined): readonly string[] {
   if (valueType?.kind === 'boolean') return ['true', 'false']
   return valueType && 'words' in valueType ? (valueType.words ?? []) : []
 }
@@ -264,7 +265,7 @@ function completeClassNames(context: CqlCompletionContext, property: string): re
 
 function completeReplicationKeys(
   context: CqlCompletionContext,
-  { entries }: MapLiteralContext,
+  { entries }: CqlMapLiteralContext,
 ): readonly CompletionItem[] {
   if (!entries.has('class')) return createStringItems(context, ['class'], 'key')
   if (entries.get('class') === 'SimpleStrategy')

@@ -48,14 +48,14 @@ const statementKeywords = [
 ]
 
 /** Finds the statement that contains an offset. An offset after the `;` is outside the statement. */
-export function findStatementAtOffset(parsed: ParsedCql, offset: number): CqlStatement | undefined {
+export function findCqlStatementAtOffset(parsed: ParsedCql, offset: number): CqlStatement | undefined {
   return parsed.statements.find(
     ({ span, closed }) => span.start <= offset && (closed ? offset < span.end : offset <= span.end),
   )
 }
 
 /** Returns the span of a name without its quotes. */
-export function getUnquotedSpan(name: CqlName | CqlConstant): Span {
+export function getUnquotedCqlSpan(name: CqlName | CqlConstant): Span {
   const { file, start, end } = name.span
   const quote = file.text[start]
   const quoted = end - start >= 2 && (quote === "'" || quote === '"') && file.text[end - 1] === quote
@@ -89,7 +89,7 @@ export function resolveKeyspaceName(parsed: ParsedCql, statement: CqlStatement):
  */
 export function findKeyspaceAtOffset(snapshot: Snapshot, path: string, offset: number): Keyspace | undefined {
   const parsed = findCqlFile(snapshot, path)
-  const statement = parsed && findStatementAtOffset(parsed, offset)
+  const statement = parsed && findCqlStatementAtOffset(parsed, offset)
   const name = statement && resolveKeyspaceName(parsed, statement)
   if (name === undefined) return undefined
   return (
@@ -114,7 +114,7 @@ export function listCandidateDatacenters(snapshot: Snapshot, path: string): read
 }
 
 /** The tokens of a statement before the cursor, and the word that contains or ends at the cursor. */
-export interface StatementPrefix {
+export interface CqlStatementPrefix {
   readonly tokens: readonly CqlToken[]
   /** The incomplete word or string at the cursor, or an empty span if there is none. */
   readonly word: Span
@@ -122,9 +122,9 @@ export interface StatementPrefix {
 }
 
 /** Tokenizes the text from the start of the statement to the cursor. */
-export function getStatementPrefix(parsed: ParsedCql, offset: number): StatementPrefix {
+export function getCqlStatementPrefix(parsed: ParsedCql, offset: number): CqlStatementPrefix {
   const { file } = parsed
-  const statement = findStatementAtOffset(parsed, offset)
+  const statement = findCqlStatementAtOffset(parsed, offset)
   let start = statement?.span.start ?? 0
   if (!statement) for (const { span } of parsed.statements) if (span.end <= offset) start = Math.max(start, span.end)
   const tokens = tokenizeCql(file.text, start, offset)
@@ -145,7 +145,7 @@ export function getStatementPrefix(parsed: ParsedCql, offset: number): Statement
 }
 
 /** The position of the cursor within a map literal. */
-export interface MapLiteralContext {
+export interface CqlMapLiteralContext {
   /** The property whose value is the map, such as `replication` or `compaction`. */
   readonly property: string
   readonly side: 'key' | 'value'
@@ -156,7 +156,7 @@ export interface MapLiteralContext {
 }
 
 /** Finds the map literal that contains the cursor, if any. */
-export function findMapLiteralContext(tokens: readonly CqlToken[]): MapLiteralContext | undefined {
+export function findMapLiteralContext(tokens: readonly CqlToken[]): CqlMapLiteralContext | undefined {
   const braceIndex = tokens.findLastIndex(
     token => token.kind === 'symbol' && (token.text === '{' || token.text === '}'),
   )
@@ -165,7 +165,7 @@ export function findMapLiteralContext(tokens: readonly CqlToken[]): MapLiteralCo
   if (property.kind !== 'word' && property.kind !== 'quoted-name') return undefined
   const entries = new Map<string, string>()
   let key: string | undefined
-  let side: MapLiteralContext['side'] = 'key'
+  let side: CqlMapLiteralContext['side'] = 'key'
   for (const token of tokens.slice(braceIndex + 1)) {
     if (token.kind === 'symbol' && token.text === ':') side = 'value'
     else if (token.kind === 'symbol' && token.text === ',') {

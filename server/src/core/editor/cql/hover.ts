@@ -7,7 +7,7 @@ import { describeLevelRequirements } from '../../reports/keyspace-hover.ts'
 import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { findKeyspaceAtOffset, findStatementAtOffset } from './cursor-context.ts'
+import { findCqlStatementAtOffset, findKeyspaceAtOffset } from './cursor-context.ts'
 import { getCqlPropertyHover, getTableHover } from './schema-hover.ts'
 
 /** Based on org.apache.cassandra.db.ConsistencyLevel. */
@@ -39,7 +39,7 @@ export function renderConsistencyLevelHover({ keyspaces }: Snapshot, level: Cons
 }
 
 export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: number): Hover | undefined {
-  const statement = findStatementAtOffset(parsed, offset) ?? findStatementAtOffset(parsed, offset - 1)
+  const statement = findCqlStatementAtOffset(parsed, offset) ?? findCqlStatementAtOffset(parsed, offset - 1)
   const touchesOffset = ({ start, end }: { readonly start: number; readonly end: number }) =>
     start <= offset && offset <= end
   if (statement?.kind === 'cqlsh') {

@@ -6,7 +6,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { createSpan, type Located, type Span } from '../../source/span.ts'
 import type { CqlMap, CqlName, CqlProperty, CqlStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
-import { getUnquotedSpan } from './cursor-context.ts'
+import { getUnquotedCqlSpan } from './cursor-context.ts'
 
 export interface CqlOccurrence {
   readonly kind: 'keyspace' | 'datacenter'
@@ -49,7 +49,7 @@ function collectOccurrences(statement: CqlStatement, occurrences: CqlOccurrence[
 
 function addKeyspace(name: CqlName | undefined, isDefinition: boolean, occurrences: CqlOccurrence[]): void {
   if (name && !name.placeholder)
-    occurrences.push({ kind: 'keyspace', name: name.text, span: getUnquotedSpan(name), isDefinition })
+    occurrences.push({ kind: 'keyspace', name: name.text, span: getUnquotedCqlSpan(name), isDefinition })
 }
 
 function toDatacenterOccurrence({ value, span: { file, start, end } }: Located<string>): CqlOccurrence {
@@ -66,6 +66,6 @@ function listDatacenterOccurrences({ entries }: CqlMap): readonly CqlOccurrence[
   return entries.flatMap(({ key }) =>
     key.text === 'class' || key.text === 'replication_factor' || key.placeholder || !key.isString
       ? []
-      : { kind: 'datacenter', name: key.text, span: getUnquotedSpan(key), isDefinition: false },
+      : { kind: 'datacenter', name: key.text, span: getUnquotedCqlSpan(key), isDefinition: false },
   )
 }

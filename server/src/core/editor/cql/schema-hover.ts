@@ -3,7 +3,7 @@
  * context.
  */
 import { findCqlOptionDescription } from '../../catalog/cql-options-prose.ts'
-import { getSimpleStrategyName } from '../../catalog/cql-replication.ts'
+import { stripLocatorPackage } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatBold } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
@@ -27,7 +27,7 @@ export function getCqlPropertyHover(statement: CqlStatement, offset: number): Ho
         ? value.entries.find(({ key }) => key.text === 'class')?.value
         : undefined
     if (strategy && touchesOffset(strategy.span, offset))
-      return createDescriptionHover(getSimpleStrategyName(strategy.text) ?? '', strategy.span)
+      return createDescriptionHover(stripLocatorPackage(strategy.text) ?? '', strategy.span)
   }
   return undefined
 }

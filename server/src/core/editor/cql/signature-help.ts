@@ -7,14 +7,14 @@ import {
   findCqlFile,
   findKeyspaceAtOffset,
   findMapLiteralContext,
-  getStatementPrefix,
+  getCqlStatementPrefix,
   listCandidateDatacenters,
 } from './cursor-context.ts'
 
 /** Returns the signature help at an offset, or undefined outside a replication map. */
 export function getCqlSignatureHelp(snapshot: Snapshot, path: string, offset: number): SignatureHelp | undefined {
   const parsed = findCqlFile(snapshot, path)
-  const mapContext = parsed && findMapLiteralContext(getStatementPrefix(parsed, offset).tokens)
+  const mapContext = parsed && findMapLiteralContext(getCqlStatementPrefix(parsed, offset).tokens)
   if (mapContext?.property !== 'replication') return undefined
   const { series } = findKeyspaceAtOffset(snapshot, path, offset)?.version ?? snapshot.getFallbackVersion(path)
   const strategy = mapContext.entries.get('class')

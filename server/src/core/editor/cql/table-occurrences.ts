@@ -4,7 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import type { Span } from '../../source/span.ts'
 import { type CqlStatement, isTableStatement, type ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { getUnquotedSpan, resolveKeyspaceName } from './cursor-context.ts'
+import { getUnquotedCqlSpan, resolveKeyspaceName } from './cursor-context.ts'
 
 interface TableOccurrence {
   /**
@@ -25,7 +25,11 @@ function findOccurrenceInStatement(parsed: ParsedCql, statement: CqlStatement): 
   const { name, kind } = statement
   if (!name || name.placeholder) return undefined
   const keyspace = resolveKeyspaceName(parsed, statement) ?? `in ${parsed.file.path}`
-  return { tableKey: `${keyspace}\n${name.text}`, span: getUnquotedSpan(name), isDefinition: kind.startsWith('create') }
+  return {
+    tableKey: `${keyspace}\n${name.text}`,
+    span: getUnquotedCqlSpan(name),
+    isDefinition: kind.startsWith('create'),
+  }
 }
 
 /**

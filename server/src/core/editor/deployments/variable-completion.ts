@@ -10,7 +10,7 @@ import { createSpan, located } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
 
-export function getVariableCompletions(
+export function getContainerVariableCompletions(
   snapshot: Snapshot,
   file: SourceFile,
   offset: number,

@@ -21,7 +21,7 @@ const maxListedLines = 8
 /**
  * Returns a hover that lists each rendered line that contains the variable's value, with the nodes that have that line.
  */
-export function getVariableHover(snapshot: Snapshot, file: SourceFile, offset: number): Hover | undefined {
+export function getDeploymentVariableHover(snapshot: Snapshot, file: SourceFile, offset: number): Hover | undefined {
   const nodes = snapshot.nodes.filter(({ deployed }) => deployed)
   if (nodes.length === 0) return undefined
   const assignment = findVariableAssignment(file, offset)

@@ -5,9 +5,13 @@
 
 import { listAssertableNames } from '../../assertions/assertion-result.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { canFollow, type PartialAssertion, parsePartialAssertion } from '../../model/project-config/assertion.ts'
+import {
+  canContinueAssertion,
+  type PartialAssertion,
+  parsePartialAssertion,
+} from '../../model/project-config/assertion.ts'
 import { assertionGrammar } from '../../model/project-config/assertion-grammar.ts'
-import type { GrammarTransition } from '../../model/project-config/assertion-transitions.ts'
+import type { AssertionTransition } from '../../model/project-config/assertion-transitions.ts'
 import type { CompletionItem } from '../editor-types.ts'
 
 type Suggestion = Pick<CompletionItem, 'label' | 'kind' | 'detail' | 'insertText' | 'rank'>
@@ -41,10 +45,10 @@ function isPlausible(clusters: readonly Cluster[], { draft, state }: PartialAsse
 function suggestForStep(
   clusters: readonly Cluster[],
   partial: PartialAssertion,
-  step: GrammarTransition,
+  step: AssertionTransition,
 ): readonly Suggestion[] {
   const keywords = step.completions
-    .filter(word => canFollow(partial, step, word))
+    .filter(word => canContinueAssertion(partial, step, word))
     .map(
       (word): Suggestion => ({
         label: inflectUnit(word, partial),
@@ -64,7 +68,7 @@ function inflectUnit(word: string, { draft, state }: PartialAssertion): string {
 function suggestOperands(
   clusters: readonly Cluster[],
   { draft }: PartialAssertion,
-  { valueKind }: GrammarTransition,
+  { valueKind }: AssertionTransition,
 ): readonly Suggestion[] {
   switch (valueKind) {
     case undefined:

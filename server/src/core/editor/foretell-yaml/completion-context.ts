@@ -7,7 +7,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { takeSuffixWhile } from '../../strings/trim.ts'
 
-export interface ConfigCompletionContext {
+export interface ProjectConfigCursorContext {
   readonly target: 'key' | 'value'
   /** The keys from the top level, passing through lists. For a value, the last one is the value's own key. */
   readonly keys: readonly string[]
@@ -35,7 +35,10 @@ interface BlockLine {
 const maxLineLength = 2000
 
 /** Finds the completion context at an offset. Returns undefined in comments. */
-export function findConfigCompletionContext(file: SourceFile, offset: number): ConfigCompletionContext | undefined {
+export function findProjectConfigCursorContext(
+  file: SourceFile,
+  offset: number,
+): ProjectConfigCursorContext | undefined {
   const { line, column } = offsetToPosition(file, offset)
   const text = getLineText(file, line)
   const before = text.slice(0, column)

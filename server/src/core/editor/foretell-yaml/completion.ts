@@ -8,17 +8,17 @@ import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
 import { suggestAssertionWords } from './assertion-completion.ts'
-import { type ConfigCompletionContext, findConfigCompletionContext } from './completion-context.ts'
-import { type ConfigNameKind, findNameKind, toKeyPattern } from './config-names.ts'
+import { findProjectConfigCursorContext, type ProjectConfigCursorContext } from './completion-context.ts'
+import { findProjectConfigNameKind, type ProjectConfigNameKind, toConfigKeyPathPattern } from './config-names.ts'
 import {
-  describeKeyType,
-  findKeySchema,
-  getItemSchema,
-  isListSchema,
-  type KeySchema,
-  listSchemaUnits,
+  describeProjectConfigKeyType,
+  findProjectConfigKeySchema,
+  getListItemSchema,
+  isListKeySchema,
+  listKeySchemaUnits,
+  type ProjectConfigKeySchema,
 } from './key-schema.ts'
-import { getConfigKeySnippet } from './snippets.ts'
+import { getProjectConfigKeySnippet } from './snippets.ts'
 
 type Suggestion = Omit<CompletionItem, 'replace'>
 
@@ -28,17 +28,17 @@ export function getProjectConfigCompletions(
   { file }: ParsedForetellYaml,
   offset: number,
 ): readonly CompletionItem[] {
-  const cursor = findConfigCompletionContext(file, offset)
+  const cursor = findProjectConfigCursorContext(file, offset)
   if (!cursor) return []
   const clusters = snapshot.clusters.filter(({ config }) => config.file?.path === file.path)
-  const schema = findKeySchema(cursor.keys)
+  const schema = findProjectConfigKeySchema(cursor.keys)
   if (!schema) return []
-  const item = getItemSchema(schema)
+  const item = getListItemSchema(schema)
   const hasKeys = item.properties !== undefined || typeof item.additionalProperties === 'object'
   if (cursor.target === 'key' && hasKeys)
     return suggestKeys(clusters, cursor, item).map(suggestion => ({ ...suggestion, replace: cursor.word }))
   if (hasKeys) return []
-  const keyPattern = toKeyPattern(cursor.keys)
+  const keyPattern = toConfigKeyPathPattern(cursor.keys)
   if (keyPattern === 'assertions') {
     const currentWord = takeSuffixWhile(cursor.prefix, char => !/[\s,]/.test(char))
     const replace = createSpan(file, offset - currentWord.length, cursor.word.end)
@@ -56,11 +56,11 @@ export function getProjectConfigCompletions(
  */
 function suggestKeys(
   clusters: readonly Cluster[],
-  cursor: ConfigCompletionContext,
-  block: KeySchema,
+  cursor: ProjectConfigCursorContext,
+  block: ProjectConfigKeySchema,
 ): readonly Suggestion[] {
   const { keys, siblingKeys, hasColon, inFlow } = cursor
-  const nameKind = findNameKind(toKeyPattern([...keys, '*']))
+  const nameKind = findProjectConfigNameKind(toConfigKeyPathPattern([...keys, '*']))
   if (nameKind && !block.properties) {
     const hasSettings = typeof block.additionalProperties === 'object' && block.additionalProperties.properties
     const separator = hasSettings ? ': { $0 }' : ': '
@@ -75,12 +75,12 @@ function suggestKeys(
   }
   return Object.entries(block.properties ?? {}).flatMap(([key, schema]): readonly Suggestion[] => {
     if (siblingKeys.has(key)) return []
-    const snippet = hasColon || inFlow ? undefined : getConfigKeySnippet([...keys, key], clusters)
+    const snippet = hasColon || inFlow ? undefined : getProjectConfigKeySnippet([...keys, key], clusters)
     return [
       {
         label: key,
         kind: snippet === undefined ? 'key' : 'snippet',
-        detail: describeKeyType([...keys, key], schema),
+        detail: describeProjectConfigKeyType([...keys, key], schema),
         ...(schema.description === undefined ? {} : { documentation: schema.description }),
         insertText: snippet ?? (hasColon ? key : `${key}: `),
         ...(snippet === undefined ? {} : { snippet: true }),
@@ -92,15 +92,15 @@ function suggestKeys(
 
 function suggestValues(
   clusters: readonly Cluster[],
-  cursor: ConfigCompletionContext,
-  schema: KeySchema,
+  cursor: ProjectConfigCursorContext,
+  schema: ProjectConfigKeySchema,
 ): readonly Suggestion[] {
   const { keys, prefix, isQuoted, inFlow } = cursor
-  const item = getItemSchema(schema)
-  const nameKind = findNameKind(toKeyPattern(keys))
-  if (nameKind && !toKeyPattern(keys).endsWith('.*')) {
+  const item = getListItemSchema(schema)
+  const nameKind = findProjectConfigNameKind(toConfigKeyPathPattern(keys))
+  if (nameKind && !toConfigKeyPathPattern(keys).endsWith('.*')) {
     const names = suggestNames(clusters, nameKind, cursor)
-    const isBare = !isListSchema(schema) || inFlow
+    const isBare = !isListKeySchema(schema) || inFlow
     return isBare ? names : names.map(suggestion => ({ ...suggestion, insertText: `[${suggestion.insertText}]` }))
   }
   const key = keys.at(-1)!
@@ -113,7 +113,7 @@ function suggestValues(
   if (item.type === 'boolean') return ['true', 'false'].map((word, index) => suggestValue(word, word, index))
   const number = /^\d+(?:\.\d+)?/.exec(prefix)?.[0]
   if (number === undefined) return []
-  return listSchemaUnits(item).map((unit, index) => ({
+  return listKeySchemaUnits(item).map((unit, index) => ({
     ...suggestValue(`${number}${unit}`, `${number}${unit}`, index),
     kind: 'unit',
   }))
@@ -125,8 +125,8 @@ function suggestValue(insertText: string, label: string, rank: number): Suggesti
 
 function suggestNames(
   clusters: readonly Cluster[],
-  kind: ConfigNameKind,
-  { keys, isQuoted }: ConfigCompletionContext,
+  kind: ProjectConfigNameKind,
+  { keys, isQuoted }: ProjectConfigCursorContext,
 ): readonly Suggestion[] {
   if (kind === 'rule')
     return allRules.map(({ id, title }) => ({ label: id, kind: 'name', detail: title, insertText: id, rank: 1 }))
@@ -140,7 +140,7 @@ function suggestNames(
   }))
 }
 
-function listNames(cluster: Cluster, kind: ConfigNameKind, keys: readonly string[]): readonly string[] {
+function listNames(cluster: Cluster, kind: ProjectConfigNameKind, keys: readonly string[]): readonly string[] {
   const { name, datacenters, nodes, keyspaces } = cluster
   switch (kind) {
     case 'cluster':

@@ -6,7 +6,7 @@
 import { createSpan, type Span } from '../../source/span.ts'
 import type { YamlMapping, YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 
-export type ConfigNameKind =
+export type ProjectConfigNameKind =
   | 'cluster'
   | 'datacenter'
   | 'rack'
@@ -19,7 +19,7 @@ export type ConfigNameKind =
   | 'entity'
 
 /** Name kinds by key path, where `*` matches any key. If a pattern ends in `*`, the key itself is the name. */
-const nameKindsByPattern: Readonly<Record<string, ConfigNameKind>> = {
+const nameKindsByPattern: Readonly<Record<string, ProjectConfigNameKind>> = {
   'clusters.*': 'cluster',
   'datacenters.*': 'datacenter',
   'nodes.*': 'node',
@@ -41,19 +41,19 @@ const blocksKeyedByName = new Set(
 )
 
 /** Converts a key path from the top level (passing through lists) to a pattern, with `*` where any key is allowed. */
-export function toKeyPattern(keys: readonly string[]): string {
+export function toConfigKeyPathPattern(keys: readonly string[]): string {
   let pattern = ''
   for (const key of keys) pattern = pattern === '' ? key : `${pattern}.${blocksKeyedByName.has(pattern) ? '*' : key}`
   return pattern
 }
 
 /** Finds the kind of name at a key pattern. The name is either the key or its value. */
-export function findNameKind(pattern: string): ConfigNameKind | undefined {
+export function findProjectConfigNameKind(pattern: string): ProjectConfigNameKind | undefined {
   return Object.hasOwn(nameKindsByPattern, pattern) ? nameKindsByPattern[pattern] : undefined
 }
 
-export interface ConfigName {
-  readonly kind: ConfigNameKind
+export interface NameInProjectConfig {
+  readonly kind: ProjectConfigNameKind
   readonly text: string
   /** The span without quotes. */
   readonly span: Span
@@ -62,30 +62,30 @@ export interface ConfigName {
 }
 
 /** Collects every name in a foretell.yaml, in source order. */
-export function collectConfigNames(root: YamlMapping | undefined): readonly ConfigName[] {
-  const names: ConfigName[] = []
+export function collectNamesInProjectConfig(root: YamlMapping | undefined): readonly NameInProjectConfig[] {
+  const names: NameInProjectConfig[] = []
   if (root) visitMapping(root, [], names)
   return names
 }
 
-function visitMapping({ entries }: YamlMapping, parentKeys: readonly string[], names: ConfigName[]): void {
+function visitMapping({ entries }: YamlMapping, parentKeys: readonly string[], names: NameInProjectConfig[]): void {
   for (const { key, value } of entries) {
     const keys = [...parentKeys, key.text]
-    const pattern = toKeyPattern(keys)
+    const pattern = toConfigKeyPathPattern(keys)
     if (pattern.endsWith('.*')) addName(key, keys, names)
     if (value) visitNode(value, keys, names)
   }
 }
 
-function visitNode(node: YamlNode, keys: readonly string[], names: ConfigName[]): void {
+function visitNode(node: YamlNode, keys: readonly string[], names: NameInProjectConfig[]): void {
   if (node.kind === 'mapping') visitMapping(node, keys, names)
   else if (node.kind === 'sequence') {
     for (const item of node.items) if (item) visitNode(item, keys, names)
-  } else if (!toKeyPattern(keys).endsWith('.*')) addName(node, keys, names)
+  } else if (!toConfigKeyPathPattern(keys).endsWith('.*')) addName(node, keys, names)
 }
 
-function addName(scalar: YamlScalar, keys: readonly string[], names: ConfigName[]): void {
-  const kind = findNameKind(toKeyPattern(keys))
+function addName(scalar: YamlScalar, keys: readonly string[], names: NameInProjectConfig[]): void {
+  const kind = findProjectConfigNameKind(toConfigKeyPathPattern(keys))
   if (!kind || scalar.placeholder) return
   const nodeName = keys[0] === 'nodes' && keys.length > 2 ? keys[1] : undefined
   names.push({ kind, text: scalar.text, span: getUnquotedScalarSpan(scalar), nodeName })

@@ -16,10 +16,10 @@ import { getSpanText, located } from '../../source/span.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { findConfigCompletionContext } from './completion-context.ts'
-import type { ConfigName } from './config-names.ts'
-import { describeKeyType, findKeySchema } from './key-schema.ts'
-import { getConfigNames } from './occurrences.ts'
+import { findProjectConfigCursorContext } from './completion-context.ts'
+import type { NameInProjectConfig } from './config-names.ts'
+import { describeProjectConfigKeyType, findProjectConfigKeySchema } from './key-schema.ts'
+import { getNamesInProjectConfig } from './occurrences.ts'
 
 /**
  * Returns the hover at an offset. `entityHover` is the hover of the name at that offset, which is the same in every
@@ -31,7 +31,7 @@ export function getProjectConfigHover(
   offset: number,
   entityHover: Hover | undefined,
 ): Hover | undefined {
-  const name = getConfigNames(parsed).find(({ span }) => span.start <= offset && offset <= span.end)
+  const name = getNamesInProjectConfig(parsed).find(({ span }) => span.start <= offset && offset <= span.end)
   if (name?.kind === 'rule') return getRuleHover(name)
   const clusters = snapshot.clusters.filter(({ config }) => config.file === parsed.file)
   const result = name?.kind === 'assertion' ? describeAssertion(name, clusters) : undefined
@@ -59,7 +59,7 @@ function describeLinkRequests(clusters: readonly Cluster[], offset: number): str
   return lines.length > 0 ? lines.join('\n\n') : undefined
 }
 
-function getRuleHover({ text, span }: ConfigName): Hover | undefined {
+function getRuleHover({ text, span }: NameInProjectConfig): Hover | undefined {
   const rule = findRuleById(text)
   return (
     rule && { span, markdown: `**${rule.title}**\n\n${rule.rationale}\n\nDetails: ${formatRuleReference(rule.id)}` }
@@ -67,19 +67,19 @@ function getRuleHover({ text, span }: ConfigName): Hover | undefined {
 }
 
 function getKeyHover({ file }: ParsedForetellYaml, offset: number): Hover | undefined {
-  const cursor = findConfigCompletionContext(file, offset)
+  const cursor = findProjectConfigCursorContext(file, offset)
   if (cursor?.target !== 'key') return undefined
   const keys = [...cursor.keys, getSpanText(cursor.word)]
-  const schema = findKeySchema(keys)
+  const schema = findProjectConfigKeySchema(keys)
   if (!schema?.description) return undefined
-  const markdown = `**${escapeMarkdownText(keys.at(-1)!)}**: ${describeKeyType(keys, schema)}\n\n${schema.description}`
+  const markdown = `**${escapeMarkdownText(keys.at(-1)!)}**: ${describeProjectConfigKeyType(keys, schema)}\n\n${schema.description}`
   return { span: cursor.word, markdown }
 }
 
 /**
  * Describes the result of an assertion. Returns undefined if the text is not a valid assertion or there is no cluster.
  */
-function describeAssertion({ text, span }: ConfigName, clusters: readonly Cluster[]): string | undefined {
+function describeAssertion({ text, span }: NameInProjectConfig, clusters: readonly Cluster[]): string | undefined {
   const assertion = parseAssertion(located(text, span))
   if (assertion.kind === 'unreadable') return undefined
   const results = clusters.flatMap(cluster => {

@@ -2,68 +2,71 @@
 
 import { lazy } from '../../cache/memoize.ts'
 import { createForetellJsonSchema } from '../../model/project-config/foretell-yaml-schema.ts'
-import { durationPattern, ratePattern, sizePattern } from '../../model/project-config/foretell-yaml-values.ts'
-import { toKeyPattern } from './config-names.ts'
+import { dataRatePattern, dataSizePattern, durationPattern } from '../../model/project-config/foretell-yaml-values.ts'
+import { toConfigKeyPathPattern } from './config-names.ts'
 
 /** The subset of JSON Schema that the foretell.yaml schema uses. */
-export interface KeySchema {
+export interface ProjectConfigKeySchema {
   readonly description?: string
   readonly type?: string | readonly string[]
   readonly enum?: readonly string[]
   readonly pattern?: string
-  readonly properties?: Readonly<Record<string, KeySchema>>
-  readonly additionalProperties?: KeySchema | false
-  readonly items?: KeySchema
-  readonly prefixItems?: readonly KeySchema[]
+  readonly properties?: Readonly<Record<string, ProjectConfigKeySchema>>
+  readonly additionalProperties?: ProjectConfigKeySchema | false
+  readonly items?: ProjectConfigKeySchema
+  readonly prefixItems?: readonly ProjectConfigKeySchema[]
 }
 
-const getRootSchema = lazy(() => createForetellJsonSchema() as KeySchema)
+const getRootSchema = lazy(() => createForetellJsonSchema() as ProjectConfigKeySchema)
 
 /** Finds the schema of the value at a key path, passing through lists. Returns undefined for an unknown key. */
-export function findKeySchema(keys: readonly string[]): KeySchema | undefined {
-  let schema: KeySchema | undefined = getRootSchema()
+export function findProjectConfigKeySchema(keys: readonly string[]): ProjectConfigKeySchema | undefined {
+  let schema: ProjectConfigKeySchema | undefined = getRootSchema()
   for (const key of keys) {
-    schema = schema && findChildSchema(getItemSchema(schema), key)
+    schema = schema && findChildSchema(getListItemSchema(schema), key)
   }
   return schema
 }
 
-function findChildSchema({ properties, additionalProperties }: KeySchema, key: string): KeySchema | undefined {
+function findChildSchema(
+  { properties, additionalProperties }: ProjectConfigKeySchema,
+  key: string,
+): ProjectConfigKeySchema | undefined {
   if (properties && Object.hasOwn(properties, key)) return properties[key]
   return additionalProperties || undefined
 }
 
 /** Returns the item schema of a list, or the schema itself for any other type. */
-export function getItemSchema(schema: KeySchema): KeySchema {
+export function getListItemSchema(schema: ProjectConfigKeySchema): ProjectConfigKeySchema {
   return schema.items ?? schema.prefixItems?.[0] ?? schema
 }
 
-export function isListSchema({ type }: KeySchema): boolean {
+export function isListKeySchema({ type }: ProjectConfigKeySchema): boolean {
   return type === 'array'
 }
 
 const quantities: readonly { readonly pattern: string; readonly name: string; readonly units: readonly string[] }[] = [
   { pattern: durationPattern.source, name: 'duration', units: ['ms', 's', 'm', 'h', 'd', 'w'] },
-  { pattern: sizePattern.source, name: 'size', units: ['MiB', 'GiB', 'TiB', 'MB', 'GB', 'TB'] },
-  { pattern: ratePattern.source, name: 'rate', units: ['Mbit/s', 'Gbit/s', 'MB/s', 'GB/s'] },
+  { pattern: dataSizePattern.source, name: 'size', units: ['MiB', 'GiB', 'TiB', 'MB', 'GB', 'TB'] },
+  { pattern: dataRatePattern.source, name: 'rate', units: ['Mbit/s', 'Gbit/s', 'MB/s', 'GB/s'] },
 ]
 
 /** Lists the units that a value accepts, if any. */
-export function listSchemaUnits(schema: KeySchema): readonly string[] {
+export function listKeySchemaUnits(schema: ProjectConfigKeySchema): readonly string[] {
   return quantities.find(({ pattern }) => pattern === schema.pattern)?.units ?? []
 }
 
 /** Briefly describes the type of a key, such as `duration (ms, s, m, h, d, w)`. */
-export function describeKeyType(keys: readonly string[], schema: KeySchema): string {
-  const item = getItemSchema(schema)
+export function describeProjectConfigKeyType(keys: readonly string[], schema: ProjectConfigKeySchema): string {
+  const item = getListItemSchema(schema)
   const quantity = quantities.find(({ pattern }) => pattern === item.pattern)
   const itemType = quantity ? `${quantity.name} (${quantity.units.join(', ')})` : describePlainType(keys, item)
-  return isListSchema(schema) ? `list of ${itemType}` : itemType
+  return isListKeySchema(schema) ? `list of ${itemType}` : itemType
 }
 
 function describePlainType(
   keys: readonly string[],
-  { enum: constants, type, properties, additionalProperties }: KeySchema,
+  { enum: constants, type, properties, additionalProperties }: ProjectConfigKeySchema,
 ) {
   if (constants) return constants.length > 6 ? 'consistency level' : constants.join(', ')
   if (properties) return 'settings'
@@ -71,5 +74,5 @@ function describePlainType(
   if (type === 'integer') return 'integer'
   if (type === 'number') return 'number'
   if (type === 'boolean') return 'true or false'
-  return toKeyPattern(keys) === 'assertions' ? 'assertions' : 'string'
+  return toConfigKeyPathPattern(keys) === 'assertions' ? 'assertions' : 'string'
 }

@@ -13,7 +13,7 @@ import { knownValue } from '../../source/fact.ts'
 import { createSpan, getSpanText, type Located, located, type Span } from '../../source/span.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { NamedEntity } from '../occurrences/named-entity.ts'
-import { type ConfigName, collectConfigNames } from './config-names.ts'
+import { collectNamesInProjectConfig, type NameInProjectConfig } from './config-names.ts'
 
 type EntityKind = 'datacenter' | 'rack' | 'node' | 'keyspace'
 
@@ -27,7 +27,10 @@ interface ResolvedName {
  * Resolves the names in a cluster's foretell.yaml. A name that matches nothing resolves to a missing entity of the
  * expected kind.
  */
-export function resolveConfigNames(cluster: Cluster, names: readonly ConfigName[]): readonly ResolvedName[] {
+export function resolveProjectConfigNames(
+  cluster: Cluster,
+  names: readonly NameInProjectConfig[],
+): readonly ResolvedName[] {
   return names.flatMap(({ kind, text, span, nodeName }): readonly ResolvedName[] => {
     const name = located(text, span)
     switch (kind) {
@@ -59,7 +62,7 @@ function isClusterName({ name, nodes }: Cluster, text: string): boolean {
 }
 
 /** Returns the names in a foretell.yaml. Memoized, because every query about names needs them. */
-export const getConfigNames = memoize(({ root }: ParsedForetellYaml) => collectConfigNames(root))
+export const getNamesInProjectConfig = memoize(({ root }: ParsedForetellYaml) => collectNamesInProjectConfig(root))
 
 function resolveName(
   cluster: Cluster,

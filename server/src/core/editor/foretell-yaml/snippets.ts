@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster/cluster.ts'
 
 /** Returns the snippet for a key, or undefined if the key alone is enough. `$1` and `${2:word}` are tab stops. */
-export function getConfigKeySnippet(keys: readonly string[], clusters: readonly Cluster[]): string | undefined {
+export function getProjectConfigKeySnippet(keys: readonly string[], clusters: readonly Cluster[]): string | undefined {
   const datacenters = clusters.flatMap(cluster => cluster.datacenters.map(({ name }) => name as string))
   const keyspace = clusters.flatMap(cluster => cluster.keyspaces).find(({ isSystem }) => !isSystem)?.name ?? 'shop'
   const [first = 'dc1', second = 'dc2'] = datacenters.map(escapeSnippet)

@@ -6,15 +6,15 @@
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
-import { getSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
+import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import type { AddressEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
-import type { Occurrence } from './occurrences.ts'
+import type { NameOccurrence } from './occurrences.ts'
 
 /** Renders the Markdown for an occurrence, or returns undefined if there is nothing to add. */
-export function renderEntityHover({ entity }: Occurrence): string | undefined {
+export function renderEntityHover({ entity }: NameOccurrence): string | undefined {
   switch (entity.kind) {
     case 'address':
       return renderAddressHover(entity)
@@ -57,7 +57,7 @@ function renderRackHover({ name, datacenter, nodes }: Rack): string {
 }
 
 export function renderDatacenterHover({ name, cluster, nodes, racks }: Datacenter): string {
-  const { editableLists } = getSeedMap(cluster)
+  const { editableLists } = getResolvedSeedMap(cluster)
   const seeds = new Set([...editableLists.values()].flatMap(list => [...getSeedNodes(list)]))
   const localSeeds = nodes.filter(node => seeds.has(node))
   const areSeedsKnown = cluster.nodes.every(node => editableLists.has(node))

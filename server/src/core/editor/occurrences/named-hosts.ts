@@ -9,7 +9,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { findHostNameOccurrences, type HostNameOccurrence } from './host-name-occurrences.ts'
 
 /** Checks whether a node is declared under a name that other lines use to refer to it. */
-export function isNamedHost({ deployed, deployment }: Node): boolean {
+export function isNodeReferableByName({ deployed, deployment }: Node): boolean {
   return deployed !== undefined && (deployment?.kind === 'compose' || deployment?.kind === 'ansible')
 }
 
@@ -28,7 +28,7 @@ export function listDeploymentFiles({ parsed }: Snapshot, { deployment, span }: 
 
 /** Finds the certain and possible occurrences of a host name in the files that can refer to a node. */
 export function findHostNameInDeployment(snapshot: Snapshot, node: Node, name: string): readonly HostNameOccurrence[] {
-  return isNamedHost(node)
+  return isNodeReferableByName(node)
     ? listDeploymentFiles(snapshot, node).flatMap(file => findHostNameOccurrences(file, name))
     : []
 }
@@ -37,7 +37,7 @@ export function findHostNameInDeployment(snapshot: Snapshot, node: Node, name: s
  * Finds the declared node whose name is at an offset outside any Cassandra setting, such as in `depends_on` or `cqlsh
  * db1`.
  */
-export function findHostAtOffset(
+export function findHostNameAtOffset(
   snapshot: Snapshot,
   path: string,
   offset: number,
@@ -55,7 +55,7 @@ export function findHostAtOffset(
 }
 
 const listHostsByName = memoizeByKey(({ nodes }: Snapshot, name: string): readonly Node[] =>
-  nodes.filter(node => node.name === name && isNamedHost(node)),
+  nodes.filter(node => node.name === name && isNodeReferableByName(node)),
 )
 
 function getWordAtOffset(text: string, offset: number): string {

@@ -19,11 +19,11 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findPropertyEntry } from '../../syntax/properties/properties.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { getCqlOccurrences } from '../cql/occurrences.ts'
-import { getConfigNames, resolveConfigNames } from '../foretell-yaml/occurrences.ts'
+import { getNamesInProjectConfig, resolveProjectConfigNames } from '../foretell-yaml/occurrences.ts'
 import type { NamedEntity } from './named-entity.ts'
-import { findHostAtOffset } from './named-hosts.ts'
+import { findHostNameAtOffset } from './named-hosts.ts'
 
-export interface Occurrence {
+export interface NameOccurrence {
   readonly entity: NamedEntity
   readonly name: string
   readonly span: Span
@@ -32,8 +32,8 @@ export interface Occurrence {
 }
 
 /** Returns all occurrences, without duplicates and in no particular order. */
-export const getOccurrences = memoize((snapshot: Snapshot): readonly Occurrence[] => {
-  const occurrences: Occurrence[] = []
+export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOccurrence[] => {
+  const occurrences: NameOccurrence[] = []
   const seen = new Map<string, NamedEntity[]>()
   const add: AddOccurrence = (entity, name, renderedSpan, isDefinition) => {
     const span = renderedSpan && resolveOrigin(renderedSpan)
@@ -47,7 +47,7 @@ export const getOccurrences = memoize((snapshot: Snapshot): readonly Occurrence[
   }
   for (const cluster of snapshot.clusters) addClusterOccurrences(cluster, add)
   const configOccurrences = snapshot.clusters.flatMap(cluster => listConfigOccurrences(snapshot, cluster))
-  const isMissing = ({ entity }: Occurrence) => entity.kind === 'missing'
+  const isMissing = ({ entity }: NameOccurrence) => entity.kind === 'missing'
   for (const { entity, name, span, isDefinition } of [
     ...configOccurrences.filter(occurrence => !isMissing(occurrence)),
     ...configOccurrences.filter(isMissing),
@@ -106,11 +106,11 @@ function addDeployedNodeOccurrences(cluster: Cluster, add: AddOccurrence): void 
 }
 
 /** Lists the occurrences in a cluster's foretell.yaml. */
-function listConfigOccurrences(snapshot: Snapshot, cluster: Cluster): readonly Occurrence[] {
+function listConfigOccurrences(snapshot: Snapshot, cluster: Cluster): readonly NameOccurrence[] {
   const { file } = cluster.config
   const parsed = file && snapshot.parsed.get(file.path)
   if (parsed?.kind !== 'foretell-yaml') return []
-  return resolveConfigNames(cluster, getConfigNames(parsed)).map(resolved => {
+  return resolveProjectConfigNames(cluster, getNamesInProjectConfig(parsed)).map(resolved => {
     const { entity } = resolved
     return { ...resolved, isDefinition: entity.kind === 'node' && isDefinedInConfig(entity, parsed.file) }
   })
@@ -200,11 +200,11 @@ function findNameSpan(name: string, span: Span | undefined, fromEnd = false): Sp
 }
 
 /** Finds the occurrence at an offset. The offset just after a name counts as part of the name. */
-export function findOccurrenceAtOffset(snapshot: Snapshot, path: string, offset: number): Occurrence | undefined {
-  const occurrence = getOccurrences(snapshot).find(
+export function findOccurrenceAtOffset(snapshot: Snapshot, path: string, offset: number): NameOccurrence | undefined {
+  const occurrence = getNameOccurrences(snapshot).find(
     ({ span }) => span.file.path === path && span.start <= offset && offset <= span.end,
   )
   if (occurrence) return occurrence
-  const host = findHostAtOffset(snapshot, path, offset)
+  const host = findHostNameAtOffset(snapshot, path, offset)
   return host && { entity: host.node, name: host.node.name, span: host.span, isDefinition: false }
 }

@@ -7,12 +7,12 @@ import { pluralize } from '../../format/text-format.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { createSpan } from '../../source/span.ts'
-import { findPropertyEntry, type ParsedProperties } from '../../syntax/properties/properties.ts'
+import { findPropertyEntry, type ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem, Hover } from '../editor-types.ts'
 
 /** Returns the hover for a key. Datacenter and rack names have their own hover. */
-export function getSnitchPropertyHover(parsed: ParsedProperties, offset: number): Hover | undefined {
+export function getSnitchPropertyHover(parsed: ParsedSnitchProperties, offset: number): Hover | undefined {
   const entry = parsed.entries.find(({ span }) => span.start <= offset && offset <= span.end)
   if (!entry) return undefined
   if (parsed.kind === 'topology')
@@ -32,7 +32,7 @@ type Suggestion = Omit<CompletionItem, 'replace'>
 
 export function getSnitchPropertyCompletions(
   snapshot: Snapshot,
-  parsed: ParsedProperties,
+  parsed: ParsedSnitchProperties,
   offset: number,
 ): readonly CompletionItem[] {
   const { file, kind, entries } = parsed
@@ -51,7 +51,7 @@ export function getSnitchPropertyCompletions(
   return suggestions.map(item => ({ ...item, replace }))
 }
 
-function suggestUnusedKeys(parsed: ParsedProperties): readonly Suggestion[] {
+function suggestUnusedKeys(parsed: ParsedSnitchProperties): readonly Suggestion[] {
   return rackdcKeys
     .filter(({ key }) => !findPropertyEntry(parsed, key))
     .map(({ key, description }, rank) => ({
@@ -63,7 +63,7 @@ function suggestUnusedKeys(parsed: ParsedProperties): readonly Suggestion[] {
     }))
 }
 
-function suggestValues(key: string, { clusters }: Snapshot, parsed: ParsedProperties): readonly Suggestion[] {
+function suggestValues(key: string, { clusters }: Snapshot, parsed: ParsedSnitchProperties): readonly Suggestion[] {
   const datacenters = clusters.flatMap(cluster => cluster.datacenters)
   if (key === 'dc')
     return dedupeByLabel(datacenters.map(({ name, nodes }) => suggestName(name, pluralize(nodes.length, 'node'))))
@@ -94,7 +94,7 @@ function suggestLocations({ clusters }: Snapshot): readonly Suggestion[] {
 /**
  * Suggests the addresses of nodes that have no entry. Colons are escaped, because Java reads a colon as the separator.
  */
-function suggestUnlistedAddresses({ clusters }: Snapshot, parsed: ParsedProperties): readonly Suggestion[] {
+function suggestUnlistedAddresses({ clusters }: Snapshot, parsed: ParsedSnitchProperties): readonly Suggestion[] {
   const listed = new Set(parsed.entries.map(({ key }) => key))
   const nodes = clusters.flatMap(cluster => cluster.nodes)
   return nodes.flatMap(({ name, addresses }) => {

@@ -6,9 +6,9 @@
 import { normalizeIpAddress, parseIpAddress, parseIpPrefix } from '../../ip/ip-network.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import type { ParsedProperties } from '../../syntax/properties/properties.ts'
+import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 
-export interface AddressLiteral {
+export interface IpAddressLiteral {
   /** The normalized address. */
   readonly address: string
   readonly span: Span
@@ -19,9 +19,9 @@ export interface AddressLiteral {
 }
 
 /** Finds all literals of one address family in a file, in source order. */
-export function findAddressLiterals(parsed: ParsedFile, family: 4 | 6): readonly AddressLiteral[] {
+export function findAddressLiterals(parsed: ParsedFile, family: 4 | 6): readonly IpAddressLiteral[] {
   const { file } = parsed
-  const literals: AddressLiteral[] = []
+  const literals: IpAddressLiteral[] = []
   for (const { 0: word, index } of file.text.matchAll(family === 4 ? ipv4Pattern : ipv6Pattern)) {
     const literal = parseIpAddress(word) ? word : word.slice(0, -1)
     const address = normalizeIpAddress(literal)
@@ -42,8 +42,8 @@ const ipv4Pattern = /(?:\d{1,3}\.){3}\d{1,3}/g
 const ipv6Pattern = /(?:[0-9A-Fa-f]{0,4}:){2,7}[0-9A-Fa-f]{0,4}/g
 
 /** Finds IPv6 addresses in keys with escaped colons, such as `fd00\:\:1=DC1:RAC1`. */
-function findEscapedKeys({ entries }: ParsedProperties): readonly AddressLiteral[] {
-  return entries.flatMap(({ key, keySpan }): readonly AddressLiteral[] => {
+function findEscapedKeys({ entries }: ParsedSnitchProperties): readonly IpAddressLiteral[] {
+  return entries.flatMap(({ key, keySpan }): readonly IpAddressLiteral[] => {
     const address = key.includes(':') ? normalizeIpAddress(key) : undefined
     return address === undefined ? [] : [{ address, span: keySpan, prefixLength: undefined, isKey: true }]
   })
@@ -60,7 +60,7 @@ function readPrefixLength(text: string, end: number, family: 4 | 6): number | un
 }
 
 /** Returns the network that a literal denotes, if it contains more than one address. */
-export function getLiteralNetwork({ address, prefixLength }: AddressLiteral) {
+export function getAddressLiteralNetwork({ address, prefixLength }: IpAddressLiteral) {
   const network = prefixLength === undefined ? undefined : parseIpPrefix(`${address}/${prefixLength}`)
   return network && network.length < (network.family === 4 ? 32 : 128) ? network : undefined
 }

@@ -18,7 +18,7 @@ import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { getInterfacesByPath } from '../wireguard/cursor-context.ts'
-import { type AddressLiteral, findAddressLiterals, getLiteralNetwork } from './address-literals.ts'
+import { findAddressLiterals, getAddressLiteralNetwork, type IpAddressLiteral } from './address-literals.ts'
 import { listFilesInSameClusters } from './cluster-files.ts'
 import { formatFileAndLine, type RenameTarget } from './rename-target.ts'
 
@@ -40,8 +40,8 @@ export function prepareAddressRename(
   return ok({ span: literal.span, name, kind: 'address', scope: undefined, rename })
 }
 
-function findLiteralAtOffset(parsed: ParsedFile, offset: number): AddressLiteral | undefined {
-  const touchesOffset = ({ span }: AddressLiteral) => span.start <= offset && offset <= span.end
+function findLiteralAtOffset(parsed: ParsedFile, offset: number): IpAddressLiteral | undefined {
+  const touchesOffset = ({ span }: IpAddressLiteral) => span.start <= offset && offset <= span.end
   return findAddressLiterals(parsed, 4).find(touchesOffset) ?? findAddressLiterals(parsed, 6).find(touchesOffset)
 }
 
@@ -105,14 +105,14 @@ function renameAddress(
  * or possible states.
  */
 function findAddressConflict(
-  literals: readonly AddressLiteral[],
+  literals: readonly IpAddressLiteral[],
   { before, after, address }: { readonly before: IpAddress; readonly after: IpAddress; readonly address: string },
 ): string | undefined {
   for (const literal of literals) {
     if (literal.address !== address && literal.prefixLength === undefined) continue
     if (isOnCommentLine(literal.span)) continue
     if (literal.address === address) return `Address ${address} is already used in ${formatFileAndLine(literal.span)}.`
-    const network = getLiteralNetwork(literal)
+    const network = getAddressLiteralNetwork(literal)
     if (network && prefixContains(network, before) !== prefixContains(network, after)) {
       const text = `${literal.address}/${literal.prefixLength}`
       const [oldSide, newSide] = prefixContains(network, before) ? ['inside', 'outside'] : ['outside', 'inside']

@@ -22,7 +22,7 @@ interface EntityFingerprint {
 /**
  * Describes the first entity that changed in more than the new name. Returns undefined if all entities are as expected.
  */
-export function findUnexpectedChange(before: Snapshot, after: Snapshot, target: RenameTarget, newName: string) {
+export function findUnexpectedRenameChange(before: Snapshot, after: Snapshot, target: RenameTarget, newName: string) {
   const oldName = target.kind === 'address' ? normalizeIpAddress(target.name) : target.name
   const mapName: NameMapper = (kind, name, scope) =>
     kind === target.kind && name === oldName && (target.scope === undefined || scope === target.scope) ? newName : name

@@ -16,12 +16,12 @@ import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { NamedEntity } from '../occurrences/named-entity.ts'
-import { findHostNameInDeployment, isNamedHost } from '../occurrences/named-hosts.ts'
+import { findHostNameInDeployment, isNodeReferableByName } from '../occurrences/named-hosts.ts'
 import {
   createSchemaNameResolver,
   findOccurrenceAtOffset,
-  getOccurrences,
-  type Occurrence,
+  getNameOccurrences,
+  type NameOccurrence,
 } from '../occurrences/occurrences.ts'
 import { findKeyspaceQualifiers } from './keyspace-qualifiers.ts'
 import { formatFileAndLine, type RenameTarget } from './rename-target.ts'
@@ -85,7 +85,7 @@ function explainFixedName(entity: NamedEntity, name: string): string | undefined
   if (entity.kind === 'datacenter' || entity.kind === 'rack') return explainFixedLocationName(entity)
   if (entity.kind !== 'node') return undefined
   const { deployed, config, files } = entity
-  if (isNamedHost(entity)) return explainFixedHostName(entity)
+  if (isNodeReferableByName(entity)) return explainFixedHostName(entity)
   if (deployed)
     return `Cannot rename node ${name}, because other hosts reach it by the name declared in ${entity.span.file.path}.`
   if (config.files) return undefined
@@ -123,7 +123,11 @@ function explainFixedLocationName({ kind, name, nodes }: Datacenter | Rack): str
   return undefined
 }
 
-function renameEntity(snapshot: Snapshot, { entity, name }: Occurrence, newName: string): Result<readonly TextEdit[]> {
+function renameEntity(
+  snapshot: Snapshot,
+  { entity, name }: NameOccurrence,
+  newName: string,
+): Result<readonly TextEdit[]> {
   const nameError =
     validateNewName(entity, newName) ?? (newName === name ? undefined : checkNameConflict(snapshot, entity, newName))
   if (nameError !== undefined) return err(nameError)
@@ -131,7 +135,7 @@ function renameEntity(snapshot: Snapshot, { entity, name }: Occurrence, newName:
   if (hostError !== undefined) return err(hostError)
   const edits: TextEdit[] = []
   for (const span of findEntityReferences(snapshot, entity, name)) {
-    const other = getOccurrences(snapshot).find(
+    const other = getNameOccurrences(snapshot).find(
       candidate => candidate.entity !== entity && isSameSpan(candidate.span, span),
     )
     if (other && getEntityKind(other.entity) === getEntityKind(entity))
@@ -155,7 +159,7 @@ function checkHostNameConflicts(snapshot: Snapshot, node: Node, newName: string)
   const conflict = findHostNameInDeployment(snapshot, node, newName).find(({ meaning }) => meaning === 'host')
   if (conflict && newName !== node.name)
     return `The name ${newName} is already used in ${formatFileAndLine(conflict.span)}.`
-  const spans = getOccurrences(snapshot).flatMap(({ entity, span }) => (entity === node ? span : []))
+  const spans = getNameOccurrences(snapshot).flatMap(({ entity, span }) => (entity === node ? span : []))
   const ambiguous = findHostNameInDeployment(snapshot, node, node.name).find(
     ({ meaning, span }) => meaning === 'unclear' && !spans.some(reference => isSameSpan(reference, span)),
   )
@@ -167,8 +171,10 @@ function checkHostNameConflicts(snapshot: Snapshot, node: Node, newName: string)
 
 /** Finds the span of every reference to an entity. */
 export function findEntityReferences(snapshot: Snapshot, entity: NamedEntity, name: string): readonly Span[] {
-  const spans = getOccurrences(snapshot).flatMap(occurrence => (occurrence.entity === entity ? occurrence.span : []))
-  if (entity.kind === 'node' && isNamedHost(entity)) {
+  const spans = getNameOccurrences(snapshot).flatMap(occurrence =>
+    occurrence.entity === entity ? occurrence.span : [],
+  )
+  if (entity.kind === 'node' && isNodeReferableByName(entity)) {
     const hostSpans = findHostNameInDeployment(snapshot, entity, name).flatMap(({ meaning, span }) =>
       meaning === 'host' ? span : [],
     )

@@ -8,8 +8,8 @@ import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { getUnquotedScalarSpan, toKeyPattern } from '../foretell-yaml/config-names.ts'
-import { getOccurrences } from '../occurrences/occurrences.ts'
+import { getUnquotedScalarSpan, toConfigKeyPathPattern } from '../foretell-yaml/config-names.ts'
+import { getNameOccurrences } from '../occurrences/occurrences.ts'
 
 /** The old and new path of a file or folder. */
 export interface FileMove {
@@ -34,7 +34,7 @@ export function getFileMoveEdits(snapshot: Snapshot, moves: readonly FileMove[])
 
 function updateNodeNames(before: Snapshot, after: Snapshot, toNewPath: (path: string) => string): readonly TextEdit[] {
   const nameByFiles = new Map(after.nodes.map(node => [getNodeFilesKey(after, node, path => path), node.name]))
-  return getOccurrences(before).flatMap(({ entity, name, span }): readonly TextEdit[] => {
+  return getNameOccurrences(before).flatMap(({ entity, name, span }): readonly TextEdit[] => {
     if (entity.kind !== 'node' || before.parsed.get(span.file.path)?.kind !== 'foretell-yaml') return []
     const newName = nameByFiles.get(getNodeFilesKey(before, entity, toNewPath))
     return newName === undefined || newName === name ? [] : [{ span, newText: newName }]
@@ -61,7 +61,7 @@ function updatePaths({ file, root }: ParsedForetellYaml, toNewPath: (path: strin
   const newFolder = dirName(toNewPath(file.path))
   const toWorkspacePath = (path: string) => (folder === '' ? path : `${folder}/${path}`)
   return [...walkScalars(root, [])].flatMap(({ scalar, keys }): readonly TextEdit[] => {
-    if (!pathKeys.has(toKeyPattern(keys))) return []
+    if (!pathKeys.has(toConfigKeyPathPattern(keys))) return []
     // The segments before the first glob character form a path.
     const parts = scalar.text.split('/')
     const globIndex = parts.findIndex(part => /[*?{}]/.test(part))

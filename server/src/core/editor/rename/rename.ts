@@ -9,7 +9,7 @@ import type { Finding } from '../../findings/finding.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { prepareAddressRename } from './address.ts'
-import { findUnexpectedChange } from './consistency-check.ts'
+import { findUnexpectedRenameChange } from './consistency-check.ts'
 import { prepareEntityRename } from './entity.ts'
 import { preparePublicKeyRename } from './public-key.ts'
 import type { RenameTarget } from './rename-target.ts'
@@ -48,7 +48,7 @@ export function* computeRename(
   if (!renamed.ok) return renamed
   const edits = renamed.value
   const after = yield* snapshot.withEdits(edits)
-  const changedEntity = findUnexpectedChange(snapshot, after, renameTarget, newName)
+  const changedEntity = findUnexpectedRenameChange(snapshot, after, renameTarget, newName)
   if (changedEntity !== undefined)
     return err(
       `Cannot rename ${renameTarget.name} safely. Replacing the name would also change ${changedEntity} in other ways.`,

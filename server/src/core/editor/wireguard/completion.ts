@@ -18,13 +18,13 @@ import { knownValue } from '../../source/fact.ts'
 import { createSpan } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
-import { findWireGuardContext, type WireGuardContext } from './cursor-context.ts'
+import { findWireGuardCursorContext, type WireGuardCursorContext } from './cursor-context.ts'
 
 /** More hosts would make the list too long to read. */
 const maxSuggestedHosts = 500
 
 export function getWireGuardCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
-  const baseContext = findWireGuardContext(snapshot, path, offset)
+  const baseContext = findWireGuardCursorContext(snapshot, path, offset)
   if (!baseContext) return []
   const context = { ...baseContext, peer: baseContext.peer ?? findPrecedingPeer(baseContext, offset) }
   const { file } = context.parsed
@@ -51,7 +51,7 @@ export function getWireGuardCompletions(snapshot: Snapshot, path: string, offset
  * Finds the [Peer] section that a line without a value continues. The parser does not count such a line as part of the
  * section yet.
  */
-function findPrecedingPeer({ parsed: { file }, iface }: WireGuardContext, offset: number): MeshPeer | undefined {
+function findPrecedingPeer({ parsed: { file }, iface }: WireGuardCursorContext, offset: number): MeshPeer | undefined {
   const last = iface?.peers.findLast(({ section }) => section.block.end <= offset)
   return last && file.text.slice(last.section.block.end, offset).includes('[') ? undefined : last
 }
@@ -60,7 +60,7 @@ function findPrecedingPeer({ parsed: { file }, iface }: WireGuardContext, offset
 type Suggestion = Omit<CompletionItem, 'replace'>
 
 /** Suggests the keys of the section that are not set yet or may be repeated. */
-function suggestKeys({ parsed, peer }: WireGuardContext, offset: number): readonly Suggestion[] {
+function suggestKeys({ parsed, peer }: WireGuardCursorContext, offset: number): readonly Suggestion[] {
   const header = parsed.headers.findLast(({ span }) => span.end <= offset)
   if (header?.section !== 'interface' && header?.section !== 'peer') return []
   const section = header.section === 'interface' ? 'Interface' : 'Peer'
@@ -80,13 +80,13 @@ function suggestKeys({ parsed, peer }: WireGuardContext, offset: number): readon
     }))
 }
 
-function suggestHeaders({ parsed }: WireGuardContext): readonly Suggestion[] {
+function suggestHeaders({ parsed }: WireGuardCursorContext): readonly Suggestion[] {
   const labels = parsed.interface.headers.length === 0 ? ['[Interface]', '[Peer]'] : ['[Peer]']
   return labels.map(label => ({ label, kind: 'keyword', insertText: `${label}\n`, rank: 2 }))
 }
 
 /** Suggests a complete [Peer] section for each host that is not listed yet. */
-function suggestPeerSections(snapshot: Snapshot, { iface }: WireGuardContext): readonly Suggestion[] {
+function suggestPeerSections(snapshot: Snapshot, { iface }: WireGuardCursorContext): readonly Suggestion[] {
   return listUnlistedInterfaces(snapshot, iface).flatMap(({ mesh, iface: other }): readonly Suggestion[] => {
     const block = suggestPeerSection(mesh, other)
     if (!block) return []
@@ -119,7 +119,7 @@ function listUnlistedInterfaces(snapshot: Snapshot, iface: MeshInterface | undef
     .slice(0, maxSuggestedHosts)
 }
 
-function suggestValues(key: string, snapshot: Snapshot, context: WireGuardContext): readonly Suggestion[] {
+function suggestValues(key: string, snapshot: Snapshot, context: WireGuardCursorContext): readonly Suggestion[] {
   const suggestLiterals = (...labels: string[]) =>
     labels.map((label): Suggestion => ({ label, kind: 'value', insertText: label }))
   const { iface } = context
@@ -156,7 +156,10 @@ function suggestValues(key: string, snapshot: Snapshot, context: WireGuardContex
  * Finds the interface that a [Peer] section refers to. If the section has only a key so far, finds the interface that
  * other files list under that key.
  */
-function findPeerInterface(snapshot: Snapshot, { mesh, iface, peer }: WireGuardContext): InterfaceInMesh | undefined {
+function findPeerInterface(
+  snapshot: Snapshot,
+  { mesh, iface, peer }: WireGuardCursorContext,
+): InterfaceInMesh | undefined {
   if (mesh && peer?.remote) return { mesh, iface: peer.remote }
   const key = peer && knownValue(peer.section.publicKey)
   return key === undefined

@@ -7,7 +7,7 @@ import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-export interface WireGuardContext {
+export interface WireGuardCursorContext {
   readonly parsed: ParsedWireGuard
   /** Undefined for templates. */
   readonly mesh: Mesh | undefined
@@ -24,7 +24,11 @@ export const getInterfacesByPath = memoize(
     ),
 )
 
-export function findWireGuardContext(snapshot: Snapshot, path: string, offset: number): WireGuardContext | undefined {
+export function findWireGuardCursorContext(
+  snapshot: Snapshot,
+  path: string,
+  offset: number,
+): WireGuardCursorContext | undefined {
   const parsed = snapshot.findFile(path)
   if (parsed?.kind !== 'wireguard') return undefined
   const entry = getInterfacesByPath(snapshot).get(path)

@@ -9,7 +9,7 @@ import { isSameAddress } from '../../model/mesh/mesh-queries.ts'
 import type { Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Definition } from '../editor-types.ts'
-import { findWireGuardContext, getInterfacesByPath } from './cursor-context.ts'
+import { findWireGuardCursorContext, getInterfacesByPath } from './cursor-context.ts'
 
 interface InterfaceReference {
   readonly originSpan: Span
@@ -49,7 +49,7 @@ function listCoveringPrefixes(peer: MeshPeer, address: NonNullable<InterfaceRefe
 }
 
 function findReferenceAtOffset(snapshot: Snapshot, path: string, offset: number): InterfaceReference | undefined {
-  const context = findWireGuardContext(snapshot, path, offset)
+  const context = findWireGuardCursorContext(snapshot, path, offset)
   if (!context?.iface) return undefined
   const { iface, peer, setting } = context
   const touchesOffset = (span: Span) => span.start <= offset && offset <= span.end

@@ -17,17 +17,17 @@ import {
   getEffectiveMtu,
   usesSmallestLinkMtu,
 } from '../../model/mesh/mesh-mtu.ts'
-import { findUncoveredAddresses, formatInterfaceName, getOuterFamily } from '../../model/mesh/mesh-queries.ts'
+import { findUncoveredAddresses, formatInterfaceName, getTunnelOuterIpVersion } from '../../model/mesh/mesh-queries.ts'
 import { canTunnelComeUp } from '../../model/mesh/mesh-routes.ts'
 import { doPresharedKeysMatch, formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { findWireGuardContext } from './cursor-context.ts'
+import { findWireGuardCursorContext } from './cursor-context.ts'
 
 export function getWireGuardHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
-  const context = findWireGuardContext(snapshot, path, offset)
+  const context = findWireGuardCursorContext(snapshot, path, offset)
   if (!context) return undefined
   const { parsed, mesh, iface, peer, setting } = context
   const header = parsed.headers.find(({ span }) => span.start <= offset && offset <= span.end)
@@ -81,7 +81,7 @@ function renderPeerHover(mesh: Mesh, peer: MeshPeer): string {
 
 /** Describes the MTU of both interfaces, and the MTU that the underlay allows. */
 function describeTunnelMtu(mesh: Mesh, peer: MeshPeer, remote: MeshInterface): string {
-  const overhead = getTunnelOverhead(getOuterFamily(peer))
+  const overhead = getTunnelOverhead(getTunnelOuterIpVersion(peer))
   const configured = findConfiguredUnderlayMtu(mesh.config, peer)
   const underlay = configured ?? defaultUnderlayMtu
   const [localMtu, remoteMtu] = [getEffectiveMtu(mesh, peer.iface), getEffectiveMtu(mesh, remote)]

@@ -6,7 +6,7 @@
 import { addToGroup } from '../../collections/group-by.ts'
 import { getAddressWidth, type IpPrefix, isLoopback, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { redactKeysInName } from '../../source/redact-secrets.ts'
+import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getCommonFolder } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -17,10 +17,10 @@ import type { Node } from '../node/node.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { Cluster, Datacenter, Keyspace, Rack } from './cluster.ts'
 import { defaultClusterName } from './cluster-name.ts'
-import { countCommonFolders, getNodePath } from './node-layout.ts'
+import { countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
 import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
-export interface ClusterParts {
+export interface ClusterAssemblyInput {
   readonly name: string
   readonly nodes: readonly Node[]
   readonly templates: readonly Node[]
@@ -38,7 +38,7 @@ export function assembleCluster({
   meshes,
   config,
   isOnlyCluster,
-}: ClusterParts): Cluster {
+}: ClusterAssemblyInput): Cluster {
   const members = new Set(nodes)
   const datacenters: Datacenter[] = []
   const keyspaces: Keyspace[] = []
@@ -96,10 +96,10 @@ export function nameClusters(groups: readonly (readonly Node[])[]): readonly str
         knownValue(group[0]!.clusterName) ??
         defaultClusterName,
     )
-    .map(redactKeysInName)
+    .map(redactWireGuardKeysInName)
   const withFirstNode = (i: number) => `${plainNames[i]} (${groups[i]![0]!.name})`
   const withFolder = replaceDuplicates(plainNames, i => {
-    const folder = getCommonFolder(groups[i]!.map(getNodePath))
+    const folder = getCommonFolder(groups[i]!.map(getNodeCassandraYamlPath))
     return folder === '' ? withFirstNode(i) : `${plainNames[i]} (${folder})`
   })
   return replaceDuplicates(withFolder, withFirstNode)
@@ -123,7 +123,7 @@ export function findNearestClusterIndexes(
   const indexes = groups.map((_, i) => i)
   if (groups.length === 1) return indexes
   const depths = groups.map(group =>
-    group.reduce((max, node) => Math.max(max, countCommonFolders(file.file.path, getNodePath(node))), 0),
+    group.reduce((max, node) => Math.max(max, countCommonFolders(file.file.path, getNodeCassandraYamlPath(node))), 0),
   )
   const maxDepth = Math.max(...depths)
   const nearest = indexes.filter(i => depths[i] === maxDepth)

@@ -5,11 +5,11 @@ import type { Fact } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { CqlKeyspaceStatement, CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import type { GatedFeatureUse } from '../../validation/cql/gated-features.ts'
-import type { Replication } from '../../validation/cql/replication.ts'
+import type { CqlReplication } from '../../validation/cql/replication.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
-import type { DatacenterConfig, ProjectConfig } from '../project-config/project-config.ts'
+import type { DatacenterProjectConfig, ProjectConfig } from '../project-config/project-config.ts'
 
 export interface Cluster {
   readonly kind: 'cluster'
@@ -55,7 +55,7 @@ export interface Datacenter {
   readonly racks: readonly Rack[]
   /** The rack of some node is unknown, so the number of racks is unknown too. */
   readonly racksUnknown: boolean
-  readonly config: DatacenterConfig | undefined
+  readonly config: DatacenterProjectConfig | undefined
   /** The first occurrence of the name, in path order. */
   readonly span: Span
 }
@@ -71,10 +71,10 @@ export interface Table {
 }
 
 /** A keyspace statement and the state in which it is executed. */
-export interface RunStatement {
+export interface KeyspaceStatementExecution {
   readonly statement: CqlKeyspaceStatement
   /** The replication before the statement: `none` if the keyspace did not exist, and undefined if it is unknown. */
-  readonly before: Replication | 'none' | undefined
+  readonly before: CqlReplication | 'none' | undefined
   /** Whether Cassandra accepts the statement, as far as the file alone shows. A rejected statement changes nothing. */
   readonly applied: boolean
 }
@@ -86,14 +86,14 @@ export interface Keyspace {
   readonly nameSpan: Span
   /** The statement that set the final replication. */
   readonly statement: Span
-  readonly replication: Replication
+  readonly replication: CqlReplication
   readonly durableWrites: Fact<boolean>
   readonly tables: readonly Table[]
   readonly isSystem: boolean
   /** The statements that use a feature that cassandra.yaml has to enable, in order. */
   readonly features: readonly GatedFeatureUse[]
   /** Every CREATE and ALTER KEYSPACE statement for this keyspace in execution order, including rejected ones. */
-  readonly statements: readonly RunStatement[]
+  readonly statements: readonly KeyspaceStatementExecution[]
   /** DROP KEYSPACE statements for a system keyspace, which Cassandra rejects. */
   readonly refusedDrops: readonly Span[]
   /** Undefined if the file is checked in isolation, or if the keyspace belongs to no cluster. */

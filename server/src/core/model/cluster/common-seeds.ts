@@ -4,19 +4,19 @@ import { memoize } from '../../cache/memoize.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
-import { formatSeedAddress, getSeedMap, getSeedNodes, listSeedCandidates } from './seed-map.ts'
+import { formatSeedAddress, getResolvedSeedMap, getSeedNodes, listSeedCandidates } from './seed-map.ts'
 
 /** Counts the seed lists that name each node. */
 const countSeedVotes: (cluster: Cluster) => ReadonlyMap<Node, number> = memoize(cluster => {
   const votes = new Map<Node, number>()
-  for (const seedList of getSeedMap(cluster).editableLists.values())
+  for (const seedList of getResolvedSeedMap(cluster).editableLists.values())
     for (const node of getSeedNodes(seedList)) votes.set(node, (votes.get(node) ?? 0) + 1)
   return votes
 })
 
 /** Checks whether a node lists its own broadcast address as a seed while no other node lists it. */
 export function isSeedForItselfOnly(cluster: Cluster, node: Node): boolean {
-  const seedList = getSeedMap(cluster).editableLists.get(node)
+  const seedList = getResolvedSeedMap(cluster).editableLists.get(node)
   if (!seedList || countSeedVotes(cluster).get(node) !== 1 || getSeedNodes(seedList).size < 2) return false
   const address = knownValue(node.addresses.effectiveBroadcast)
   return address !== undefined && seedList.some(({ entry }) => entry.value.address === address)

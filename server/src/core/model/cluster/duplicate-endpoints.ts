@@ -1,13 +1,13 @@
 /** Finds nodes of one cluster that broadcast the same address. Only one of them can join. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Span } from '../../source/span.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster } from './cluster.ts'
 
-export interface DuplicateEndpoint {
+export interface DuplicateNodeAddress {
   readonly address: string
   readonly span: Span | undefined
   /** The later node in path order. `first` is the first node that has the address. */
@@ -15,9 +15,9 @@ export interface DuplicateEndpoint {
   readonly first: Node
 }
 
-export const findDuplicateEndpoints: (cluster: Cluster) => readonly DuplicateEndpoint[] = memoize(cluster => {
+export const findDuplicateNodeAddresses: (cluster: Cluster) => readonly DuplicateNodeAddress[] = memoize(cluster => {
   const firstByEndpoint = new Map<string, Node>()
-  const duplicates: DuplicateEndpoint[] = []
+  const duplicates: DuplicateNodeAddress[] = []
   for (const node of cluster.nodes) {
     const address = node.addresses.effectiveBroadcast
     if (address.kind !== 'known' || isLoopback(address.value)) continue
@@ -38,7 +38,7 @@ export const findDuplicateEndpoints: (cluster: Cluster) => readonly DuplicateEnd
 function findEndpointKey(node: Node, address: string): string | undefined {
   if (isCertainlyBefore(node.version, '4.0')) return address
   if (node.storagePort.kind !== 'known') return undefined
-  return !isCertainlySince(node.version, '4.0') && node.storagePort.value !== 7000
+  return !isVersionCertainlySince(node.version, '4.0') && node.storagePort.value !== 7000
     ? undefined
     : `${address} ${node.storagePort.value}`
 }

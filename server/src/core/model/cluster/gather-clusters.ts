@@ -6,29 +6,29 @@
 import { addToGroup } from '../../collections/group-by.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
-import { mergeByName } from './merge-by-name.ts'
-import { type Grouping, mergeBySeeds } from './merge-by-seeds.ts'
-import { createNodeGroups } from './node-groups.ts'
-import { computeNodePositions, countCommonFolders, getNodePath } from './node-layout.ts'
+import { mergeNodesByClusterName } from './merge-by-name.ts'
+import { mergeBySeeds, type NodeClusteringState } from './merge-by-seeds.ts'
+import { createNodeUnionFind } from './node-groups.ts'
+import { computeNodeFolderPositions, countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
 
-export { countCommonFolders, getNodePath }
+export { countCommonFolders, getNodeCassandraYamlPath }
 
 /** Partitions the nodes. Clusters and their nodes keep the given order. */
-export function gatherClusters(nodes: readonly Node[]): readonly (readonly Node[])[] {
-  const groups = createNodeGroups(nodes)
-  const grouping: Grouping = { nodes, groups, positions: computeNodePositions(nodes) }
+export function groupNodesIntoClusters(nodes: readonly Node[]): readonly (readonly Node[])[] {
+  const groups = createNodeUnionFind(nodes)
+  const grouping: NodeClusteringState = { nodes, groups, positions: computeNodeFolderPositions(nodes) }
   mergeByKey(grouping, node => node.config.cluster)
   mergeByKey(grouping, node => (node.yamlIsShared ? node.yaml : undefined))
   const unresolvedSeeds = mergeBySeeds(grouping)
   mergeByDeployment(grouping, unresolvedSeeds)
   if (groups.list().length > 1) {
-    mergeByName(grouping, unresolvedSeeds)
+    mergeNodesByClusterName(grouping, unresolvedSeeds)
     mergeEncrypted(grouping)
   }
   return groups.list()
 }
 
-function mergeByKey({ nodes, groups }: Grouping, getKey: (node: Node) => unknown): void {
+function mergeByKey({ nodes, groups }: NodeClusteringState, getKey: (node: Node) => unknown): void {
   const firstByKey = new Map<unknown, Node>()
   for (const node of nodes) {
     const key = getKey(node)
@@ -43,7 +43,7 @@ function mergeByKey({ nodes, groups }: Grouping, getKey: (node: Node) => unknown
  * Merges the nodes of one deployment that have the same cluster name, or whose names are all unknown. Plain manifests
  * have no project file, so workloads in different folders that resolve all of their own seeds stay separate.
  */
-function mergeByDeployment(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
+function mergeByDeployment(grouping: NodeClusteringState, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
   const { nodes, positions } = grouping
   const getScopedName = ({ deployment, clusterName }: Node) =>
     deployment && clusterName.kind !== 'absent' ? `${deployment.scope}\n${knownValue(clusterName) ?? ''}` : undefined
@@ -57,11 +57,11 @@ function mergeByDeployment(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node
 }
 
 /** Adds each node whose cassandra.yaml is encrypted to the nearest readable nodes, if those form one cluster. */
-function mergeEncrypted({ nodes, groups }: Grouping): void {
+function mergeEncrypted({ nodes, groups }: NodeClusteringState): void {
   const encrypted = nodes.filter(({ yaml }) => yaml?.encryption)
   if (encrypted.length === 0) return
   const listFolders = (node: Node) => {
-    const segments = getNodePath(node).split('/')
+    const segments = getNodeCassandraYamlPath(node).split('/')
     return segments.map((_, depth) => segments.slice(0, depth).join('/'))
   }
   const readableBelow = new Map<string, Node[]>()

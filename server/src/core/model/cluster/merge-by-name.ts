@@ -6,14 +6,17 @@
 import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { hasNetworkEndpoint, hasOnlyLoopbackSeeds, isLocalOnly } from '../node/loopback-seeds.ts'
+import { hasOnlyLoopbackSeeds, hasReachableAddress, isLoopbackOnlyNode } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
 import { defaultClusterName, findCustomClusterName } from './cluster-name.ts'
-import type { Grouping } from './merge-by-seeds.ts'
-import type { Claim } from './node-groups.ts'
+import type { NodeClusteringState } from './merge-by-seeds.ts'
+import type { ExclusiveClaimKind } from './node-groups.ts'
 import { isNamedAfterDatacenter } from './node-layout.ts'
 
-export function mergeByName(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
+export function mergeNodesByClusterName(
+  grouping: NodeClusteringState,
+  unresolvedSeeds: ReadonlyMap<Node, readonly string[]>,
+): void {
   mergeBySharedSeed(grouping, unresolvedSeeds)
   mergeSiblings(grouping)
   mergeDefaultSeedSiblings(grouping)
@@ -21,7 +24,10 @@ export function mergeByName(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Nod
 }
 
 /** Groups nodes that have the same cluster name, the same variant and one of the given keys in common. */
-function bucketNodes({ nodes, positions }: Grouping, getKeys: (node: Node) => readonly string[]): Iterable<Node[]> {
+function bucketNodes(
+  { nodes, positions }: NodeClusteringState,
+  getKeys: (node: Node) => readonly string[],
+): Iterable<Node[]> {
   const buckets = new Map<string, Node[]>()
   for (const node of nodes) {
     const name = knownValue(node.clusterName)
@@ -36,17 +42,21 @@ function bucketNodes({ nodes, positions }: Grouping, getKeys: (node: Node) => re
  * Tries to merge each node with its predecessor in path order, then with the first node. Trying all pairs would be
  * quadratic.
  */
-function mergeBuckets({ groups }: Grouping, buckets: Iterable<readonly Node[]>, exclusive: readonly Claim[]): void {
+function mergeBuckets(
+  { groups }: NodeClusteringState,
+  buckets: Iterable<readonly Node[]>,
+  exclusive: readonly ExclusiveClaimKind[],
+): void {
   for (const bucket of buckets)
     for (let i = 1; i < bucket.length; i++)
       if (!groups.merge(bucket[i - 1]!, bucket[i]!, exclusive)) groups.merge(bucket[0]!, bucket[i]!, exclusive)
 }
 
 /** Merges nodes that list the same seed outside the workspace, or that all kept the default seed. */
-function mergeBySharedSeed(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
+function mergeBySharedSeed(grouping: NodeClusteringState, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
   const buckets = bucketNodes(grouping, node => {
     const seeds = (unresolvedSeeds.get(node) ?? []).filter(seed => isSharedSeed(node, seed))
-    const isLocal = isLocalOnly(node)
+    const isLocal = isLoopbackOnlyNode(node)
     if (findCustomClusterName(node) !== undefined && !isLocal) return seeds
     const { siblingKeys } = grouping.positions.get(node)!
     return seeds.flatMap(seed => siblingKeys.map(key => `${seed}\n${isLocal}\n${key}`))
@@ -59,17 +69,18 @@ function isSharedSeed(node: Node, seed: string): boolean {
   const form = node.deployment?.kind
   // Inventories share role defaults, and Kubernetes names exist once in each Kubernetes cluster.
   if (form !== undefined && form !== 'compose') return false
-  if (isLoopback(seed)) return isLocalOnly(node) ? !form : hasOnlyLoopbackSeeds(node) && hasNetworkEndpoint(node)
+  if (isLoopback(seed))
+    return isLoopbackOnlyNode(node) ? !form : hasOnlyLoopbackSeeds(node) && hasReachableAddress(node)
   // In a compose file, a name without a domain is a service of that project.
   return !form || normalizeIpAddress(seed) !== undefined || (seed.includes('.') && !seed.startsWith('tasks.'))
 }
 
 /** Merges the nodes of sibling files that have the same custom cluster name. */
-function mergeSiblings(grouping: Grouping): void {
+function mergeSiblings(grouping: NodeClusteringState): void {
   const buckets = bucketNodes(grouping, node => {
     if (node.deployed || findCustomClusterName(node) === undefined) return []
     const { siblingKeys, hostSegment } = grouping.positions.get(node)!
-    const keys = siblingKeys.map(key => `${isLocalOnly(node)}\n${key}`)
+    const keys = siblingKeys.map(key => `${isLoopbackOnlyNode(node)}\n${key}`)
     // A node on localhost belongs to its siblings on the network only if it is numbered like them.
     const namePattern = hostSegment.replace(/\d+/g, '#')
     return namePattern === hostSegment ? keys : [...keys, `${namePattern}\n${siblingKeys.at(-1)}`]
@@ -81,10 +92,10 @@ function mergeSiblings(grouping: Grouping): void {
  * Merges nodes that kept the default seed with a configured sibling. The default cluster name proves little, but a node
  * on the network with the default seed cannot run alone.
  */
-function mergeDefaultSeedSiblings(grouping: Grouping): void {
+function mergeDefaultSeedSiblings(grouping: NodeClusteringState): void {
   const buckets = bucketNodes(grouping, node => {
     const isCandidate =
-      !node.deployed && knownValue(node.clusterName) === defaultClusterName && hasNetworkEndpoint(node)
+      !node.deployed && knownValue(node.clusterName) === defaultClusterName && hasReachableAddress(node)
     return isCandidate ? grouping.positions.get(node)!.siblingKeys : []
   })
   for (const bucket of buckets) {
@@ -95,13 +106,13 @@ function mergeDefaultSeedSiblings(grouping: Grouping): void {
 }
 
 /** Merges groups that have the same custom cluster name and different datacenters. */
-function mergeDatacenters(grouping: Grouping): void {
+function mergeDatacenters(grouping: NodeClusteringState): void {
   const { nodes, groups, positions } = grouping
   // An operator's resources list all datacenters of their cluster, unless one of them has additional seeds.
   const openClusters = new Set(nodes.filter(node => node.deployment?.mayHaveOtherNodes).map(findCustomClusterName))
   const getKeys = (node: Node) => {
     const name = findCustomClusterName(node)
-    if (name === undefined || node.location.datacenter.kind !== 'known' || isLocalOnly(node)) return []
+    if (name === undefined || node.location.datacenter.kind !== 'known' || isLoopbackOnlyNode(node)) return []
     return isOperatorManaged(node) && !openClusters.has(name) ? [] : positions.get(node)!.cousinKeys
   }
   const namedBuckets = bucketNodes(grouping, node => (isNamedAfterDatacenter(node) ? getKeys(node) : []))

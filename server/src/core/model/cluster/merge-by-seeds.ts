@@ -7,18 +7,18 @@ import { dirName } from '../../source/source-file.ts'
 import { getSeedHost } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
 import { findCustomClusterName } from './cluster-name.ts'
-import { findServiceIdentity, intersects, type NodeGroups } from './node-groups.ts'
-import { getDeclaringPath, type NodePosition, splitWords } from './node-layout.ts'
-import { listHostNames } from './seed-targets.ts'
+import { findServiceOrPodIdentity, type NodeUnionFind, setsIntersect } from './node-groups.ts'
+import { getDeclaringPath, type NodeFolderPosition, splitNameIntoWords } from './node-layout.ts'
+import { listNodeHostNames } from './seed-targets.ts'
 
-export interface Grouping {
+export interface NodeClusteringState {
   readonly nodes: readonly Node[]
-  readonly groups: NodeGroups
-  readonly positions: ReadonlyMap<Node, NodePosition>
+  readonly groups: NodeUnionFind
+  readonly positions: ReadonlyMap<Node, NodeFolderPosition>
 }
 
 interface SeedIndex {
-  readonly positions: Grouping['positions']
+  readonly positions: NodeClusteringState['positions']
   /** Nodes by deployment scope and address or host name. */
   readonly inScope: ReadonlyMap<string, readonly Node[]>
   /** Nodes by each of their ancestor folders and address or host name. */
@@ -30,7 +30,7 @@ interface SeedIndex {
 const maxCandidates = 32
 
 /** Merges each node with its seeds. Returns, for each node, the seeds that name no node in the workspace. */
-export function mergeBySeeds(grouping: Grouping): ReadonlyMap<Node, readonly string[]> {
+export function mergeBySeeds(grouping: NodeClusteringState): ReadonlyMap<Node, readonly string[]> {
   const { nodes, groups } = grouping
   const index = buildSeedIndex(grouping)
   const unresolved = new Map<Node, string[]>()
@@ -50,20 +50,23 @@ export function mergeBySeeds(grouping: Grouping): ReadonlyMap<Node, readonly str
   return unresolved
 }
 
-function buildSeedIndex({ nodes, positions }: Grouping): SeedIndex {
+function buildSeedIndex({ nodes, positions }: NodeClusteringState): SeedIndex {
   const inScope = new Map<string, Node[]>()
   const belowFolder = new Map<string, Node[]>()
   const servicesByScope = new Map<string, Set<string>>()
   const seeds = new Set(nodes.flatMap(node => (knownValue(node.seeds) ?? []).map(({ value }) => getSeedHost(value))))
   for (const node of nodes) {
     const scope = node.deployment?.scope
-    for (const host of [...node.knownAddresses, ...listHostNames(node)]) {
+    for (const host of [...node.knownAddresses, ...listNodeHostNames(node)]) {
       if (!seeds.has(host)) continue
       if (scope !== undefined) addToGroup(inScope, `${scope}\n${host}`, node)
       for (const folder of iterateAncestorFolders(node)) addToGroup(belowFolder, `${folder}\n${host}`, node)
     }
     if (scope !== undefined)
-      servicesByScope.set(scope, (servicesByScope.get(scope) ?? new Set<string>()).add(findServiceIdentity(node) ?? ''))
+      servicesByScope.set(
+        scope,
+        (servicesByScope.get(scope) ?? new Set<string>()).add(findServiceOrPodIdentity(node) ?? ''),
+      )
   }
   return { positions, inScope, belowFolder, servicesByScope }
 }
@@ -112,7 +115,7 @@ function canResolve(node: Node, host: string, other: Node, { positions, services
   if (
     deployment &&
     otherDeployment &&
-    intersects(servicesByScope.get(deployment.scope)!, servicesByScope.get(otherDeployment.scope)!)
+    setsIntersect(servicesByScope.get(deployment.scope)!, servicesByScope.get(otherDeployment.scope)!)
   )
     return false
   if (host.includes('.') && host === other.broadcastHostName) return true
@@ -132,9 +135,9 @@ function pickClosest(node: Node, candidates: readonly Node[], { positions }: See
   const sameVariant = candidates.filter(other => positions.get(other)!.variant === variant)
   const remaining = sameVariant.length > 0 ? sameVariant : candidates
   if (!node.deployed) return remaining
-  const words = new Set(splitWords(getDeclaringPath(node)))
+  const words = new Set(splitNameIntoWords(getDeclaringPath(node)))
   const distances = remaining.map(other => {
-    const otherWords = new Set(splitWords(getDeclaringPath(other)))
+    const otherWords = new Set(splitNameIntoWords(getDeclaringPath(other)))
     return otherWords.size - 2 * [...otherWords].filter(word => words.has(word)).length
   })
   const minDistance = Math.min(...distances)

@@ -3,29 +3,29 @@
 import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { isLocalOnly } from '../node/loopback-seeds.ts'
+import { isLoopbackOnlyNode } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
 
 /** A kind of value that only one node or group of a cluster can have. */
-export type Claim = 'endpoints' | 'services' | 'datacenters'
+export type ExclusiveClaimKind = 'endpoints' | 'services' | 'datacenters'
 
-export interface NodeGroup extends Record<Claim, Set<string>> {
+export interface CandidateClusterGroup extends Record<ExclusiveClaimKind, Set<string>> {
   readonly nodes: Node[]
   configuredCluster: string | undefined
 }
 
-export interface NodeGroups {
-  getGroup(node: Node): NodeGroup
+export interface NodeUnionFind {
+  getGroup(node: Node): CandidateClusterGroup
   /**
    * Merges the groups of two nodes, unless they share one of the `exclusive` claims or foretell.yaml puts them into
    * different clusters. Returns whether the nodes are in one group afterward.
    */
-  merge(a: Node, b: Node, exclusive?: readonly Claim[]): boolean
+  merge(a: Node, b: Node, exclusive?: readonly ExclusiveClaimKind[]): boolean
   /** Returns the groups and their nodes, both in the original order. */
   list(): Node[][]
 }
 
-export function createNodeGroups(nodes: readonly Node[]): NodeGroups {
+export function createNodeUnionFind(nodes: readonly Node[]): NodeUnionFind {
   const groups = new Map(nodes.map(node => [node, createGroup(node)]))
   const getGroup = (node: Node) => groups.get(node)!
   return {
@@ -37,7 +37,7 @@ export function createNodeGroups(nodes: readonly Node[]): NodeGroups {
       const [small, large] = first.nodes.length < second.nodes.length ? [first, second] : [second, first]
       if (small.configuredCluster && large.configuredCluster && small.configuredCluster !== large.configuredCluster)
         return false
-      if (exclusive.some(claim => intersects(small[claim], large[claim]))) return false
+      if (exclusive.some(claim => setsIntersect(small[claim], large[claim]))) return false
       for (const node of small.nodes) {
         large.nodes.push(node)
         groups.set(node, large)
@@ -47,21 +47,21 @@ export function createNodeGroups(nodes: readonly Node[]): NodeGroups {
       return true
     },
     list() {
-      const members = new Map<NodeGroup, Node[]>()
+      const members = new Map<CandidateClusterGroup, Node[]>()
       for (const node of nodes) addToGroup(members, getGroup(node), node)
       return [...members.values()]
     },
   }
 }
 
-const claims: readonly Claim[] = ['endpoints', 'services', 'datacenters']
+const claims: readonly ExclusiveClaimKind[] = ['endpoints', 'services', 'datacenters']
 
-function createGroup(node: Node): NodeGroup {
+function createGroup(node: Node): CandidateClusterGroup {
   const address = knownValue(node.addresses.effectiveBroadcast)
   // Nodes of a real cluster may all broadcast localhost by mistake. Only development nodes conflict over that address.
-  const endpoint = address !== undefined && isLoopback(address) && !isLocalOnly(node) ? undefined : address
+  const endpoint = address !== undefined && isLoopback(address) && !isLoopbackOnlyNode(node) ? undefined : address
   // With one compose file per host, the only service usually has the same name everywhere.
-  const service = (node.deployment?.nodes.length ?? 0) > 1 ? findServiceIdentity(node) : undefined
+  const service = (node.deployment?.nodes.length ?? 0) > 1 ? findServiceOrPodIdentity(node) : undefined
   const toSet = (value: string | undefined) => new Set(value === undefined ? [] : [value])
   return {
     nodes: [node],
@@ -76,14 +76,14 @@ function createGroup(node: Node): NodeGroup {
  * Returns a key that is equal for the same service or pod in two alternative stacks, or undefined for a node that has
  * its own files.
  */
-export function findServiceIdentity({ deployed, broadcastHostName, addresses }: Node): string | undefined {
+export function findServiceOrPodIdentity({ deployed, broadcastHostName, addresses }: Node): string | undefined {
   if (!deployed) return undefined
   const endpoint = broadcastHostName ?? knownValue(addresses.effectiveBroadcast)
   return [deployed.name, endpoint, ...(deployed.hostNames ?? [])].join(' ')
 }
 
-export function intersects(a: ReadonlySet<string>, b: ReadonlySet<string>): boolean {
-  if (a.size > b.size) return intersects(b, a)
+export function setsIntersect(a: ReadonlySet<string>, b: ReadonlySet<string>): boolean {
+  if (a.size > b.size) return setsIntersect(b, a)
   for (const value of a) if (b.has(value)) return true
   return false
 }

@@ -11,7 +11,7 @@ import type { Node } from '../node/node.ts'
 import { findHostInFileName, isGenericFolder } from '../node/node-draft.ts'
 
 /** Returns the path that represents a node: its own cassandra.yaml, which may be a rendered file. */
-export function getNodePath(node: Node): string {
+export function getNodeCassandraYamlPath(node: Node): string {
   return (
     (node.yamlIsShared ? node.rackdc?.file.path : undefined) ?? node.yaml?.file.path ?? node.files[0]?.path ?? node.name
   )
@@ -19,7 +19,7 @@ export function getNodePath(node: Node): string {
 
 /** Returns the path of the workspace file that declares a node. */
 export function getDeclaringPath(node: Node): string {
-  return node.deployed ? resolveOrigin(node.deployed.span).file.path : getNodePath(node)
+  return node.deployed ? resolveOrigin(node.deployed.span).file.path : getNodeCassandraYamlPath(node)
 }
 
 /** Counts the leading folders that two paths share. */
@@ -38,7 +38,7 @@ export function countCommonFolders(a: string, b: string): number {
 }
 
 /** Splits a path or a name into lowercase words. */
-export function splitWords(text: string): readonly string[] {
+export function splitNameIntoWords(text: string): readonly string[] {
   return text.toLowerCase().match(/[a-z]+/g) ?? []
 }
 
@@ -51,7 +51,7 @@ const ipv4Pattern = /\d\.\d{1,3}\.\d{1,3}\.\d/
 const numberedLocationPattern = /^(?:dc|datacenter|rack?|az|zone|region)[-_]?(?:\d+|[a-z])$/i
 const defaultComposeFilePattern = /^(?:docker-)?compose\.ya?ml$/i
 
-export interface NodePosition {
+export interface NodeFolderPosition {
   /** The environments and versions that the path names, such as `staging 4.1`. */
   readonly variant: string
   /** Nodes that share one of these keys are siblings: `db1/` and `db2/`, or `cassandra.yaml` and `cassandra2.yaml`. */
@@ -68,7 +68,7 @@ export interface NodePosition {
  * Computes the position of each node in the folder layout. Folders named after a datacenter or rack of these nodes do
  * not separate them.
  */
-export function computeNodePositions(nodes: readonly Node[]): ReadonlyMap<Node, NodePosition> {
+export function computeNodeFolderPositions(nodes: readonly Node[]): ReadonlyMap<Node, NodeFolderPosition> {
   const locations = new Set<string | undefined>()
   for (const { location } of nodes)
     locations.add(knownValue(location.datacenter)?.toLowerCase()).add(knownValue(location.rack)?.toLowerCase())
@@ -76,7 +76,7 @@ export function computeNodePositions(nodes: readonly Node[]): ReadonlyMap<Node, 
   return new Map(nodes.map(node => [node, computeNodePosition(node, isLocation)]))
 }
 
-function computeNodePosition(node: Node, isLocation: (segment: string) => boolean): NodePosition {
+function computeNodePosition(node: Node, isLocation: (segment: string) => boolean): NodeFolderPosition {
   const path = getDeclaringPath(node)
   const folders = path
     .split('/')
@@ -96,7 +96,10 @@ function computeNodePosition(node: Node, isLocation: (segment: string) => boolea
 
 function findVariants(segment: string): readonly string[] {
   const version = ipv4Pattern.test(segment) ? undefined : versionSuffixPattern.exec(segment)?.[1]
-  return [...splitWords(segment).filter(word => variantWords.has(word)), ...(version === undefined ? [] : [version])]
+  return [
+    ...splitNameIntoWords(segment).filter(word => variantWords.has(word)),
+    ...(version === undefined ? [] : [version]),
+  ]
 }
 
 /**

@@ -31,7 +31,7 @@ export interface SeedMap {
   readonly isComplete: boolean
 }
 
-export const getSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster => {
+export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster => {
   const byAddress = indexNodesByAddress(cluster.nodes)
   const loopbacks = new Map<string, Node[]>()
   for (const node of cluster.nodes) {
@@ -90,7 +90,7 @@ export function getSeedNodes(seedList: readonly ResolvedSeed[]): ReadonlySet<Nod
  * workspace.
  */
 export function collectSeedNodes(cluster: Cluster, nodes: readonly Node[]): ReadonlySet<Node> | undefined {
-  const seedMap = getSeedMap(cluster)
+  const seedMap = getResolvedSeedMap(cluster)
   const seeds = new Set<Node>()
   for (const node of nodes) {
     const seedList = seedMap.editableLists.get(node)

@@ -10,7 +10,7 @@ export function indexNodesByAddress(nodes: readonly Node[]): ReadonlyMap<string,
 }
 
 /** Lists the lowercase names of a node: its service, pod or inventory host, and the host name that it broadcasts. */
-export function listHostNames({ deployed, broadcastHostName }: Node): ReadonlySet<string> {
+export function listNodeHostNames({ deployed, broadcastHostName }: Node): ReadonlySet<string> {
   const names = new Set(deployed ? [deployed.name.toLowerCase(), ...(deployed.hostNames ?? [])] : [])
   return broadcastHostName === undefined ? names : names.add(broadcastHostName)
 }
@@ -24,7 +24,7 @@ export function createHostNameResolver(nodes: readonly Node[]): (from: Node, hos
   for (const node of nodes) {
     // A single file with a host name is often copied to several containers, so it does not prove a one-node cluster.
     if (!node.deployed && nodes.length === 1) continue
-    for (const name of listHostNames(node)) {
+    for (const name of listNodeHostNames(node)) {
       const byScope = byName.get(name) ?? new Map<string | undefined, Node[]>()
       byName.set(name, byScope)
       addToGroup(byScope, node.deployment?.scope, node)

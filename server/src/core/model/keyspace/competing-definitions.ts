@@ -8,15 +8,18 @@ import { unknown } from '../../source/fact.ts'
 import { getEmbedding, listOriginFiles } from '../../source/rendered-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
-import type { Replication } from '../../validation/cql/replication.ts'
+import type { CqlReplication } from '../../validation/cql/replication.ts'
 import { findCqlMapValue, findCqlProperty } from '../../validation/cql/replication-map.ts'
-import type { RunStatement } from '../cluster/cluster.ts'
+import type { KeyspaceStatementExecution } from '../cluster/cluster.ts'
 
 /**
  * Returns the files of the competing statements. The result is empty if they agree, or if the deciding statement is in
  * a script.
  */
-export function findCompetingFiles(executions: readonly RunStatement[], decidingSpan: Span): readonly string[] {
+export function findCompetingSchemaFiles(
+  executions: readonly KeyspaceStatementExecution[],
+  decidingSpan: Span,
+): readonly string[] {
   if (getEmbedding(decidingSpan.file) === undefined) return []
   const statements = executions.map(({ statement }) => statement).filter(({ span }) => getEmbedding(span.file))
   if (new Set(statements.map(normalizeReplication)).size < 2) return []
@@ -25,11 +28,11 @@ export function findCompetingFiles(executions: readonly RunStatement[], deciding
 
 /** Returns `replication`, or an unknown replication if statements compete for the keyspace. */
 export function resolveCompetingDefinitions(
-  replication: Replication,
-  executions: readonly RunStatement[],
+  replication: CqlReplication,
+  executions: readonly KeyspaceStatementExecution[],
   decidingSpan: Span,
-): Replication {
-  const files = findCompetingFiles(executions, decidingSpan)
+): CqlReplication {
+  const files = findCompetingSchemaFiles(executions, decidingSpan)
   if (files.length === 0) return replication
   const { span } = replication
   const rf = unknown(`statements in ${formatList(files, 3)} set different replication`, span)

@@ -13,7 +13,7 @@ import {
   replicatedSystemKeyspaces,
 } from '../../catalog/cql-replication.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
-import { redactKeysInName } from '../../source/redact-secrets.ts'
+import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { getSpanText, type Located, located, type Span } from '../../source/span.ts'
@@ -30,17 +30,17 @@ import {
   type ParsedCql,
 } from '../../syntax/cql/syntax-tree.ts'
 import { findGatedFeatureUse, type GatedFeatureUse } from '../../validation/cql/gated-features.ts'
-import type { Replication } from '../../validation/cql/replication.ts'
+import type { CqlReplication } from '../../validation/cql/replication.ts'
 import { findCqlProperty, readReplication, resolveReplication } from '../../validation/cql/replication-map.ts'
 import { isKeyspaceStatementValid } from '../../validation/cql/validate-keyspace.ts'
-import type { Cluster, Keyspace, RunStatement, Table } from '../cluster/cluster.ts'
+import type { Cluster, Keyspace, KeyspaceStatementExecution, Table } from '../cluster/cluster.ts'
 import { toKeyspaceName } from '../names.ts'
 import { resolveCompetingDefinitions } from './competing-definitions.ts'
-import { getKeyspaceSettings } from './keyspace-settings.ts'
+import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 
 interface KeyspaceDraft {
   readonly name: CqlName
-  replication: Replication | undefined
+  replication: CqlReplication | undefined
   /**
    * The statement that set the replication, or else the first statement. `nameSpan` is the keyspace name in that
    * statement.
@@ -49,7 +49,7 @@ interface KeyspaceDraft {
   nameSpan: Span
   durableWrites: Fact<boolean>
   exists: boolean
-  readonly statements: RunStatement[]
+  readonly statements: KeyspaceStatementExecution[]
   readonly rejectedDrops: Span[]
   readonly features: GatedFeatureUse[]
   readonly tables: Map<string, TableDraft>
@@ -102,7 +102,7 @@ const compareNaturally = (a: string, b: string): number => {
  * there are other scripts. Statements in programs and notes come first, since a script can only alter what they have
  * created.
  */
-export function sortByExecutionOrder(files: readonly ParsedCql[]): readonly ParsedCql[] {
+export function sortSchemasByExecutionOrder(files: readonly ParsedCql[]): readonly ParsedCql[] {
   const sorted = files.toSorted((a, b) => compareNaturally(a.file.path, b.file.path))
   const scripts = sorted.filter(({ file }) => !getEmbedding(file))
   const forwardScripts = scripts.filter(
@@ -151,8 +151,8 @@ export function gatherKeyspaces(
   version: CassandraVersion,
 ): readonly Keyspace[] {
   const drafts = new Map<string, KeyspaceDraft>()
-  const settings = getKeyspaceSettings(cluster)
-  for (const parsed of sortByExecutionOrder(files)) {
+  const settings = getKeyspaceRelatedSettings(cluster)
+  for (const parsed of sortSchemasByExecutionOrder(files)) {
     let currentKeyspace: string | undefined
     for (const statement of listEffectiveStatements(parsed)) {
       if (statement.kind === 'use') currentKeyspace = statement.name?.text
@@ -232,10 +232,10 @@ function skipExistingSystemKeyspace(
 }
 
 /** Reads `replication = ${settings}`: the statement sets the replication, but not even the strategy is known. */
-function readPlaceholderReplication(property: CqlProperty | undefined): Replication | undefined {
+function readPlaceholderReplication(property: CqlProperty | undefined): CqlReplication | undefined {
   const value = property?.value
   if (value?.kind !== 'constant' || !value.placeholder) return undefined
-  return { kind: 'unrecognised', className: redactKeysInName(value.text), span: value.span }
+  return { kind: 'unrecognised', className: redactWireGuardKeysInName(value.text), span: value.span }
 }
 
 function readDurableWrites({ text, placeholder, span }: CqlConstant): Fact<boolean> {

@@ -9,7 +9,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
 import { getBooleanSetting, getClassSetting, getNumberSetting } from '../node/setting.ts'
 
-export interface KeyspaceSettings {
+export interface KeyspaceValidationSettings {
   /** `default_keyspace_rf`, which is 1 if not set. */
   readonly defaultRf: Fact<number>
   readonly transientReplication: Fact<boolean>
@@ -31,7 +31,7 @@ function mergeFacts<T>(name: string, facts: readonly Fact<T>[]): Fact<T> {
   return agreed ?? unknown('no nodes were found')
 }
 
-export const getNodeKeyspaceSettings: (node: Node) => KeyspaceSettings = memoize(node => ({
+export const getNodeKeyspaceSettings: (node: Node) => KeyspaceValidationSettings = memoize(node => ({
   defaultRf: getNumberSetting(node, 'default_keyspace_rf', 1),
   transientReplication: getBooleanSetting(node, 'transient_replication_enabled', false),
   minRfGuardrail: getNumberSetting(node, 'minimum_replication_factor_fail_threshold', -1),
@@ -41,16 +41,19 @@ export const getNodeKeyspaceSettings: (node: Node) => KeyspaceSettings = memoize
 }))
 
 /** Without a cluster, `default_keyspace_rf` is assumed to have its default value of 1. */
-const standaloneSettings: KeyspaceSettings = { ...createUnknownSettings('no cluster was found'), defaultRf: known(1) }
+const standaloneSettings: KeyspaceValidationSettings = {
+  ...createUnknownSettings('no cluster was found'),
+  defaultRf: known(1),
+}
 
 /** Memoized by cluster, because every keyspace needs these settings. */
 const getClusterSettings = memoize((cluster: Cluster) => readSettings(cluster))
 
-export function getKeyspaceSettings(cluster: Cluster | undefined): KeyspaceSettings {
+export function getKeyspaceRelatedSettings(cluster: Cluster | undefined): KeyspaceValidationSettings {
   return cluster ? getClusterSettings(cluster) : standaloneSettings
 }
 
-function readSettings(cluster: Cluster): KeyspaceSettings {
+function readSettings(cluster: Cluster): KeyspaceValidationSettings {
   const nodeWithoutYaml = cluster.nodes.find(node => !node.yaml?.root)
   if (nodeWithoutYaml) return createUnknownSettings(`no cassandra.yaml was found for node ${nodeWithoutYaml.name}`)
   const perNode = cluster.nodes.map(getNodeKeyspaceSettings)
@@ -82,7 +85,7 @@ function readSettings(cluster: Cluster): KeyspaceSettings {
   }
 }
 
-function createUnknownSettings(reason: string): KeyspaceSettings {
+function createUnknownSettings(reason: string): KeyspaceValidationSettings {
   const fact = unknown(reason)
   return {
     defaultRf: fact,

@@ -8,10 +8,10 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
 import type { KeyspaceError } from '../../validation/cql/keyspace-result.ts'
-import { createUnknownServerState, type ServerState } from '../../validation/cql/server-state.ts'
+import { type CqlServerState, createUnknownCqlServerState } from '../../validation/cql/server-state.ts'
 import { validateKeyspaceStatement } from '../../validation/cql/validate-keyspace.ts'
-import type { Cluster, Keyspace, RunStatement } from '../cluster/cluster.ts'
-import { getKeyspaceSettings } from './keyspace-settings.ts'
+import type { Cluster, Keyspace, KeyspaceStatementExecution } from '../cluster/cluster.ts'
+import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 
 /**
  * Counts the nodes of each datacenter. Returns undefined if the cluster may have nodes or datacenters that are not in
@@ -39,10 +39,14 @@ const getMinTokenCount = memoize((cluster: Cluster): Fact<number> => {
 })
 
 /** Returns the known state of the server when a statement of the keyspace runs. */
-export function getServerState(keyspace: Keyspace, execution: RunStatement, series: VersionSeries): ServerState {
+export function getCqlServerState(
+  keyspace: Keyspace,
+  execution: KeyspaceStatementExecution,
+  series: VersionSeries,
+): CqlServerState {
   const { cluster } = keyspace
-  if (!cluster) return { ...createUnknownServerState(series), previous: execution.before }
-  const settings = getKeyspaceSettings(cluster)
+  if (!cluster) return { ...createUnknownCqlServerState(series), previous: execution.before }
+  const settings = getKeyspaceRelatedSettings(cluster)
   return {
     series,
     datacenters: countNodesByDatacenter(cluster),
@@ -56,10 +60,13 @@ export function getServerState(keyspace: Keyspace, execution: RunStatement, seri
  * Returns the errors of a statement that occur in every version that the keyspace's cluster may run, as the displayed
  * version reports them.
  */
-export function findKeyspaceErrors(keyspace: Keyspace, execution: RunStatement): readonly KeyspaceError[] {
+export function findKeyspaceErrors(
+  keyspace: Keyspace,
+  execution: KeyspaceStatementExecution,
+): readonly KeyspaceError[] {
   const { version } = keyspace
   const validate = (series: VersionSeries) =>
-    validateKeyspaceStatement(execution.statement, getServerState(keyspace, execution, series)).errors
+    validateKeyspaceStatement(execution.statement, getCqlServerState(keyspace, execution, series)).errors
   const getErrorKey = ({ kind, span }: KeyspaceError) => `${kind} ${span.start}`
   const otherErrorKeys = version.candidates
     .filter(series => series !== version.series)
@@ -88,7 +95,7 @@ export function findReplicationStatement(keyspace: Keyspace): CqlKeyspaceStateme
 }
 
 /** Checks whether the server accepted the statement that set the final replication. */
-export function isReplicationApplied(keyspace: Keyspace): boolean {
+export function isReplicationStatementAccepted(keyspace: Keyspace): boolean {
   return keyspace.statements.some(({ statement, applied }) => applied && statement.span === keyspace.statement)
 }
 

@@ -4,7 +4,7 @@
  */
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { memoize } from '../../cache/memoize.ts'
-import { isBefore, isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isCertainlyBefore, isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { systemKeyspaces } from '../../catalog/cql-replication.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
@@ -18,7 +18,7 @@ export const authKeyspaceName = 'system_auth'
 /** The default superuser `cassandra` is read at this consistency level in every version, regardless of the settings. */
 export const superuserReadLevel: ConsistencyLevel = 'QUORUM'
 
-export interface Logins {
+export interface LoginWorkload {
   /** The consistency level of role and permission reads. */
   readonly level: ConsistencyLevel
   /** The files do not determine the version or the setting, so `level` is the default of the displayed version. */
@@ -30,7 +30,7 @@ export interface Logins {
 }
 
 /** Returns the login workload of a cluster, or undefined unless some node is known to have authentication enabled. */
-export const findLogins: (cluster: Cluster) => Logins | undefined = memoize(cluster => {
+export const findLoginWorkload: (cluster: Cluster) => LoginWorkload | undefined = memoize(cluster => {
   const nodes = cluster.nodes.filter(node => node.yaml?.root && knownValue(getNodeKeyspaceSettings(node).authEnabled))
   if (nodes.length === 0) return undefined
   const levels = nodes.map(readAuthLevel)
@@ -64,11 +64,12 @@ const levelsByStrictness: readonly ConsistencyLevel[] = [
  */
 function readAuthLevel(node: Node): { readonly level: ConsistencyLevel; readonly isAssumed: boolean } {
   const { version } = node
-  if (isBefore(version.series, '4.1')) return { level: 'LOCAL_ONE', isAssumed: !isCertainlyBefore(version, '4.1') }
+  if (isSeriesBefore(version.series, '4.1'))
+    return { level: 'LOCAL_ONE', isAssumed: !isCertainlyBefore(version, '4.1') }
   const level = knownValue(getStringSetting(node, 'auth_read_consistency_level'))
   if (level === undefined || !isConsistencyLevel(level) || level === 'ANY')
     return { level: 'LOCAL_QUORUM', isAssumed: true }
-  return { level, isAssumed: !isCertainlySince(version, '4.1') }
+  return { level, isAssumed: !isVersionCertainlySince(version, '4.1') }
 }
 
 /**
@@ -77,7 +78,7 @@ function readAuthLevel(node: Node): { readonly level: ConsistencyLevel; readonly
  */
 function readDefaultRf(node: Node): number {
   const builtIn = systemKeyspaces[authKeyspaceName]!.defaultRf!
-  if (isBefore(node.version.series, '4.1')) return builtIn
+  if (isSeriesBefore(node.version.series, '4.1')) return builtIn
   const property = Number(getJvmFacts(node).properties.get('cassandra.system_auth.default_rf')?.value)
   const setting = knownValue(getNodeKeyspaceSettings(node).defaultRf) ?? builtIn
   return Math.max(Number.isInteger(property) ? property : builtIn, setting)

@@ -1,31 +1,31 @@
 /** Assigns schemas to clusters, and records why a schema that was found applies to none. See docs/inputs.md. */
 
 import { formatList } from '../../format/text-format.ts'
-import { redactKeysInName } from '../../source/redact-secrets.ts'
+import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { mayHaveExternalNodes } from '../cluster/assemble-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { countCommonFolders, getNodePath } from '../cluster/gather-clusters.ts'
+import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
 import { isTestResource } from '../node/node-role.ts'
-import { listSchemaDatacenters, sortByExecutionOrder } from './gather-keyspaces.ts'
+import { listSchemaDatacenters, sortSchemasByExecutionOrder } from './gather-keyspaces.ts'
 import {
-  type ClusterProfile,
-  filterByDatacenters,
-  fitSchema,
+  filterClustersByDatacenters,
+  matchSchemaToClusters,
   namesCustomDatacenter,
-  needsSeveralNodes,
-  profileCluster,
+  profileClusterForSchemas,
+  type SchemaMatchCluster,
+  schemaNeedsSeveralNodes,
 } from './schema-fit.ts'
 import {
+  type CqlSchemaCandidate,
   findSupersededSchemas,
-  getSchemaPath,
+  getCqlSchemaPath,
   listAlteredKeyspaces,
   listCreatedKeyspaces,
   rankSchemaSource,
-  type SchemaCandidate,
 } from './schema-precedence.ts'
 
 /** A keyspace that a file creates and that belongs to no cluster. */
@@ -35,7 +35,7 @@ export interface UnassignedKeyspace {
   readonly file: string
 }
 
-export interface SchemaAssignment {
+export interface SchemaClusterAssignment {
   /** The schemas of each cluster, by cluster index. */
   readonly schemasByCluster: ReadonlyMap<number, readonly ParsedCql[]>
   /** Schemas that are checked without a cluster. */
@@ -47,7 +47,7 @@ export interface SchemaAssignment {
 }
 
 /** For each schema, its clusters, each with whether the match is a guess. */
-type SchemaMatches = Map<ParsedCql, Map<ClusterProfile, boolean>>
+type SchemaMatches = Map<ParsedCql, Map<SchemaMatchCluster, boolean>>
 
 /**
  * Assigns each schema to the clusters that it applies to. `configFolder` is the folder of the governing foretell.yaml.
@@ -56,10 +56,12 @@ export function assignSchemas(
   files: readonly ParsedFile[],
   nodesByCluster: readonly (readonly Node[])[],
   configFolder: string,
-): SchemaAssignment {
+): SchemaClusterAssignment {
   const schemas = files.filter((file): file is ParsedCql => file.kind === 'cql')
   const clusters =
-    schemas.length === 0 ? [] : nodesByCluster.map((nodes, i) => profileCluster(nodes, i, mayHaveExternalNodes(nodes)))
+    schemas.length === 0
+      ? []
+      : nodesByCluster.map((nodes, i) => profileClusterForSchemas(nodes, i, mayHaveExternalNodes(nodes)))
   const matches: SchemaMatches = new Map(schemas.map(schema => [schema, new Map()]))
   /** The reason why each schema is omitted, unless it simply fits no cluster. */
   const reasons = new Map<ParsedCql, string>()
@@ -67,7 +69,7 @@ export function assignSchemas(
     const reason = explainExclusion(schema, schemas, clusters, configFolder)
     if (reason !== undefined) reasons.set(schema, reason)
     else {
-      const fit = fitSchema(schema, clusters)
+      const fit = matchSchemaToClusters(schema, clusters)
       for (const cluster of fit.clusters) matches.get(schema)!.set(cluster, fit.isGuess)
     }
   }
@@ -91,7 +93,7 @@ export function assignSchemas(
     unassignedKeyspaces: listKeyspaces(misfits.filter(schema => !reasons.has(schema))),
     omitted: [
       ...unmatched.filter(definesKeyspace).map(schema => ({
-        file: getSchemaPath(schema),
+        file: getCqlSchemaPath(schema),
         why: reasons.get(schema) ?? explainMisfit(schema, clusters),
       })),
       ...listUndoScripts(clusters, matches),
@@ -109,10 +111,10 @@ export function assignSchemas(
  * model.
  */
 export function mergeSchemaAssignments(
-  parts: readonly { readonly assignment: SchemaAssignment; readonly clusters: readonly Cluster[] }[],
+  parts: readonly { readonly assignment: SchemaClusterAssignment; readonly clusters: readonly Cluster[] }[],
 ): {
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
-  readonly omittedSchemas: SchemaAssignment['omitted']
+  readonly omittedSchemas: SchemaClusterAssignment['omitted']
   readonly reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>
 } {
   return {
@@ -129,7 +131,7 @@ export function mergeSchemaAssignments(
 const definesKeyspace = (schema: ParsedCql): boolean =>
   listCreatedKeyspaces(schema).length > 0 || listAlteredKeyspaces(schema).length > 0
 
-function listCandidates(cluster: ClusterProfile, matches: SchemaMatches): readonly SchemaCandidate[] {
+function listCandidates(cluster: SchemaMatchCluster, matches: SchemaMatches): readonly CqlSchemaCandidate[] {
   return [...matches].flatMap(([schema, matched]) =>
     matched.has(cluster) ? { schema, isGuess: matched.get(cluster)! } : [],
   )
@@ -138,14 +140,17 @@ function listCandidates(cluster: ClusterProfile, matches: SchemaMatches): readon
 function explainExclusion(
   schema: ParsedCql,
   schemas: readonly ParsedCql[],
-  clusters: readonly ClusterProfile[],
+  clusters: readonly SchemaMatchCluster[],
   configFolder: string,
 ): string | undefined {
   if (isTestResource(schema.file.path, configFolder)) return 'the schema is a test resource'
   if (clusters.length !== 1 || rankSchemaSource(schema) > 0) return undefined
   // A script far from the only cluster that repeats a keyspace of a closer script is intended for some other cluster.
   const getProximity = ({ file }: ParsedCql) =>
-    clusters[0]!.nodes.reduce((max, node) => Math.max(max, countCommonFolders(file.path, getNodePath(node))), 0)
+    clusters[0]!.nodes.reduce(
+      (max, node) => Math.max(max, countCommonFolders(file.path, getNodeCassandraYamlPath(node))),
+      0,
+    )
   const names = new Set(listCreatedKeyspaces(schema).map(({ text }) => text))
   const nearer = schemas.find(
     other =>
@@ -154,7 +159,7 @@ function explainExclusion(
       listCreatedKeyspaces(other).some(({ text }) => names.has(text)) &&
       getProximity(other) > getProximity(schema),
   )
-  return nearer && `${getSchemaPath(nearer)} creates the same keyspace and is closer to the nodes`
+  return nearer && `${getCqlSchemaPath(nearer)} creates the same keyspace and is closer to the nodes`
 }
 
 /**
@@ -164,7 +169,7 @@ function explainExclusion(
  */
 function shareBeyondSingleNodes(
   schemas: readonly ParsedCql[],
-  clusters: readonly ClusterProfile[],
+  clusters: readonly SchemaMatchCluster[],
   matches: SchemaMatches,
 ): void {
   const withoutSchema = clusters.filter(
@@ -181,18 +186,18 @@ function shareBeyondSingleNodes(
       matched.size !== 1 ||
       onlyCluster!.nodes.length > 1 ||
       onlyCluster!.mayHaveOtherNodes ||
-      !needsSeveralNodes(schema)
+      !schemaNeedsSeveralNodes(schema)
     )
       continue
-    const larger = filterByDatacenters(schema, withoutSchema)
-    if (larger.length > 0 && filterByDatacenters(schema, [onlyCluster!]).length === 0) matched.clear()
+    const larger = filterClustersByDatacenters(schema, withoutSchema)
+    if (larger.length > 0 && filterClustersByDatacenters(schema, [onlyCluster!]).length === 0) matched.clear()
     for (const cluster of larger) matched.set(cluster, true)
   }
 }
 
-function dropSuperseded(cluster: ClusterProfile, matches: SchemaMatches, reasons: Map<ParsedCql, string>): void {
+function dropSuperseded(cluster: SchemaMatchCluster, matches: SchemaMatches, reasons: Map<ParsedCql, string>): void {
   const candidates = listCandidates(cluster, matches)
-  const executed = new Set(sortByExecutionOrder(candidates.map(({ schema }) => schema)))
+  const executed = new Set(sortSchemasByExecutionOrder(candidates.map(({ schema }) => schema)))
   for (const [schema, reason] of findSupersededSchemas(candidates.filter(({ schema }) => executed.has(schema)))) {
     const matched = matches.get(schema)!
     matched.delete(cluster)
@@ -225,8 +230,11 @@ function followCreatingFiles(schemas: readonly ParsedCql[], matches: SchemaMatch
  * Chooses the clusters whose findings in a shared schema are reported. The main cluster is the production one, or else
  * the largest. Other clusters count only if the schema names their datacenters and they are not for development.
  */
-function chooseReportingClusters(schema: ParsedCql, matched: ReadonlyMap<ClusterProfile, boolean>): readonly number[] {
-  const getPriority = ({ environment }: ClusterProfile) =>
+function chooseReportingClusters(
+  schema: ParsedCql,
+  matched: ReadonlyMap<SchemaMatchCluster, boolean>,
+): readonly number[] {
+  const getPriority = ({ environment }: SchemaMatchCluster) =>
     Number(environment === 'production') - Number(environment === 'development')
   const [main, ...others] = [...matched.keys()].sort(
     (a, b) => getPriority(b) - getPriority(a) || b.nodes.length - a.nodes.length,
@@ -237,17 +245,17 @@ function chooseReportingClusters(schema: ParsedCql, matched: ReadonlyMap<Cluster
   return [main!, ...identified].map(({ index }) => index)
 }
 
-function explainMisfit(schema: ParsedCql, clusters: readonly ClusterProfile[]): string {
+function explainMisfit(schema: ParsedCql, clusters: readonly SchemaMatchCluster[]): string {
   const names = [...listCreatedKeyspaces(schema), ...listAlteredKeyspaces(schema)]
   const formatNames = (texts: readonly string[]) =>
     formatList(
-      [...new Set(texts)].map(text => `\`${redactKeysInName(text)}\``),
+      [...new Set(texts)].map(text => `\`${redactWireGuardKeysInName(text)}\``),
       5,
     )
   const subject = `the schema of ${formatNames(names.map(({ text }) => text))}`
   if (clusters.length === 0) return `${subject} is not applied because no cluster was found`
   const datacenters = listSchemaDatacenters(schema)
-  if (filterByDatacenters(schema, clusters).length > 0)
+  if (filterClustersByDatacenters(schema, clusters).length > 0)
     return `${subject} is not applied because no cluster that it fits has the keyspace`
   const noun = datacenters.length === 1 ? 'datacenter' : 'the datacenters'
   return `${subject} is not applied because no cluster has ${noun} ${formatNames(datacenters)}`
@@ -255,18 +263,24 @@ function explainMisfit(schema: ParsedCql, clusters: readonly ClusterProfile[]): 
 
 function listKeyspaces(schemas: readonly ParsedCql[]): readonly UnassignedKeyspace[] {
   const keyspaces = schemas.flatMap(schema =>
-    listCreatedKeyspaces(schema).map(({ text }) => ({ name: redactKeysInName(text), file: getSchemaPath(schema) })),
+    listCreatedKeyspaces(schema).map(({ text }) => ({
+      name: redactWireGuardKeysInName(text),
+      file: getCqlSchemaPath(schema),
+    })),
   )
   return [...new Map(keyspaces.map(keyspace => [`${keyspace.name} ${keyspace.file}`, keyspace])).values()]
 }
 
 /** Lists the scripts that create a keyspace but are skipped because of their name, such as `drop_and_create.cql`. */
-function listUndoScripts(clusters: readonly ClusterProfile[], matches: SchemaMatches): SchemaAssignment['omitted'] {
+function listUndoScripts(
+  clusters: readonly SchemaMatchCluster[],
+  matches: SchemaMatches,
+): SchemaClusterAssignment['omitted'] {
   return clusters.flatMap(cluster => {
     const schemas = listCandidates(cluster, matches).map(({ schema }) => schema)
-    const executed = new Set(sortByExecutionOrder(schemas))
+    const executed = new Set(sortSchemasByExecutionOrder(schemas))
     return schemas
       .filter(schema => !executed.has(schema) && listCreatedKeyspaces(schema).length > 0)
-      .map(schema => ({ file: getSchemaPath(schema), why: 'the file name suggests a rollback or cleanup script' }))
+      .map(schema => ({ file: getCqlSchemaPath(schema), why: 'the file name suggests a rollback or cleanup script' }))
   })
 }

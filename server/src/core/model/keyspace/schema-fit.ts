@@ -7,7 +7,7 @@ import { knownValue } from '../../source/fact.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty, readReplication } from '../../validation/cql/replication-map.ts'
-import { countCommonFolders, getNodePath } from '../cluster/gather-clusters.ts'
+import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
 import { listSchemaDatacenters } from './gather-keyspaces.ts'
 
@@ -17,7 +17,7 @@ type Environment = 'development' | 'staging' | 'production'
  * The properties of a cluster that schemas are matched against. The cluster itself is assembled later, from its nodes
  * and its schemas.
  */
-export interface ClusterProfile {
+export interface SchemaMatchCluster {
   readonly index: number
   readonly nodes: readonly Node[]
   readonly datacenters: ReadonlySet<string>
@@ -27,15 +27,21 @@ export interface ClusterProfile {
   readonly environment: Environment | undefined
 }
 
-export interface SchemaFit {
-  readonly clusters: readonly ClusterProfile[]
+export interface SchemaClusterMatch {
+  readonly clusters: readonly SchemaMatchCluster[]
   /** Nothing points to these clusters; the schema merely does not contradict them. */
   readonly isGuess: boolean
 }
 
-export function profileCluster(nodes: readonly Node[], index: number, mayHaveOtherNodes: boolean): ClusterProfile {
+export function profileClusterForSchemas(
+  nodes: readonly Node[],
+  index: number,
+  mayHaveOtherNodes: boolean,
+): SchemaMatchCluster {
   const datacenters = nodes.map(node => knownValue(node.location.datacenter))
-  const namedEnvironment = detectEnvironment(`${getNodePath(nodes[0]!)} ${knownValue(nodes[0]!.clusterName) ?? ''}`)
+  const namedEnvironment = detectEnvironment(
+    `${getNodeCassandraYamlPath(nodes[0]!)} ${knownValue(nodes[0]!.clusterName) ?? ''}`,
+  )
   return {
     index,
     nodes,
@@ -54,13 +60,13 @@ function detectEnvironment(name: string): Environment | undefined {
 }
 
 /** Finds the clusters that a schema fits. The list of clusters is empty if it fits none. */
-export function fitSchema(schema: ParsedCql, clusters: readonly ClusterProfile[]): SchemaFit {
+export function matchSchemaToClusters(schema: ParsedCql, clusters: readonly SchemaMatchCluster[]): SchemaClusterMatch {
   const nearest = findNearest(schema, clusters)
   const [onlyNearest] = nearest.length === 1 ? nearest : []
   // A wrong datacenter is a finding in a script or a program, but notes may well describe some other cluster.
   if (onlyNearest && getEmbedding(schema.file) !== 'notes') return { clusters: [onlyNearest], isGuess: false }
-  const fittingNearby = filterByDatacenters(schema, nearest)
-  const fitting = fittingNearby.length > 0 ? fittingNearby : filterByDatacenters(schema, clusters)
+  const fittingNearby = filterClustersByDatacenters(schema, nearest)
+  const fitting = fittingNearby.length > 0 ? fittingNearby : filterClustersByDatacenters(schema, clusters)
   const environment = detectEnvironment(schema.file.path)
   const sameEnvironment = fitting.filter(cluster => environment && cluster.environment === environment)
   if (sameEnvironment.length > 0) return { clusters: sameEnvironment, isGuess: false }
@@ -81,9 +87,9 @@ export function namesCustomDatacenter(schema: ParsedCql): boolean {
 }
 
 /** Finds the clusters that share the most leading folders with the schema, or all clusters if none shares any. */
-function findNearest({ file }: ParsedCql, clusters: readonly ClusterProfile[]): readonly ClusterProfile[] {
+function findNearest({ file }: ParsedCql, clusters: readonly SchemaMatchCluster[]): readonly SchemaMatchCluster[] {
   const depths = clusters.map(({ nodes }) =>
-    nodes.reduce((max, node) => Math.max(max, countCommonFolders(file.path, getNodePath(node))), 0),
+    nodes.reduce((max, node) => Math.max(max, countCommonFolders(file.path, getNodeCassandraYamlPath(node))), 0),
   )
   const maxDepth = Math.max(...depths)
   return clusters.filter((_, i) => depths[i] === maxDepth)
@@ -93,7 +99,10 @@ function findNearest({ file }: ParsedCql, clusters: readonly ClusterProfile[]): 
  * Keeps the clusters that match the schema's datacenters. A cluster that has none of them, but may have other nodes, is
  * only a last resort.
  */
-export function filterByDatacenters(schema: ParsedCql, clusters: readonly ClusterProfile[]): readonly ClusterProfile[] {
+export function filterClustersByDatacenters(
+  schema: ParsedCql,
+  clusters: readonly SchemaMatchCluster[],
+): readonly SchemaMatchCluster[] {
   const names = listSchemaDatacenters(schema)
   const matching = clusters.filter(
     ({ datacenters, hasUnknownDatacenter, mayHaveOtherNodes }) =>
@@ -110,7 +119,7 @@ export function filterByDatacenters(schema: ParsedCql, clusters: readonly Cluste
  * Checks whether some keyspace has more than one replica, which means that the schema was not written for a single
  * node.
  */
-export function needsSeveralNodes({ statements }: ParsedCql): boolean {
+export function schemaNeedsSeveralNodes({ statements }: ParsedCql): boolean {
   return statements.some(statement => {
     if (statement.kind !== 'create-keyspace' && statement.kind !== 'alter-keyspace') return false
     const replication = readReplication(findCqlProperty(statement.properties, 'replication'), '4.0')

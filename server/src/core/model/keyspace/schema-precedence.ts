@@ -6,12 +6,12 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { redactKeysInName } from '../../source/redact-secrets.ts'
+import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getEmbedding, listOriginFiles } from '../../source/rendered-file.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type { CqlName, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 
-export interface SchemaCandidate {
+export interface CqlSchemaCandidate {
   readonly schema: ParsedCql
   readonly isGuess: boolean
 }
@@ -30,7 +30,7 @@ export function listAlteredKeyspaces({ statements }: ParsedCql): readonly CqlNam
 }
 
 /** Returns the path of the workspace file in which a schema is written. */
-export function getSchemaPath({ file }: ParsedCql): string {
+export function getCqlSchemaPath({ file }: ParsedCql): string {
   return listOriginFiles(file)[0]!.path
 }
 
@@ -41,16 +41,16 @@ export function rankSchemaSource({ file }: ParsedCql): number {
   return file.path.toLowerCase().endsWith('.txt') ? 1 : 0
 }
 
-function rank({ schema, isGuess }: SchemaCandidate): number {
+function rank({ schema, isGuess }: CqlSchemaCandidate): number {
   const isEmbedded = getEmbedding(schema.file) !== undefined
   return 2 * rankSchemaSource(schema) + Number(isGuess && !isEmbedded)
 }
 
 /** Finds the schemas of one cluster that are superseded by another schema, each with the reason. */
-export function findSupersededSchemas(candidates: readonly SchemaCandidate[]): ReadonlyMap<ParsedCql, string> {
+export function findSupersededSchemas(candidates: readonly CqlSchemaCandidate[]): ReadonlyMap<ParsedCql, string> {
   const superseded = new Map<ParsedCql, string>()
-  const creators = new Map<string, SchemaCandidate>()
-  const altersLast = (candidate: SchemaCandidate) => Number(listCreatedKeyspaces(candidate.schema).length === 0)
+  const creators = new Map<string, CqlSchemaCandidate>()
+  const altersLast = (candidate: CqlSchemaCandidate) => Number(listCreatedKeyspaces(candidate.schema).length === 0)
   for (const candidate of candidates.toSorted((a, b) => rank(a) - rank(b) || altersLast(a) - altersLast(b))) {
     const reason = explainSupersession(candidate, creators)
     if (reason !== undefined) superseded.set(candidate.schema, reason)
@@ -61,23 +61,23 @@ export function findSupersededSchemas(candidates: readonly SchemaCandidate[]): R
 }
 
 function explainSupersession(
-  candidate: SchemaCandidate,
-  creators: ReadonlyMap<string, SchemaCandidate>,
+  candidate: CqlSchemaCandidate,
+  creators: ReadonlyMap<string, CqlSchemaCandidate>,
 ): string | undefined {
   const { schema } = candidate
   const isEmbedded = getEmbedding(schema.file) !== undefined
-  const outranks = (other: SchemaCandidate | undefined): other is SchemaCandidate =>
+  const outranks = (other: CqlSchemaCandidate | undefined): other is CqlSchemaCandidate =>
     other !== undefined && rank(other) < rank(candidate)
   for (const { text, placeholder } of listCreatedKeyspaces(schema)) {
     const creator = creators.get(text)
     if (outranks(creator))
-      return `${getSchemaPath(creator.schema)} also creates keyspace \`${redactKeysInName(text)}\` and takes precedence`
+      return `${getCqlSchemaPath(creator.schema)} also creates keyspace \`${redactWireGuardKeysInName(text)}\` and takes precedence`
     const [best] = creators.values()
     if (placeholder && isEmbedded && outranks(best))
-      return `the keyspace name is not a literal, and is assumed to be one that ${getSchemaPath(best.schema)} creates`
+      return `the keyspace name is not a literal, and is assumed to be one that ${getCqlSchemaPath(best.schema)} creates`
   }
   // An ALTER next to the CREATE makes the replication unknown (see gatherKeyspaces). Any other may never be executed.
   const [altered] = isEmbedded ? listAlteredKeyspaces(schema) : []
   if (!altered || (creators.has(altered.text) && !outranks(creators.get(altered.text)))) return undefined
-  return `ALTER KEYSPACE \`${redactKeysInName(altered.text)}\` is not in a script, so it may never be executed`
+  return `ALTER KEYSPACE \`${redactWireGuardKeysInName(altered.text)}\` is not in a script, so it may never be executed`
 }

@@ -8,7 +8,7 @@ import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/reques
 import { getReplicationKey, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoize } from '../../cache/memoize.ts'
 import type { Span } from '../../source/span.ts'
-import { getEffectiveFactors } from '../../validation/cql/replication-map.ts'
+import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
 import type { Keyspace } from '../cluster/cluster.ts'
 import type { WorkloadConfig } from '../project-config/project-config.ts'
 
@@ -60,7 +60,7 @@ function createWorkload(keyspace: Keyspace, config: WorkloadConfig): Workload {
   const byLevel = new Map<ConsistencyLevel, { readonly kinds: WorkloadOperation[]; readonly span: Span | undefined }>()
   for (const kind of ['read', 'write', 'serial'] as const) {
     const level = config[kind]
-    if (level === undefined || !isConsistencyLevel(level) || isLevelRejected(kind, level)) continue
+    if (level === undefined || !isConsistencyLevel(level) || isConsistencyLevelRejected(kind, level)) continue
     const existing = byLevel.get(level)
     if (existing) existing.kinds.push(kind)
     else byLevel.set(level, { kinds: [kind], span: config.spans.get(kind) })
@@ -81,7 +81,7 @@ function createWorkload(keyspace: Keyspace, config: WorkloadConfig): Workload {
  * Checks whether the server rejects a consistency level for reads, plain writes or conditional updates, even with every
  * node up.
  */
-export function isLevelRejected(kind: WorkloadOperation, level: string): boolean {
+export function isConsistencyLevelRejected(kind: WorkloadOperation, level: string): boolean {
   if (kind === 'read') return level === 'ANY'
   const isSerial = level === 'SERIAL' || level === 'LOCAL_SERIAL'
   return kind === 'write' ? isSerial : !isSerial
@@ -102,7 +102,7 @@ export const getRingReplication: (keyspace: Keyspace) => RingReplication | undef
   if (replication.otherDatacenters.kind !== 'absent' && !keyspace.cluster) return undefined
   const names = keyspace.cluster?.datacenters.map(({ name }) => name as string) ?? []
   const perSeries = version.candidates.map((series): RingReplication | undefined => {
-    const factors = getEffectiveFactors(replication, names, series)
+    const factors = getEffectiveReplicationFactors(replication, names, series)
     return (
       factors && {
         kind: 'networkTopology',

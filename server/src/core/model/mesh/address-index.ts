@@ -5,9 +5,9 @@
  * address.
  */
 
-import { getAddressWidth, getPrefixKey, type IpAddress, type IpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
+import { getAddressWidth, getIpPrefixMapKey, type IpAddress, type IpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
 
-export interface AddressIndex {
+export interface SortedAddressIndex {
   /** The number of distinct addresses. */
   readonly size: number
   /** Returns the index of an address, or -1 if it is not included. */
@@ -16,7 +16,7 @@ export interface AddressIndex {
   fill(row: Int32Array, prefix: IpPrefix, value: number): void
 }
 
-export function createAddressIndex(addresses: readonly (IpAddress | undefined)[]): AddressIndex {
+export function createAddressIndex(addresses: readonly (IpAddress | undefined)[]): SortedAddressIndex {
   const indexByKey = new Map<string | number, number>()
   const sorted = { 4: [] as bigint[], 6: [] as bigint[] }
   const defined = addresses.filter(address => address !== undefined)
@@ -25,7 +25,7 @@ export function createAddressIndex(addresses: readonly (IpAddress | undefined)[]
       compareBigInts,
     )
   const familyOffset = { 4: 0, 6: sorted[4].length }
-  const toKey = (address: IpAddress) => getPrefixKey(toIpPrefix(address, getAddressWidth(address.family)))
+  const toKey = (address: IpAddress) => getIpPrefixMapKey(toIpPrefix(address, getAddressWidth(address.family)))
   for (const family of [4, 6] as const)
     for (const [index, bits] of sorted[family].entries())
       indexByKey.set(toKey({ family, bits }), familyOffset[family] + index)
@@ -36,7 +36,7 @@ export function createAddressIndex(addresses: readonly (IpAddress | undefined)[]
       const { family, bits, length } = prefix
       const width = getAddressWidth(family)
       if (length === width) {
-        const index = indexByKey.get(getPrefixKey(prefix))
+        const index = indexByKey.get(getIpPrefixMapKey(prefix))
         if (index !== undefined) row[index] = value
         return
       }

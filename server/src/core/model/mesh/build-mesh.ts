@@ -4,12 +4,17 @@
  */
 
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
-import { formatIpAddress, getPrefixKey, type IpPrefix } from '../../ip/ip-network.ts'
+import { formatIpAddress, getIpPrefixMapKey, type IpPrefix } from '../../ip/ip-network.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { Mesh, MeshInterface, MeshTunnel } from './mesh.ts'
-import { createInterfaceDrafts, groupIntoHosts, type InterfaceDraft, isSharedNetwork } from './mesh-interfaces.ts'
+import {
+  createInterfaceDrafts,
+  groupInterfacesIntoHosts,
+  isShareableSubnet,
+  type MeshInterfaceDraft,
+} from './mesh-interfaces.ts'
 import { findMisdirectedPeers } from './misdirected-peers.ts'
 import { areInSameCluster, type PeersByInterface, resolvePeers } from './resolve-peers.ts'
 
@@ -23,7 +28,7 @@ export function buildMeshes(
   config: ProjectConfig,
 ): readonly Mesh[] {
   const interfaces = createInterfaceDrafts(files, nodes)
-  const interfacesByKey = new Map<string, InterfaceDraft[]>()
+  const interfacesByKey = new Map<string, MeshInterfaceDraft[]>()
   for (const iface of interfaces) if (iface.publicKey !== undefined) addToGroup(interfacesByKey, iface.publicKey, iface)
 
   const peersByInterface = resolvePeers(interfaces, interfacesByKey)
@@ -32,13 +37,13 @@ export function buildMeshes(
   const groups = findConnectedComponents(interfaces, peersByInterface)
   return groups.map(group => {
     const members = new Set<MeshInterface>(group)
-    const arePeers = (a: InterfaceDraft, b: InterfaceDraft) =>
+    const arePeers = (a: MeshInterfaceDraft, b: MeshInterfaceDraft) =>
       [...peersByInterface.get(a)!, ...peersByInterface.get(b)!].some(
         peer => (peer.remote === a || peer.remote === b) && peer.matchedBy === 'key',
       )
     return {
       interfaces: group,
-      hosts: groupIntoHosts(group, arePeers),
+      hosts: groupInterfacesIntoHosts(group, arePeers),
       tunnels: listTunnels(group, peersByInterface),
       misdirectedPeers: findMisdirectedPeers(group, peersByInterface),
       interfacesByKey: new Map([...interfacesByKey].filter(([, keyOwners]) => members.has(keyOwners[0]!))),
@@ -49,8 +54,8 @@ export function buildMeshes(
 }
 
 /** Records an underlay address for an interface if at least two peers use that address as its endpoint. */
-function recordEndpointHosts(interfaces: readonly InterfaceDraft[], peersByInterface: PeersByInterface): void {
-  const endpointCounts = new Map<InterfaceDraft, Map<string, number>>()
+function recordEndpointHosts(interfaces: readonly MeshInterfaceDraft[], peersByInterface: PeersByInterface): void {
+  const endpointCounts = new Map<MeshInterfaceDraft, Map<string, number>>()
   for (const iface of interfaces)
     for (const { remote, endpoint } of peersByInterface.get(iface)!) {
       if (!remote || !endpoint) continue
@@ -68,14 +73,14 @@ function recordEndpointHosts(interfaces: readonly InterfaceDraft[], peersByInter
  * they belong to nodes of the same cluster, or if they have the same key.
  */
 function findConnectedComponents(
-  interfaces: readonly InterfaceDraft[],
+  interfaces: readonly MeshInterfaceDraft[],
   peersByInterface: PeersByInterface,
-): (readonly InterfaceDraft[])[] {
+): (readonly MeshInterfaceDraft[])[] {
   const components = createUnionFind(interfaces)
   for (const iface of interfaces)
     for (const { remote } of peersByInterface.get(iface)!) if (remote) components.union(iface, remote)
   joinNodesOfClusters(interfaces, components)
-  const firstByKey = new Map<string, InterfaceDraft>()
+  const firstByKey = new Map<string, MeshInterfaceDraft>()
   for (const iface of interfaces) {
     if (iface.publicKey === undefined) continue
     const first = firstByKey.get(iface.publicKey)
@@ -87,13 +92,13 @@ function findConnectedComponents(
 }
 
 interface UnionFind {
-  find(iface: InterfaceDraft): InterfaceDraft
-  union(a: InterfaceDraft, b: InterfaceDraft): void
+  find(iface: MeshInterfaceDraft): MeshInterfaceDraft
+  union(a: MeshInterfaceDraft, b: MeshInterfaceDraft): void
 }
 
-function createUnionFind(interfaces: readonly InterfaceDraft[]): UnionFind {
-  const parent = new Map<InterfaceDraft, InterfaceDraft>(interfaces.map(iface => [iface, iface]))
-  const find = (iface: InterfaceDraft): InterfaceDraft => {
+function createUnionFind(interfaces: readonly MeshInterfaceDraft[]): UnionFind {
+  const parent = new Map<MeshInterfaceDraft, MeshInterfaceDraft>(interfaces.map(iface => [iface, iface]))
+  const find = (iface: MeshInterfaceDraft): MeshInterfaceDraft => {
     let root = iface
     while (parent.get(root) !== root) root = parent.get(root)!
     for (let current = iface; current !== root; ) {
@@ -106,7 +111,7 @@ function createUnionFind(interfaces: readonly InterfaceDraft[]): UnionFind {
   return { find, union: (a, b) => parent.set(find(b), find(a)) }
 }
 
-function joinNodesOfClusters(interfaces: readonly InterfaceDraft[], components: UnionFind): void {
+function joinNodesOfClusters(interfaces: readonly MeshInterfaceDraft[], components: UnionFind): void {
   const withNodes = interfaces.filter(iface => iface.node !== undefined)
   for (const [index, iface] of withNodes.entries())
     for (let i = index + 1; i < withNodes.length; i++) {
@@ -119,7 +124,7 @@ function joinNodesOfClusters(interfaces: readonly InterfaceDraft[], components: 
     }
 }
 
-function listTunnels(interfaces: readonly InterfaceDraft[], peersByInterface: PeersByInterface): MeshTunnel[] {
+function listTunnels(interfaces: readonly MeshInterfaceDraft[], peersByInterface: PeersByInterface): MeshTunnel[] {
   const order = new Map<MeshInterface, number>(interfaces.map((iface, index) => [iface, index]))
   const tunnels: MeshTunnel[] = []
   for (const iface of interfaces)
@@ -129,10 +134,10 @@ function listTunnels(interfaces: readonly InterfaceDraft[], peersByInterface: Pe
   return tunnels
 }
 
-function listTunnelNetworks(interfaces: readonly InterfaceDraft[]): IpPrefix[] {
+function listTunnelNetworks(interfaces: readonly MeshInterfaceDraft[]): IpPrefix[] {
   const networks = new Map<string | number, IpPrefix>()
   for (const iface of interfaces)
     for (const { network } of iface.addresses)
-      if (isSharedNetwork(network)) networks.set(getPrefixKey(network), network)
+      if (isShareableSubnet(network)) networks.set(getIpPrefixMapKey(network), network)
   return [...networks.values()]
 }

@@ -17,11 +17,11 @@ import { findExplicitMtu, findTightestMtuBudget } from './mesh-mtu.ts'
 import { findEndpointHost, formatEndpoint, indexPeersByEndpointHost, isInTunnelNetwork } from './mesh-queries.ts'
 import { findPeerForAddress } from './mesh-routes.ts'
 import {
+  areDatacentersLinkedPrivately,
   findInterfaceDatacenter,
-  findPublicAlternative,
+  findPeerWithPublicEndpoint,
   isContainerBridge,
   sharePrivateNetwork,
-  useOnlyPrivateNetwork,
 } from './private-endpoints.ts'
 
 /** Returns the `host:port` at which `from` can reach `to`, or undefined if the files show none that is safe to use. */
@@ -105,8 +105,8 @@ function fitsIpv6Header(mesh: Mesh, iface: MeshInterface): boolean {
 
 function isReachable(mesh: Mesh, { from, to }: Connection, address: IpAddress, peers: readonly MeshPeer[]): boolean {
   if (findInterfaceDatacenter(from) === findInterfaceDatacenter(to)) return true
-  if (classifyIpAddress(address) === 'public') return !useOnlyPrivateNetwork(mesh, from, to)
+  if (classifyIpAddress(address) === 'public') return !areDatacentersLinkedPrivately(mesh, from, to)
   if (sharePrivateNetwork(mesh, from, to)) return true
-  const trusted = peers.filter(peer => !findPublicAlternative(mesh, peer))
+  const trusted = peers.filter(peer => !findPeerWithPublicEndpoint(mesh, peer))
   return isUsedFromSameDatacenter(from, trusted)
 }

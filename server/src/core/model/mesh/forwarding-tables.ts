@@ -4,11 +4,11 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { getPrefixKey, type IpAddress, type IpPrefix, parseIpAddress } from '../../ip/ip-network.ts'
+import { getIpPrefixMapKey, type IpAddress, type IpPrefix, parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
-import { type AddressIndex, createAddressIndex } from './address-index.ts'
+import { createAddressIndex, type SortedAddressIndex } from './address-index.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { getMeshAddressKeys, hasUnknownAllowedIps, toHostPrefix } from './mesh-queries.ts'
 import { listInterfaceRoutes, mayHaveCustomRouting } from './mesh-routes.ts'
@@ -20,13 +20,13 @@ import { isInterfaceRejected } from './node-faults.ts'
  * - `underlay`: the packet leaves outside the tunnels.
  * - `unknown`: the packet may be routed by something that Foretell cannot read.
  */
-export const nextHop = { dropped: -1, underlay: -2, unknown: -3 } as const
+export const specialNextHops = { dropped: -1, underlay: -2, unknown: -3 } as const
 
 export interface ForwardingTables {
-  readonly addresses: AddressIndex
+  readonly addresses: SortedAddressIndex
   /** Every [Peer] section of the mesh. The other tables refer to peers by their index in this list. */
   readonly peers: readonly MeshPeer[]
-  /** For each host, by address index: a peer index or a `nextHop` value. */
+  /** For each host, by address index: a peer index or a `specialNextHops` value. */
   readonly nextHops: ReadonlyMap<MeshHost, Int32Array>
   /**
    * For each interface, by address index: the only peer from which it accepts packets with that source, or -1 for none.
@@ -43,7 +43,7 @@ export const getForwardingTables: (cluster: Cluster) => ForwardingTables = memoi
   const tunneled = new Uint8Array(addresses.size)
   const keys = mesh ? getMeshAddressKeys(mesh) : new Set()
   for (const address of nodeAddresses)
-    if (address && keys.has(getPrefixKey(toHostPrefix(address)))) tunneled[addresses.indexOf(address)] = 1
+    if (address && keys.has(getIpPrefixMapKey(toHostPrefix(address)))) tunneled[addresses.indexOf(address)] = 1
   const [interfaces, hosts] = [mesh?.interfaces ?? [], mesh?.hosts ?? []]
   const peers = interfaces.flatMap(iface => iface.peers)
   const peerIndexes = new Map(peers.map((peer, index) => [peer, index]))
@@ -66,7 +66,7 @@ export function findInternodeAddress(node: Node): IpAddress | undefined {
  */
 function fillByLongestPrefix(
   row: Int32Array,
-  addresses: AddressIndex,
+  addresses: SortedAddressIndex,
   entries: readonly (readonly [IpPrefix, number])[],
 ): Int32Array {
   const sorted = [...entries].sort(([a], [b]) => a.length - b.length)
@@ -76,7 +76,7 @@ function fillByLongestPrefix(
 
 function computeSourcePeers(
   iface: MeshInterface,
-  addresses: AddressIndex,
+  addresses: SortedAddressIndex,
   peerIndexes: ReadonlyMap<MeshPeer, number>,
 ): Int32Array {
   const entries = iface.peers.flatMap(peer =>
@@ -93,16 +93,19 @@ function computeNextHops(
     tunneled,
     sourcePeers,
   }: {
-    readonly addresses: AddressIndex
+    readonly addresses: SortedAddressIndex
     readonly tunneled: Uint8Array
     readonly sourcePeers: ReadonlyMap<MeshInterface, Int32Array>
   },
 ): Int32Array {
   const interfaces = host.interfaces.filter(iface => !isInterfaceRejected(mesh, iface))
   const unroutedHop =
-    interfaces.some(mayHaveCustomRouting) || hasUnknownAllowedIps(interfaces) ? nextHop.unknown : nextHop.dropped
+    interfaces.some(mayHaveCustomRouting) || hasUnknownAllowedIps(interfaces)
+      ? specialNextHops.unknown
+      : specialNextHops.dropped
   const hops = new Int32Array(addresses.size)
-  for (let index = 0; index < hops.length; index++) hops[index] = tunneled[index] ? unroutedHop : nextHop.underlay
+  for (let index = 0; index < hops.length; index++)
+    hops[index] = tunneled[index] ? unroutedHop : specialNextHops.underlay
   const longestMatch = new Int32Array(addresses.size).fill(-1)
   for (const iface of interfaces) {
     const lengths = fillByLongestPrefix(
@@ -110,7 +113,7 @@ function computeNextHops(
       addresses,
       listInterfaceRoutes(iface).map(prefix => [prefix, prefix.length] as const),
     )
-    const noPeerHop = hasUnknownAllowedIps([iface]) ? nextHop.unknown : nextHop.dropped
+    const noPeerHop = hasUnknownAllowedIps([iface]) ? specialNextHops.unknown : specialNextHops.dropped
     const peers = sourcePeers.get(iface)!
     for (let index = 0; index < hops.length; index++) {
       if (lengths[index]! <= longestMatch[index]!) continue
@@ -123,7 +126,7 @@ function computeNextHops(
 
 function indexHostsByAddress(
   hosts: readonly MeshHost[],
-  addresses: AddressIndex,
+  addresses: SortedAddressIndex,
 ): ReadonlyMap<number, readonly MeshHost[]> {
   const hostsByAddress = new Map<number, MeshHost[]>()
   for (const host of hosts)

@@ -23,7 +23,7 @@ import { getHostFolder } from '../node/node-draft.ts'
 import type { InterfaceAddress, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 
 /** An interface while its mesh is being built. Afterward it is read-only. */
-export interface InterfaceDraft extends MeshInterface {
+export interface MeshInterfaceDraft extends MeshInterface {
   host: MeshHost
   peers: readonly MeshPeer[]
   readonly underlayAddresses: Set<string>
@@ -39,7 +39,7 @@ const placeholderHost: MeshHost = { kind: 'host', name: '', node: undefined, int
 /**
  * Creates one interface for each file, in path order. Templates represent an unknown number of hosts and are skipped.
  */
-export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: readonly Node[]): InterfaceDraft[] {
+export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: readonly Node[]): MeshInterfaceDraft[] {
   const owners = new Map<ParsedWireGuard, Node>()
   for (const node of nodes) for (const file of node.wireguard) if (!owners.has(file)) owners.set(file, node)
   return files
@@ -118,7 +118,7 @@ function listAddressesMentionedInHooks(file: ParsedWireGuard): string[] {
 }
 
 /** Checks whether the hosts of a mesh can share a network: it is neither a single address nor link-local. */
-export function isSharedNetwork(network: IpPrefix): boolean {
+export function isShareableSubnet(network: IpPrefix): boolean {
   return (
     network.length < getAddressWidth(network.family) - 1 &&
     network.length > 0 &&
@@ -133,19 +133,19 @@ const interfaceNamePattern = /^wg(?:\d+|[-_.].*|)$/i
  * Every other interface is a host of its own. If `arePeers` is true for two interfaces, they are separate hosts
  * regardless of their folder.
  */
-export function groupIntoHosts(
-  interfaces: readonly InterfaceDraft[],
-  arePeers: (a: InterfaceDraft, b: InterfaceDraft) => boolean,
+export function groupInterfacesIntoHosts(
+  interfaces: readonly MeshInterfaceDraft[],
+  arePeers: (a: MeshInterfaceDraft, b: MeshInterfaceDraft) => boolean,
 ): MeshHost[] {
-  const groups = new Map<unknown, InterfaceDraft[]>()
-  const put = (key: unknown, iface: InterfaceDraft) => addToGroup(groups, key, iface)
-  const byFolder = new Map<string, InterfaceDraft[]>()
+  const groups = new Map<unknown, MeshInterfaceDraft[]>()
+  const put = (key: unknown, iface: MeshInterfaceDraft) => addToGroup(groups, key, iface)
+  const byFolder = new Map<string, MeshInterfaceDraft[]>()
   for (const iface of interfaces) {
     if (iface.node) put(iface.node, iface)
     else if (interfaceNamePattern.test(iface.interfaceName)) addToGroup(byFolder, dirName(iface.file.file.path), iface)
     else put(iface, iface)
   }
-  const namedByFolder = new Set<InterfaceDraft>()
+  const namedByFolder = new Set<MeshInterfaceDraft>()
   for (const [folder, siblings] of byFolder) {
     const areSeparateHosts = siblings.some((a, i) => siblings.some((b, j) => j > i && arePeers(a, b)))
     for (const iface of siblings) {
@@ -170,7 +170,7 @@ export function groupIntoHosts(
   })
 }
 
-function chooseHostName(interfaces: readonly InterfaceDraft[], useFolderName: boolean): string {
+function chooseHostName(interfaces: readonly MeshInterfaceDraft[], useFolderName: boolean): string {
   const first = interfaces[0]!
   return !first.node && useFolderName ? baseName(getHostFolder(first.file.file.path)) : getHostNameFromFile(first)
 }
@@ -186,7 +186,7 @@ function getHostNameFromFile({ node, interfaceName }: MeshInterface): string {
  * Returns the name that a comment or an endpoint would use for the host of an interface. It is available before hosts
  * are grouped.
  */
-export function getHostAlias(iface: MeshInterface): string {
+export function getInterfaceHostAlias(iface: MeshInterface): string {
   const folder = baseName(getHostFolder(iface.file.file.path))
   return !iface.node && folder !== '' && interfaceNamePattern.test(iface.interfaceName)
     ? folder

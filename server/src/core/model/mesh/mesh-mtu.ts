@@ -14,7 +14,7 @@ import { knownValue } from '../../source/fact.ts'
 import { isWgToolsAtLeast } from '../../validation/wireguard/wg-setconf.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
-import { getOuterFamily, isSameAddress } from './mesh-queries.ts'
+import { getTunnelOuterIpVersion, isSameAddress } from './mesh-queries.ts'
 
 /** The MTU of internet links, assumed unless foretell.yaml sets another. */
 export const defaultUnderlayMtu = 1500
@@ -85,7 +85,7 @@ export interface MtuBudget {
 export function findTightestMtuBudget(mesh: Mesh, iface: MeshInterface): MtuBudget | undefined {
   let tightest: MtuBudget | undefined
   for (const peer of iface.peers) {
-    const outerFamily = getOuterFamily(peer)
+    const outerFamily = getTunnelOuterIpVersion(peer)
     const configuredMtu = findConfiguredUnderlayMtu(mesh.config, peer)
     const underlayMtu = configuredMtu ?? defaultUnderlayMtu
     const budget = {

@@ -6,12 +6,18 @@
  * files is behind the only gateway that routes its address, or is assumed to be reachable.
  */
 
-import { type GatewayChain, getTunnelKey, type Network, routeKind } from '../../analysis/network/reachability.ts'
-import { createGroupRoutes, isolateNodes, type RouteTable } from '../../analysis/network/route-table.ts'
+import { type GatewayChain, getTunnelId, type NetworkModel, routeCodes } from '../../analysis/network/reachability.ts'
+import { createRouteTableFromGroups, isolateNodes, type NodeRouteTable } from '../../analysis/network/route-table.ts'
 import { addToGroup } from '../../collections/group-by.ts'
-import { getAddressWidth, getPrefixKey, type IpAddress, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
+import {
+  getAddressWidth,
+  getIpPrefixMapKey,
+  type IpAddress,
+  type IpPrefix,
+  prefixContains,
+} from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { findDuplicateEndpoints } from '../cluster/duplicate-endpoints.ts'
+import { findDuplicateNodeAddresses } from '../cluster/duplicate-endpoints.ts'
 import type { Node } from '../node/node.ts'
 import { type ForwardingTables, findInternodeAddress, getForwardingTables } from './forwarding-tables.ts'
 import type { Mesh, MeshHost } from './mesh.ts'
@@ -23,10 +29,10 @@ import {
   findUnboundBroadcastAddress,
   isInterfaceRejected,
 } from './node-faults.ts'
-import { createRouteFinder, type Place } from './route-finder.ts'
+import { createRouteFinder, type NodeNetworkAttachment } from './route-finder.ts'
 
 export interface MeshNetwork {
-  readonly network: Omit<Network, 'assumptions'>
+  readonly network: Omit<NetworkModel, 'assumptions'>
   /** The assumptions that were made, and the faults that are certain to cut nodes off. */
   readonly notes: readonly NetworkNote[]
 }
@@ -46,7 +52,7 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
   const addresses = nodes.map(findInternodeAddress)
   const tables = getForwardingTables(cluster)
   const findGateway = createGatewayFinder(mesh, notes)
-  const attachments = nodes.map((node, i): Place => {
+  const attachments = nodes.map((node, i): NodeNetworkAttachment => {
     const host = hosts[i]
     const gateway = host ? undefined : findGateway(addresses[i], node.name)
     return { host, gateway, addressIndex: tables.addresses.indexOf(addresses[i]) }
@@ -62,12 +68,12 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
     notes,
   })
   const allRoutes = buildClassRoutes(groupEquivalentNodes(attachments, tables), findRoute)
-  const routes = isolateNodes(allRoutes, findFaultyNodes(cluster, mesh, nodes, notes), routeKind.none)
+  const routes = isolateNodes(allRoutes, findFaultyNodes(cluster, mesh, nodes, notes), routeCodes.none)
   const names = [...nodes.map(({ name }) => name as string), ...otherHosts.map(({ name }) => name)]
   const hostIndexes = new Map(hosts.map((host, index) => [host, index]))
   const configuredTunnels = new Set(
     mesh.tunnels.map(({ a, b }) =>
-      getTunnelKey(hosts.length, hostIndexes.get(a.iface.host)!, hostIndexes.get(b.iface.host)!),
+      getTunnelId(hosts.length, hostIndexes.get(a.iface.host)!, hostIndexes.get(b.iface.host)!),
     ),
   )
   return { network: { hosts: names, routes, chains, configuredTunnels }, notes: notes.list() }
@@ -78,7 +84,7 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
  * usually the nodes behind one gateway. A node with its own interfaces is a class by itself.
  */
 function groupEquivalentNodes(
-  attachments: readonly Place[],
+  attachments: readonly NodeNetworkAttachment[],
   { nextHops, sourcePeers }: ForwardingTables,
 ): readonly number[][] {
   const columns = [...nextHops.values(), ...sourcePeers.values()]
@@ -93,10 +99,10 @@ function groupEquivalentNodes(
 function buildClassRoutes(
   classes: readonly (readonly number[])[],
   findRoute: (from: number, to: number) => number,
-): RouteTable {
-  return createGroupRoutes(classes, (from, to) => {
+): NodeRouteTable {
+  return createRouteTableFromGroups(classes, (from, to) => {
     const target = from === to ? classes[to]![1] : classes[to]![0]
-    return target === undefined ? routeKind.underlay : findRoute(classes[from]![0]!, target)
+    return target === undefined ? routeCodes.underlay : findRoute(classes[from]![0]!, target)
   })
 }
 
@@ -107,7 +113,7 @@ function findFaultyNodes(
   nodes: readonly Node[],
   notes: NetworkNoteCollector,
 ): readonly number[] {
-  const duplicates = new Set(findDuplicateEndpoints(cluster).map(({ node }) => node))
+  const duplicates = new Set(findDuplicateNodeAddresses(cluster).map(({ node }) => node))
   const faulty: number[] = []
   for (const [index, node] of nodes.entries()) {
     const interfaces = getNodeInterfaces(mesh, node)
@@ -151,14 +157,14 @@ function createGatewayFinder(
 
 /** Lists the networks that peers route to a host, excluding the tunnel networks. */
 function listRoutedNetworks(mesh: Mesh): readonly RoutedNetwork[] {
-  const tunnelNetworkKeys = new Set(mesh.tunnelNetworks.map(getPrefixKey))
+  const tunnelNetworkKeys = new Set(mesh.tunnelNetworks.map(getIpPrefixMapKey))
   const networks = new Map<string, RoutedNetwork>()
   for (const iface of mesh.interfaces)
     for (const { remote, prefixes } of iface.peers)
       for (const { prefix } of remote ? prefixes : []) {
         const isNetwork = prefix.length > 0 && prefix.length < getAddressWidth(prefix.family)
-        if (isNetwork && !tunnelNetworkKeys.has(getPrefixKey(prefix)))
-          networks.set(`${getPrefixKey(prefix)} ${remote!.host.name}`, { prefix, host: remote!.host })
+        if (isNetwork && !tunnelNetworkKeys.has(getIpPrefixMapKey(prefix)))
+          networks.set(`${getIpPrefixMapKey(prefix)} ${remote!.host.name}`, { prefix, host: remote!.host })
       }
   return [...networks.values()]
 }

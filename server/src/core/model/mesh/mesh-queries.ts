@@ -6,7 +6,7 @@ import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import {
   formatIpAddress,
   getAddressWidth,
-  getPrefixKey,
+  getIpPrefixMapKey,
   type IpAddress,
   type IpPrefix,
   prefixContains,
@@ -14,7 +14,7 @@ import {
 } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { InterfaceAddress, Mesh, MeshInterface, MeshPeer } from './mesh.ts'
-import { isSharedNetwork } from './mesh-interfaces.ts'
+import { isShareableSubnet } from './mesh-interfaces.ts'
 import { findPeerForAddress } from './mesh-routes.ts'
 
 /** Formats an interface for a message: the host name, with the interface name if the host has several. */
@@ -49,7 +49,7 @@ export function findUncoveredAddresses(peer: MeshPeer): readonly InterfaceAddres
       !isLinkLocal(remoteAddress.address) &&
       iface.addresses.some(
         localAddress =>
-          isSharedNetwork(localAddress.network) && prefixContains(localAddress.network, remoteAddress.address),
+          isShareableSubnet(localAddress.network) && prefixContains(localAddress.network, remoteAddress.address),
       ) &&
       !iface.addresses.some(localAddress => isSameAddress(localAddress.address, remoteAddress.address)) &&
       !peer.prefixes.some(({ prefix }) => prefixContains(prefix, remoteAddress.address)),
@@ -70,7 +70,7 @@ export function toHostPrefix(address: IpAddress): IpPrefix {
 }
 
 /** Checks whether a host has the address itself, or the AllowedIPs of one of its peers contain it. */
-export function coversAddress(interfaces: readonly MeshInterface[], address: IpAddress): boolean {
+export function ownsOrRoutesAddress(interfaces: readonly MeshInterface[], address: IpAddress): boolean {
   return interfaces.some(
     iface =>
       iface.addresses.some(assigned => isSameAddress(assigned.address, address)) ||
@@ -91,7 +91,7 @@ export function hasUnknownAllowedIps(interfaces: readonly MeshInterface[]): bool
  */
 export function isInTunnelNetwork(mesh: Mesh, address: IpAddress): boolean {
   return (
-    getMeshAddressKeys(mesh).has(getPrefixKey(toHostPrefix(address))) ||
+    getMeshAddressKeys(mesh).has(getIpPrefixMapKey(toHostPrefix(address))) ||
     mesh.tunnelNetworks.some(network => prefixContains(network, address))
   )
 }
@@ -109,7 +109,7 @@ export function getNodeInterfaces(mesh: Mesh | undefined, node: unknown): readon
  * Returns the address family of a tunnel's outer packets, based on its endpoints. A host name or a missing endpoint
  * counts as IPv4.
  */
-export function getOuterFamily(peer: MeshPeer): OuterIpVersion {
+export function getTunnelOuterIpVersion(peer: MeshPeer): OuterIpVersion {
   return (peer.endpoint?.address ?? peer.reverse?.endpoint?.address)?.family ?? 4
 }
 
@@ -196,11 +196,11 @@ function findKeyUsedByPeers(mesh: Mesh, iface: MeshInterface): string | undefine
 export const getMeshAddressKeys: (mesh: Mesh) => ReadonlySet<string | number> = memoize(
   mesh =>
     new Set(
-      mesh.interfaces.flatMap(iface => iface.addresses.map(({ address }) => getPrefixKey(toHostPrefix(address)))),
+      mesh.interfaces.flatMap(iface => iface.addresses.map(({ address }) => getIpPrefixMapKey(toHostPrefix(address)))),
     ),
 )
 
 /** Checks whether all given peers were matched by key. A match by address is only likely. */
-export function areMatchedByKey(...peers: readonly (MeshPeer | undefined)[]): boolean {
+export function arePeersMatchedByKey(...peers: readonly (MeshPeer | undefined)[]): boolean {
   return peers.every(peer => peer === undefined || peer.matchedBy === 'key')
 }

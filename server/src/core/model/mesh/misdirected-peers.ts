@@ -1,11 +1,11 @@
 /** Finds [Peer] sections whose key matches no interface, and the interface that each was clearly intended for. */
 
 import { addToGroup } from '../../collections/group-by.ts'
-import { getAddressWidth, getPrefixKey, toIpPrefix } from '../../ip/ip-network.ts'
+import { getAddressWidth, getIpPrefixMapKey, toIpPrefix } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { createPrivateKeyLookup } from '../../syntax/wireguard/keys.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
-import type { InterfaceDraft } from './mesh-interfaces.ts'
+import type { MeshInterfaceDraft } from './mesh-interfaces.ts'
 import { areInSameCluster, type PeersByInterface } from './resolve-peers.ts'
 
 /**
@@ -15,17 +15,17 @@ import { areInSameCluster, type PeersByInterface } from './resolve-peers.ts'
  * - Those whose PublicKey is the private key of some interface.
  */
 export function findMisdirectedPeers(
-  interfaces: readonly InterfaceDraft[],
+  interfaces: readonly MeshInterfaceDraft[],
   peersByInterface: PeersByInterface,
 ): Mesh['misdirectedPeers'] {
   const unresolvedPeers = interfaces.flatMap(iface =>
     peersByInterface.get(iface)!.filter(peer => !peer.remote && peer.section.publicKey.kind === 'known'),
   )
   if (unresolvedPeers.length === 0) return []
-  const byAddress = new Map<string | number, InterfaceDraft[]>()
+  const byAddress = new Map<string | number, MeshInterfaceDraft[]>()
   for (const iface of interfaces)
     for (const { address } of iface.addresses) {
-      const key = getPrefixKey(toIpPrefix(address, getAddressWidth(address.family)))
+      const key = getIpPrefixMapKey(toIpPrefix(address, getAddressWidth(address.family)))
       addToGroup(byAddress, key, iface)
     }
   const findKeyOwner = createPrivateKeyLookup(interfaces.map(iface => iface.file))
@@ -40,7 +40,7 @@ export function findMisdirectedPeers(
     }
     const addressOwners = new Set(
       prefixes.flatMap(({ prefix }) =>
-        prefix.length === getAddressWidth(prefix.family) ? (byAddress.get(getPrefixKey(prefix)) ?? []) : [],
+        prefix.length === getAddressWidth(prefix.family) ? (byAddress.get(getIpPrefixMapKey(prefix)) ?? []) : [],
       ),
     )
     const intended = [...addressOwners].filter(
@@ -53,7 +53,11 @@ export function findMisdirectedPeers(
   return misdirected
 }
 
-function isRelatedTo(candidate: InterfaceDraft, local: InterfaceDraft, peersByInterface: PeersByInterface): boolean {
+function isRelatedTo(
+  candidate: MeshInterfaceDraft,
+  local: MeshInterfaceDraft,
+  peersByInterface: PeersByInterface,
+): boolean {
   return (
     peersByInterface.get(candidate)!.some(peer => peer.remote === local && peer.matchedBy === 'key') ||
     Boolean(candidate.node && local.node && areInSameCluster(candidate.node, local.node))

@@ -61,7 +61,7 @@ const indexEndpoints: (mesh: Mesh) => EndpointIndex = memoize(mesh => {
 /**
  * Checks whether the datacenters of two hosts connect to each other in both directions, and only at private addresses.
  */
-export function useOnlyPrivateNetwork(mesh: Mesh, a: MeshInterface, b: MeshInterface): boolean {
+export function areDatacentersLinkedPrivately(mesh: Mesh, a: MeshInterface, b: MeshInterface): boolean {
   const { privatePeers, publicDirections } = indexEndpoints(mesh)
   return [getDirectionKey(a, b), getDirectionKey(b, a)].every(
     key => privatePeers.has(key) && !publicDirections.has(key),
@@ -72,14 +72,17 @@ export function useOnlyPrivateNetwork(mesh: Mesh, a: MeshInterface, b: MeshInter
  * Checks whether the endpoints of the mesh show a private network from the datacenter of one host to that of the other.
  */
 export function sharePrivateNetwork(mesh: Mesh, from: MeshInterface, to: MeshInterface): boolean {
-  return indexEndpoints(mesh).privateDirections.has(getDirectionKey(from, to)) || useOnlyPrivateNetwork(mesh, from, to)
+  return (
+    indexEndpoints(mesh).privateDirections.has(getDirectionKey(from, to)) ||
+    areDatacentersLinkedPrivately(mesh, from, to)
+  )
 }
 
 /**
  * If the private endpoint of a peer is probably unreachable, returns a peer that uses a public endpoint for the same
  * host.
  */
-export function findPublicAlternative(mesh: Mesh, { iface, remote, endpoint }: MeshPeer): MeshPeer | undefined {
+export function findPeerWithPublicEndpoint(mesh: Mesh, { iface, remote, endpoint }: MeshPeer): MeshPeer | undefined {
   const address = endpoint?.address
   if (!remote || !address || classifyIpAddress(address) !== 'private') return undefined
   const [localDc, remoteDc] = [findInterfaceDatacenter(iface), findInterfaceDatacenter(remote)]

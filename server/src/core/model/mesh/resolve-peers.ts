@@ -10,7 +10,7 @@ import { addToGroup } from '../../collections/group-by.ts'
 import {
   formatIpAddress,
   getAddressWidth,
-  getPrefixKey,
+  getIpPrefixMapKey,
   type IpAddress,
   type IpPrefix,
   isSamePrefix,
@@ -20,21 +20,21 @@ import { knownValue } from '../../source/fact.ts'
 import type { WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
-import { getHostAlias, type InterfaceDraft, isSharedNetwork } from './mesh-interfaces.ts'
+import { getInterfaceHostAlias, isShareableSubnet, type MeshInterfaceDraft } from './mesh-interfaces.ts'
 
-export interface PeerDraft extends MeshPeer {
-  readonly iface: InterfaceDraft
-  remote: InterfaceDraft | undefined
+export interface MeshPeerDraft extends MeshPeer {
+  readonly iface: MeshInterfaceDraft
+  remote: MeshInterfaceDraft | undefined
   matchedBy: MeshPeer['matchedBy']
-  reverse: PeerDraft | undefined
+  reverse: MeshPeerDraft | undefined
 }
 
-export type PeersByInterface = ReadonlyMap<InterfaceDraft, readonly PeerDraft[]>
+export type PeersByInterface = ReadonlyMap<MeshInterfaceDraft, readonly MeshPeerDraft[]>
 
 /** Resolves every section of every interface to its remote interface and to the reverse section on that side. */
 export function resolvePeers(
-  interfaces: readonly InterfaceDraft[],
-  interfacesByKey: ReadonlyMap<string, readonly InterfaceDraft[]>,
+  interfaces: readonly MeshInterfaceDraft[],
+  interfacesByKey: ReadonlyMap<string, readonly MeshInterfaceDraft[]>,
 ): PeersByInterface {
   const peersByInterface = new Map(interfaces.map(iface => [iface, createPeerDrafts(iface)]))
   for (const [iface, peers] of peersByInterface) {
@@ -50,13 +50,13 @@ export function resolvePeers(
   return peersByInterface
 }
 
-function createPeerDrafts(iface: InterfaceDraft): PeerDraft[] {
+function createPeerDrafts(iface: MeshInterfaceDraft): MeshPeerDraft[] {
   const ownerByPrefix = new Map<string | number, WireGuardPeer>()
   const masked = iface.file.peers.map(section =>
     section.allowedIps.map(entry => ({ prefix: maskHostBits(entry), written: entry })),
   )
   for (const [index, section] of iface.file.peers.entries())
-    for (const { prefix } of masked[index]!) ownerByPrefix.set(getPrefixKey(prefix), section)
+    for (const { prefix } of masked[index]!) ownerByPrefix.set(getIpPrefixMapKey(prefix), section)
   return iface.file.peers.map((section, index) => ({
     iface,
     section,
@@ -66,7 +66,7 @@ function createPeerDrafts(iface: InterfaceDraft): PeerDraft[] {
     prefixes: masked[index]!.map(({ prefix, written: entry }) => ({
       prefix,
       entry,
-      isOverridden: ownerByPrefix.get(getPrefixKey(prefix)) !== section,
+      isOverridden: ownerByPrefix.get(getIpPrefixMapKey(prefix)) !== section,
     })),
     endpoint: knownValue(section.endpoint),
   }))
@@ -79,9 +79,9 @@ function maskHostBits(entry: WireGuardPrefix): IpPrefix {
 
 /** Chooses among interfaces with the same key (a copied private key) the one with the longest common path. */
 function findNearestInterface(
-  iface: InterfaceDraft,
-  candidates: readonly InterfaceDraft[],
-): InterfaceDraft | undefined {
+  iface: MeshInterfaceDraft,
+  candidates: readonly MeshInterfaceDraft[],
+): MeshInterfaceDraft | undefined {
   if (candidates.length <= 1) return candidates[0]
   const ranked = candidates
     .map(candidate => ({ candidate, common: countSharedFolders(iface, candidate) }))
@@ -92,7 +92,7 @@ function findNearestInterface(
 }
 
 /** Checks whether the interfaces are copies of one node's file, which means that their addresses are equal. */
-function areCopies(interfaces: readonly InterfaceDraft[]): boolean {
+function areCopies(interfaces: readonly MeshInterfaceDraft[]): boolean {
   return (
     new Set(interfaces.map(iface => iface.addresses.map(assigned => formatIpAddress(assigned.address)).join())).size ===
     1
@@ -109,7 +109,7 @@ function countSharedFolders(a: MeshInterface, b: MeshInterface): number {
 
 // Heuristics for interfaces whose private key is not in the files
 
-type PeerHeuristic = (peer: PeerDraft) => readonly InterfaceDraft[]
+type PeerHeuristic = (peer: MeshPeerDraft) => readonly MeshInterfaceDraft[]
 
 /**
  * Resolves peers to interfaces whose key is unknown. The evidence, strongest first:
@@ -121,8 +121,8 @@ type PeerHeuristic = (peer: PeerDraft) => readonly InterfaceDraft[]
  * A match must be unique and within one folder tree, because two VPNs in one repository may both use 10.0.0.2.
  */
 function resolveByHeuristics(
-  interfaces: readonly InterfaceDraft[],
-  interfacesByKey: ReadonlyMap<string, readonly InterfaceDraft[]>,
+  interfaces: readonly MeshInterfaceDraft[],
+  interfacesByKey: ReadonlyMap<string, readonly MeshInterfaceDraft[]>,
   peersByInterface: PeersByInterface,
 ): void {
   const keyless = interfaces.filter(iface => iface.publicKey === undefined)
@@ -142,7 +142,7 @@ function resolveByHeuristics(
   applyHeuristic(pending, matchBySharedKey(pending))
 }
 
-function applyHeuristic(pending: readonly PeerDraft[], heuristic: PeerHeuristic): void {
+function applyHeuristic(pending: readonly MeshPeerDraft[], heuristic: PeerHeuristic): void {
   // Evaluate the heuristic for all peers before applying any match.
   const getResolvedKeys = memoize(indexKeysByRemote)
   const matches = pending
@@ -167,10 +167,10 @@ function indexKeysByRemote({ peers }: MeshInterface): KeysByInterface {
 
 /** Returns the only plausible candidate or, if there are several, the one that the section's comment names. */
 function pickCandidate(
-  peer: PeerDraft,
-  candidates: readonly InterfaceDraft[],
+  peer: MeshPeerDraft,
+  candidates: readonly MeshInterfaceDraft[],
   resolvedKeys: KeysByInterface,
-): InterfaceDraft | undefined {
+): MeshInterfaceDraft | undefined {
   const { iface } = peer
   const key = knownValue(peer.section.publicKey)
   const isTaken = (keys: ReadonlySet<string | undefined> | undefined) => keys && (keys.size > 1 || !keys.has(key))
@@ -183,21 +183,21 @@ function pickCandidate(
 }
 
 function indexInterfaces<K>(
-  interfaces: readonly InterfaceDraft[],
-  getKeys: (iface: InterfaceDraft) => Iterable<K>,
-): ReadonlyMap<K, InterfaceDraft[]> {
-  const index = new Map<K, InterfaceDraft[]>()
+  interfaces: readonly MeshInterfaceDraft[],
+  getKeys: (iface: MeshInterfaceDraft) => Iterable<K>,
+): ReadonlyMap<K, MeshInterfaceDraft[]> {
+  const index = new Map<K, MeshInterfaceDraft[]>()
   for (const iface of interfaces) for (const key of getKeys(iface)) addToGroup(index, key, iface)
   return index
 }
 
-const toAddressKey = (address: IpAddress) => getPrefixKey(toIpPrefix(address, getAddressWidth(address.family)))
+const toAddressKey = (address: IpAddress) => getIpPrefixMapKey(toIpPrefix(address, getAddressWidth(address.family)))
 
 /**
  * Matches by interface address. This includes an entry such as `10.0.0.2/24`: `wg` reads it as the network, but it was
  * written for the host.
  */
-function matchByAddress(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
+function matchByAddress(interfaces: readonly MeshInterfaceDraft[]): PeerHeuristic {
   const index = indexInterfaces(interfaces, iface => iface.addresses.map(({ address }) => toAddressKey(address)))
   return ({ prefixes }) =>
     prefixes.flatMap(({ prefix, entry }) =>
@@ -207,7 +207,7 @@ function matchByAddress(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
     )
 }
 
-function matchByEndpoint(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
+function matchByEndpoint(interfaces: readonly MeshInterfaceDraft[]): PeerHeuristic {
   const index = indexInterfaces(interfaces, iface => iface.underlayAddresses)
   const findByName = createNameLookup(interfaces)
   return ({ endpoint }) => {
@@ -218,21 +218,21 @@ function matchByEndpoint(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
   }
 }
 
-function matchByName(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
+function matchByName(interfaces: readonly MeshInterfaceDraft[]): PeerHeuristic {
   const findByName = createNameLookup(interfaces)
   return ({ section: { name } }) => (name === undefined ? [] : findByName(name))
 }
 
-function createNameLookup(interfaces: readonly InterfaceDraft[]): (name: string) => readonly InterfaceDraft[] {
-  const index = indexInterfaces(interfaces, iface => [getHostAlias(iface).toLowerCase()])
+function createNameLookup(interfaces: readonly MeshInterfaceDraft[]): (name: string) => readonly MeshInterfaceDraft[] {
+  const index = indexInterfaces(interfaces, iface => [getInterfaceHostAlias(iface).toLowerCase()])
   return name => index.get(name.trim().toLowerCase()) ?? []
 }
 
 /** Matches the interface that other sections with the same key were resolved to. */
-function matchBySharedKey(pending: readonly PeerDraft[]): PeerHeuristic {
-  let ownersByKey: Map<string, Set<InterfaceDraft>> | undefined
+function matchBySharedKey(pending: readonly MeshPeerDraft[]): PeerHeuristic {
+  let ownersByKey: Map<string, Set<MeshInterfaceDraft>> | undefined
   const indexOwners = () => {
-    const index = new Map<string, Set<InterfaceDraft>>()
+    const index = new Map<string, Set<MeshInterfaceDraft>>()
     for (const { section, remote } of pending) {
       const key = knownValue(section.publicKey)
       if (remote && key !== undefined) index.set(key, (index.get(key) ?? new Set()).add(remote))
@@ -251,10 +251,10 @@ function matchBySharedKey(pending: readonly PeerDraft[]): PeerHeuristic {
  * Checks whether two interfaces could be peers: they belong to nodes of one cluster, or their files are in one folder
  * tree and have a network in common.
  */
-function couldBePeers(a: InterfaceDraft, b: InterfaceDraft): boolean {
+function couldBePeers(a: MeshInterfaceDraft, b: MeshInterfaceDraft): boolean {
   if (a.node && b.node) return areInSameCluster(a.node, b.node) || countSharedFolders(a, b) > 0
   const sharesNetwork = a.addresses.some(assigned =>
-    b.addresses.some(other => isSharedNetwork(assigned.network) && isSamePrefix(assigned.network, other.network)),
+    b.addresses.some(other => isShareableSubnet(assigned.network) && isSamePrefix(assigned.network, other.network)),
   )
   return (
     (countSharedFolders(a, b) > 0 && (sharesNetwork || a.interfaceName === b.interfaceName)) ||
@@ -284,10 +284,10 @@ export function areInSameCluster(a: Node, b: Node): boolean {
   return Boolean(listsNode(seeds, b) || listsNode(otherSeeds, a) || sharesSeed)
 }
 
-function linkReversePeers(interfaces: readonly InterfaceDraft[], peersByInterface: PeersByInterface): void {
-  const peersByRemote = new Map<InterfaceDraft, Map<InterfaceDraft, PeerDraft>>()
+function linkReversePeers(interfaces: readonly MeshInterfaceDraft[], peersByInterface: PeersByInterface): void {
+  const peersByRemote = new Map<MeshInterfaceDraft, Map<MeshInterfaceDraft, MeshPeerDraft>>()
   for (const iface of interfaces) {
-    const byRemote = new Map<InterfaceDraft, PeerDraft>()
+    const byRemote = new Map<MeshInterfaceDraft, MeshPeerDraft>()
     // Of two sections with the same key, the last one counts, because `wg` merges them.
     for (const peer of peersByInterface.get(iface)!) if (peer.remote) byRemote.set(peer.remote, peer)
     peersByRemote.set(iface, byRemote)

@@ -1,8 +1,8 @@
 /** Traces the route of a packet between two nodes of a mesh, hop by hop, following the AllowedIPs of each host. */
 
-import { type GatewayChain, routeKind } from '../../analysis/network/reachability.ts'
+import { type GatewayChain, routeCodes } from '../../analysis/network/reachability.ts'
 import { memoize } from '../../cache/memoize.ts'
-import { type ForwardingTables, nextHop } from './forwarding-tables.ts'
+import { type ForwardingTables, specialNextHops } from './forwarding-tables.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { canTunnelComeUp } from './mesh-routes.ts'
 import type { NetworkNoteCollector } from './network-notes.ts'
@@ -11,10 +11,10 @@ import { findBlockedStoragePort, isInterfaceRejected } from './node-faults.ts'
 /** More hops than any real mesh has. */
 const maxHops = 8
 
-export interface RoutingContext {
+export interface MeshRoutingContext {
   readonly mesh: Mesh
   readonly tables: ForwardingTables
-  readonly attachments: readonly Place[]
+  readonly attachments: readonly NodeNetworkAttachment[]
   readonly names: readonly string[]
   /** The hosts, by their index in the network. */
   readonly hosts: readonly (MeshHost | undefined)[]
@@ -24,34 +24,37 @@ export interface RoutingContext {
 }
 
 /** Creates a function that returns the route between two nodes: a `route` constant, or an index into `chains`. */
-export function createRouteFinder(context: RoutingContext): (from: number, to: number) => number {
+export function createRouteFinder(context: MeshRoutingContext): (from: number, to: number) => number {
   const { attachments } = context
   const internChain = createChainInterner(context)
   const nextStep = createStepFunction(context)
   return (from, to) => {
     const source = attachments[from]!
-    if (attachments[to]!.addressIndex < 0) return routeKind.underlay
+    if (attachments[to]!.addressIndex < 0) return routeCodes.underlay
     const path = tracePath(source, current => nextStep(current, to, source.addressIndex))
     return typeof path === 'number' ? path : internChain(path)
   }
 }
 
-function tracePath({ host, gateway }: Place, nextStep: (current: MeshHost) => HopResult): HostPath | number {
+function tracePath(
+  { host, gateway }: NodeNetworkAttachment,
+  nextStep: (current: MeshHost) => HopResult,
+): HostPath | number {
   const first = host ?? gateway
-  if (!first) return routeKind.underlay
+  if (!first) return routeCodes.underlay
   let current = first
   const via = host ? [] : [first]
   const tunnels = host ? [] : [false]
   for (let hops = 0; hops < maxHops; hops++) {
     const step = nextStep(current)
     if (step === 'there') return { via: via.slice(0, -1), tunnels }
-    if (step === 'outside') return current === first ? routeKind.underlay : { via, tunnels: [...tunnels, false] }
-    if (step === 'lost' || via.includes(step)) return routeKind.none
+    if (step === 'outside') return current === first ? routeCodes.underlay : { via, tunnels: [...tunnels, false] }
+    if (step === 'lost' || via.includes(step)) return routeCodes.none
     current = step
     via.push(current)
     tunnels.push(true)
   }
-  return routeKind.none
+  return routeCodes.none
 }
 
 /** Like a `GatewayChain`, but with hosts instead of their indexes. */
@@ -67,7 +70,7 @@ interface HostPath {
 type HopResult = MeshHost | 'there' | 'outside' | 'lost'
 
 function createStepFunction(
-  context: RoutingContext,
+  context: MeshRoutingContext,
 ): (current: MeshHost, targetIndex: number, sourceAddress: number) => HopResult {
   const { tables, attachments, names, notes } = context
   const crossTunnel = createTunnelCrossing(context)
@@ -78,8 +81,8 @@ function createStepFunction(
     if (tables.hostsByAddress.get(target.addressIndex)?.includes(current)) return target.host ? 'lost' : 'there'
     const next = tables.nextHops.get(current)![target.addressIndex]!
     if (next >= 0) return crossTunnel(tables.peers[next]!, sourceAddress, target)
-    if (next === nextHop.dropped) return 'lost'
-    if (next === nextHop.unknown) notes.add('unread-peers', current.name)
+    if (next === specialNextHops.dropped) return 'lost'
+    if (next === specialNextHops.unknown) notes.add('unread-peers', current.name)
     else if (target.gateway && target.gateway !== current) notes.add('beside-tunnels', names[targetIndex]!)
     return 'outside'
   }
@@ -93,7 +96,7 @@ function createTunnelCrossing({
   mesh,
   tables,
   notes,
-}: RoutingContext): (peer: MeshPeer, sourceAddress: number, target: Place) => HopResult {
+}: MeshRoutingContext): (peer: MeshPeer, sourceAddress: number, target: NodeNetworkAttachment) => HopResult {
   const misdirected = new Set(mesh.misdirectedPeers.map(({ peer }) => peer))
   const isDown = memoize((iface: MeshInterface) => isInterfaceRejected(mesh, iface))
   const isBlocked = memoize((iface: MeshInterface) => findBlockedStoragePort(mesh, iface) !== undefined)
@@ -113,12 +116,12 @@ function createTunnelCrossing({
 }
 
 /** Creates a function that interns paths, so that chains with the same hosts and tunnels have the same index. */
-function createChainInterner({ hosts, chains }: RoutingContext): (path: HostPath) => number {
+function createChainInterner({ hosts, chains }: MeshRoutingContext): (path: HostPath) => number {
   const hostIndexes = new Map(hosts.map((host, index) => [host, index]))
   const chainIndexes = new Map<string | number, number>()
   const base = 2 * hosts.length + 2
   return ({ via, tunnels }) => {
-    if (via.length === 0) return tunnels[0] ? routeKind.tunnel : routeKind.underlay
+    if (via.length === 0) return tunnels[0] ? routeCodes.tunnel : routeCodes.underlay
     const steps = [...via.map((host, i) => 2 * hostIndexes.get(host)! + Number(tunnels[i])), Number(tunnels.at(-1))]
     const key = steps.length <= 4 ? steps.reduce((sum, step) => sum * base + step + 1, 0) : steps.join()
     let chainIndex = chainIndexes.get(key)
@@ -131,7 +134,7 @@ function createChainInterner({ hosts, chains }: RoutingContext): (path: HostPath
 }
 
 /** How a node is attached to the network. */
-export interface Place {
+export interface NodeNetworkAttachment {
   readonly host: MeshHost | undefined
   /** The host that routes for a node without WireGuard files. */
   readonly gateway: MeshHost | undefined

@@ -45,7 +45,7 @@ export function resolveInterfaceAddress(
 }
 
 /** Lists the normalized listen, broadcast and RPC addresses that a cassandra.yaml sets. */
-export const listYamlAddresses = memoize((yaml: ParsedCassandraYaml): readonly string[] =>
+export const listCassandraYamlAddresses = memoize((yaml: ParsedCassandraYaml): readonly string[] =>
   ['listen_address', 'broadcast_address', 'rpc_address'].flatMap(
     key => normalizeIpAddress(knownValue(getRawSetting(yaml, latestStableSeries, key)) ?? '') ?? [],
   ),
@@ -57,7 +57,7 @@ export function assignWireGuardByAddress(drafts: readonly NodeDraft[], unowned: 
   if (wireguardFiles.length === 0) return
   const draftsByAddress = new Map<string, NodeDraft[]>()
   for (const draft of drafts)
-    for (const address of draft.yaml ? listYamlAddresses(draft.yaml) : []) {
+    for (const address of draft.yaml ? listCassandraYamlAddresses(draft.yaml) : []) {
       const existing = draftsByAddress.get(address) ?? []
       if (!existing.includes(draft)) draftsByAddress.set(address, [...existing, draft])
     }

@@ -22,13 +22,13 @@ export function doPresharedKeysMatch(a: WireGuardPeer, b: WireGuardPeer): boolea
 
 /** Abbreviates a public key for display, such as `dJz6fPSJ…`. */
 export function formatPublicKey(publicKey: string): string {
-  return keys.abbreviateKey(publicKey)
+  return keys.abbreviatePublicKey(publicKey)
 }
 
 /**
  * Checks whether wireguard-tools has at least the given version. If no version is configured, the 2021 tools are
  * assumed.
  */
-export function hasToolsVersion(toolsVersion: string | undefined, minVersion: string): boolean {
+export function hasWgToolsVersion(toolsVersion: string | undefined, minVersion: string): boolean {
   return isWgToolsAtLeast(toolsVersion, minVersion)
 }

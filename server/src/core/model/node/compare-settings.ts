@@ -6,18 +6,18 @@ import { getLatestSettingName } from '../../catalog/settings-catalog.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import { compareStrings } from '../../strings/compare-strings.ts'
-import { getEntryTable, type MappingKeys, type YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { findLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
-import { findDefaultClass } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
+import { getYamlEntryTable, type YamlEntry, type YamlKeyIndex } from '../../syntax/yaml/yaml-tree.ts'
+import { findSettingLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
+import { findDefaultSettingClass } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import { findRawDefault } from '../../validation/cassandra-yaml/settings/raw-setting.ts'
 import type { Node } from './node.ts'
 import { getClassSetting, getSetting } from './setting.ts'
-import { groupByValue, type NodeWithValue, type ValueGroup } from './value-groups.ts'
+import { groupNodesByValue, type NodeValueGroup, type NodeWithValue } from './value-groups.ts'
 
 /** Maps each setting in the node's file, by its newest name, to its source text. */
 function collectSettingTexts(node: Node): ReadonlyMap<string, string> {
   const texts = new Map<string, string>()
-  for (const entry of getEntryTable(node.yaml?.root).sharedEntries) {
+  for (const entry of getYamlEntryTable(node.yaml?.root).sharedEntries) {
     if (entry.key.placeholder) continue
     const name = getLatestSettingName(getTopLevelName(entry.key.text))
     texts.set(name, `${texts.get(name) ?? ''}${formatEntry(entry)}`)
@@ -33,7 +33,7 @@ const formatEntry = ({ key, value }: YamlEntry) =>
  * name only.
  */
 const getComparableValue = memoizeByKey((node: Node, name: string): Fact<string> => {
-  const fact = findDefaultClass(name) === undefined ? getSetting(node, name) : getClassSetting(node, name)
+  const fact = findDefaultSettingClass(name) === undefined ? getSetting(node, name) : getClassSetting(node, name)
   // The value is derived from the machine at startup, so no file shows it.
   if (fact.kind === 'absent') return unknown(`${name} is not set`)
   if (fact.kind === 'unknown') return fact
@@ -46,18 +46,18 @@ const getComparableValue = memoizeByKey((node: Node, name: string): Fact<string>
 
 const hasLoadErrors: (node: Node) => boolean = memoize(node => {
   const { yaml } = node
-  return yaml !== undefined && node.version.candidates.some(series => findLoadErrors(yaml, series).length > 0)
+  return yaml !== undefined && node.version.candidates.some(series => findSettingLoadErrors(yaml, series).length > 0)
 })
 
 /** A setting that has several values, each with the nodes that have it. */
 export interface SettingMismatch {
   readonly name: string
   /** The largest group is first. */
-  readonly groups: readonly ValueGroup<string>[]
+  readonly groups: readonly NodeValueGroup<string>[]
 }
 
 /** A set of settings to compare, created by `defineComparedSettings`. */
-export interface ComparedSettings {
+export interface SettingsToCompare {
   readonly includes: (name: string) => boolean
   /** The dotted names of individual nested settings. */
   readonly nested: readonly string[]
@@ -71,15 +71,15 @@ const intern = memoizeByText(100_000, lines => lines)
 export function defineComparedSettings(
   includes: (name: string) => boolean,
   nested: readonly string[],
-): ComparedSettings {
+): SettingsToCompare {
   const topLevelNames = new Set(nested.map(getTopLevelName))
-  const getComparedIndexes = memoize(({ texts }: MappingKeys) => {
+  const getComparedIndexes = memoize(({ texts }: YamlKeyIndex) => {
     const names = texts.map(text => getLatestSettingName(getTopLevelName(text)))
     const indexes = [...names.keys()].filter(index => topLevelNames.has(names[index]!) || includes(names[index]!))
     return indexes.sort((a, b) => compareStrings(names[a]!, names[b]!))
   })
   const getSourceText = memoize((node: Node) => {
-    const { keys, sharedEntries } = getEntryTable(node.yaml?.root)
+    const { keys, sharedEntries } = getYamlEntryTable(node.yaml?.root)
     return intern(
       getComparedIndexes(keys)
         .map(index => formatEntry(sharedEntries[index]!))
@@ -95,7 +95,7 @@ function getTopLevelName(name: string): string {
 }
 
 /** Finds the compared settings that some file sets and whose values differ between the nodes, sorted by name. */
-export function findSettingMismatches(nodes: readonly Node[], compared: ComparedSettings): readonly SettingMismatch[] {
+export function findSettingMismatches(nodes: readonly Node[], compared: SettingsToCompare): readonly SettingMismatch[] {
   const distinct = [...new Map(nodes.map(node => [compared.getSourceText(node), node])).values()]
   if (distinct.length < 2) return []
   const files = distinct.map(collectSettingTexts)
@@ -106,14 +106,16 @@ export function findSettingMismatches(nodes: readonly Node[], compared: Compared
   ]
   const differing = names.filter(name => new Set(files.map(file => file.get(getTopLevelName(name)))).size > 1)
   return differing.sort().flatMap(name => {
-    const groups = groupByValue(nodes, node => getComparableValue(node, name))
+    const groups = groupNodesByValue(nodes, node => getComparableValue(node, name))
     return groups.length > 1 ? [{ name, groups }] : []
   })
 }
 
 /** Formats a node's value as its file spells it, or as the default is spelled. */
-export function formatNodeValue({ node, span }: NodeWithValue, name: string): string {
-  const text = span ? getSpanText(span).trim() : (findDefaultClass(name) ?? findRawDefault(node.version.series, name))
+export function formatNodeSettingValue({ node, span }: NodeWithValue, name: string): string {
+  const text = span
+    ? getSpanText(span).trim()
+    : (findDefaultSettingClass(name) ?? findRawDefault(node.version.series, name))
   const isShort = text !== undefined && text.length <= 60
   if (span) return isShort && text !== '' && !text.includes('\n') ? text : 'another value'
   return isShort ? `${text} (the default)` : 'not set'
@@ -125,7 +127,7 @@ export function formatNodeValue({ node, span }: NodeWithValue, name: string): st
  */
 export function createMajorityEdit(
   outlier: NodeWithValue,
-  majority: ValueGroup<string>,
+  majority: NodeValueGroup<string>,
 ): { readonly span: Span; readonly newText: string } | undefined {
   const example = majority.nodes.find(({ span }) => span)
   if (!outlier.span || !example?.span) return undefined

@@ -24,7 +24,7 @@ function parseDeployed(file: SourceFile, parsed: ParsedFiles): ParsedFile {
   return parsed.get(file) ?? parseRenderedFile(file)
 }
 
-export function createDeployedDrafts(
+export function createDeployedNodeDrafts(
   deployments: readonly Deployment[],
   config: ProjectConfig,
   parsed: ParsedFiles,

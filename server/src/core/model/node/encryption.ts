@@ -4,7 +4,7 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { type Fact, known, knownValue } from '../../source/fact.ts'
 import type { Node } from './node.ts'
 import { getBooleanSetting, getNumberSetting, getStringSetting } from './setting.ts'
@@ -32,7 +32,7 @@ export const getClientEncryption: (node: Node) => Fact<ClientEncryption> = memoi
   const optional = getBooleanSetting(node, 'client_encryption_options.optional', false)
   if (!enabled.value) {
     // Since 4.0, `optional: true` alone lets clients choose.
-    if (optional.kind === 'known' && optional.value && isCertainlySince(node.version, '4.0'))
+    if (optional.kind === 'known' && optional.value && isVersionCertainlySince(node.version, '4.0'))
       return known('optional', optional.span)
     return enabled.span ? known('off', enabled.span) : known('off')
   }
@@ -49,4 +49,4 @@ export const getClientEncryption: (node: Node) => Fact<ClientEncryption> = memoi
  * Checks whether a node with `optional: true` reconnects without TLS when a peer rejects TLS. Source:
  * OutboundConnection, SslFallbackConnectionType. Observed with 5.0.9, but not with 4.1.10.
  */
-export const supportsTlsFallback = ({ version }: Node): boolean => isCertainlySince(version, '5.0')
+export const supportsTlsFallback = ({ version }: Node): boolean => isVersionCertainlySince(version, '5.0')

@@ -9,8 +9,8 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName, getCommonFolder, isInFolder, joinPath } from '../../source/source-file.ts'
 import { takeSuffixWhile } from '../../strings/trim.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
-import type { ParsedProperties } from '../../syntax/properties/properties.ts'
-import { matchesAnyPathPattern, matchPathPattern, parsePathPattern } from '../project-config/path-pattern.ts'
+import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
+import { matchConfigGlobPattern, matchesAnyPathPattern, parsePathPattern } from '../project-config/path-pattern.ts'
 import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
 import { assignCompanionFiles } from './companion-owners.ts'
 import {
@@ -21,8 +21,8 @@ import {
   isCompanionFile,
   type NodeDraft,
 } from './node-draft.ts'
-import { isTestResource, type NodeRole } from './node-role.ts'
-import { resolveTokenFilePath } from './node-tokens.ts'
+import { isTestResource, type NodeConfigRole } from './node-role.ts'
+import { resolveRingTokenFilePath } from './node-tokens.ts'
 
 const emptyNodeConfig: NodeConfig = {}
 
@@ -49,7 +49,7 @@ export function gatherNodes(
   const unowned = assignByLocation(drafts, context)
   drafts.push(...deployed)
   completeDrafts(drafts, context)
-  drafts.sort((a, b) => comparePaths(getDraftPath(a), getDraftPath(b)))
+  drafts.sort((a, b) => comparePaths(getNodeDraftPath(a), getNodeDraftPath(b)))
   return { drafts, unowned }
 }
 
@@ -106,7 +106,7 @@ function groupFilesByNode(
   for (const file of files) {
     if (claimed.has(file) || !isInFolder(file.file.path, configFolder)) continue
     const relative = configFolder === '' ? file.file.path : file.file.path.slice(configFolder.length + 1)
-    const names = matchPathPattern(parsed, relative)
+    const names = matchConfigGlobPattern(parsed, relative)
     const name = names?.get('node')
     if (!name) continue
     const key = `${names?.get('datacenter') ?? ''}/${name}`
@@ -146,8 +146,8 @@ function createUnclaimedDrafts(context: GatherContext): readonly NodeDraft[] {
  * Groups files such as `cassandra-rackdc.properties.1` and `.2` by folder. A cassandra.yaml next to them is deployed to
  * that many hosts, or racks of hosts.
  */
-function groupNumberedRackdcFiles(context: GatherContext): ReadonlyMap<string, readonly ParsedProperties[]> {
-  const byFolder = new Map<string, ParsedProperties[]>()
+function groupNumberedRackdcFiles(context: GatherContext): ReadonlyMap<string, readonly ParsedSnitchProperties[]> {
+  const byFolder = new Map<string, ParsedSnitchProperties[]>()
   for (const companion of listUnclaimedCompanions(context)) {
     if (companion.kind !== 'rackdc' || !/\.\d+$/.test(companion.file.path)) continue
     const folder = dirName(companion.file.path)
@@ -158,7 +158,7 @@ function groupNumberedRackdcFiles(context: GatherContext): ReadonlyMap<string, r
 
 function createNumberedDraft(
   yaml: ParsedCassandraYaml,
-  rackdc: ParsedProperties,
+  rackdc: ParsedSnitchProperties,
   { config, claimed }: GatherContext,
 ): NodeDraft {
   const hostFolder = getHostFolder(yaml.file.path)
@@ -187,7 +187,7 @@ function completeDrafts(drafts: readonly NodeDraft[], { files, config }: GatherC
   const byPath = new Map(config.nodes.size > 0 ? files.map(({ file }) => [file.path, file] as const) : [])
   for (const draft of drafts) {
     const { tokens } = draft.config
-    if (tokens !== undefined) draft.tokenFile = byPath.get(resolveTokenFilePath(config, tokens))
+    if (tokens !== undefined) draft.tokenFile = byPath.get(resolveRingTokenFilePath(config, tokens))
     if (config.java !== undefined) draft.config = withJava(draft.config, `${config.java}`)
   }
 }
@@ -196,7 +196,7 @@ function completeDrafts(drafts: readonly NodeDraft[], { files, config }: GatherC
  * Returns the path that a draft is sorted by: its own rackdc file if several hosts share its cassandra.yaml, or else
  * that cassandra.yaml.
  */
-export function getDraftPath(draft: NodeDraft): string {
+export function getNodeDraftPath(draft: NodeDraft): string {
   return (
     (draft.yamlIsShared ? draft.rackdc?.file.path : undefined) ??
     draft.yaml?.file.path ??
@@ -297,7 +297,7 @@ function createYamlDrafts(
 /**
  * Determines the role of a file by itself. Whether it is the base of other files is decided later, by comparing them.
  */
-function classifyYaml(yaml: ParsedCassandraYaml, isAlone: boolean, configFolder: string): NodeRole {
+function classifyYaml(yaml: ParsedCassandraYaml, isAlone: boolean, configFolder: string): NodeConfigRole {
   if (isTestResource(yaml.file.path, configFolder)) return 'test'
   if (yaml.isFragment) return 'fragment'
   if (yaml.template || yaml.provisioning) return 'template'
@@ -309,7 +309,7 @@ function classifyYaml(yaml: ParsedCassandraYaml, isAlone: boolean, configFolder:
  * folder of the declaring file followed by the node's name.
  */
 function getQualifyingPath(draft: NodeDraft, withFile = false): string {
-  if (!draft.deployed) return draft.hostFolder === '' ? getDraftPath(draft) : draft.hostFolder
+  if (!draft.deployed) return draft.hostFolder === '' ? getNodeDraftPath(draft) : draft.hostFolder
   const { path } = resolveOrigin(draft.deployed.span).file
   return joinPath(withFile ? path : dirName(path), draft.deployed.name)
 }
@@ -333,7 +333,7 @@ export function disambiguateNodeNames(drafts: readonly NodeDraft[]): void {
           draft.name =
             new Set(candidates).size === namesakes.length
               ? candidates[i]!
-              : `${candidates[i] || name} (${getDraftPath(draft)})`
+              : `${candidates[i] || name} (${getNodeDraftPath(draft)})`
         })
         break
       }

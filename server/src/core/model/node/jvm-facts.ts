@@ -90,7 +90,7 @@ export const getJvmFacts: (node: Node) => JvmFacts = memoize(node => {
  * Checks whether the node's server reads an option file: `jvm.options` up to 3.11, and `jvm-server.options` and
  * `jvmN-server.options` since 4.0.
  */
-export function isReadByServer(file: ParsedJvmOptions, node: Node): boolean {
+export function isJvmOptionsFileReadByNode(file: ParsedJvmOptions, node: Node): boolean {
   if (file.audience === 'clients') return false
   return node.version.candidates.some(series => {
     const isLegacy = series === allVersionSeries[0]
@@ -116,7 +116,9 @@ function findOptionFileJava(node: Node, java: number): number | undefined {
 
 function listServerFlags(node: Node): JvmFlag[] {
   const flags: JvmFlag[] = []
-  const files = node.jvmOptions.filter(file => isReadByServer(file, node)).sort((a, b) => (a.java ?? 0) - (b.java ?? 0))
+  const files = node.jvmOptions
+    .filter(file => isJvmOptionsFileReadByNode(file, node))
+    .sort((a, b) => (a.java ?? 0) - (b.java ?? 0))
   for (const file of files)
     for (const line of file.lines) if (line.passedToJvm) for (const flag of splitIntoFlags(line, file)) flags.push(flag)
   for (const flag of node.environmentScript?.flags ?? [])

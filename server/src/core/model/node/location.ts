@@ -5,20 +5,24 @@ import { isLoopback } from '../../ip/ip-network.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { trimLikeJava } from '../../strings/trim.ts'
-import { findPropertyEntry, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
+import {
+  findPropertyEntry,
+  type ParsedSnitchProperties,
+  type PropertiesFileEntry,
+} from '../../syntax/properties/properties.ts'
 import { type DatacenterName, type RackName, toDatacenterName, toRackName } from '../names.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
 import type { NodeLocation } from './node.ts'
 import { parseTopologyKey } from './topology-hosts.ts'
 
 /** The source from which a snitch or location provider reads the location of its own node. */
-export type LocationSource = 'rackdc' | 'topology' | 'simple' | 'rack-inferring' | 'cloud'
+export type SnitchLocationSource = 'rackdc' | 'topology' | 'simple' | 'rack-inferring' | 'cloud'
 
 /**
  * Location sources by the simple class name of a snitch or, since 6.0, an initial location provider. Any other class is
  * unknown.
  */
-export const locationSources: Readonly<Record<string, LocationSource>> = {
+export const locationSourceBySnitch: Readonly<Record<string, SnitchLocationSource>> = {
   GossipingPropertyFileSnitch: 'rackdc',
   PropertyFileSnitch: 'topology',
   SimpleSnitch: 'simple',
@@ -39,13 +43,13 @@ export const locationSources: Readonly<Record<string, LocationSource>> = {
   CloudstackLocationProvider: 'cloud',
 }
 
-export interface LocationInputs {
+export interface SnitchLocationInputs {
   /** The simple class name of `endpoint_snitch`. */
   readonly snitch: Fact<string>
   /** The simple class name of `initial_location_provider` (6.0). */
   readonly locationProvider: Fact<string>
-  readonly rackdc: ParsedProperties | undefined
-  readonly topology: ParsedProperties | undefined
+  readonly rackdc: ParsedSnitchProperties | undefined
+  readonly topology: ParsedSnitchProperties | undefined
   /** The normalized address under which a topology file may list the node. */
   readonly broadcast: Fact<string>
   readonly config: NodeConfig
@@ -58,7 +62,7 @@ const simpleRack = toRackName('rack1')
  * Resolves the datacenter and rack of a node. Its files take precedence; foretell.yaml supplies only what they leave
  * unknown.
  */
-export function resolveNodeLocation(inputs: LocationInputs): NodeLocation {
+export function resolveNodeLocation(inputs: SnitchLocationInputs): NodeLocation {
   const location = locateBySnitch(inputs)
   const { datacenter, rack } = inputs.config
   if (location.datacenter.kind === 'known' && location.rack.kind === 'known') return location
@@ -73,7 +77,7 @@ export function resolveNodeLocation(inputs: LocationInputs): NodeLocation {
   }
 }
 
-function locateBySnitch(inputs: LocationInputs): NodeLocation {
+function locateBySnitch(inputs: SnitchLocationInputs): NodeLocation {
   const provider = inputs.snitch.kind === 'absent' ? inputs.locationProvider : inputs.snitch
   switch (provider.kind) {
     case 'unknown':
@@ -81,7 +85,7 @@ function locateBySnitch(inputs: LocationInputs): NodeLocation {
     case 'absent':
       return inputs.rackdc ? locateByRackdc(inputs) : createUnknownLocation('no snitch is set')
     case 'known':
-      switch (locationSources[provider.value]) {
+      switch (locationSourceBySnitch[provider.value]) {
         case 'rackdc':
           return locateByRackdc(inputs)
         case 'topology':
@@ -102,7 +106,7 @@ function locateBySnitch(inputs: LocationInputs): NodeLocation {
   }
 }
 
-function locateByRackdc({ rackdc }: LocationInputs): NodeLocation {
+function locateByRackdc({ rackdc }: SnitchLocationInputs): NodeLocation {
   if (!rackdc) return createUnknownLocation('its cassandra-rackdc.properties was not found')
   return {
     datacenter: readRackdcName(rackdc, 'dc', toDatacenterName),
@@ -111,7 +115,7 @@ function locateByRackdc({ rackdc }: LocationInputs): NodeLocation {
   }
 }
 
-function readRackdcName<T>(rackdc: ParsedProperties, key: 'dc' | 'rack', toName: (text: string) => T): Fact<T> {
+function readRackdcName<T>(rackdc: ParsedSnitchProperties, key: 'dc' | 'rack', toName: (text: string) => T): Fact<T> {
   const entry = findPropertyEntry(rackdc, key)
   if (!entry) return unknown(`${rackdc.file.path} has no key \`${key}\``)
   return entry.placeholder
@@ -119,7 +123,7 @@ function readRackdcName<T>(rackdc: ParsedProperties, key: 'dc' | 'rack', toName:
     : known(toName(trimLikeJava(entry.value)), entry.valueSpan)
 }
 
-function locateByTopology({ topology, broadcast }: LocationInputs): NodeLocation {
+function locateByTopology({ topology, broadcast }: SnitchLocationInputs): NodeLocation {
   if (!topology) return createUnknownLocation('its cassandra-topology.properties was not found')
   if (broadcast.kind !== 'known') return createUnknownLocation('its broadcast address is unknown')
   const entry = findTopologyEntry(topology, broadcast.value)
@@ -139,23 +143,26 @@ function locateByTopology({ topology, broadcast }: LocationInputs): NodeLocation
  * Finds the entry that applies to an address: the last one for that address, or else `default`. Returns `unknown` if a
  * host name or a template might also refer to the address.
  */
-export function findTopologyEntry(topology: ParsedProperties, address: string): PropertyEntry | 'unknown' | undefined {
-  const { byAddress, fallback, isComplete } = getTopologyTable(topology)
+export function findTopologyEntry(
+  topology: ParsedSnitchProperties,
+  address: string,
+): PropertiesFileEntry | 'unknown' | undefined {
+  const { byAddress, fallback, isComplete } = indexTopologyFile(topology)
   return byAddress.get(address) ?? (isComplete ? fallback : 'unknown')
 }
 
-export interface TopologyTable {
+export interface TopologyFileIndex {
   /** The entries by normalized address. */
-  readonly byAddress: ReadonlyMap<string, PropertyEntry>
-  readonly fallback: PropertyEntry | undefined
+  readonly byAddress: ReadonlyMap<string, PropertiesFileEntry>
+  readonly fallback: PropertiesFileEntry | undefined
   /** No key is a host name or a placeholder, and no keys can come from elsewhere. */
   readonly isComplete: boolean
 }
 
 /** Indexes a topology file by address. PropertyFileSnitch removes slashes from keys. */
-export const getTopologyTable: (topology: ParsedProperties) => TopologyTable = memoize(topology => {
-  const byAddress = new Map<string, PropertyEntry>()
-  let fallback: PropertyEntry | undefined
+export const indexTopologyFile: (topology: ParsedSnitchProperties) => TopologyFileIndex = memoize(topology => {
+  const byAddress = new Map<string, PropertiesFileEntry>()
+  let fallback: PropertiesFileEntry | undefined
   let isComplete = !topology.keysMayBeElsewhere
   for (const entry of topology.entries) {
     if (entry.key === 'default') {
@@ -170,7 +177,7 @@ export const getTopologyTable: (topology: ParsedProperties) => TopologyTable = m
 })
 
 /** Splits `DC:RACK` as PropertyFileSnitch does. A value with fewer than two parts yields `default:default`. */
-export function parseTopologyLocation(entry: PropertyEntry): {
+export function parseTopologyLocation(entry: PropertiesFileEntry): {
   readonly datacenter: DatacenterName
   readonly rack: RackName
   readonly isWellFormed: boolean

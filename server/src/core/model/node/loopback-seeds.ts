@@ -20,12 +20,12 @@ export function broadcastsLoopback({ addresses }: Node): boolean {
 }
 
 /** Checks for a development node, which listens on a loopback address and looks for seeds only there. */
-export function isLocalOnly(node: Node): boolean {
+export function isLoopbackOnlyNode(node: Node): boolean {
   return broadcastsLoopback(node) && hasOnlyLoopbackSeeds(node)
 }
 
 /** Checks whether the node's files specify an address or host name at which other hosts can reach it. */
-export function hasNetworkEndpoint(node: Node): boolean {
+export function hasReachableAddress(node: Node): boolean {
   const isLiteral = node.addresses.effectiveBroadcast.kind === 'known'
   return isLiteral ? !broadcastsLoopback(node) : node.broadcastHostName !== undefined
 }

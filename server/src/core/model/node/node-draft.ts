@@ -4,20 +4,20 @@ import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { trimChars } from '../../strings/trim.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
-import type { ParsedProperties } from '../../syntax/properties/properties.ts'
+import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
-import type { NodeRole } from './node-role.ts'
+import type { NodeConfigRole } from './node-role.ts'
 
 export interface NodeDraft {
   name: string
   /** The nearest ancestor folder with a non-generic name. Empty at the root. */
   readonly hostFolder: string
-  role: NodeRole
+  role: NodeConfigRole
   readonly yaml: ParsedCassandraYaml | undefined
   readonly yamlIsShared: boolean
-  rackdc: ParsedProperties | undefined
-  topology: ParsedProperties | undefined
+  rackdc: ParsedSnitchProperties | undefined
+  topology: ParsedSnitchProperties | undefined
   readonly jvmOptions: ParsedJvmOptions[]
   environmentScript: ParsedEnvironmentScript | undefined
   readonly wireguard: ParsedWireGuard[]
@@ -31,7 +31,7 @@ export interface NodeDraft {
 }
 
 /** A configuration file of a node other than its cassandra.yaml. */
-export type CompanionFile = ParsedProperties | ParsedJvmOptions | ParsedEnvironmentScript | ParsedWireGuard
+export type CompanionFile = ParsedSnitchProperties | ParsedJvmOptions | ParsedEnvironmentScript | ParsedWireGuard
 
 export function isCompanionFile(file: ParsedFile): file is CompanionFile {
   return ['rackdc', 'topology', 'jvm-options', 'cassandra-env', 'wireguard'].includes(file.kind)

@@ -9,7 +9,7 @@
  * - `shipped`: one of a collection of default files, as Cassandra versions ship them.
  * - `test`: a test resource.
  */
-export type NodeRole = 'node' | 'template' | 'alternative' | 'fragment' | 'base' | 'shipped' | 'test'
+export type NodeConfigRole = 'node' | 'template' | 'alternative' | 'fragment' | 'base' | 'shipped' | 'test'
 
 /**
  * Checks whether a path is a test resource. Only folders below `configFolder`, the folder of the governing
@@ -28,7 +28,7 @@ function isTestFolder(name: string, child = ''): boolean {
 }
 
 /** Describes for the user why a file is not a node of its own. */
-export function describeNonNodeRole(role: Exclude<NodeRole, 'node' | 'template'>): string {
+export function describeNonNodeRole(role: Exclude<NodeConfigRole, 'node' | 'template'>): string {
   switch (role) {
     case 'alternative':
       return 'is an alternative to the cassandra.yaml in the same folder'

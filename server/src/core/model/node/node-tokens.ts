@@ -14,7 +14,7 @@ import type { NodeDraft } from './node-draft.ts'
 import { getRawNodeSetting, type NodeSettings } from './setting.ts'
 
 /** Returns the workspace path of a token file that foretell.yaml names. */
-export function resolveTokenFilePath(config: ProjectConfig, name: string): string {
+export function resolveRingTokenFilePath(config: ProjectConfig, name: string): string {
   return joinPath(config.file ? dirName(config.file.path) : '', name)
 }
 

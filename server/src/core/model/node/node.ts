@@ -12,12 +12,12 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
-import type { ParsedProperties } from '../../syntax/properties/properties.ts'
+import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { DatacenterName, NodeName, RackName } from '../names.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
 import type { NodeDraft } from './node-draft.ts'
-import type { NodeRole } from './node-role.ts'
+import type { NodeConfigRole } from './node-role.ts'
 
 export interface SeedEntry {
   /** The trimmed text between the commas. Empty for an empty entry. */
@@ -60,7 +60,7 @@ export interface Node {
   readonly deployed: DeployedNode | undefined
   /** The deployment that the node is part of, which gives its form and scope. */
   readonly deployment: Deployment | undefined
-  readonly role: NodeRole
+  readonly role: NodeConfigRole
   /** Whether this is an actual node, which means that its role is `node`. */
   readonly counted: boolean
   readonly version: CassandraVersion
@@ -68,8 +68,8 @@ export interface Node {
   readonly yaml: ParsedCassandraYaml | undefined
   /** Another node uses the same cassandra.yaml. */
   readonly yamlIsShared: boolean
-  readonly rackdc: ParsedProperties | undefined
-  readonly topology: ParsedProperties | undefined
+  readonly rackdc: ParsedSnitchProperties | undefined
+  readonly topology: ParsedSnitchProperties | undefined
   readonly jvmOptions: readonly ParsedJvmOptions[]
   readonly environmentScript: ParsedEnvironmentScript | undefined
   readonly wireguard: readonly ParsedWireGuard[]

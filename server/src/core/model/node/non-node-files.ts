@@ -8,11 +8,11 @@ import { isLoopback } from '../../ip/ip-network.ts'
 import { dirName, isInFolder } from '../../source/source-file.ts'
 import { defaultClusterName } from '../cluster/cluster-name.ts'
 import type { Node } from './node.ts'
-import type { NodeRole } from './node-role.ts'
+import type { NodeConfigRole } from './node-role.ts'
 
 /** Finds the nodes that turn out not to be nodes once all files are known, with their actual roles. */
-export function findNonNodeRoles(nodes: readonly Node[]): ReadonlyMap<Node, NodeRole> {
-  const roles = new Map<Node, NodeRole>()
+export function findNonNodeConfigRoles(nodes: readonly Node[]): ReadonlyMap<Node, NodeConfigRole> {
+  const roles = new Map<Node, NodeConfigRole>()
   for (const node of findDefaultFiles(nodes)) roles.set(node, 'shipped')
   for (const node of findBaseFiles(nodes)) roles.set(node, 'base')
   return roles

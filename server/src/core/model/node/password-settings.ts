@@ -3,7 +3,7 @@
 import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import {
-  createEntrySearch,
+  createYamlEntrySearch,
   findYamlEntry,
   type YamlEntry,
   type YamlMapping,
@@ -11,7 +11,7 @@ import {
   type YamlScalar,
 } from '../../syntax/yaml/yaml-tree.ts'
 
-export interface LiteralPassword {
+export interface LiteralPasswordSetting {
   /** The key with its enclosing block, such as `server_encryption_options.keystore_password`. */
   readonly key: string
   /** The span of the value. */
@@ -23,7 +23,7 @@ export interface LiteralPassword {
 }
 
 /** Finds the literal passwords in a cassandra.yaml, an option file or a startup script, in order. */
-export function findLiteralPasswords(parsed: ParsedFile): readonly LiteralPassword[] {
+export function findLiteralPasswords(parsed: ParsedFile): readonly LiteralPasswordSetting[] {
   switch (parsed.kind) {
     case 'cassandra-yaml':
       return findPasswordEntries(parsed.root).flatMap(entry => findInEntry(entry, [], undefined))
@@ -38,7 +38,7 @@ export function findLiteralPasswords(parsed: ParsedFile): readonly LiteralPasswo
   }
 }
 
-function findInFlag(text: string, span: Span): LiteralPassword[] {
+function findInFlag(text: string, span: Span): LiteralPasswordSetting[] {
   const match = /^-D([\w.]*[pP]assword)=(.+)$/.exec(text)
   if (!match || /[pP]assword\.file/.test(match[1]!)) return []
   const valueSpan = {
@@ -49,9 +49,13 @@ function findInFlag(text: string, span: Span): LiteralPassword[] {
   return [{ key: match[1]!, span: valueSpan, isDefault: match[2] === 'cassandra', inUse: undefined }]
 }
 
-const noPasswords: readonly LiteralPassword[] = []
+const noPasswords: readonly LiteralPasswordSetting[] = []
 
-function findInNode(node: YamlNode, path: readonly string[], inUse: boolean | undefined): readonly LiteralPassword[] {
+function findInNode(
+  node: YamlNode,
+  path: readonly string[],
+  inUse: boolean | undefined,
+): readonly LiteralPasswordSetting[] {
   if (node.kind === 'scalar' || path.length > 8) return noPasswords
   if (node.kind === 'sequence') return node.items.flatMap(item => (item ? findInNode(item, path, inUse) : noPasswords))
   const isBlockInUse = isEncryptionEnabled(node) ?? inUse
@@ -62,13 +66,13 @@ function findInEntry(
   { key, value }: YamlEntry,
   path: readonly string[],
   inUse: boolean | undefined,
-): readonly LiteralPassword[] {
+): readonly LiteralPasswordSetting[] {
   if (value?.kind !== 'scalar') return value ? findInNode(value, [...path, key.text], inUse) : noPasswords
   if (!/password$/i.test(key.text) || !isLiteral(value)) return noPasswords
   return [{ key: [...path, key.text].join('.'), span: value.span, isDefault: value.text === 'cassandra', inUse }]
 }
 
-const findPasswordEntries = createEntrySearch(entry => findInEntry(entry, [], undefined).length > 0)
+const findPasswordEntries = createYamlEntrySearch(entry => findInEntry(entry, [], undefined).length > 0)
 
 function isLiteral(scalar: YamlScalar): boolean {
   return (

@@ -4,13 +4,13 @@
  */
 
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'
-import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { knownValue } from '../../source/fact.ts'
-import { checkAcrossCandidates } from '../../validation/cassandra-yaml/infer-version.ts'
-import { findLoadErrors, type LoadFlags } from '../../validation/cassandra-yaml/load/load-settings.ts'
-import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { checkAcrossCandidateVersions } from '../../validation/cassandra-yaml/infer-version.ts'
+import { findSettingLoadErrors, type SettingsLoaderFlags } from '../../validation/cassandra-yaml/load/load-settings.ts'
+import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
 import {
   createStartupConfig,
@@ -24,7 +24,7 @@ import { getJvmFacts } from './jvm-facts.ts'
 import type { Node } from './node.ts'
 
 export interface SettingsValidation {
-  readonly loadErrors: readonly LoadError[]
+  readonly loadErrors: readonly SettingLoadError[]
   readonly startupErrors: readonly StartupError[]
 }
 
@@ -37,7 +37,7 @@ export const validateSettingsForSeries = memoizeByKey(
     if (!node.yaml || !canValidate(node)) return undefined
     const { flags, environment } = getStartupInputs(node)
     const config = createStartupConfig(node.yaml, series, environment, flags)
-    return { loadErrors: findLoadErrors(node.yaml, series, flags), startupErrors: findStartupErrors(config) }
+    return { loadErrors: findSettingLoadErrors(node.yaml, series, flags), startupErrors: findStartupErrors(config) }
   },
 )
 
@@ -62,7 +62,7 @@ export function validateNodeSettings(node: Node): SettingsValidation | undefined
 
 /** Returns the loader options that the node's JVM flags set, and the other inputs of its startup. */
 const getStartupInputs = memoize(
-  (node: Node): { readonly flags: LoadFlags; readonly environment: StartupEnvironment } => {
+  (node: Node): { readonly flags: SettingsLoaderFlags; readonly environment: StartupEnvironment } => {
     const facts = getJvmFacts(node)
     const properties = new Map([...facts.properties].map(([name, flag]) => [name, flag.value]))
     const heap = knownValue(facts.maxHeapBytes)
@@ -82,26 +82,27 @@ const getStartupInputs = memoize(
 export function rejectsDuplicateKeys(node: Node): boolean {
   return (
     getJvmFacts(node).properties.get('cassandra.allow_duplicate_config_keys')?.value === 'false' &&
-    isCertainlySince(node.version, '4.1')
+    isVersionCertainlySince(node.version, '4.1')
   )
 }
 
-export type WithVersionSuffix<T> = T & {
+export type WithVersionMessageSuffix<T> = T & {
   /** Text to append to the message if the version was inferred and another version would not report the error. */
   readonly suffix: string
 }
 
 /** Returns the load errors that occur in every candidate version. */
-export const getNodeLoadErrors: (node: Node) => readonly WithVersionSuffix<LoadError>[] = memoize(node =>
-  findCommonErrors(
-    node,
-    validation => validation.loadErrors,
-    error => `${getErrorGroup(error)} ${error.path} ${error.span.start}`,
-  ),
+export const getNodeSettingLoadErrors: (node: Node) => readonly WithVersionMessageSuffix<SettingLoadError>[] = memoize(
+  node =>
+    findCommonErrors(
+      node,
+      validation => validation.loadErrors,
+      error => `${getErrorGroup(error)} ${error.path} ${error.span.start}`,
+    ),
 )
 
 /** Returns the startup errors that occur in every candidate version. */
-export const getNodeStartupErrors: (node: Node) => readonly WithVersionSuffix<StartupError>[] = memoize(node =>
+export const getNodeStartupErrors: (node: Node) => readonly WithVersionMessageSuffix<StartupError>[] = memoize(node =>
   findCommonErrors(
     node,
     validation => validation.startupErrors,
@@ -110,7 +111,7 @@ export const getNodeStartupErrors: (node: Node) => readonly WithVersionSuffix<St
 )
 
 /** Returns one group for the error kinds that different versions may report for the same mistake. */
-function getErrorGroup(error: LoadError): string {
+function getErrorGroup(error: SettingLoadError): string {
   return error.kind === 'unknown-key' || error.kind === 'old-and-new-name' || error.kind === 'null-value'
     ? error.kind
     : 'value'
@@ -120,11 +121,11 @@ function findCommonErrors<T extends object>(
   node: Node,
   selectErrors: (validation: SettingsValidation) => readonly T[],
   getKey: (error: T) => string,
-): readonly WithVersionSuffix<T>[] {
+): readonly WithVersionMessageSuffix<T>[] {
   if (!canValidate(node)) return []
   const { version } = node
   const validate = (series: VersionSeries): readonly T[] => selectErrors(validateSettingsForSeries(node, series)!)
-  const common = checkAcrossCandidates(version, validate, getKey)
+  const common = checkAcrossCandidateVersions(version, validate, getKey)
   if (common.length === 0) return []
   const suffix = formatInferredVersionNote(version)
   if (suffix === '') return common.map(error => ({ ...error, suffix }))

@@ -11,7 +11,7 @@ import type { CompanionFile, NodeDraft } from './node-draft.ts'
 import { isTestResource } from './node-role.ts'
 
 /** Creates one fragment for each folder. Fragments are not counted as nodes. */
-export function createJvmOptionDrafts(
+export function createJvmOnlyNodeDrafts(
   unowned: readonly CompanionFile[],
   { file, java }: ProjectConfig,
 ): readonly NodeDraft[] {

@@ -1,7 +1,7 @@
 /** The port on which other nodes connect to a node. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getInternodeEncryption } from './encryption.ts'
 import type { Node } from './node.ts'
@@ -13,7 +13,7 @@ import { getNumberSetting } from './setting.ts'
  */
 export const findInternodePort: (node: Node) => number | undefined = memoize(node => {
   const encryption = knownValue(getInternodeEncryption(node))
-  if (isCertainlySince(node.version, '4.0') || encryption === 'none') return knownValue(node.storagePort)
+  if (isVersionCertainlySince(node.version, '4.0') || encryption === 'none') return knownValue(node.storagePort)
   if (encryption === undefined || node.version.candidates.length > 1) return undefined
   return knownValue(getNumberSetting(node, 'ssl_storage_port')) ?? 7001
 })

@@ -2,22 +2,22 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
-import { getTopologyTable } from './location.ts'
+import { indexTopologyFile } from './location.ts'
 import type { Node } from './node.ts'
-import { groupByValue, type ValueGroup } from './value-groups.ts'
+import { groupNodesByValue, type NodeValueGroup } from './value-groups.ts'
 
 /**
  * Groups nodes by the contents of their topology files, largest group first. If they agree, there is at most one group.
  */
-export const groupByTopologyFile: (nodes: readonly Node[]) => readonly ValueGroup<string>[] = memoize(nodes =>
-  groupByValue(nodes, normalizeTopologyFile),
+export const groupByTopologyFile: (nodes: readonly Node[]) => readonly NodeValueGroup<string>[] = memoize(nodes =>
+  groupNodesByValue(nodes, normalizeTopologyFile),
 )
 
 /** Returns the locations that PropertyFileSnitch assigns, as text in a canonical order. */
 function normalizeTopologyFile(node: Node): Fact<string> {
   if (!node.topology || knownValue(node.snitch) !== 'PropertyFileSnitch')
     return unknown('the node does not get its location from a topology file')
-  const { byAddress, fallback, isComplete } = getTopologyTable(node.topology)
+  const { byAddress, fallback, isComplete } = indexTopologyFile(node.topology)
   if (!isComplete || [...byAddress.values()].some(({ placeholder }) => placeholder))
     return unknown('the topology file contains host names or placeholders')
   const lines = [...byAddress].map(([address, { value }]) => `${address}=${value.trim()}`).sort()

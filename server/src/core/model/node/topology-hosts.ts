@@ -4,7 +4,7 @@
  */
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 
-export type TopologyHost =
+export type TopologyFileHost =
   /** A port is supported since 4.0. Earlier versions treat the whole key as a host name. */
   | { readonly kind: 'address'; readonly address: string; readonly hasPort: boolean }
   /** A name that a resolver may know, or that a template may fill in. */
@@ -16,7 +16,7 @@ export type TopologyHost =
 const invalidHostCharPattern = /[\s*"'()[\]=,;!?]/
 const dottedNumbersPattern = /^\d+(?:\.\d+)*$/
 
-export function parseTopologyKey(key: string): TopologyHost {
+export function parseTopologyKey(key: string): TopologyFileHost {
   const text = key.replaceAll('/', '')
   // Brackets must contain a colon, and only a port may follow them.
   if (text.startsWith('[') && !/^\[[^\]:]*:[^\]]*\](?::\d+)?$/.test(text)) return { kind: 'nobody' }

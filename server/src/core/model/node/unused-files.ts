@@ -4,8 +4,13 @@ import { addToGroup } from '../../collections/group-by.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, getCommonFolder } from '../../source/source-file.ts'
 import { findCustomClusterName } from '../cluster/cluster-name.ts'
-import { computeNodePositions, getDeclaringPath, getNodePath, splitWords } from '../cluster/node-layout.ts'
-import { getSeedHost, hasNetworkEndpoint, isLocalOnly } from './loopback-seeds.ts'
+import {
+  computeNodeFolderPositions,
+  getDeclaringPath,
+  getNodeCassandraYamlPath,
+  splitNameIntoWords,
+} from '../cluster/node-layout.ts'
+import { getSeedHost, hasReachableAddress, isLoopbackOnlyNode } from './loopback-seeds.ts'
 import type { Node } from './node.ts'
 import { findHostInFileName, getHostFolder, isGenericFolder } from './node-draft.ts'
 
@@ -19,7 +24,7 @@ export interface UnusedFile {
 type Detector = (candidate: Node) => Omit<UnusedFile, 'file'> | undefined
 
 /** Finds the counted nodes that are really unused files. */
-export function findUnusedFiles(nodes: readonly Node[]): ReadonlyMap<Node, UnusedFile> {
+export function findUnusedNodeFiles(nodes: readonly Node[]): ReadonlyMap<Node, UnusedFile> {
   const unused = new Map<Node, UnusedFile>()
   const candidates = nodes.filter(isCandidate)
   if (candidates.length === 0 || nodes.length === 1) return unused
@@ -27,7 +32,8 @@ export function findUnusedFiles(nodes: readonly Node[]): ReadonlyMap<Node, Unuse
     const detect = createDetector(nodes)
     for (const node of candidates) {
       const detection = unused.has(node) ? undefined : detect(node)
-      if (detection) unused.set(node, { name: detection.name, file: getNodePath(node), why: detection.why })
+      if (detection)
+        unused.set(node, { name: detection.name, file: getNodeCassandraYamlPath(node), why: detection.why })
     }
   }
   return unused
@@ -46,7 +52,7 @@ const detectNothing: Detector = () => undefined
  */
 function detectEmptyFiles(nodes: readonly Node[]): Detector {
   if (!nodes.some(isEmpty) || nodes.every(isEmpty)) return detectNothing
-  const positions = computeNodePositions(nodes)
+  const positions = computeNodeFolderPositions(nodes)
   const parents = new Set(
     nodes.filter(node => !node.deployed && !isEmpty(node)).map(node => positions.get(node)!.siblingKeys.at(-1)),
   )
@@ -73,15 +79,15 @@ function detectUnmountedCopies(nodes: readonly Node[]): Detector {
   const isLinked = indexSeedLinks(nodes.filter(node => !node.deployed))
   const containerSeeds = new Set(nodes.filter(runsInContainer).flatMap(listSeeds))
   return node => {
-    const path = getNodePath(node)
+    const path = getNodeCassandraYamlPath(node)
     const containers = containersByFolder.get(getHostFolder(path))
     if (!containers || !/^cassandra\.ya?ml$/i.test(baseName(path)) || isLinked(node)) return undefined
-    if (hasNetworkEndpoint(node) && listEndpoints(node).some(host => containerSeeds.has(host))) return undefined
+    if (hasReachableAddress(node) && listEndpoints(node).some(host => containerSeeds.has(host))) return undefined
     const name = knownValue(node.clusterName)
     const namesake = containers.find(other => name !== undefined && knownValue(other.clusterName) === name)
-    const isCopy = namesake && (dirName(getDeclaringPath(namesake)) === dirName(path) || !hasNetworkEndpoint(node))
-    const isDefault = findCustomClusterName(node) === undefined && isLocalOnly(node)
-    const isIncomplete = node.seeds.kind === 'absent' && node.yaml?.root !== undefined && !hasNetworkEndpoint(node)
+    const isCopy = namesake && (dirName(getDeclaringPath(namesake)) === dirName(path) || !hasReachableAddress(node))
+    const isDefault = findCustomClusterName(node) === undefined && isLoopbackOnlyNode(node)
+    const isIncomplete = node.seeds.kind === 'absent' && node.yaml?.root !== undefined && !hasReachableAddress(node)
     if (!isCopy && !isDefault && !isIncomplete) return undefined
     const container = namesake ?? containers[0]!
     const unit = container.deployment?.kind === 'compose' ? 'service' : 'pod'
@@ -95,7 +101,7 @@ function detectUnmountedCopies(nodes: readonly Node[]): Detector {
  */
 function indexSeedLinks(nodes: readonly Node[]): (node: Node) => boolean {
   const listHosts = (node: Node) => new Set([...listEndpoints(node), ...listSeeds(node)])
-  const isStandalone = (node: Node) => isLocalOnly(node) && knownValue(node.addresses.listen) === '127.0.0.1'
+  const isStandalone = (node: Node) => isLoopbackOnlyNode(node) && knownValue(node.addresses.listen) === '127.0.0.1'
   const counts = new Map<string, number>()
   for (const node of nodes)
     if (!isStandalone(node)) for (const host of listHosts(node)) counts.set(host, (counts.get(host) ?? 0) + 1)
@@ -112,7 +118,7 @@ function detectLeftovers(nodes: readonly Node[]): Detector {
   if (containersByPattern.size === 0) return detectNothing
   const stacks = new Map([...containersByPattern].map(([key, containers]) => [key, summarizeStack(containers)]))
   return node => {
-    const stack = stacks.get(toPathPattern(getNodePath(node)))
+    const stack = stacks.get(toPathPattern(getNodeCassandraYamlPath(node)))
     const name = findCustomClusterName(node)
     if (!stack || (name !== undefined && !stack.clusterNames.has(name))) return undefined
     // A seed outside of the stack's own network runs somewhere else. A seed inside of it is a stale entry.
@@ -158,7 +164,9 @@ function detectRetiredCopies(nodes: readonly Node[]): Detector {
   const paths = nodes.map(getDeclaringPath)
   const root = getCommonFolder(paths)
   const isMarker = (word: string) => retiredWords.has(word) || backupWords.has(word)
-  const markers = new Map(nodes.map((node, i) => [node, splitWords(paths[i]!.slice(root.length)).find(isMarker)]))
+  const markers = new Map(
+    nodes.map((node, i) => [node, splitNameIntoWords(paths[i]!.slice(root.length)).find(isMarker)]),
+  )
   const live = nodes.filter(node => markers.get(node) === undefined)
   if (live.length === nodes.length) return detectNothing
   const liveNames = new Set(live.flatMap(node => knownValue(node.clusterName) ?? []))
@@ -183,7 +191,7 @@ function findMountedPath({ deployed }: Node): string | undefined {
 
 function listEndpoints(node: Node): readonly string[] {
   const endpoint = node.broadcastHostName ?? knownValue(node.addresses.effectiveBroadcast)
-  return endpoint !== undefined && hasNetworkEndpoint(node) ? [endpoint] : []
+  return endpoint !== undefined && hasReachableAddress(node) ? [endpoint] : []
 }
 
 function listSeeds({ seeds }: Node): readonly string[] {

@@ -12,13 +12,16 @@ export interface NodeWithValue {
 }
 
 /** Nodes that have the same value. */
-export interface ValueGroup<T> {
+export interface NodeValueGroup<T> {
   readonly value: T
   readonly nodes: readonly NodeWithValue[]
 }
 
 /** Groups the nodes whose fact is known by its value. The largest group comes first, and ties are in path order. */
-export function groupByValue<T>(nodes: readonly Node[], getFact: (node: Node) => Fact<T>): readonly ValueGroup<T>[] {
+export function groupNodesByValue<T>(
+  nodes: readonly Node[],
+  getFact: (node: Node) => Fact<T>,
+): readonly NodeValueGroup<T>[] {
   const byValue = new Map<T, NodeWithValue[]>()
   for (const node of nodes) {
     const fact = getFact(node)
@@ -32,7 +35,7 @@ export function groupByValue<T>(nodes: readonly Node[], getFact: (node: Node) =>
     .sort((a, b) => b.nodes.length - a.nodes.length)
 }
 
-export interface SharedSpan {
+export interface SpanSharedByNodes {
   readonly span: Span
   /** Several nodes if they share a file. */
   readonly nodes: readonly Node[]
@@ -45,7 +48,7 @@ export interface SharedSpan {
 export function listSpansByFile(
   nodes: readonly Node[],
   getSpan: (node: Node) => Span | undefined,
-): readonly SharedSpan[] {
+): readonly SpanSharedByNodes[] {
   const spansByFile = new Map<unknown, { readonly span: Span; readonly nodes: Node[] }>()
   for (const node of nodes) {
     const key = node.yaml ?? node

@@ -5,66 +5,66 @@
  */
 import {
   type AssertionDraft,
+  type AssertionGrammarState,
+  type AssertionStateDefinition,
   type AssertionToken,
-  acceptCount,
-  acceptDuration,
-  acceptKeyword,
-  acceptLevel,
-  acceptName,
-  acceptOperation,
-  acceptOutageDuration,
-  acceptUnit,
-  addCountedFailure,
-  addNamedFailure,
-  type GrammarState,
-  type GrammarTransition,
-  type StateDefinition,
+  type AssertionTransition,
+  acceptAssertionDuration,
+  acceptFailureUnit,
+  addCountedFailureToAssertion,
+  addNamedFailureToAssertion,
+  assertedCountTransition,
+  assertedLevelTransition,
+  assertedOperationTransition,
+  createKeywordTransition,
+  createNameTransition,
+  createOutageDurationTransition,
 } from './assertion-transitions.ts'
 
-const requestTransitions: readonly GrammarTransition[] = [
-  { ...acceptKeyword(['at', 'with'], 'use'), completions: [] },
-  acceptOperation,
-  acceptLevel,
-  acceptKeyword(['from'], 'clients'),
-  acceptKeyword(['survives', 'survive'], 'loss'),
-  acceptKeyword(['stays', 'stay'], 'local'),
+const requestTransitions: readonly AssertionTransition[] = [
+  { ...createKeywordTransition(['at', 'with'], 'use'), completions: [] },
+  assertedOperationTransition,
+  assertedLevelTransition,
+  createKeywordTransition(['from'], 'clients'),
+  createKeywordTransition(['survives', 'survive'], 'loss'),
+  createKeywordTransition(['stays', 'stay'], 'local'),
 ]
 
-const failureTransitions: readonly GrammarTransition[] = [
-  { ...acceptKeyword(['the', 'loss', 'of', 'losing'], 'loss'), completions: [] },
-  acceptKeyword(['any'], 'number'),
-  acceptCount,
-  acceptUnit('name of a thing'),
+const failureTransitions: readonly AssertionTransition[] = [
+  { ...createKeywordTransition(['the', 'loss', 'of', 'losing'], 'loss'), completions: [] },
+  createKeywordTransition(['any'], 'number'),
+  assertedCountTransition,
+  acceptFailureUnit('name of a thing'),
 ]
 
 /** Creates the transitions for a node or datacenter on one side of a reachability assertion. */
 function createEndpointTransitions(
-  everyState: GrammarState,
-  nameState: GrammarState,
-  next: GrammarState,
-): readonly GrammarTransition[] {
+  everyState: AssertionGrammarState,
+  nameState: AssertionGrammarState,
+  next: AssertionGrammarState,
+): readonly AssertionTransition[] {
   const endpointUnit = (keywords: readonly string[], unit: 'datacenter' | 'node') =>
-    acceptKeyword(keywords, nameState, draft => {
+    createKeywordTransition(keywords, nameState, draft => {
       draft.unit = unit
     })
   return [
-    acceptKeyword(['every', 'each', 'any'], everyState),
+    createKeywordTransition(['every', 'each', 'any'], everyState),
     endpointUnit(['datacenter', 'dc'], 'datacenter'),
     endpointUnit(['node'], 'node'),
-    acceptName('datacenter or node', next, (draft, name) =>
+    createNameTransition('datacenter or node', next, (draft, name) =>
       draft.endpoints.push({ kind: 'one', unit: undefined, name }),
     ),
   ]
 }
 
-const everyDatacenter = (next: GrammarState) =>
-  acceptKeyword(['datacenter', 'datacenters', 'dc', 'dcs'], next, draft =>
+const everyDatacenter = (next: AssertionGrammarState) =>
+  createKeywordTransition(['datacenter', 'datacenters', 'dc', 'dcs'], next, draft =>
     draft.endpoints.push({ kind: 'every', unit: 'datacenter' }),
   )
-const everyNode = (next: GrammarState) =>
-  acceptKeyword(['node', 'nodes'], next, draft => draft.endpoints.push({ kind: 'every', unit: 'node' }))
-const namedEndpoint = (next: GrammarState) =>
-  acceptName('thing of the unit', next, (draft, name) =>
+const everyNode = (next: AssertionGrammarState) =>
+  createKeywordTransition(['node', 'nodes'], next, draft => draft.endpoints.push({ kind: 'every', unit: 'node' }))
+const namedEndpoint = (next: AssertionGrammarState) =>
+  createNameTransition('thing of the unit', next, (draft, name) =>
     draft.endpoints.push({ kind: 'one', unit: draft.unit === 'node' ? 'node' : 'datacenter', name }),
   )
 /** Handles "every other", which has the same unit as the first side. */
@@ -78,25 +78,25 @@ const expectedFailure = 'a failure such as "any 1 rack" or "node db1", of a node
 const expectedRequest = 'a consistency level, an operation, "from" followed by a datacenter, or "survives"'
 const expectedDuration = 'a duration such as 6h or 7d'
 
-export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition } = {
+export const assertionGrammar: { readonly [P in AssertionGrammarState]: AssertionStateDefinition } = {
   promise: {
     expected: 'a keyspace followed by "survives", or "every datacenter reaches every other"',
     transitions: [
-      acceptKeyword(['every', 'each'], 'keyspace'),
-      acceptKeyword(['keyspace'], 'name of a keyspace'),
-      acceptName('keyspace', 'use', (draft, name) => {
+      createKeywordTransition(['every', 'each'], 'keyspace'),
+      createKeywordTransition(['keyspace'], 'name of a keyspace'),
+      createNameTransition('keyspace', 'use', (draft, name) => {
         draft.keyspace = name
       }),
     ],
   },
   keyspace: {
     expected: '"keyspace", as in "every keyspace"',
-    transitions: [acceptKeyword(['keyspace', 'keyspaces'], 'use')],
+    transitions: [createKeywordTransition(['keyspace', 'keyspaces'], 'use')],
   },
   'name of a keyspace': {
     expected: 'a keyspace name',
     transitions: [
-      acceptName('keyspace', 'use', (draft, name) => {
+      createNameTransition('keyspace', 'use', (draft, name) => {
         draft.keyspace = name
       }),
     ],
@@ -105,36 +105,42 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
   clients: {
     expected: 'a datacenter name',
     transitions: [
-      { ...acceptKeyword(['datacenter', 'dc'], 'clients'), completions: [] },
-      acceptName('datacenter', 'after clients', (draft, name) => draft.clientDatacenters.push(name)),
+      { ...createKeywordTransition(['datacenter', 'dc'], 'clients'), completions: [] },
+      createNameTransition('datacenter', 'after clients', (draft, name) => draft.clientDatacenters.push(name)),
     ],
   },
   'after clients': {
     expected: expectedRequest,
-    transitions: [acceptKeyword(['and', ','], 'clients'), ...requestTransitions],
+    transitions: [createKeywordTransition(['and', ','], 'clients'), ...requestTransitions],
   },
   loss: { expected: expectedFailure, transitions: failureTransitions },
-  number: { expected: expectedCount, transitions: [acceptCount, acceptUnit('after a loss', addCountedFailure)] },
-  unit: { expected: expectedCount, transitions: [acceptUnit('after a loss', addCountedFailure)] },
+  number: {
+    expected: expectedCount,
+    transitions: [assertedCountTransition, acceptFailureUnit('after a loss', addCountedFailureToAssertion)],
+  },
+  unit: { expected: expectedCount, transitions: [acceptFailureUnit('after a loss', addCountedFailureToAssertion)] },
   'name of a thing': {
     expected: 'a name',
-    transitions: [acceptName('thing of the unit', 'after a thing', addNamedFailure)],
+    transitions: [createNameTransition('thing of the unit', 'after a thing', addNamedFailureToAssertion)],
   },
   'after a thing': {
     expected: '"and", "for" followed by a duration, or the end of the assertion',
-    transitions: [acceptKeyword(['and', ','], 'further thing'), acceptKeyword(['for'], 'duration')],
+    transitions: [createKeywordTransition(['and', ','], 'further thing'), createKeywordTransition(['for'], 'duration')],
     isFinal: true,
   },
   'further thing': {
     expected: expectedFailure,
-    transitions: [...failureTransitions, acceptName('thing of the unit', 'after a thing', addNamedFailure)],
+    transitions: [
+      ...failureTransitions,
+      createNameTransition('thing of the unit', 'after a thing', addNamedFailureToAssertion),
+    ],
   },
   'after a loss': {
     expected: '"and", "for" followed by a duration, or the end of the assertion',
-    transitions: [acceptKeyword(['and', ','], 'loss'), acceptKeyword(['for'], 'duration')],
+    transitions: [createKeywordTransition(['and', ','], 'loss'), createKeywordTransition(['for'], 'duration')],
     isFinal: true,
   },
-  duration: { expected: expectedDuration, transitions: [acceptOutageDuration('end')] },
+  duration: { expected: expectedDuration, transitions: [createOutageDurationTransition('end')] },
   'first end': {
     expected: '"every datacenter", "every node", or the name of a datacenter or node',
     transitions: createEndpointTransitions('every end', 'name of an end', 'reaches'),
@@ -144,76 +150,76 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
     transitions: [everyDatacenter('reaches'), everyNode('reaches')],
   },
   'name of an end': { expected: 'a name', transitions: [namedEndpoint('reaches')] },
-  reaches: { expected: '"reaches"', transitions: [acceptKeyword(['reaches', 'reach'], 'second end')] },
+  reaches: { expected: '"reaches"', transitions: [createKeywordTransition(['reaches', 'reach'], 'second end')] },
   'second end': {
     expected: '"every other", or the name of a datacenter or node',
     transitions: createEndpointTransitions('every other end', 'name of the second end', 'without'),
   },
   'every other end': {
     expected: '"every other", "every datacenter" or "every node"',
-    transitions: [acceptKeyword(['other'], 'every other'), everyDatacenter('without'), everyNode('without')],
+    transitions: [createKeywordTransition(['other'], 'every other'), everyDatacenter('without'), everyNode('without')],
   },
   'every other': {
     expected: '"without" followed by a failure, or the end of the assertion',
     transitions: [
       everyDatacenter('without'),
       everyNode('without'),
-      acceptKeyword(withoutKeywords, 'loss', addEveryOther),
+      createKeywordTransition(withoutKeywords, 'loss', addEveryOther),
     ],
     isFinal: true,
   },
   'name of the second end': { expected: 'a name', transitions: [namedEndpoint('without')] },
   without: {
     expected: '"without" followed by a failure, or the end of the assertion',
-    transitions: [acceptKeyword(withoutKeywords, 'loss')],
+    transitions: [createKeywordTransition(withoutKeywords, 'loss')],
     isFinal: true,
   },
-  local: { expected: '"local"', transitions: [acceptKeyword(['local'], 'end')] },
-  hints: { expected: '"hints of"', transitions: [acceptKeyword(['hints'], 'hints of')] },
+  local: { expected: '"local"', transitions: [createKeywordTransition(['local'], 'end')] },
+  hints: { expected: '"hints of"', transitions: [createKeywordTransition(['hints'], 'hints of')] },
   'hints of': {
     expected: '"of", as in "hints of a 2h loss"',
-    transitions: [acceptKeyword(['of'], 'length of a loss')],
+    transitions: [createKeywordTransition(['of'], 'length of a loss')],
   },
   'length of a loss': {
     expected: expectedDuration,
     transitions: [
-      { ...acceptKeyword(['a', 'an'], 'length of a loss'), completions: [] },
-      acceptOutageDuration('a loss'),
+      { ...createKeywordTransition(['a', 'an'], 'length of a loss'), completions: [] },
+      createOutageDurationTransition('a loss'),
     ],
   },
-  'a loss': { expected: '"loss of"', transitions: [acceptKeyword(['loss', 'outage'], 'what is lost')] },
+  'a loss': { expected: '"loss of"', transitions: [createKeywordTransition(['loss', 'outage'], 'what is lost')] },
   'what is lost': {
     expected: '"of" followed by a datacenter name, or by "node" or "rack" and a name',
     transitions: [
-      acceptKeyword(['of'], 'what is lost'),
-      acceptUnit('name of what is lost'),
-      acceptName('datacenter', 'delivered', (draft, name) => draft.named.push({ unit: 'datacenter', name })),
+      createKeywordTransition(['of'], 'what is lost'),
+      acceptFailureUnit('name of what is lost'),
+      createNameTransition('datacenter', 'delivered', (draft, name) => draft.named.push({ unit: 'datacenter', name })),
     ],
   },
   'name of what is lost': {
     expected: 'a name',
-    transitions: [acceptName('thing of the unit', 'delivered', addNamedFailure)],
+    transitions: [createNameTransition('thing of the unit', 'delivered', addNamedFailureToAssertion)],
   },
   delivered: {
     expected: '"are delivered within"',
     transitions: [
-      { ...acceptKeyword(['are', 'is'], 'delivered'), completions: ['are'] },
-      acceptKeyword(['delivered'], 'within'),
+      { ...createKeywordTransition(['are', 'is'], 'delivered'), completions: ['are'] },
+      createKeywordTransition(['delivered'], 'within'),
     ],
   },
   rebuilt: {
     expected: 'a datacenter name',
     transitions: [
-      { ...acceptKeyword(['datacenter', 'dc'], 'rebuilt'), completions: [] },
-      acceptName('datacenter', 'rebuilds', (draft, name) => draft.named.push({ unit: 'datacenter', name })),
+      { ...createKeywordTransition(['datacenter', 'dc'], 'rebuilt'), completions: [] },
+      createNameTransition('datacenter', 'rebuilds', (draft, name) => draft.named.push({ unit: 'datacenter', name })),
     ],
   },
-  rebuilds: { expected: '"rebuilds"', transitions: [acceptKeyword(['rebuilds'], 'within')] },
-  within: { expected: '"within"', transitions: [acceptKeyword(['within', 'in'], 'time')] },
+  rebuilds: { expected: '"rebuilds"', transitions: [createKeywordTransition(['rebuilds'], 'within')] },
+  within: { expected: '"within"', transitions: [createKeywordTransition(['within', 'in'], 'time')] },
   time: {
     expected: expectedDuration,
     transitions: [
-      acceptDuration('end', (draft, millis) => {
+      acceptAssertionDuration('end', (draft, millis) => {
         draft.withinMillis = millis
       }),
     ],
@@ -222,10 +228,10 @@ export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition }
 }
 
 /** Finds the transition that accepts a token in a state, and records the token in the draft. */
-export function applyTransition(
-  state: GrammarState,
+export function applyAssertionTransition(
+  state: AssertionGrammarState,
   draft: AssertionDraft,
   token: AssertionToken,
-): GrammarTransition | undefined {
+): AssertionTransition | undefined {
   return assertionGrammar[state].transitions.find(transition => transition.accept(draft, token))
 }

@@ -6,25 +6,25 @@ import {
   type ConsistencyLevel,
   consistencyLevels,
   isConsistencyLevel,
-  type Operation,
+  type RequestOperation,
 } from '../../analysis/requests/consistency-level.ts'
 import { type Located, located, type Span } from '../../source/span.ts'
 import { parseConfigDuration } from './foretell-yaml-values.ts'
 
-export type AssertedUnit = 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
-export type AssertedOperation = Exclude<Operation, 'truncate'>
+export type AssertedFailureUnit = 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
+export type AssertedOperation = Exclude<RequestOperation, 'truncate'>
 
 /** The failure in an assertion: any given number of each unit, and the named targets, all at the same time. */
 export interface AssertedFailure {
-  readonly any: readonly { readonly count: number; readonly unit: AssertedUnit }[]
-  readonly named: readonly { readonly unit: AssertedUnit; readonly name: Located<string> }[]
+  readonly any: readonly { readonly count: number; readonly unit: AssertedFailureUnit }[]
+  readonly named: readonly { readonly unit: AssertedFailureUnit; readonly name: Located<string> }[]
 }
 
 /**
  * One side of a reachability assertion: `every` datacenter or node, or `one` by name. If `unit` is undefined, the name
  * may be of either kind.
  */
-export type AssertedEndpoint =
+export type AssertedReachabilitySide =
   | { readonly kind: 'every'; readonly unit: 'datacenter' | 'node' }
   | { readonly kind: 'one'; readonly unit: 'datacenter' | 'node' | undefined; readonly name: Located<string> }
 
@@ -41,14 +41,14 @@ export interface AssertionDraft {
   operation: Located<AssertedOperation> | undefined
   level: Located<ConsistencyLevel> | undefined
   readonly clientDatacenters: Located<string>[]
-  readonly endpoints: AssertedEndpoint[]
+  readonly endpoints: AssertedReachabilitySide[]
   readonly any: AssertedFailure['any'][number][]
   readonly named: AssertedFailure['named'][number][]
   outageMillis: Located<number> | undefined
   withinMillis: Located<number> | undefined
   /** The count in the failure clause that is being parsed. `unit` is its unit. */
   count: number
-  unit: AssertedUnit | undefined
+  unit: AssertedFailureUnit | undefined
 }
 
 export const createAssertionDraft = (): AssertionDraft => ({
@@ -65,7 +65,7 @@ export const createAssertionDraft = (): AssertionDraft => ({
   unit: undefined,
 })
 
-export type GrammarState =
+export type AssertionGrammarState =
   | 'promise'
   | 'keyspace'
   | 'name of a keyspace'
@@ -103,27 +103,27 @@ export type GrammarState =
   | 'time'
   | 'end'
 
-export interface GrammarTransition {
+export interface AssertionTransition {
   /** The keywords that the transition accepts. Empty if it accepts names, numbers or durations. */
   readonly keywords: readonly string[]
   /** The keywords that completion offers. The others are synonyms. */
   readonly completions: readonly string[]
   /** The kind of value that the transition accepts instead of keywords. */
   readonly valueKind?: 'keyspace' | 'datacenter' | 'datacenter or node' | 'thing of the unit' | 'number' | 'duration'
-  readonly next: GrammarState
+  readonly next: AssertionGrammarState
   /** Records the token in the draft. Returns false if the transition does not accept it. */
   readonly accept: (draft: AssertionDraft, token: AssertionToken) => boolean
 }
 
-export interface StateDefinition {
+export interface AssertionStateDefinition {
   /** A description of the valid tokens, to follow the word "expected" in a message. */
   readonly expected: string
-  readonly transitions: readonly GrammarTransition[]
+  readonly transitions: readonly AssertionTransition[]
   /** The assertion may end in this state. */
   readonly isFinal?: true
 }
 
-const unitWords: Readonly<Record<string, AssertedUnit>> = {
+const unitWords: Readonly<Record<string, AssertedFailureUnit>> = {
   node: 'node',
   nodes: 'node',
   rack: 'rack',
@@ -160,11 +160,11 @@ const lookUpWord = <V>(table: Readonly<Record<string, V>>, { quoted, lower }: As
   !quoted && Object.hasOwn(table, lower) ? table[lower] : undefined
 
 /** Creates a transition that accepts one of the keywords. Completion offers the first. */
-export function acceptKeyword(
+export function createKeywordTransition(
   keywords: readonly string[],
-  next: GrammarState,
+  next: AssertionGrammarState,
   onAccept: (draft: AssertionDraft) => void = () => undefined,
-): GrammarTransition {
+): AssertionTransition {
   return {
     keywords,
     completions: keywords.slice(0, 1),
@@ -178,11 +178,11 @@ export function acceptKeyword(
 }
 
 /** Creates a transition that accepts a name. A name that is a reserved word must be quoted. */
-export function acceptName(
-  valueKind: Exclude<GrammarTransition['valueKind'], undefined | 'number' | 'duration'>,
-  next: GrammarState,
+export function createNameTransition(
+  valueKind: Exclude<AssertionTransition['valueKind'], undefined | 'number' | 'duration'>,
+  next: AssertionGrammarState,
   onAccept: (draft: AssertionDraft, name: Located<string>) => void,
-): GrammarTransition {
+): AssertionTransition {
   return {
     keywords: [],
     completions: [],
@@ -197,10 +197,10 @@ export function acceptName(
 }
 
 /** Creates a transition that accepts a failure unit, which a name may follow. */
-export function acceptUnit(
-  next: GrammarState,
+export function acceptFailureUnit(
+  next: AssertionGrammarState,
   onAccept: (draft: AssertionDraft) => void = () => undefined,
-): GrammarTransition {
+): AssertionTransition {
   return {
     keywords: Object.keys(unitWords),
     completions: ['node', 'rack', 'datacenter', 'tunnel', 'gateway'],
@@ -215,7 +215,7 @@ export function acceptUnit(
   }
 }
 
-export const acceptCount: GrammarTransition = {
+export const assertedCountTransition: AssertionTransition = {
   keywords: [],
   completions: [],
   valueKind: 'number',
@@ -228,15 +228,15 @@ export const acceptCount: GrammarTransition = {
   },
 }
 
-export const addCountedFailure = (draft: AssertionDraft) => {
+export const addCountedFailureToAssertion = (draft: AssertionDraft) => {
   draft.any.push({ count: draft.count, unit: draft.unit! })
   draft.count = 1
 }
-export const addNamedFailure = (draft: AssertionDraft, name: Located<string>) => {
+export const addNamedFailureToAssertion = (draft: AssertionDraft, name: Located<string>) => {
   draft.named.push({ unit: draft.unit!, name })
 }
 
-export const acceptOperation: GrammarTransition = {
+export const assertedOperationTransition: AssertionTransition = {
   keywords: Object.keys(operationWords),
   completions: ['read', 'write', 'lwt', 'batch', 'counter', 'scan'],
   next: 'use',
@@ -248,7 +248,7 @@ export const acceptOperation: GrammarTransition = {
   },
 }
 
-export const acceptLevel: GrammarTransition = {
+export const assertedLevelTransition: AssertionTransition = {
   keywords: consistencyLevels,
   completions: consistencyLevels,
   next: 'use',
@@ -260,10 +260,10 @@ export const acceptLevel: GrammarTransition = {
   },
 }
 
-export function acceptDuration(
-  next: GrammarState,
+export function acceptAssertionDuration(
+  next: AssertionGrammarState,
   onAccept: (draft: AssertionDraft, millis: Located<number>) => void,
-): GrammarTransition {
+): AssertionTransition {
   return {
     keywords: [],
     completions: [],
@@ -277,7 +277,7 @@ export function acceptDuration(
     },
   }
 }
-export const acceptOutageDuration = (next: GrammarState) =>
-  acceptDuration(next, (draft, millis) => {
+export const createOutageDurationTransition = (next: AssertionGrammarState) =>
+  acceptAssertionDuration(next, (draft, millis) => {
     draft.outageMillis = millis
   })

@@ -20,19 +20,24 @@ import {
 } from '../../analysis/requests/consistency-level.ts'
 import { createSpan, type Located, located, type Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
-import { applyTransition, assertionGrammar } from './assertion-grammar.ts'
+import { applyAssertionTransition, assertionGrammar } from './assertion-grammar.ts'
 import {
-  type AssertedEndpoint,
   type AssertedFailure,
   type AssertedOperation,
+  type AssertedReachabilitySide,
   type AssertionDraft,
+  type AssertionGrammarState,
   type AssertionToken,
+  type AssertionTransition,
   createAssertionDraft,
-  type GrammarState,
-  type GrammarTransition,
 } from './assertion-transitions.ts'
 
-export type { AssertedEndpoint, AssertedFailure, AssertedOperation, AssertedUnit } from './assertion-transitions.ts'
+export type {
+  AssertedFailure,
+  AssertedFailureUnit,
+  AssertedOperation,
+  AssertedReachabilitySide,
+} from './assertion-transitions.ts'
 
 export interface SurvivalAssertion {
   readonly kind: 'survives'
@@ -49,8 +54,8 @@ export interface SurvivalAssertion {
 
 export interface ReachabilityAssertion {
   readonly kind: 'reaches'
-  readonly clientDatacenters: AssertedEndpoint
-  readonly to: AssertedEndpoint
+  readonly clientDatacenters: AssertedReachabilitySide
+  readonly to: AssertedReachabilitySide
   readonly failure: AssertedFailure
 }
 
@@ -98,9 +103,9 @@ export function parseAssertion(assertion: Located<string>): Assertion {
   const draft = createAssertionDraft()
   let state = chooseStartState(tokens)
   if (state === 'promise' && tokens[0] && lacksKeyspace(tokens[0])) return createMissingKeyspaceError(tokens[0])
-  const visited: GrammarState[] = []
+  const visited: AssertionGrammarState[] = []
   for (const token of tokens) {
-    const transition = applyTransition(state, draft, token)
+    const transition = applyAssertionTransition(state, draft, token)
     if (!transition) return createUnexpectedTokenError(tokens, visited, state)
     visited.push(state)
     state = transition.next
@@ -115,7 +120,11 @@ export function parseAssertion(assertion: Located<string>): Assertion {
   return buildAssertion(draft, visited, state)
 }
 
-function buildAssertion(draft: AssertionDraft, visited: readonly GrammarState[], finalState: GrammarState): Assertion {
+function buildAssertion(
+  draft: AssertionDraft,
+  visited: readonly AssertionGrammarState[],
+  finalState: AssertionGrammarState,
+): Assertion {
   const { any, named, outageMillis, withinMillis } = draft
   const failure = { any, named }
   const withinSeconds = (withinMillis?.value ?? 0) / 1000
@@ -130,7 +139,7 @@ function buildAssertion(draft: AssertionDraft, visited: readonly GrammarState[],
 }
 
 /** Chooses the start state. Assertions of different kinds begin with a name, so later tokens must distinguish them. */
-function chooseStartState(tokens: readonly AssertionToken[]): GrammarState {
+function chooseStartState(tokens: readonly AssertionToken[]): AssertionGrammarState {
   if (isReachabilityAssertion(tokens)) return 'first end'
   const [first, second] = tokens
   if (first && second && isOneOf(first, ['hints']) && isOneOf(second, ['of'])) return 'hints'
@@ -139,7 +148,7 @@ function chooseStartState(tokens: readonly AssertionToken[]): GrammarState {
 
 /** The parser state of an assertion that is still being typed. */
 export interface PartialAssertion {
-  readonly state: GrammarState
+  readonly state: AssertionGrammarState
   readonly draft: AssertionDraft
 }
 
@@ -150,9 +159,9 @@ export function parsePartialAssertion(text: string): readonly PartialAssertion[]
   const file = { path: '', text: '' }
   return (['promise', 'first end', 'hints', 'rebuilt'] as const).flatMap(startState => {
     const draft = createAssertionDraft()
-    let state: GrammarState = startState
+    let state: AssertionGrammarState = startState
     for (const token of tokenize(located(text, createSpan(file, 0, 0)))) {
-      const transition = applyTransition(state, draft, token)
+      const transition = applyAssertionTransition(state, draft, token)
       if (!transition) return []
       state = transition.next
     }
@@ -161,7 +170,11 @@ export function parsePartialAssertion(text: string): readonly PartialAssertion[]
 }
 
 /** Checks whether a token may come next, without modifying the draft. */
-export function canFollow({ draft }: PartialAssertion, transition: GrammarTransition, text: string): boolean {
+export function canContinueAssertion(
+  { draft }: PartialAssertion,
+  transition: AssertionTransition,
+  text: string,
+): boolean {
   const { clientDatacenters, endpoints, any, named: namedTargets } = draft
   const trial: AssertionDraft = {
     ...draft,
@@ -206,7 +219,7 @@ function buildSurvivalAssertion(draft: AssertionDraft): SurvivalAssertion | Inva
 
 function buildReachabilityAssertion(
   { endpoints, any, named, outageMillis }: AssertionDraft,
-  state: GrammarState,
+  state: AssertionGrammarState,
 ): ReachabilityAssertion | InvalidAssertion {
   const [clientDatacenters, to = { kind: 'every', unit: clientDatacenters?.unit ?? 'datacenter' } as const] = endpoints
   if (outageMillis || !clientDatacenters)
@@ -257,8 +270,8 @@ function createMissingKeyspaceError({ text, span }: AssertionToken): InvalidAsse
  */
 function createUnexpectedTokenError(
   tokens: readonly AssertionToken[],
-  visited: readonly GrammarState[],
-  state: GrammarState,
+  visited: readonly AssertionGrammarState[],
+  state: AssertionGrammarState,
 ): InvalidAssertion {
   const token = tokens[visited.length]!
   const suggestion = suggestKeyword(state, token)
@@ -281,10 +294,14 @@ function createUnexpectedTokenError(
  * Finds the keyword of a state that is closest to a token. If `following` is given, only keywords that it may follow
  * are considered.
  */
-function suggestKeyword(state: GrammarState, token: AssertionToken, following?: AssertionToken): string | undefined {
+function suggestKeyword(
+  state: AssertionGrammarState,
+  token: AssertionToken,
+  following?: AssertionToken,
+): string | undefined {
   if (token.quoted) return undefined
   const transitions = assertionGrammar[state].transitions.filter(
-    ({ next }) => !following || applyTransition(next, createAssertionDraft(), following),
+    ({ next }) => !following || applyAssertionTransition(next, createAssertionDraft(), following),
   )
   const suggestion = findClosestName(
     token.lower,

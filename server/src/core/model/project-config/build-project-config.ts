@@ -1,15 +1,15 @@
 /** Converts the validated values of foretell.yaml into a project config, with normalized units and source spans. */
-import { type CassandraVersion, parseVersion } from '../../catalog/cassandra-version.ts'
+import { type CassandraVersion, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { type Located, located, type Span } from '../../source/span.ts'
 import type { ForetellYaml } from './foretell-yaml-schema.ts'
 import { parseConfigDuration, parseConfigRate, parseConfigSize } from './foretell-yaml-values.ts'
 import type {
-  DatacenterConfig,
+  DatacenterProjectConfig,
   LinkConfig,
   NodeConfig,
   ProjectConfig,
-  ReferencedFile,
+  ProjectConfigFileReference,
   WorkloadConfig,
 } from './project-config.ts'
 
@@ -68,7 +68,7 @@ export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<
 }
 
 function parseOptionalVersion(value: string | number | undefined): CassandraVersion | undefined {
-  return value === undefined ? undefined : parseVersion(String(value))
+  return value === undefined ? undefined : parseCassandraVersion(String(value))
 }
 
 function parseOptional(text: string | undefined, parse: (text: string) => number | undefined): number | undefined {
@@ -86,7 +86,7 @@ function readDatacenters(
   { getKeySpan, getValueSpan }: SpanLookup,
 ): ProjectConfig['datacenters'] {
   return new Map(
-    Object.entries(datacenters).map(([name, datacenter]): [string, DatacenterConfig] => [
+    Object.entries(datacenters).map(([name, datacenter]): [string, DatacenterProjectConfig] => [
       name,
       {
         ...optionalField('role', datacenter.role),
@@ -200,9 +200,9 @@ function readRepair(
 function listReferencedFiles(
   { nodes = {}, baseline }: ForetellYaml,
   { file, getValueSpan }: SpanLookup,
-): readonly ReferencedFile[] {
+): readonly ProjectConfigFileReference[] {
   const folder = dirName(file.path)
-  const tokenFiles = Object.entries(nodes).flatMap(([name, node]): readonly ReferencedFile[] =>
+  const tokenFiles = Object.entries(nodes).flatMap(([name, node]): readonly ProjectConfigFileReference[] =>
     node.tokens === undefined
       ? []
       : [{ purpose: 'tokens', path: joinPath(folder, node.tokens), span: getValueSpan('nodes', name, 'tokens') }],

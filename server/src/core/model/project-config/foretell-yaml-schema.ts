@@ -5,17 +5,18 @@
 
 import * as z from 'zod/mini'
 import { consistencyLevels } from '../../analysis/requests/consistency-level.ts'
-import { parseVersion } from '../../catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { datePattern, durationPattern, ratePattern, sizePattern } from './foretell-yaml-values.ts'
+import { dataRatePattern, dataSizePattern, datePattern, durationPattern } from './foretell-yaml-values.ts'
 import { validatePathPattern } from './path-pattern.ts'
 
 const describe = (text: string) => z.describe(text)
 
 const cassandraVersion = z.union([z.string(), z.number()], 'a Cassandra version such as "4.1" or "5.0.3"').check(
   z.refine(
-    value => /^v?\d+\.\d+(?:\.\d+)?(?:-\w+)?$/.test(String(value)) && parseVersion(String(value)) !== undefined,
+    value =>
+      /^v?\d+\.\d+(?:\.\d+)?(?:-\w+)?$/.test(String(value)) && parseCassandraVersion(String(value)) !== undefined,
     `version ${allVersionSeries.slice(0, -1).join(', ')} or ${allVersionSeries.at(-1)} (the patch is optional)`,
   ),
   describe('The Cassandra version, such as "5.0" or "4.1.10".'),
@@ -26,8 +27,8 @@ const toolsVersion = z
 const duration = z
   .string('a duration such as 80ms, 6h or 7d')
   .check(z.regex(durationPattern, 'a duration such as 80ms, 6h or 7d'))
-const size = z.string('a size such as 64GiB').check(z.regex(sizePattern, 'a size such as 64GiB'))
-const rate = z.string('a rate such as 1Gbit/s').check(z.regex(ratePattern, 'a rate such as 1Gbit/s'))
+const size = z.string('a size such as 64GiB').check(z.regex(dataSizePattern, 'a size such as 64GiB'))
+const rate = z.string('a rate such as 1Gbit/s').check(z.regex(dataRatePattern, 'a rate such as 1Gbit/s'))
 const stringList = z.array(z.string('a string'), 'a list')
 const text = z.string('a string')
 /** A relative path inside the project. Checking an untrusted repository must not read files outside it. */

@@ -38,8 +38,8 @@ const bitsPerSecondPerUnit: Readonly<Record<string, number>> = {
 }
 
 export const durationPattern = /^\d+(?:\.\d+)? ?(?:ms|s|m|min|h|d|w)$/
-export const sizePattern = /^\d+(?:\.\d+)? ?(?:B|[kK]B|MB|GB|TB|KiB|MiB|GiB|TiB)$/
-export const ratePattern = /^\d+(?:\.\d+)? ?(?:[kKMG]?bit\/s|[kKMG]?B\/s|[KMG]iB\/s)$/
+export const dataSizePattern = /^\d+(?:\.\d+)? ?(?:B|[kK]B|MB|GB|TB|KiB|MiB|GiB|TiB)$/
+export const dataRatePattern = /^\d+(?:\.\d+)? ?(?:[kKMG]?bit\/s|[kKMG]?B\/s|[KMG]iB\/s)$/
 export const datePattern = /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])$/
 
 function parseQuantity(text: string, units: Readonly<Record<string, number>>): number | undefined {

@@ -14,11 +14,11 @@ interface CapturePart {
 }
 type Segment = '**' | { readonly text: string; readonly parts: readonly SegmentPart[]; readonly hasCaptures: boolean }
 
-export interface PathPattern {
+export interface ConfigGlobPattern {
   readonly segments: readonly Segment[]
 }
 
-export function parsePathPattern(pattern: string): PathPattern {
+export function parsePathPattern(pattern: string): ConfigGlobPattern {
   const texts = pattern.replace(/^\.\//, '').replace(/\/$/, '').split('/')
   return { segments: texts.map(text => (text === '**' ? text : parseSegment(text))) }
 }
@@ -61,7 +61,10 @@ export function validatePathPattern(pattern: string, names: readonly string[]): 
  * Matches a path and returns its captures, or undefined if it does not match. A name that occurs twice must capture the
  * same text.
  */
-export function matchPathPattern(pattern: PathPattern, path: string): ReadonlyMap<string, string> | undefined {
+export function matchConfigGlobPattern(
+  pattern: ConfigGlobPattern,
+  path: string,
+): ReadonlyMap<string, string> | undefined {
   const folders = path.split('/')
   const { segments } = pattern
   const matches = (segment: Segment, folder: string) => segment !== '**' && matchSegment(segment, folder) !== undefined
@@ -169,8 +172,8 @@ export function matchesAnyPathPattern(path: string, patterns: readonly string[],
   return patterns.some(pattern => {
     const { segments } = parsePathPattern(pattern)
     return (
-      matchPathPattern({ segments }, relative) !== undefined ||
-      matchPathPattern({ segments: [...segments, '**'] }, relative) !== undefined
+      matchConfigGlobPattern({ segments }, relative) !== undefined ||
+      matchConfigGlobPattern({ segments: [...segments, '**'] }, relative) !== undefined
     )
   })
 }

@@ -36,6 +36,6 @@ export function createProjectConfigIndex(
 }
 
 /** Creates an index that applies one foretell.yaml to every file, wherever it is, as `--config` does. */
-export function createSingleConfigIndex(config: ProjectConfig): ProjectConfigIndex {
+export function createSingleProjectConfigIndex(config: ProjectConfig): ProjectConfigIndex {
   return { all: [config], getConfig: () => config }
 }

@@ -28,7 +28,7 @@ export interface NodeConfig {
   readonly span?: Span
 }
 
-export interface DatacenterConfig {
+export interface DatacenterProjectConfig {
   readonly role?: 'operational' | 'analytics' | 'search'
   readonly state?: 'new' | 'joining'
   readonly release?: CassandraVersion
@@ -72,7 +72,7 @@ export interface LinkConfig {
 }
 
 /** A file that foretell.yaml refers to. */
-export interface ReferencedFile {
+export interface ProjectConfigFileReference {
   readonly purpose: 'tokens' | 'baseline'
   /** The path in the workspace. */
   readonly path: string
@@ -89,7 +89,7 @@ export interface SuppressionConfig {
 }
 
 /** Valid YAML with a key or value that foretell.yaml does not accept. */
-export interface ConfigSchemaProblem {
+export interface ProjectConfigSchemaProblem {
   /** A suffix, as in `unknown-key:datacenters`, names the key that was probably intended. */
   readonly kind: 'foretell' | 'value' | 'unknown-key' | `unknown-key:${string}`
   /** The message, without a final period. */
@@ -101,7 +101,7 @@ export interface ConfigSchemaProblem {
   readonly setting?: string
 }
 
-export type ProjectConfigProblem = ConfigSchemaProblem | YamlProblem | MergeConflict
+export type ProjectConfigProblem = ProjectConfigSchemaProblem | YamlProblem | MergeConflict
 
 /** The contents of a foretell.yaml. `problems` holds the errors in the file itself (`syntax/foretell-unreadable`). */
 export interface ProjectConfig {
@@ -111,7 +111,7 @@ export interface ProjectConfig {
   readonly java?: number
   readonly wireguardTools?: string
   readonly clusters: ReadonlyMap<string, { readonly release?: CassandraVersion; readonly span: Span }>
-  readonly datacenters: ReadonlyMap<string, DatacenterConfig>
+  readonly datacenters: ReadonlyMap<string, DatacenterProjectConfig>
   readonly nodes: ReadonlyMap<string, NodeConfig>
   readonly layout: readonly string[]
   readonly exclude: readonly string[]
@@ -131,6 +131,6 @@ export interface ProjectConfig {
   /** Maps a rule id to `off` or a severity. */
   readonly rules: ReadonlyMap<string, Located<string>>
   readonly suppress: readonly SuppressionConfig[]
-  readonly files: readonly ReferencedFile[]
+  readonly files: readonly ProjectConfigFileReference[]
   readonly problems: readonly ProjectConfigProblem[]
 }

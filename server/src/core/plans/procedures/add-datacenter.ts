@@ -9,11 +9,11 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { createFileDrafts, writeProjectConfig, writeSetting } from '../file-drafts.ts'
-import { type NewNode, validateReferenceNode, writeNodeFiles } from '../new-node-files.ts'
-import { nodetool } from '../operator-commands.ts'
-import type { ClusterState, PlanRequest, Procedure, Step } from '../procedure.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplication } from '../replication-edits.ts'
+import { createPlanFileDrafts, draftSettingEdit, writeProjectConfig } from '../file-drafts.ts'
+import { draftNewNodeFiles, type NewNode, validateNodeCopyable } from '../new-node-files.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
+import type { PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
+import { buildAlterAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
 import { buildSeedReloadActions, chooseSeeds, writeSeeds } from '../seed-lists.ts'
 import { createTunnelStep } from './add-site.ts'
 
@@ -27,7 +27,7 @@ interface PlanParameters {
   readonly source: string
 }
 
-export const addDatacenter: Procedure = {
+export const addDatacenterProcedure: Procedure = {
   name: 'add-datacenter',
   summary: 'Add a datacenter and stream the existing data to it',
   usage: '--dc madrid --new db7=10.20.3.11,r1 --new db8=10.20.3.12,r2 …',
@@ -53,7 +53,7 @@ export const addDatacenter: Procedure = {
   },
 }
 
-function resolveParameters({ datacenter, hosts }: PlanRequest, state: ClusterState): Result<PlanParameters> {
+function resolveParameters({ datacenter, hosts }: PlanRequest, state: PlanClusterState): Result<PlanParameters> {
   const { cluster } = state
   if (datacenter === undefined) return err('add-datacenter needs --dc NAME.')
   const existing = cluster.datacenters.find(({ name }) => name === datacenter)
@@ -67,7 +67,7 @@ function resolveParameters({ datacenter, hosts }: PlanRequest, state: ClusterSta
     cluster.nodes.some(node => node.name === name || node.knownAddresses.includes(address)),
   )
   if (conflicting) return err(`Another node already has the name or address of the new node ${conflicting.name}.`)
-  const problem = newHosts.length === 0 ? undefined : validateReferenceNode(state, reference)
+  const problem = newHosts.length === 0 ? undefined : validateNodeCopyable(state, reference)
   if (problem !== undefined) return err(problem)
   return ok({
     datacenter,
@@ -90,7 +90,7 @@ function findRebuildSource(cluster: Cluster, excluded: string): string | undefin
   return names.sort((a, b) => countKeyspaces(b) - countKeyspaces(a))[0]
 }
 
-const createStartStep = ({ datacenter, hosts, reference }: PlanParameters): Step => ({
+const createStartStep = ({ datacenter, hosts, reference }: PlanParameters): PlanStep => ({
   title: `Start the nodes of datacenter ${datacenter}`,
   guarantee: 'as before',
   isCombinable: true,
@@ -102,9 +102,9 @@ const createStartStep = ({ datacenter, hosts, reference }: PlanParameters): Step
     { description: `Drivers have their local datacenter set, so that they do not start using ${datacenter}.` },
   ],
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     const newHosts = hosts.filter(({ name }) => !state.cluster.nodes.some(node => node.name === name))
-    for (const host of newHosts) writeNodeFiles(drafts, state, reference, host)
+    for (const host of newHosts) draftNewNodeFiles(drafts, state, reference, host)
     if (newHosts.length > 0) writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], 'joining')
     return drafts.contents
   },
@@ -148,7 +148,7 @@ function checkReadLevels({ keyspaces, config }: Cluster) {
  * limited by its number of nodes.
  */
 function computeNewReplication(
-  { cluster }: ClusterState,
+  { cluster }: PlanClusterState,
   datacenter: string,
 ): ReadonlyMap<Keyspace, ReadonlyMap<string, number>> {
   const nodeCount = cluster.datacenters.find(({ name }) => name === datacenter)?.nodes.length ?? 0
@@ -164,16 +164,16 @@ function computeNewReplication(
   )
 }
 
-const createReplicationStep = ({ datacenter }: PlanParameters): Step => ({
+const createReplicationStep = ({ datacenter }: PlanParameters): PlanStep => ({
   title: `Replicate the keyspaces to datacenter ${datacenter}`,
   guarantee: 'any one node',
   preconditions: () => [
-    { description: `Every node of datacenter ${datacenter} is up (UN).`, verifyWith: nodetool.status },
-    { description: 'All nodes have the same schema version.', verifyWith: nodetool.describeCluster },
+    { description: `Every node of datacenter ${datacenter} is up (UN).`, verifyWith: nodetoolCommands.status },
+    { description: 'All nodes have the same schema version.', verifyWith: nodetoolCommands.describeCluster },
   ],
   edit(state) {
-    const drafts = createFileDrafts(state)
-    writeReplication(drafts, state, computeNewReplication(state, datacenter))
+    const drafts = createPlanFileDrafts(state)
+    writeReplicationFactors(drafts, state, computeNewReplication(state, datacenter))
     return drafts.contents
   },
   actions({ cluster }) {
@@ -200,34 +200,34 @@ const createReplicationStep = ({ datacenter }: PlanParameters): Step => ({
   ),
 })
 
-const createRebuildStep = ({ datacenter, source }: PlanParameters): Step => ({
+const createRebuildStep = ({ datacenter, source }: PlanParameters): PlanStep => ({
   title: `Rebuild datacenter ${datacenter} from ${source}`,
   guarantee: 'as before',
   preconditions: () => [{ description: `No client reads from datacenter ${datacenter}.` }],
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], undefined)
     return drafts.contents
   },
   actions: () => [
-    { kind: 'run', on: `each node of datacenter ${datacenter}`, command: nodetool.rebuildFrom(source) },
+    { kind: 'run', on: `each node of datacenter ${datacenter}`, command: nodetoolCommands.rebuildFrom(source) },
     {
       kind: 'run',
       on: `each node of datacenter ${datacenter}, until all streams have finished`,
-      command: nodetool.netstats,
+      command: nodetoolCommands.netstats,
     },
     { kind: 'do', instruction: `After that, you can send clients to datacenter ${datacenter}.` },
   ],
   outOfOrder: `Clients that read from datacenter ${datacenter} before the rebuild is done will miss existing data.`,
 })
 
-const createFinalStep = ({ datacenter }: PlanParameters): Step => ({
+const createFinalStep = ({ datacenter }: PlanParameters): PlanStep => ({
   title: `Add seeds in datacenter ${datacenter} and remove auto_bootstrap: false`,
   guarantee: 'as before',
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     const nodes = state.cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? []
-    writeSetting(drafts, nodes, ['auto_bootstrap'], undefined)
+    draftSettingEdit(drafts, nodes, ['auto_bootstrap'], undefined)
     const addresses = new Set(nodes.flatMap(({ knownAddresses }) => knownAddresses))
     writeSeeds(drafts, state, seeds =>
       seeds.some(seed => addresses.has(seed)) ? seeds : [...seeds, ...chooseSeeds(nodes)],

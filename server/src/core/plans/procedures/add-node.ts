@@ -7,13 +7,13 @@ import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { createFileDrafts } from '../file-drafts.ts'
-import { type NewNode, validateReferenceNode, writeNodeFiles } from '../new-node-files.ts'
-import { nodetool } from '../operator-commands.ts'
-import type { Precondition, Procedure, Step } from '../procedure.ts'
+import { createPlanFileDrafts } from '../file-drafts.ts'
+import { draftNewNodeFiles, type NewNode, validateNodeCopyable } from '../new-node-files.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
+import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
 import { createTunnelStep } from './add-site.ts'
 
-export const addNode: Procedure = {
+export const addNodeProcedure: Procedure = {
   name: 'add-node',
   summary: 'Add nodes to an existing datacenter',
   usage: '--dc amsterdam --new db7=10.20.1.14,r1,198.51.100.14',
@@ -35,7 +35,7 @@ export const addNode: Procedure = {
         ),
       )
     const newHosts = hosts.filter(host => !nodes.some(node => node.name === host.name))
-    const problem = validateReferenceNode(state, reference)
+    const problem = validateNodeCopyable(state, reference)
     if (problem !== undefined) return err(problem)
     const joining = newHosts.map(host => ({ ...host, datacenter: name, rack: host.rack!, bootstraps: true }))
     return ok({
@@ -53,20 +53,23 @@ export const addNode: Procedure = {
   },
 }
 
-const createJoinStep = (host: NewNode, referenceName: string): Step => ({
+const createJoinStep = (host: NewNode, referenceName: string): PlanStep => ({
   title: `Bootstrap node ${host.name}`,
   guarantee: 'any one node',
   isCombinable: true,
   preconditions: ({ cluster }) => [
-    { description: 'Every node is up, and no node is joining, leaving or moving.', verifyWith: nodetool.status },
+    {
+      description: 'Every node is up, and no node is joining, leaving or moving.',
+      verifyWith: nodetoolCommands.status,
+    },
     { description: `Node ${host.name} can reach every other host.` },
     checkRackBalance(cluster, host),
   ],
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     const reference = state.cluster.nodes.find(({ name }) => name === referenceName)
     const exists = state.cluster.nodes.some(({ name }) => name === host.name)
-    if (reference && !exists) writeNodeFiles(drafts, state, reference, host)
+    if (reference && !exists) draftNewNodeFiles(drafts, state, reference, host)
     return drafts.contents
   },
   actions: () => [
@@ -77,7 +80,7 @@ const createJoinStep = (host: NewNode, referenceName: string): Step => ({
         'Wait until `nodetool status` shows the node as UN.',
       ),
     },
-    { kind: 'run', on: `node ${host.name}, to follow the streaming`, command: nodetool.netstats },
+    { kind: 'run', on: `node ${host.name}, to follow the streaming`, command: nodetoolCommands.netstats },
   ],
   outOfOrder: joinSentences(
     'Before 6.0, this node will not start while another node is joining.',
@@ -86,7 +89,7 @@ const createJoinStep = (host: NewNode, referenceName: string): Step => ({
 })
 
 /** Checks that the racks stay balanced. Each rack holds one replica, so the nodes of a smaller rack store more data. */
-function checkRackBalance({ datacenters }: Cluster, { datacenter, rack }: NewNode): Precondition {
+function checkRackBalance({ datacenters }: Cluster, { datacenter, rack }: NewNode): PlanPrecondition {
   const racks = datacenters.find(({ name }) => name === datacenter)?.racks ?? []
   const sizes = new Map(racks.map(({ name, nodes }) => [name as string, nodes.length]))
   const newSize = (sizes.get(rack) ?? 0) + 1
@@ -101,14 +104,14 @@ function checkRackBalance({ datacenters }: Cluster, { datacenter, rack }: NewNod
   }
 }
 
-const createCleanupStep = (datacenter: string): Step => ({
+const createCleanupStep = (datacenter: string): PlanStep => ({
   title: 'Clean up the existing nodes',
   guarantee: 'as before',
   actions: () => [
     {
       kind: 'run',
       on: `each previously existing node of datacenter ${datacenter}, one at a time`,
-      command: nodetool.cleanup,
+      command: nodetoolCommands.cleanup,
     },
   ],
   outOfOrder: joinSentences(

@@ -5,12 +5,12 @@
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
-import { createFileDrafts } from '../file-drafts.ts'
-import { type NewNode, validateReferenceNode } from '../new-node-files.ts'
-import { buildTunnelCommands, findFullMeshInterfaces, writeTunnels } from '../new-tunnels.ts'
-import type { ClusterState, Procedure, Step } from '../procedure.ts'
+import { createPlanFileDrafts } from '../file-drafts.ts'
+import { type NewNode, validateNodeCopyable } from '../new-node-files.ts'
+import { buildTunnelCommands, draftNewNodeTunnels, findFullMeshInterfaces } from '../new-tunnels.ts'
+import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
 
-export const addSite: Procedure = {
+export const addSiteProcedure: Procedure = {
   name: 'add-site',
   summary: 'Add hosts that do not run Cassandra yet to the WireGuard mesh',
   usage: '--dc milan --new gw1=10.20.9.1,,203.0.113.9',
@@ -25,7 +25,7 @@ export const addSite: Procedure = {
           'Otherwise, the files do not show which tunnels a new host needs.',
         ),
       )
-    const problem = validateReferenceNode(state, reference)
+    const problem = validateNodeCopyable(state, reference)
     if (problem !== undefined) return err(problem)
     const newHosts = hosts.map(host => ({ ...host, datacenter, rack: '', bootstraps: true }))
     return ok({
@@ -46,10 +46,10 @@ interface TunnelParameters {
  * files.
  */
 export function createTunnelStep(
-  { cluster }: ClusterState,
+  { cluster }: PlanClusterState,
   subject: string,
   { hosts, reference }: TunnelParameters,
-): Step {
+): PlanStep {
   const step = {
     title: `Set up tunnels to ${subject}`,
     guarantee: 'as before',
@@ -73,8 +73,8 @@ export function createTunnelStep(
   return {
     ...step,
     edit(state) {
-      const drafts = createFileDrafts(state)
-      writeTunnels(drafts, state, reference, hosts)
+      const drafts = createPlanFileDrafts(state)
+      draftNewNodeTunnels(drafts, state, reference, hosts)
       return drafts.contents
     },
     actions: state => (hosts.length === 0 ? [] : buildTunnelCommands(state, reference, hosts)),

@@ -9,14 +9,14 @@ import { joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import { knownValue } from '../../source/fact.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
-import { createFileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import { getReloadSeedsCommand, nodetool } from '../operator-commands.ts'
-import type { ClusterState, Procedure, Step, StepAction } from '../procedure.ts'
+import { createPlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
+import { getReloadSeedsCommand, nodetoolCommands } from '../operator-commands.ts'
+import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { buildRestartActions } from '../rolling-restart.ts'
 import { buildOutagePrecondition, listRecoveryActions } from '../step-outage.ts'
 import { buildTunnelSyncActions } from '../sync-tunnels.ts'
 
-export const changeAddress: Procedure = {
+export const changeAddressProcedure: Procedure = {
   name: 'change-address',
   summary: 'Change the IP address of a node',
   usage: '--node db3 --to 10.20.1.33',
@@ -42,7 +42,7 @@ export const changeAddress: Procedure = {
 }
 
 /** Edits that replace the node's current address everywhere. */
-function computeAddressEdits(state: ClusterState, name: string, to: string): Result<readonly TextEdit[]> {
+function computeAddressEdits(state: PlanClusterState, name: string, to: string): Result<readonly TextEdit[]> {
   const node = state.cluster.nodes.find(candidate => candidate.name === name)
   const span = node?.addresses.effectiveBroadcast.kind === 'known' ? node.addresses.effectiveBroadcast.span : undefined
   const renameTarget = span && prepareAddressRename(state.snapshot, span.file.path, span.start)
@@ -50,15 +50,15 @@ function computeAddressEdits(state: ClusterState, name: string, to: string): Res
   return renameTarget.ok ? renameTarget.value.rename(to) : renameTarget
 }
 
-const createMoveStep = (name: string, to: string): Step => ({
+const createMoveStep = (name: string, to: string): PlanStep => ({
   title: `Restart node ${name} with address ${to}`,
   guarantee: 'as before',
   preconditions: state => [
-    { description: 'Every node is up (UN).', verifyWith: nodetool.status },
+    { description: 'Every node is up (UN).', verifyWith: nodetoolCommands.status },
     buildOutagePrecondition(state, `node ${name}`, [`node:${name}`]),
   ],
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     const edits = computeAddressEdits(state, name, to)
     if (edits.ok)
       for (const file of new Set(edits.value.map(({ span }) => span.file)))
@@ -84,7 +84,7 @@ const createMoveStep = (name: string, to: string): Step => ({
  * Lists the actions that reload the seed list. Other nodes use the old list until they reload it, or before 4.0 until
  * they restart.
  */
-function listSeedReloadActions({ cluster: { nodes, name } }: ClusterState): readonly StepAction[] {
+function listSeedReloadActions({ cluster: { nodes, name } }: PlanClusterState): readonly PlanStepAction[] {
   const command = getReloadSeedsCommand(nodes[0]!.version.series)
   return command === undefined ? [] : [{ kind: 'run', on: `each node of cluster ${name}`, command }]
 }

@@ -3,19 +3,19 @@
  * at a time, while that datacenter has no clients.
  */
 
-import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { createFileDrafts, validateClusterEditable, writeSetting } from '../file-drafts.ts'
-import type { ClusterState, Precondition, Procedure, Step } from '../procedure.ts'
+import { createPlanFileDrafts, draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
 import { buildRestartActions } from '../rolling-restart.ts'
 
 const getClientPort = (node: Node) => knownValue(getNumberSetting(node, 'native_transport_port'))
 
-export const changeClientPort: Procedure = {
+export const changeClientPortProcedure: Procedure = {
   name: 'change-client-port',
   summary: 'Change the client port (native_transport_port)',
   usage: '--to 9142',
@@ -38,13 +38,13 @@ export const changeClientPort: Procedure = {
   },
 }
 
-const getDatacenterNodes = ({ cluster }: ClusterState, datacenter: string) =>
+const getDatacenterNodes = ({ cluster }: PlanClusterState, datacenter: string) =>
   cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? []
 
 /**
  * Builds the precondition that the datacenter has no clients. It is not met if foretell.yaml declares clients there.
  */
-function checkNoClients({ cluster }: ClusterState, datacenter: string): Precondition {
+function checkNoClients({ cluster }: PlanClusterState, datacenter: string): PlanPrecondition {
   const hasClients = cluster.config.workloads.some(({ clients }) => clients.includes(datacenter))
   const description = joinSentences(
     `The clients of datacenter ${datacenter} must be using another datacenter.`,
@@ -53,14 +53,14 @@ function checkNoClients({ cluster }: ClusterState, datacenter: string): Precondi
   return hasClients ? { description, isMet: false } : { description }
 }
 
-const createPortStep = (datacenter: string, port: number): Step => ({
+const createPortStep = (datacenter: string, port: number): PlanStep => ({
   title: `Change the port in datacenter ${datacenter}`,
   guarantee: 'as before',
   isCombinable: true,
   preconditions: state => [
     checkNoClients(state, datacenter),
     {
-      description: getDatacenterNodes(state, datacenter).every(({ version }) => isCertainlySince(version, '4.0'))
+      description: getDatacenterNodes(state, datacenter).every(({ version }) => isVersionCertainlySince(version, '4.0'))
         ? joinSentences(
             'You know from their documentation whether your drivers read the port of each node',
             'from `system.peers_v2` or use one port for all nodes.',
@@ -70,8 +70,8 @@ const createPortStep = (datacenter: string, port: number): Step => ({
     { description: `Firewalls allow clients to connect to port ${port}.` },
   ],
   edit(state) {
-    const drafts = createFileDrafts(state)
-    writeSetting(drafts, getDatacenterNodes(state, datacenter), ['native_transport_port'], String(port))
+    const drafts = createPlanFileDrafts(state)
+    draftSettingEdit(drafts, getDatacenterNodes(state, datacenter), ['native_transport_port'], String(port))
     return drafts.contents
   },
   actions: state => [

@@ -7,10 +7,10 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError, formatUnknownName } from '../../help/unknown-name.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { createFileDrafts } from '../file-drafts.ts'
-import { nodetool } from '../operator-commands.ts'
-import type { ClusterState, PlanRequest, Procedure, Step } from '../procedure.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplication } from '../replication-edits.ts'
+import { createPlanFileDrafts } from '../file-drafts.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
+import type { PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
+import { buildAlterAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
 
 interface PlanParameters {
   readonly keyspace: string
@@ -18,7 +18,7 @@ interface PlanParameters {
   readonly rf: number
 }
 
-export const changeFactor: Procedure = {
+export const changeRfProcedure: Procedure = {
   name: 'change-factor',
   summary: 'Raise or lower the replication factor of a keyspace',
   usage: '--keyspace shop --dc amsterdam --to 5',
@@ -50,7 +50,7 @@ export const changeFactor: Procedure = {
 
 function resolveParameters(
   { keyspace, datacenter, to }: PlanRequest,
-  { cluster }: ClusterState,
+  { cluster }: PlanClusterState,
 ): Result<{ readonly params: PlanParameters; readonly currentRf: number }> {
   if (keyspace === undefined || to === undefined) return err('change-factor needs --keyspace NAME and --to RF.')
   const target = cluster.keyspaces.find(({ name }) => name === keyspace)
@@ -73,24 +73,24 @@ function resolveParameters(
   return ok({ params: { keyspace, datacenter: name, rf }, currentRf })
 }
 
-function editReplication({ keyspace, datacenter, rf }: PlanParameters, state: ClusterState) {
-  const drafts = createFileDrafts(state)
+function editReplication({ keyspace, datacenter, rf }: PlanParameters, state: PlanClusterState) {
+  const drafts = createPlanFileDrafts(state)
   const target = findKeyspace(state, keyspace)
   const factors = target && findRfByDatacenter(target)
   if (target && factors && factors.get(datacenter) !== rf)
-    writeReplication(drafts, state, new Map([[target, new Map([...factors, [datacenter, rf]])]]))
+    writeReplicationFactors(drafts, state, new Map([[target, new Map([...factors, [datacenter, rf]])]]))
   return drafts.contents
 }
 
-const findKeyspace = ({ cluster }: ClusterState, name: string): Keyspace | undefined =>
+const findKeyspace = ({ cluster }: PlanClusterState, name: string): Keyspace | undefined =>
   cluster.keyspaces.find(keyspace => keyspace.name === name)
 
-const findAlterAction = (state: ClusterState, name: string) => {
+const findAlterAction = (state: PlanClusterState, name: string) => {
   const keyspace = findKeyspace(state, name)
   return (keyspace && buildAlterAction(keyspace)) ?? []
 }
 
-const createRaiseStep = (params: PlanParameters): Step => ({
+const createRaiseStep = (params: PlanParameters): PlanStep => ({
   title: `Raise the RF of keyspace ${params.keyspace} in datacenter ${params.datacenter} to ${params.rf}`,
   guarantee: 'any one node',
   preconditions({ cluster }) {
@@ -100,7 +100,7 @@ const createRaiseStep = (params: PlanParameters): Step => ({
         description: `Datacenter ${params.datacenter} must have at least ${params.rf} nodes. It has ${nodeCount}.`,
         isMet: nodeCount >= params.rf,
       },
-      { description: 'No node is joining, leaving or moving.', verifyWith: nodetool.status },
+      { description: 'No node is joining, leaving or moving.', verifyWith: nodetoolCommands.status },
     ]
   },
   edit: state => editReplication(params, state),
@@ -109,7 +109,7 @@ const createRaiseStep = (params: PlanParameters): Step => ({
     {
       kind: 'run',
       on: `each node of datacenter ${params.datacenter}, one at a time`,
-      command: nodetool.repair(params.keyspace),
+      command: nodetoolCommands.repair(params.keyspace),
     },
   ],
   outOfOrder: joinSentences(
@@ -118,17 +118,21 @@ const createRaiseStep = (params: PlanParameters): Step => ({
   ),
 })
 
-const createLowerStep = (params: PlanParameters): Step => ({
+const createLowerStep = (params: PlanParameters): PlanStep => ({
   title: `Lower the RF of keyspace ${params.keyspace} in datacenter ${params.datacenter} to ${params.rf}`,
   guarantee: 'any one node',
   preconditions: () => [
-    { description: 'No node is joining, leaving or moving.', verifyWith: nodetool.status },
-    { description: `You have just run ${code(nodetool.repair(params.keyspace))} on each node, one at a time.` },
+    { description: 'No node is joining, leaving or moving.', verifyWith: nodetoolCommands.status },
+    { description: `You have just run ${code(nodetoolCommands.repair(params.keyspace))} on each node, one at a time.` },
   ],
   edit: state => editReplication(params, state),
   actions: state => [
     ...[findAlterAction(state, params.keyspace)].flat(),
-    { kind: 'run', on: `each node of datacenter ${params.datacenter}, one at a time`, command: nodetool.cleanup },
+    {
+      kind: 'run',
+      on: `each node of datacenter ${params.datacenter}, one at a time`,
+      command: nodetoolCommands.cleanup,
+    },
   ],
   outOfOrder: joinSentences(
     'Without the repair, writes that only the dropped replicas have will be lost.',

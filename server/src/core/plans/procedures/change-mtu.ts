@@ -6,13 +6,13 @@
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
-import { getOuterFamily } from '../../model/mesh/mesh-queries.ts'
+import { getTunnelOuterIpVersion } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
-import { createFileDrafts } from '../file-drafts.ts'
+import { createPlanFileDrafts } from '../file-drafts.ts'
 import { quoteShellWord } from '../operator-commands.ts'
-import type { ClusterState, Precondition, Procedure, Step } from '../procedure.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
 
-export const changeMtu: Procedure = {
+export const changeMtuProcedure: Procedure = {
   name: 'change-mtu',
   summary: 'Change the MTU of the WireGuard mesh',
   usage: '--to 1380',
@@ -39,12 +39,12 @@ const getMtu = ({ file }: MeshInterface) => knownValue(file.interface.mtu)
 /** The bytes that WireGuard adds to each packet, by IP version of the underlay. */
 const overheadByFamily = { 4: 60, 6: 80 } as const
 
-const createMtuStep = (newMtu: number): Step => ({
+const createMtuStep = (newMtu: number): PlanStep => ({
   title: `Set the MTU to ${newMtu} on every host`,
   guarantee: 'as before',
   preconditions: state => [checkUnderlayMtu(state, newMtu)],
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     for (const iface of state.cluster.mesh?.interfaces ?? []) {
       const { file, interface: section, settings } = iface.file
       const existing = settings.findLast(({ key }) => key === 'MTU')
@@ -69,11 +69,11 @@ const createMtuStep = (newMtu: number): Step => ({
 })
 
 /** Checks the MTU against the smallest underlay MTU in foretell.yaml, minus WireGuard's overhead. */
-function checkUnderlayMtu({ cluster: { config, mesh } }: ClusterState, newMtu: number): Precondition {
+function checkUnderlayMtu({ cluster: { config, mesh } }: PlanClusterState, newMtu: number): PlanPrecondition {
   const underlayMtus = [config.underlayMtu?.value, ...config.links.map(({ mtu }) => mtu)].filter(
     mtu => mtu !== undefined,
   )
-  const isIpv6 = mesh?.interfaces.some(({ peers }) => peers.some(peer => getOuterFamily(peer) === 6))
+  const isIpv6 = mesh?.interfaces.some(({ peers }) => peers.some(peer => getTunnelOuterIpVersion(peer) === 6))
   const overhead = overheadByFamily[isIpv6 ? 6 : 4]
   const pingSize = newMtu + overhead - (isIpv6 ? 48 : 28)
   const verifyWith = `ping -M do -s ${pingSize} HOST`

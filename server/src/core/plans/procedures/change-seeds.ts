@@ -6,11 +6,11 @@
 import { err, ok } from '../../control-flow/result.ts'
 import { formatList } from '../../format/text-format.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
-import { createFileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import type { Procedure, Step } from '../procedure.ts'
+import { createPlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
+import type { PlanStep, Procedure } from '../procedure.ts'
 import { buildSeedReloadActions, writeSeeds } from '../seed-lists.ts'
 
-export const changeSeeds: Procedure = {
+export const changeSeedsProcedure: Procedure = {
   name: 'change-seeds',
   summary: 'Replace the seed nodes',
   usage: '--to 10.20.1.12,10.20.2.12',
@@ -51,11 +51,11 @@ const createSeedStep = (
   title: string,
   update: (seeds: readonly string[]) => readonly string[],
   outOfOrder: string,
-): Step => ({
+): PlanStep => ({
   title,
   guarantee: 'as before',
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     writeSeeds(drafts, state, update)
     return drafts.contents
   },

@@ -7,13 +7,13 @@ import { code, joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { dirName } from '../../source/source-file.ts'
-import { createFileDrafts, validateNodesEditable, writeSetting } from '../file-drafts.ts'
-import type { ClusterState, Procedure, Step } from '../procedure.ts'
+import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable } from '../file-drafts.ts'
+import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
 import { createRollingStep } from '../rolling-restart.ts'
 
 const targetSnitch = 'GossipingPropertyFileSnitch'
 
-export const changeSnitch: Procedure = {
+export const changeSnitchProcedure: Procedure = {
   name: 'change-snitch',
   summary: 'Switch the snitch and keep the datacenter and rack names',
   usage: `--to ${targetSnitch}`,
@@ -62,11 +62,11 @@ const getRackdcPath = ({ rackdc, yaml }: Node) => {
   return rackdc?.file.path ?? `${folder === '' ? '' : `${folder}/`}cassandra-rackdc.properties`
 }
 
-const writeRackdcStep: Step = {
+const writeRackdcStep: PlanStep = {
   title: 'Write the current datacenter and rack names to cassandra-rackdc.properties',
   guarantee: 'as before',
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     for (const node of state.cluster.nodes.filter(({ snitch }) => knownValue(snitch) !== targetSnitch)) {
       const { datacenter, rack } = node.location
       drafts.write(getRackdcPath(node), `dc=${knownValue(datacenter)}\nrack=${knownValue(rack)}\n`)
@@ -88,5 +88,6 @@ const switchSnitchStep = createRollingStep({
     'A node that keeps the old snitch continues to report its old datacenter and rack names.',
     'They match the new names only as long as nobody edits them.',
   ),
-  write: (drafts, state: ClusterState) => writeSetting(drafts, state.cluster.nodes, ['endpoint_snitch'], targetSnitch),
+  write: (drafts, state: PlanClusterState) =>
+    draftSettingEdit(drafts, state.cluster.nodes, ['endpoint_snitch'], targetSnitch),
 })

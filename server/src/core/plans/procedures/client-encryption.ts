@@ -7,9 +7,9 @@ import { joinSentences } from '../../format/message-template.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { validateClusterEditable, writeSetting } from '../file-drafts.ts'
-import { listMissingStoreSettings } from '../keystore-settings.ts'
-import type { Procedure, Step } from '../procedure.ts'
+import { draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
+import { listMissingTlsStoreSettings } from '../keystore-settings.ts'
+import type { PlanStep, Procedure } from '../procedure.ts'
 import { createRollingStep } from '../rolling-restart.ts'
 
 const section = 'client_encryption_options'
@@ -41,7 +41,7 @@ export const clientEncryptionProcedure: Procedure = {
  * Creates the step that makes TLS optional on the nodes in state `from`. Nodes that are further along are left
  * unchanged.
  */
-const createAcceptBothStep = (from: 'on' | 'off'): Step =>
+const createAcceptBothStep = (from: 'on' | 'off'): PlanStep =>
   createRollingStep({
     title: 'Accept clients with and without TLS',
     preconditions: [{ description: 'Each node has a keystore with its own certificate.' }],
@@ -51,14 +51,14 @@ const createAcceptBothStep = (from: 'on' | 'off'): Step =>
         const values = [
           ['enabled', 'true'],
           ['optional', 'true'],
-          ...listMissingStoreSettings(node, section, ['keystore']),
+          ...listMissingTlsStoreSettings(node, section, ['keystore']),
         ] as const
-        for (const [key, value] of values) writeSetting(drafts, [node], [section, key], value)
+        for (const [key, value] of values) draftSettingEdit(drafts, [node], [section, key], value)
       }
     },
   })
 
-const createSwitchClientsStep = (to: 'on' | 'off'): Step => ({
+const createSwitchClientsStep = (to: 'on' | 'off'): PlanStep => ({
   title: to === 'on' ? 'Enable TLS in every client' : 'Disable TLS in every client',
   guarantee: 'as before',
   actions: () => [
@@ -70,14 +70,14 @@ const createSwitchClientsStep = (to: 'on' | 'off'): Step => ({
   outOfOrder: 'A client that has not switched will be disconnected in the next step.',
 })
 
-const createEnforceStep = (to: 'on' | 'off'): Step =>
+const createEnforceStep = (to: 'on' | 'off'): PlanStep =>
   createRollingStep({
     title: to === 'on' ? 'Require TLS' : 'Stop accepting TLS',
     preconditions: [{ description: 'Every client has switched. Check the node logs and your own list of clients.' }],
     outOfOrder: 'Any client that has not switched will be rejected.',
     write(drafts, { cluster }) {
       const nodes = cluster.nodes.filter(node => getTlsState(node) !== to)
-      writeSetting(drafts, nodes, [section, 'enabled'], String(to === 'on'))
-      writeSetting(drafts, nodes, [section, 'optional'], 'false')
+      draftSettingEdit(drafts, nodes, [section, 'enabled'], String(to === 'on'))
+      draftSettingEdit(drafts, nodes, [section, 'optional'], 'false')
     },
   })

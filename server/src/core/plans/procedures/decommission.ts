@@ -8,15 +8,15 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { createFileDrafts, type FileDrafts, validateNodesEditable } from '../file-drafts.ts'
+import { createPlanFileDrafts, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { includesSeed, removeFromSeedLists, removeNodeFiles, removeTunnels } from '../node-removal.ts'
-import { nodetool } from '../operator-commands.ts'
-import type { ClusterState, Precondition, Procedure, Step, StepAction } from '../procedure.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { findRfByDatacenter } from '../replication-edits.ts'
 import { buildSeedReloadActions } from '../seed-lists.ts'
 import { buildTunnelSyncActions } from '../sync-tunnels.ts'
 
-export const decommission: Procedure = {
+export const decommissionProcedure: Procedure = {
   name: 'decommission',
   summary: 'Remove a live node from the cluster',
   usage: '--node db3',
@@ -37,17 +37,17 @@ export const decommission: Procedure = {
   },
 }
 
-const findCurrentNodes = ({ cluster }: ClusterState, nodes: readonly Node[]) => {
+const findCurrentNodes = ({ cluster }: PlanClusterState, nodes: readonly Node[]) => {
   const names = new Set(nodes.map(({ name }) => name))
   return cluster.nodes.filter(({ name }) => names.has(name))
 }
 
 /** Creates the step that removes the nodes from every seed list. */
-export const createSeedRemovalStep = (nodes: readonly Node[]): Step => ({
+export const createSeedRemovalStep = (nodes: readonly Node[]): PlanStep => ({
   title: msg`Remove [node|nodes] ${nodes} from the seed lists`,
   guarantee: 'as before',
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     removeFromSeedLists(drafts, state, findCurrentNodes(state, nodes))
     return drafts.contents
   },
@@ -65,23 +65,26 @@ interface DatacenterRemoval {
    * `--force`. Other datacenters have replicas of that data.
    */
   readonly isForced: boolean
-  readonly edit: (drafts: FileDrafts, state: ClusterState) => void
-  readonly actions: (after: ClusterState) => readonly StepAction[]
+  readonly edit: (drafts: PlanFileDrafts, state: PlanClusterState) => void
+  readonly actions: (after: PlanClusterState) => readonly PlanStepAction[]
 }
 
-export const createDecommissionStep = (nodes: readonly Node[], removal?: DatacenterRemoval): Step => ({
+export const createDecommissionStep = (nodes: readonly Node[], removal?: DatacenterRemoval): PlanStep => ({
   title: msg`Decommission [node|nodes] ${nodes}`,
   guarantee: 'any one node',
   preconditions: state => [
-    { description: 'Every node is up, and no node is joining, leaving or moving.', verifyWith: nodetool.status },
+    {
+      description: 'Every node is up, and no node is joining, leaving or moving.',
+      verifyWith: nodetoolCommands.status,
+    },
     ...checkRemainingNodes(state.cluster, findCurrentNodes(state, nodes)),
     {
       description: 'The remaining nodes have enough disk space for the data that they take over.',
-      verifyWith: nodetool.status,
+      verifyWith: nodetoolCommands.status,
     },
   ],
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     removeNodeFiles(drafts, state, findCurrentNodes(state, nodes))
     removeTunnels(drafts, state, new Set(nodes.map(({ name }) => name)))
     removal?.edit(drafts, state)
@@ -102,10 +105,10 @@ export const createDecommissionStep = (nodes: readonly Node[], removal?: Datacen
   outOfOrder: 'If you remove the files and tunnels first, the node keeps running but cannot hand over its data.',
 })
 
-function buildDecommissionCommands(nodes: readonly Node[], isForced: boolean): readonly StepAction[] {
+function buildDecommissionCommands(nodes: readonly Node[], isForced: boolean): readonly PlanStepAction[] {
   const unforced = isForced ? nodes.slice(0, -1) : nodes
   const last = isForced ? nodes.at(-1) : undefined
-  const command = nodetool.decommission
+  const command = nodetoolCommands.decommission
   return [
     ...(unforced.length > 0
       ? [{ kind: 'run' as const, on: msg`[node|nodes] ${unforced}[|, one at a time]`, command }]
@@ -115,9 +118,12 @@ function buildDecommissionCommands(nodes: readonly Node[], isForced: boolean): r
 }
 
 /** Checks that each datacenter keeps at least as many nodes as the highest replication factor in it. */
-function checkRemainingNodes({ datacenters, keyspaces }: Cluster, leaving: readonly Node[]): readonly Precondition[] {
+function checkRemainingNodes(
+  { datacenters, keyspaces }: Cluster,
+  leaving: readonly Node[],
+): readonly PlanPrecondition[] {
   const leavingSet = new Set(leaving)
-  return datacenters.flatMap(({ name, nodes }): readonly Precondition[] => {
+  return datacenters.flatMap(({ name, nodes }): readonly PlanPrecondition[] => {
     const remaining = nodes.filter(node => !leavingSet.has(node)).length
     if (remaining === nodes.length || remaining === 0) return []
     const maxRf = Math.max(0, ...keyspaces.map(keyspace => findRfByDatacenter(keyspace)?.get(name) ?? 0))

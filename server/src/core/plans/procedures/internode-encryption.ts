@@ -4,16 +4,16 @@
  * connections.
  */
 
-import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { getInternodeEncryption, type InternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { validateClusterEditable, writeSetting } from '../file-drafts.ts'
-import { defaultKeystorePath, listMissingStoreSettings } from '../keystore-settings.ts'
-import type { Procedure, Step } from '../procedure.ts'
+import { draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
+import { defaultKeystorePath, listMissingTlsStoreSettings } from '../keystore-settings.ts'
+import type { PlanStep, Procedure } from '../procedure.ts'
 import { createRollingStep, type RollingChange } from '../rolling-restart.ts'
 
 const encryptionModes: readonly InternodeEncryption[] = ['none', 'dc', 'rack', 'all']
@@ -46,7 +46,7 @@ export const internodeEncryptionProcedure: Procedure = {
       ? `The current internode encryption of node ${undetermined.name} is unknown, because it comes from a template.`
       : validateClusterEditable(state)
     if (problem !== undefined) return err(problem)
-    if (!nodes.every(({ version }) => isCertainlySince(version, '4.0')))
+    if (!nodes.every(({ version }) => isVersionCertainlySince(version, '4.0')))
       return err(
         joinSentences(
           'Before 4.0, internode encryption cannot be changed with a rolling restart.',
@@ -69,17 +69,17 @@ const createOptionsStep = (
   step: Omit<RollingChange, 'write'>,
   isAffected: (node: Node) => boolean,
   getValues: (node: Node) => readonly (readonly [string, string])[],
-): Step =>
+): PlanStep =>
   createRollingStep({
     ...step,
     write(drafts, state) {
       for (const node of state.cluster.nodes.filter(isAffected))
-        for (const [key, value] of getValues(node)) writeSetting(drafts, [node], [section, key], value)
+        for (const [key, value] of getValues(node)) draftSettingEdit(drafts, [node], [section, key], value)
     },
   })
 
 /** Creates the steps that enable TLS. If `fallsBack` is set, the first two steps may be combined in one edit. */
-const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): readonly Step[] => [
+const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): readonly PlanStep[] => [
   createOptionsStep(
     {
       title: 'Add a keystore and truststore to every node, and keep connecting without TLS',
@@ -101,7 +101,7 @@ const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): reado
     node => !acceptsTls(node),
     node => [
       ['internode_encryption', 'none'],
-      ...listMissingStoreSettings(node, section, ['keystore', 'truststore']),
+      ...listMissingTlsStoreSettings(node, section, ['keystore', 'truststore']),
       ['optional', 'true'],
     ],
   ),
@@ -131,7 +131,7 @@ const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): reado
     : []),
 ]
 
-const disableSteps: readonly Step[] = [
+const disableSteps: readonly PlanStep[] = [
   createOptionsStep(
     {
       title: 'Also accept unencrypted connections',

@@ -9,17 +9,17 @@ import type { Keyspace } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { createFileDrafts, validateNodesEditable, writeSetting } from '../file-drafts.ts'
-import { nodetool } from '../operator-commands.ts'
-import type { ClusterState, Procedure, Step } from '../procedure.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplication } from '../replication-edits.ts'
+import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable } from '../file-drafts.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
+import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
+import { buildAlterAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
 import { buildRestartActions, createRollingStep } from '../rolling-restart.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
 
 const hasAuthenticator = (node: Node) => knownValue(getClassSetting(node, 'authenticator')) !== 'AllowAllAuthenticator'
 const hasAuthorizer = (node: Node) => knownValue(getClassSetting(node, 'authorizer')) !== 'AllowAllAuthorizer'
 
-export const loginProcedure: Procedure = {
+export const enableAuthProcedure: Procedure = {
   name: 'login',
   summary: 'Enable authentication and authorization',
   usage: '',
@@ -52,7 +52,7 @@ const recommendedAuthRf = 3
  * Computes a replication for system_auth with three replicas in each datacenter, or one per node if there are fewer
  * nodes. The result is empty if no change is needed or the current replication is unknown.
  */
-function computeAuthReplication({ cluster }: ClusterState): ReadonlyMap<Keyspace, ReadonlyMap<string, number>> {
+function computeAuthReplication({ cluster }: PlanClusterState): ReadonlyMap<Keyspace, ReadonlyMap<string, number>> {
   const systemAuth = cluster.keyspaces.find(({ name }) => name === 'system_auth')
   const factors = systemAuth && findRfByDatacenter(systemAuth)
   if (!systemAuth || !factors) return new Map()
@@ -67,12 +67,12 @@ function computeAuthReplication({ cluster }: ClusterState): ReadonlyMap<Keyspace
     : new Map([[systemAuth, newFactors]])
 }
 
-const replicateAuthStep: Step = {
+const replicateAuthStep: PlanStep = {
   title: 'Replicate system_auth to every datacenter',
   guarantee: 'as before',
   edit(state) {
-    const drafts = createFileDrafts(state)
-    writeReplication(drafts, state, computeAuthReplication(state))
+    const drafts = createPlanFileDrafts(state)
+    writeReplicationFactors(drafts, state, computeAuthReplication(state))
     return drafts.contents
   },
   actions({ cluster }) {
@@ -85,7 +85,7 @@ const replicateAuthStep: Step = {
           `a replication factor of ${recommendedAuthRf} in each datacenter.`,
         ),
       },
-      { kind: 'run', on: 'each node, one at a time', command: nodetool.repair('system_auth') },
+      { kind: 'run', on: 'each node, one at a time', command: nodetoolCommands.repair('system_auth') },
     ]
   },
   outOfOrder: 'If keyspace `system_auth` has RF 1, a user cannot log in while the node that stores the role is down.',
@@ -95,15 +95,15 @@ const replicateAuthStep: Step = {
  * An authenticator or authorizer that is enabled on one node first. Only such a node accepts the statements that
  * prepare the rest of the cluster.
  */
-interface FirstNodeChange extends Pick<Step, 'title' | 'outOfOrder'> {
+interface FirstNodeChange extends Pick<PlanStep, 'title' | 'outOfOrder'> {
   readonly isEnabled: (node: Node) => boolean
   readonly key: string
   readonly value: string
   readonly describeSetup: (node: string) => string
 }
 
-function createFirstNodeStep({ isEnabled, key, value, describeSetup, ...step }: FirstNodeChange): Step {
-  const getFirstNode = ({ cluster: { nodes } }: ClusterState) => nodes.find(isEnabled) ?? nodes[0]!
+function createFirstNodeStep({ isEnabled, key, value, describeSetup, ...step }: FirstNodeChange): PlanStep {
+  const getFirstNode = ({ cluster: { nodes } }: PlanClusterState) => nodes.find(isEnabled) ?? nodes[0]!
   return {
     ...step,
     guarantee: 'as before',
@@ -114,8 +114,8 @@ function createFirstNodeStep({ isEnabled, key, value, describeSetup, ...step }: 
       },
     ],
     edit(state) {
-      const drafts = createFileDrafts(state)
-      if (!state.cluster.nodes.some(isEnabled)) writeSetting(drafts, [getFirstNode(state)], [key], value)
+      const drafts = createPlanFileDrafts(state)
+      if (!state.cluster.nodes.some(isEnabled)) draftSettingEdit(drafts, [getFirstNode(state)], [key], value)
       return drafts.contents
     },
     actions: state => [
@@ -158,7 +158,7 @@ const grantPermissionsStep = createFirstNodeStep({
   ),
 })
 
-const configureClientsStep: Step = {
+const configureClientsStep: PlanStep = {
   title: 'Configure every client with its credentials',
   guarantee: 'as before',
   actions: () => [
@@ -174,7 +174,7 @@ const enableAuthenticationStep = createRollingStep({
   title: 'Enable authentication on every node',
   outOfOrder: 'While only some nodes require authentication, whether a client can connect depends on the node.',
   write: (drafts, { cluster }) =>
-    writeSetting(
+    draftSettingEdit(
       drafts,
       cluster.nodes.filter(node => !hasAuthenticator(node)),
       ['authenticator'],
@@ -187,7 +187,7 @@ const enableAuthorizationStep = createRollingStep({
   preconditions: [{ description: 'Every role has the permissions that it needs.', verifyWith: 'LIST ALL PERMISSIONS' }],
   outOfOrder: 'All requests of a role without permissions will be rejected.',
   write: (drafts, { cluster }) =>
-    writeSetting(
+    draftSettingEdit(
       drafts,
       cluster.nodes.filter(node => !hasAuthorizer(node)),
       ['authorizer'],

@@ -7,15 +7,15 @@ import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
-import { createFileDrafts, type FileDrafts, validateNodesEditable } from '../file-drafts.ts'
+import { createPlanFileDrafts, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { includesSeed } from '../node-removal.ts'
-import { getClientStatsCommand, nodetool } from '../operator-commands.ts'
-import type { ClusterState, Procedure, Step } from '../procedure.ts'
-import { removeDatacenterLinks, writeWorkloadClients } from '../project-config-edits.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplication } from '../replication-edits.ts'
+import { getClientStatsCommand, nodetoolCommands } from '../operator-commands.ts'
+import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
+import { removeConfiguredDatacenterLinks, writeWorkloadClients } from '../project-config-edits.ts'
+import { buildAlterAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
 import { createDecommissionStep, createSeedRemovalStep } from './decommission.ts'
 
-export const removeDatacenter: Procedure = {
+export const removeDatacenterProcedure: Procedure = {
   name: 'remove-datacenter',
   summary: 'Move the clients of a datacenter away, and remove it',
   usage: '--dc frankfurt',
@@ -50,7 +50,7 @@ export const removeDatacenter: Procedure = {
           isForced: requiresAuthEverywhere(state),
           edit(drafts, current) {
             writeDatacenterRf(drafts, current, datacenter, () => 0)
-            removeDatacenterLinks(drafts, current, datacenter)
+            removeConfiguredDatacenterLinks(drafts, current, datacenter)
           },
           actions: ({ cluster }) =>
             requiresAuthEverywhere(state)
@@ -64,11 +64,11 @@ export const removeDatacenter: Procedure = {
   },
 }
 
-const createMoveClientsStep = (datacenter: string, successor: string): Step => ({
+const createMoveClientsStep = (datacenter: string, successor: string): PlanStep => ({
   title: `Move the clients of datacenter ${datacenter} to ${successor}`,
   guarantee: 'as before',
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     writeWorkloadClients(drafts, state, ({ clients, failover }) => {
       const remaining = clients.filter(name => name !== datacenter)
       return {
@@ -92,14 +92,14 @@ const createMoveClientsStep = (datacenter: string, successor: string): Step => (
   outOfOrder: `LOCAL_ONE and LOCAL_QUORUM requests in datacenter ${datacenter} will fail once it has no replicas.`,
 })
 
-const createRepairStep = (datacenter: string, successor: string): Step => ({
+const createRepairStep = (datacenter: string, successor: string): PlanStep => ({
   title: `Repair, so that ${successor} has the last writes of datacenter ${datacenter}`,
   guarantee: 'as before',
   actions: state =>
     listReplicatedKeyspaces(state, datacenter).map(({ name }) => ({
       kind: 'run',
       on: `each node of datacenter ${successor}, one at a time`,
-      command: nodetool.repair(name),
+      command: nodetoolCommands.repair(name),
     })),
   outOfOrder: joinSentences(
     `Without the repair, writes that reached only datacenter ${datacenter} will be lost.`,
@@ -107,11 +107,11 @@ const createRepairStep = (datacenter: string, successor: string): Step => ({
   ),
 })
 
-const listReplicatedKeyspaces = ({ cluster }: ClusterState, datacenter: string) =>
+const listReplicatedKeyspaces = ({ cluster }: PlanClusterState, datacenter: string) =>
   cluster.keyspaces.filter(keyspace => (findRfByDatacenter(keyspace)?.get(datacenter) ?? 0) > 0)
 
 /** In 4.1 and later, system_auth must be replicated to every datacenter that has nodes. */
-const requiresAuthEverywhere = ({ cluster }: ClusterState) =>
+const requiresAuthEverywhere = ({ cluster }: PlanClusterState) =>
   hasReplicationBehavior('system-auth-names-every-datacenter', cluster.version.series)
 
 /**
@@ -119,8 +119,8 @@ const requiresAuthEverywhere = ({ cluster }: ClusterState) =>
  * the replication map.
  */
 function writeDatacenterRf(
-  drafts: FileDrafts,
-  state: ClusterState,
+  drafts: PlanFileDrafts,
+  state: PlanClusterState,
   datacenter: string,
   getRf: (name: string) => number,
 ): void {
@@ -129,14 +129,14 @@ function writeDatacenterRf(
     const rf = getRf(keyspace.name)
     return [keyspace, new Map(rf > 0 ? [...factors, [datacenter, rf]] : factors)] as const
   })
-  writeReplication(drafts, state, new Map(changed))
+  writeReplicationFactors(drafts, state, new Map(changed))
 }
 
-const createDropReplicasStep = (datacenter: string): Step => ({
+const createDropReplicasStep = (datacenter: string): PlanStep => ({
   title: `Remove datacenter ${datacenter} from the replication of the keyspaces`,
   guarantee: 'any one node',
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     writeDatacenterRf(drafts, state, datacenter, name =>
       name === 'system_auth' && requiresAuthEverywhere(state) ? 1 : 0,
     )

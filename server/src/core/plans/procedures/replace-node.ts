@@ -8,16 +8,16 @@ import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { createFileDrafts, type FileDrafts, validateNodesEditable } from '../file-drafts.ts'
+import { createPlanFileDrafts, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { includesSeed } from '../node-removal.ts'
-import { nodetool } from '../operator-commands.ts'
-import type { ClusterState, Procedure, Step, StepAction } from '../procedure.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
+import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { buildOutagePrecondition, getOutageDeadlines } from '../step-outage.ts'
 import { createSeedRemovalStep } from './decommission.ts'
 
 const replaceFlag = '-Dcassandra.replace_address_first_boot='
 
-export const replaceNode: Procedure = {
+export const replaceNodeProcedure: Procedure = {
   name: 'replace-node',
   summary: 'Replace a dead node with an empty one',
   usage: '--node db3',
@@ -44,15 +44,15 @@ export const replaceNode: Procedure = {
   },
 }
 
-const findNode = ({ cluster }: ClusterState, name: string) => cluster.nodes.find(node => node.name === name)
+const findNode = ({ cluster }: PlanClusterState, name: string) => cluster.nodes.find(node => node.name === name)
 
 /** Finds the path of a JVM options file that no other node uses. */
-const findOwnOptionsPath = ({ cluster }: ClusterState, node: Node | undefined) =>
+const findOwnOptionsPath = ({ cluster }: PlanClusterState, node: Node | undefined) =>
   node?.jvmOptions.find(({ file }) =>
     cluster.nodes.every(other => other === node || other.jvmOptions.every(options => options.file.path !== file.path)),
   )?.file.path
 
-function readWithoutFlag(drafts: FileDrafts, path: string): string {
+function readWithoutFlag(drafts: PlanFileDrafts, path: string): string {
   return drafts
     .read(path)
     .split('\n')
@@ -60,19 +60,19 @@ function readWithoutFlag(drafts: FileDrafts, path: string): string {
     .join('\n')
 }
 
-const createReplaceStep = (name: string, address: string): Step => ({
+const createReplaceStep = (name: string, address: string): PlanStep => ({
   title: `Start an empty node in place of ${name}`,
   guarantee: 'as before',
   preconditions: state => [
     {
       description: `Node ${name} is down (DN), and will never be started from its old disk again.`,
-      verifyWith: nodetool.status,
+      verifyWith: nodetoolCommands.status,
     },
     buildOutagePrecondition(state, `node ${name}`, [`node:${name}`]),
     { description: 'The data, commit log, hints and saved caches directories of the new node are empty.' },
   ],
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     const path = findOwnOptionsPath(state, findNode(state, name))
     if (path !== undefined) drafts.write(path, `${readWithoutFlag(drafts, path).trimEnd()}\n${replaceFlag}${address}\n`)
     return drafts.contents
@@ -86,7 +86,7 @@ const createReplaceStep = (name: string, address: string): Step => ({
           },
         ]
       : [{ kind: 'do' as const, instruction: `Start Cassandra on node ${name}.` }]),
-    { kind: 'run', on: `node ${name}, until all streams have finished`, command: nodetool.netstats },
+    { kind: 'run', on: `node ${name}, until all streams have finished`, command: nodetoolCommands.netstats },
     ...listRepairActions(state, name),
   ],
   outOfOrder: joinSentences(
@@ -99,18 +99,18 @@ const createReplaceStep = (name: string, address: string): Step => ({
  * Lists the repair that is needed after a long outage. Only the other replicas have the writes made after the hint
  * window ended. A node that replaces another at the same address gets no writes while it streams, so that time counts.
  */
-function listRepairActions(state: ClusterState, name: string): readonly StepAction[] {
+function listRepairActions(state: PlanClusterState, name: string): readonly PlanStepAction[] {
   const { hintWindow } = getOutageDeadlines(state, [`node:${name}`])
   if (hintWindow === undefined) return []
   const on = `node ${name}, if more than ${hintWindow} passed between the failure and the end of streaming`
   return [{ kind: 'run', on, command: 'nodetool repair -full' }]
 }
 
-const createRemoveFlagStep = (name: string): Step => ({
+const createRemoveFlagStep = (name: string): PlanStep => ({
   title: 'Remove the replace_address_first_boot option',
   guarantee: 'as before',
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     const path = findOwnOptionsPath(state, findNode(state, name))
     if (path !== undefined) drafts.write(path, readWithoutFlag(drafts, path))
     return drafts.contents

@@ -4,11 +4,16 @@
  */
 
 import { lazy } from '../../cache/memoize.ts'
-import { type CassandraVersion, isBefore, isSince, parseVersion } from '../../catalog/cassandra-version.ts'
-import { findCompatibilityMode, findIntermediateSeries } from '../../catalog/upgrade-path.ts'
+import {
+  type CassandraVersion,
+  isSeriesBefore,
+  isSince,
+  parseCassandraVersion,
+} from '../../catalog/cassandra-version.ts'
+import { findIntermediateSeries, findStorageCompatibilityMode } from '../../catalog/upgrade-path.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { computeMigration } from '../../editor/cassandra-yaml/version-migration.ts'
+import { computeVersionMigration } from '../../editor/cassandra-yaml/version-migration.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -16,20 +21,20 @@ import { getNodeFilePaths } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { applyEdits } from '../../source/text-edit.ts'
-import { createFileDrafts, validateNodesEditable, writeProjectConfig, writeSetting } from '../file-drafts.ts'
-import { getCmsInitializeCommand, nodetool } from '../operator-commands.ts'
-import type { ClusterState, Precondition, Procedure, Step } from '../procedure.ts'
+import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable, writeProjectConfig } from '../file-drafts.ts'
+import { getCmsInitializeCommand, nodetoolCommands } from '../operator-commands.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
 import { buildRestartActions, listRestartBatches } from '../rolling-restart.ts'
 
 /** With more batches than this, all batches after the first are combined into one step. */
 const maxBatchSteps = 8
 
-export const rollingUpgrade: Procedure = {
+export const rollingUpgradeProcedure: Procedure = {
   name: 'upgrade',
   summary: 'Upgrade Cassandra with a rolling restart',
   usage: '--to 5.0',
   plan({ to }, state) {
-    const target = to === undefined ? state.cluster.config.upgradeTo : parseVersion(to)
+    const target = to === undefined ? state.cluster.config.upgradeTo : parseCassandraVersion(to)
     if (!target) return err(to === undefined ? 'upgrade needs --to VERSION.' : `Unknown Cassandra version "${to}".`)
     const problem = validateUpgrade(target, state)
     if (problem !== undefined) return err(problem)
@@ -53,9 +58,9 @@ export const rollingUpgrade: Procedure = {
 }
 
 const findOldestSeries = (nodes: readonly Node[]): VersionSeries =>
-  nodes.map(({ version }) => version.series).reduce((a, b) => (isBefore(b, a) ? b : a))
+  nodes.map(({ version }) => version.series).reduce((a, b) => (isSeriesBefore(b, a) ? b : a))
 
-function validateUpgrade({ series }: CassandraVersion, state: ClusterState): string | undefined {
+function validateUpgrade({ series }: CassandraVersion, state: PlanClusterState): string | undefined {
   const { nodes } = state.cluster
   const undeclared = nodes.filter(({ version }) => !version.stated)
   if (undeclared.length > 0)
@@ -66,8 +71,8 @@ function validateUpgrade({ series }: CassandraVersion, state: ClusterState): str
   const from = findOldestSeries(nodes)
   const isDeclared = declareClusterVersion(state, series).size === 0
   if (
-    isBefore(series, from) ||
-    (from === series && isDeclared && (isBefore(series, '5.0') || nodes.every(isInFinalMode)))
+    isSeriesBefore(series, from) ||
+    (from === series && isDeclared && (isSeriesBefore(series, '5.0') || nodes.every(isInFinalMode)))
   )
     return `Every node already runs Cassandra ${from} or later.`
   const intermediate = findIntermediateSeries(from, series)
@@ -83,16 +88,19 @@ const getStorageMode = (node: Node) => knownValue(getStringSetting(node, 'storag
  */
 const isInFinalMode = (node: Node) => getStorageMode(node) === 'NONE'
 
-const createPreparationStep = (from: VersionSeries): Step => ({
+const createPreparationStep = (from: VersionSeries): PlanStep => ({
   title: 'Prepare the cluster',
   guarantee: 'as before',
   preconditions: () => [
-    { description: 'Every node is up (UN).', verifyWith: nodetool.status },
-    { description: 'All nodes have the same schema version.', verifyWith: nodetool.describeCluster },
-    { description: 'No repair is running, and no node is joining, leaving or moving.', verifyWith: nodetool.netstats },
+    { description: 'Every node is up (UN).', verifyWith: nodetoolCommands.status },
+    { description: 'All nodes have the same schema version.', verifyWith: nodetoolCommands.describeCluster },
+    {
+      description: 'No repair is running, and no node is joining, leaving or moving.',
+      verifyWith: nodetoolCommands.netstats,
+    },
   ],
   actions: ({ cluster }) => [
-    { kind: 'run', on: `each node of cluster ${cluster.name}`, command: nodetool.upgradeSstables },
+    { kind: 'run', on: `each node of cluster ${cluster.name}`, command: nodetoolCommands.upgradeSstables },
     {
       kind: 'do',
       instruction: 'Until the last step is done, do not change the schema, run repairs, or add or remove nodes.',
@@ -104,17 +112,21 @@ const createPreparationStep = (from: VersionSeries): Step => ({
   ),
 })
 
-function createUpgradeSteps(start: ClusterState, from: VersionSeries, target: CassandraVersion): readonly Step[] {
-  const oldNodes = start.cluster.nodes.filter(({ version }) => isBefore(version.series, target.series))
+function createUpgradeSteps(
+  start: PlanClusterState,
+  from: VersionSeries,
+  target: CassandraVersion,
+): readonly PlanStep[] {
+  const oldNodes = start.cluster.nodes.filter(({ version }) => isSeriesBefore(version.series, target.series))
   const batches = listRestartBatches(start, oldNodes)
-  const getMigration = lazy(() => computeMigration(start.snapshot, target, undefined))
+  const getMigration = lazy(() => computeVersionMigration(start.snapshot, target, undefined))
   const groups =
     batches.length <= maxBatchSteps ? batches.map(batch => [batch]) : [batches.slice(0, 1), batches.slice(1)]
-  const mode = findCompatibilityMode(from, target.series)
-  return groups.map((group, index): Step => {
+  const mode = findStorageCompatibilityMode(from, target.series)
+  return groups.map((group, index): PlanStep => {
     const names = new Set(group.flat())
-    const listPendingNodes = ({ cluster }: ClusterState) =>
-      cluster.nodes.filter(({ name, version }) => names.has(name) && isBefore(version.series, target.series))
+    const listPendingNodes = ({ cluster }: PlanClusterState) =>
+      cluster.nodes.filter(({ name, version }) => names.has(name) && isSeriesBefore(version.series, target.series))
     return {
       title: `Upgrade ${names.size === 1 ? 'node' : 'nodes'} ${formatList([...names], 8)}`,
       guarantee: 'as before',
@@ -122,12 +134,12 @@ function createUpgradeSteps(start: ClusterState, from: VersionSeries, target: Ca
       restartsNodes: true,
       preconditions: () => [...(index === 0 ? listRejectedSettings(getMigration().remaining, target) : [])],
       edit(state) {
-        const drafts = createFileDrafts(state)
+        const drafts = createPlanFileDrafts(state)
         const nodes = listPendingNodes(state)
         const paths = new Set(nodes.flatMap(node => [...getNodeFilePaths(node)]))
         for (const file of new Set(getMigration().edits.map(edit => edit.span.file)))
           if (paths.has(file.path)) drafts.write(file.path, applyEdits(file, getMigration().edits))
-        if (mode !== undefined) writeSetting(drafts, nodes, ['storage_compatibility_mode'], mode)
+        if (mode !== undefined) draftSettingEdit(drafts, nodes, ['storage_compatibility_mode'], mode)
         for (const { name } of nodes)
           writeProjectConfig(drafts, state, ['nodes', name, 'cassandra'], `"${target.series}"`)
         return drafts.contents
@@ -149,9 +161,9 @@ function createUpgradeSteps(start: ClusterState, from: VersionSeries, target: Ca
 
 /** Lists, as unmet preconditions, the settings that the new version rejects and that no fix resolves. */
 function listRejectedSettings(
-  remaining: ReturnType<typeof computeMigration>['remaining'],
+  remaining: ReturnType<typeof computeVersionMigration>['remaining'],
   { series }: CassandraVersion,
-): readonly Precondition[] {
+): readonly PlanPrecondition[] {
   const errors = remaining.filter(({ severity }) => severity === 'error')
   return errors.slice(0, 5).map(({ message, span }) => ({
     description: `${span.file.path} must be valid for Cassandra ${series}. ${message}`,
@@ -160,9 +172,14 @@ function listRejectedSettings(
 }
 
 /** Creates the steps that can start only after every node is upgraded. */
-function createFinalSteps({ cluster }: ClusterState, from: VersionSeries, target: VersionSeries): readonly Step[] {
+function createFinalSteps(
+  { cluster }: PlanClusterState,
+  from: VersionSeries,
+  target: VersionSeries,
+): readonly PlanStep[] {
   const cmsCommand = getCmsInitializeCommand(target)
-  const hasModes = findCompatibilityMode(from, target) !== undefined || (from === target && isSince(target, '5.0'))
+  const hasModes =
+    findStorageCompatibilityMode(from, target) !== undefined || (from === target && isSince(target, '5.0'))
   const needsModeSteps = hasModes && !cluster.nodes.every(node => node.version.series === target && isInFinalMode(node))
   return [
     {
@@ -170,7 +187,7 @@ function createFinalSteps({ cluster }: ClusterState, from: VersionSeries, target
       guarantee: 'as before',
       isCombinable: true,
       preconditions: () => [
-        { description: `Every node runs Cassandra ${target}.`, verifyWith: nodetool.describeCluster },
+        { description: `Every node runs Cassandra ${target}.`, verifyWith: nodetoolCommands.describeCluster },
       ],
       edit: state => declareClusterVersion(state, target),
       actions: ({ cluster: { name, nodes } }) => [
@@ -182,7 +199,7 @@ function createFinalSteps({ cluster }: ClusterState, from: VersionSeries, target
               {
                 kind: 'run' as const,
                 on: `each node of cluster ${name}, one at a time`,
-                command: nodetool.upgradeSstables,
+                command: nodetoolCommands.upgradeSstables,
               },
             ]
           : []),
@@ -200,8 +217,8 @@ function createFinalSteps({ cluster }: ClusterState, from: VersionSeries, target
 }
 
 /** Declares the new version for the whole cluster, at the place in foretell.yaml that declared the old version. */
-function declareClusterVersion(state: ClusterState, target: VersionSeries) {
-  const drafts = createFileDrafts(state)
+function declareClusterVersion(state: PlanClusterState, target: VersionSeries) {
+  const drafts = createPlanFileDrafts(state)
   const { config, name, nodes, datacenters } = state.cluster
   for (const node of nodes) writeProjectConfig(drafts, state, ['nodes', node.name, 'cassandra'], undefined)
   for (const datacenter of datacenters)
@@ -214,7 +231,7 @@ function declareClusterVersion(state: ClusterState, target: VersionSeries) {
 }
 
 /** Creates a step that sets the storage compatibility mode on the nodes that have not reached that mode yet. */
-const createModeStep = (mode: string, isAffected: (node: Node) => boolean, outOfOrder: string): Step => ({
+const createModeStep = (mode: string, isAffected: (node: Node) => boolean, outOfOrder: string): PlanStep => ({
   title: `Set storage_compatibility_mode to ${mode}`,
   guarantee: 'as before',
   restartsNodes: true,
@@ -224,20 +241,20 @@ const createModeStep = (mode: string, isAffected: (node: Node) => boolean, outOf
     },
   ],
   edit(state) {
-    const drafts = createFileDrafts(state)
-    writeSetting(drafts, state.cluster.nodes.filter(isAffected), ['storage_compatibility_mode'], mode)
+    const drafts = createPlanFileDrafts(state)
+    draftSettingEdit(drafts, state.cluster.nodes.filter(isAffected), ['storage_compatibility_mode'], mode)
     return drafts.contents
   },
   actions: state => [
     ...buildRestartActions(state, state.cluster.nodes),
     ...(mode === 'NONE'
-      ? [{ kind: 'run' as const, on: 'each node, one at a time', command: nodetool.upgradeSstables }]
+      ? [{ kind: 'run' as const, on: 'each node, one at a time', command: nodetoolCommands.upgradeSstables }]
       : []),
   ],
   outOfOrder,
 })
 
-const compatibilitySteps: readonly Step[] = [
+const compatibilitySteps: readonly PlanStep[] = [
   createModeStep(
     'UPGRADING',
     node => getStorageMode(node) !== 'UPGRADING' && !isInFinalMode(node),

@@ -8,14 +8,14 @@ import { joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
-import { createFileDrafts } from '../file-drafts.ts'
+import { createPlanFileDrafts } from '../file-drafts.ts'
 import { formatHostPlaceholder } from '../new-tunnels.ts'
 import { quoteShellWord } from '../operator-commands.ts'
-import type { ClusterState, Procedure, Step } from '../procedure.ts'
+import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
 import { buildOutagePrecondition, listRecoveryActions } from '../step-outage.ts'
 import { buildTunnelSyncActions, findPrivateKeyFile } from '../sync-tunnels.ts'
 
-export const rotateKey: Procedure = {
+export const rotateKeyProcedure: Procedure = {
   name: 'rotate-key',
   summary: 'Rotate the WireGuard key of a host',
   usage: '--node db3',
@@ -37,7 +37,7 @@ export const rotateKey: Procedure = {
   },
 }
 
-const createRotationStep = (name: string, iface: MeshInterface): Step => ({
+const createRotationStep = (name: string, iface: MeshInterface): PlanStep => ({
   title: `Replace the key of host ${name} and update every peer`,
   guarantee: 'as before',
   preconditions: state => [
@@ -78,8 +78,8 @@ const getKeyPath = (iface: MeshInterface) =>
  * Replaces both keys with placeholders: the public key in the files of the peers, and the private key if the host's
  * file contains it.
  */
-function writeKeyPlaceholders({ cluster, snapshot }: ClusterState, name: string) {
-  const drafts = createFileDrafts({ cluster, snapshot })
+function writeKeyPlaceholders({ cluster, snapshot }: PlanClusterState, name: string) {
+  const drafts = createPlanFileDrafts({ cluster, snapshot })
   const interfaces = cluster.mesh?.interfaces ?? []
   const hostInterfaces = interfaces.filter(({ host }) => host.name === name)
   const addresses = new Set(

@@ -8,14 +8,14 @@ import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import type { WorkloadConfig } from '../../model/project-config/project-config.ts'
-import { createFileDrafts } from '../file-drafts.ts'
-import { nodetool } from '../operator-commands.ts'
-import type { ClusterState, Precondition, Procedure, Step, StepAction } from '../procedure.ts'
+import { createPlanFileDrafts } from '../file-drafts.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { writeWorkloadClients } from '../project-config-edits.ts'
 import { findRfByDatacenter } from '../replication-edits.ts'
 import { buildOutagePrecondition, getOutageDeadlines, listRecoveryActions } from '../step-outage.ts'
 
-export const switchClients: Procedure = {
+export const switchClientsProcedure: Procedure = {
   name: 'switch-clients',
   summary: 'Move clients to another datacenter and back',
   usage: '--dc amsterdam --to frankfurt',
@@ -40,12 +40,12 @@ export const switchClients: Procedure = {
   },
 }
 
-const createSwitchAwayStep = (from: string, to: string): Step => ({
+const createSwitchAwayStep = (from: string, to: string): PlanStep => ({
   title: `Move the clients to datacenter ${to}`,
   guarantee: 'as before',
   preconditions: state => [checkTargetReplicas(state, from, to)],
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     writeWorkloadClients(drafts, state, ({ clients, failover }) => ({
       clients: clients.includes(from) ? [...new Set(clients.map(name => (name === from ? to : name)))] : clients,
       failover,
@@ -65,7 +65,7 @@ const createSwitchAwayStep = (from: string, to: string): Step => ({
   outOfOrder: `If you start the maintenance in datacenter ${from} before this step, it will affect the clients there.`,
 })
 
-const createMaintenanceStep = (from: string): Step => ({
+const createMaintenanceStep = (from: string): PlanStep => ({
   title: `Do the maintenance in datacenter ${from}`,
   guarantee: 'as before',
   preconditions: state => [buildOutagePrecondition(state, `datacenter ${from}`, [`dc:${from}`])],
@@ -77,7 +77,7 @@ const createMaintenanceStep = (from: string): Step => ({
  * Checks that the target datacenter has replicas of every keyspace that the source has. LOCAL_ONE and LOCAL_QUORUM need
  * replicas in the client's datacenter.
  */
-function checkTargetReplicas({ cluster }: ClusterState, from: string, to: string): Precondition {
+function checkTargetReplicas({ cluster }: PlanClusterState, from: string, to: string): PlanPrecondition {
   const missing = cluster.keyspaces.filter(keyspace => {
     const factors = findRfByDatacenter(keyspace)
     return factors !== undefined && (factors.get(from) ?? 0) > 0 && (factors.get(to) ?? 0) === 0
@@ -89,19 +89,19 @@ function checkTargetReplicas({ cluster }: ClusterState, from: string, to: string
 }
 
 /** Creates the step that moves clients back. `original` holds the workloads as they were before the move. */
-const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[]): Step => ({
+const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[]): PlanStep => ({
   title: `Move the clients back to datacenter ${from}`,
   guarantee: 'as before',
   preconditions: state => [
-    { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetool.status },
+    { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetoolCommands.status },
     ...listCatchUpPreconditions(state, from),
   ],
   edit(state) {
-    const drafts = createFileDrafts(state)
+    const drafts = createPlanFileDrafts(state)
     writeWorkloadClients(drafts, state, (workload, index) => original[index] ?? workload)
     return drafts.contents
   },
-  actions: (): readonly StepAction[] => [
+  actions: (): readonly PlanStepAction[] => [
     { kind: 'do', instruction: `In the drivers, set the local datacenter back to ${from}.` },
   ],
   outOfOrder: `Clients that return to datacenter ${from} too early will read stale data.`,
@@ -111,7 +111,7 @@ const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[])
  * Lists how the datacenter catches up, depending on the length of the outage: by hints, by a repair, or by a rebuild
  * from scratch.
  */
-function listCatchUpPreconditions(state: ClusterState, from: string): readonly Precondition[] {
+function listCatchUpPreconditions(state: PlanClusterState, from: string): readonly PlanPrecondition[] {
   const { hintWindow, gcGrace } = getOutageDeadlines(state, [`dc:${from}`])
   const hintCheck = isSince(state.cluster.version.series, '4.1') ? { verifyWith: 'nodetool listpendinghints' } : {}
   return [

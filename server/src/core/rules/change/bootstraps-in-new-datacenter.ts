@@ -1,7 +1,7 @@
 /** Reports nodes that will bootstrap in a new datacenter, where there is no data to stream yet. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { getSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
+import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
@@ -52,7 +52,7 @@ seed_provider:
         node =>
           added.includes(node) &&
           knownValue(getBooleanSetting(node, 'auto_bootstrap')) !== false &&
-          !getSeedNodes(getSeedMap(after).allLists.get(node) ?? []).has(node),
+          !getSeedNodes(getResolvedSeedMap(after).allLists.get(node) ?? []).has(node),
       )
       if (bootstrapping.length === 0) continue
       yield {

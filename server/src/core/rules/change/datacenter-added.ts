@@ -2,7 +2,7 @@
  * Reports a datacenter that is added to a keyspace's replication. Its replicas return no data until they are rebuilt.
  */
 import { computeBlockFor, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { type ChangedFactor, listChangedFactors } from '../../changes/changed-factors.ts'
+import { listReplicationFactorChanges, type ReplicationFactorChange } from '../../changes/changed-factors.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
@@ -69,7 +69,7 @@ CREATE KEYSPACE shop WITH replication =
 `,
   *check({ after: cluster, keyspaces }) {
     for (const pair of keyspaces.pairs) {
-      const rfChanges = listChangedFactors(pair) ?? []
+      const rfChanges = listReplicationFactorChanges(pair) ?? []
       const source = findRebuildSource(pair.before)
       if (source === undefined || pair.after.isSystem) continue
       for (const rfChange of rfChanges) {
@@ -114,7 +114,7 @@ function findRebuildSource(keyspace: Keyspace): string | undefined {
  */
 function findLevelMetByNewReplicas(
   keyspace: Keyspace,
-  { datacenter, after: newRf }: ChangedFactor,
+  { datacenter, after: newRf }: ReplicationFactorChange,
 ): string | undefined {
   const replication = getRingReplication(keyspace)
   if (!replication) return undefined

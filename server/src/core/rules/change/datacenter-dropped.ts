@@ -2,7 +2,7 @@
  * Reports a datacenter that is removed from a keyspace's replication while its nodes, and possibly its clients, remain.
  */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { listChangedFactors } from '../../changes/changed-factors.ts'
+import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
@@ -70,7 +70,7 @@ CREATE KEYSPACE shop WITH replication =
 `,
   *check({ after: cluster, keyspaces }) {
     for (const pair of keyspaces.pairs)
-      for (const { datacenter, after: newRf } of listChangedFactors(pair) ?? []) {
+      for (const { datacenter, after: newRf } of listReplicationFactorChanges(pair) ?? []) {
         const remainingDatacenter = cluster.datacenters.find(({ name }) => name === datacenter)
         if (newRf > 0 || !remainingDatacenter) continue
         const level = findLocalClientLevel(pair.after, datacenter) ?? findLocalClientLevel(pair.before, datacenter)

@@ -1,5 +1,5 @@
 /** Reports a changed data, commit log or hints directory. The node no longer finds the files in the old directory. */
-import type { Pair } from '../../changes/match-by-keys.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -80,7 +80,7 @@ const consequences: Readonly<Record<string, string>> = {
  * Lists the directories of the old revision that the new revision no longer uses. Empty unless the setting is known in
  * both.
  */
-function listAbandonedDirectories({ before, after }: Pair<Node>, name: string): readonly string[] {
+function listAbandonedDirectories({ before, after }: BeforeAfter<Node>, name: string): readonly string[] {
   const [oldFact, newFact] = [getSetting(before, name), getSetting(after, name)]
   if (oldFact.kind !== 'known' || newFact.kind !== 'known') return []
   const newPaths = new Set([newFact.value].flat().map(normalizePath))

@@ -1,10 +1,10 @@
 /** Reports an edit that has no effect because the node keeps the values that it saved when it joined the cluster. */
 import { getSettingActivation } from '../../catalog/setting-activation.ts'
-import type { Pair } from '../../changes/match-by-keys.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
-import { datacenterLocationEntity, nodeSettingEntity } from '../../model/entity.ts'
+import { claimedDatacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { defineRule } from '../rule.ts'
 import { describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
@@ -58,14 +58,14 @@ auto_bootstrap: true
             `${name} affects only nodes that have not joined the cluster yet.`,
           ),
           entities: [nodeSettingEntity(pair.after, name)],
-          relatedEntities: [pair.after, datacenterLocationEntity(pair.after)],
+          relatedEntities: [pair.after, claimedDatacenterEntity(pair.after)],
         }
       }
     }
   },
 })
 
-function* checkRegisteredState(pair: Pair<Node>) {
+function* checkRegisteredState(pair: BeforeAfter<Node>) {
   for (const { fact, saved, configured, reaction, span } of findSavedStateConflicts(pair)) {
     if (reaction !== 'keeps') continue
     const savedText = fact === 'num_tokens' ? `${saved} tokens` : `${fact} ${saved}`
@@ -77,7 +77,7 @@ function* checkRegisteredState(pair: Pair<Node>) {
         'To apply the change, decommission the node and add it again as a new node.',
       ),
       entities: [nodeSettingEntity(pair.after, fact)],
-      relatedEntities: [pair.after, datacenterLocationEntity(pair.after)],
+      relatedEntities: [pair.after, claimedDatacenterEntity(pair.after)],
     }
   }
 }

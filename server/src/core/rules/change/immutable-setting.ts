@@ -1,8 +1,8 @@
 /** Reports an edit of a value that a node saved when it joined the cluster and checks at every start. */
-import type { Pair } from '../../changes/match-by-keys.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from '../../changes/saved-state.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
-import { datacenterLocationEntity, type Entity, nodeSettingEntity, rackLocationEntity } from '../../model/entity.ts'
+import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { appendLines } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
@@ -68,7 +68,7 @@ partitioner: Murmur3Partitioner
   checkTemplateEdit: checkSavedState,
 })
 
-function* checkSavedState(pair: Pair<Node>): Iterable<Violation> {
+function* checkSavedState(pair: BeforeAfter<Node>): Iterable<Violation> {
   for (const conflict of findSavedStateConflicts(pair)) {
     if (conflict.reaction !== 'refuses' && conflict.reaction !== 'starts-empty') continue
     // A single line that changes both the datacenter and the rack is reported once.
@@ -84,7 +84,7 @@ function* checkSavedState(pair: Pair<Node>): Iterable<Violation> {
   }
 }
 
-function sharesSpanWithDatacenter(pair: Pair<Node>, rackConflict: SavedStateConflict): boolean {
+function sharesSpanWithDatacenter(pair: BeforeAfter<Node>, rackConflict: SavedStateConflict): boolean {
   return findSavedStateConflicts(pair).some(
     ({ fact, span }) =>
       fact === 'datacenter' && span?.file === rackConflict.span?.file && span?.start === rackConflict.span?.start,
@@ -92,8 +92,8 @@ function sharesSpanWithDatacenter(pair: Pair<Node>, rackConflict: SavedStateConf
 }
 
 function getConflictEntity(node: Node, { fact }: SavedStateConflict): Entity {
-  if (fact === 'datacenter') return datacenterLocationEntity(node)
-  return fact === 'rack' ? rackLocationEntity(node) : nodeSettingEntity(node, fact)
+  if (fact === 'datacenter') return claimedDatacenterEntity(node)
+  return fact === 'rack' ? claimedRackEntity(node) : nodeSettingEntity(node, fact)
 }
 
 function describeConflict(node: Node, { fact, saved, configured, span, reaction }: SavedStateConflict): string {

@@ -1,7 +1,7 @@
 /** Reports a new node that is in its own seed list, and therefore joins without streaming its data. */
 
 import { joinSentences } from '../../format/message-template.ts'
-import { formatSeedAddress, getSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { formatSeedAddress, getResolvedSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -54,7 +54,7 @@ rack=r1
     const existingDatacenters = new Set(cluster.datacenters.map(({ name }) => name as string))
     for (const node of added) {
       const datacenter = knownValue(node.location.datacenter)
-      const seedList = getSeedMap(after).editableLists.get(node)
+      const seedList = getResolvedSeedMap(after).editableLists.get(node)
       if (
         !seedList ||
         !getSeedNodes(seedList).has(node) ||

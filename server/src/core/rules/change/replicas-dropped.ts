@@ -2,7 +2,7 @@
  * Reports a lowered replication factor. Fault tolerance drops immediately, but disk space is only freed by a cleanup.
  */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
-import { listChangedFactors } from '../../changes/changed-factors.ts'
+import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { defineRule } from '../rule.ts'
@@ -48,7 +48,8 @@ CREATE KEYSPACE shop WITH replication =
   *check({ keyspaces }) {
     for (const pair of keyspaces.pairs) {
       const lowered =
-        listChangedFactors(pair)?.filter(({ before: oldRf, after: newRf }) => 0 < newRf && newRf < oldRf) ?? []
+        listReplicationFactorChanges(pair)?.filter(({ before: oldRf, after: newRf }) => 0 < newRf && newRf < oldRf) ??
+        []
       for (const { datacenter, before: oldRf, after: newRf } of lowered) {
         const getTolerance = (rf: number) => rf - computeQuorum(rf)
         yield {

@@ -3,9 +3,9 @@
  * immediately, but does not stream data to them.
  */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
-import { listChangedFactors } from '../../changes/changed-factors.ts'
+import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import type { Pair } from '../../changes/match-by-keys.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { computeMovedData } from '../../changes/moved-data.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
@@ -73,7 +73,7 @@ CREATE KEYSPACE shop WITH replication =
   },
 })
 
-function describeReplicationChange(pair: Pair<Keyspace>, change: ChangedCluster): string | undefined {
+function describeReplicationChange(pair: BeforeAfter<Keyspace>, change: ChangedCluster): string | undefined {
   const { name } = pair.after
   const kinds = [pair.before, pair.after].map(({ replication }) => replication.kind)
   const moved = computeMovedData(change).find(({ keyspace }) => keyspace === name)
@@ -85,7 +85,8 @@ function describeReplicationChange(pair: Pair<Keyspace>, change: ChangedCluster)
       'so token ranges will move to nodes that do not have their data.',
       `Reads may miss data until you have run ${repairCommand} on every node.`,
     )
-  const raised = listChangedFactors(pair)?.filter(({ before: oldRf, after: newRf }) => oldRf > 0 && newRf > oldRf) ?? []
+  const raised =
+    listReplicationFactorChanges(pair)?.filter(({ before: oldRf, after: newRf }) => oldRf > 0 && newRf > oldRf) ?? []
   if (raised.length === 0) return undefined
   const rfChanges = formatList(
     raised.map(({ datacenter, before: oldRf, after: newRf }) => `${datacenter}: ${oldRf} → ${newRf}`),

@@ -3,10 +3,10 @@
  * so the old peer loses it immediately.
  */
 import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
-import type { Pair } from '../../changes/match-by-keys.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { getPrefixKey } from '../../ip/ip-network.ts'
-import { interfaceTunnelEntity, peerEntity, prefixEntity } from '../../model/entity.ts'
+import { getIpPrefixMapKey } from '../../ip/ip-network.ts'
+import { interfaceTunnelEntity, ipPrefixEntity, peerEntity } from '../../model/entity.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -110,7 +110,7 @@ PersistentKeepalive = 25
             `Host ${formatInterfaceName(pair.after)} will route ${text} through ${newName} instead of ${oldName}`,
             `as soon as it loads this file. First configure ${newName} to forward that traffic and allow the replies.`,
           ),
-          entities: [prefixEntity(pair.after.file, text)],
+          entities: [ipPrefixEntity(pair.after.file, text)],
           relatedEntities: [
             peerEntity(pair.after.file, newPeer.section),
             ...(newPeer.remote ? [interfaceTunnelEntity(pair.after, newPeer.remote)] : []),
@@ -129,18 +129,18 @@ interface MovedPrefix {
 }
 
 /** Lists the prefixes that move between two peers that both exist in both revisions. */
-function listMovedPrefixes({ before, after }: Pair<MeshInterface>): readonly MovedPrefix[] {
+function listMovedPrefixes({ before, after }: BeforeAfter<MeshInterface>): readonly MovedPrefix[] {
   const getPublicKey = ({ section }: MeshPeer) => knownValue(section.publicKey)
   const oldPeerByPrefix = new Map(
     before.peers.flatMap(peer =>
-      peer.prefixes.flatMap(route => (route.isOverridden ? [] : [[getPrefixKey(route.prefix), peer] as const])),
+      peer.prefixes.flatMap(route => (route.isOverridden ? [] : [[getIpPrefixMapKey(route.prefix), peer] as const])),
     ),
   )
   const oldKeys = new Set(before.peers.map(getPublicKey))
   const newKeys = new Set(after.peers.map(getPublicKey))
   return after.peers.flatMap(newPeer =>
     newPeer.prefixes.flatMap(({ prefix, entry, isOverridden }) => {
-      const oldPeer = oldPeerByPrefix.get(getPrefixKey(prefix))
+      const oldPeer = oldPeerByPrefix.get(getIpPrefixMapKey(prefix))
       const [oldKey, newKey] = [oldPeer && getPublicKey(oldPeer), getPublicKey(newPeer)]
       if (
         isOverridden ||

@@ -4,7 +4,7 @@
  */
 import { isSince } from '../../catalog/cassandra-version.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import type { Pair } from '../../changes/match-by-keys.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listRunningSeries } from '../../changes/running-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -120,7 +120,7 @@ function buildAddressIndex({ nodes, added, removed }: ChangedCluster): AddressIn
 }
 
 function findEffect(
-  { before, after }: Pair<Node>,
+  { before, after }: BeforeAfter<Node>,
   { nodeByAddress, hasUnknownSeeds }: AddressIndex,
 ): 'refuses' | 'breaks-later' | undefined {
   const [oldSeeds, newSeeds] = [listSeedAddresses(before), listSeedAddresses(after)]

@@ -6,7 +6,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
 /** In bytes per second. */
 const minRatePerCompactor = 8 * 2 ** 20
@@ -26,7 +26,7 @@ export default defineRule({
   ),
   remedy: 'Raise compaction_throughput or lower concurrent_compactors.',
   sources: ['cassandra.yaml: compaction_throughput', 'Cassandra: CompactionManager'],
-  supersededBy: [outOfRangeRule],
+  supersededBy: [supersededByOutOfRange],
   invalid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)

@@ -5,7 +5,7 @@ import { capitalize, formatList } from '../../format/text-format.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
-import { createLevelFixes, describeUse, locateLevel, toLocalLevel } from '../workload-messages.ts'
+import { createLevelFixes, describeWorkloadUse, locateConsistencyLevel, toLocalLevel } from '../workload-messages.ts'
 
 const nonLocalLevels = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'])
 
@@ -65,9 +65,9 @@ workloads:
       for (const use of workload.uses) {
         if (!nonLocalLevels.has(use.level)) continue
         yield {
-          ...locateLevel(workload, use),
+          ...locateConsistencyLevel(workload, use),
           message: joinSentences(
-            msg`${capitalize(describeUse(keyspace, use))} may wait for [datacenter|datacenters] ${remote},`,
+            msg`${capitalize(describeWorkloadUse(keyspace, use))} may wait for [datacenter|datacenters] ${remote},`,
             msg`which you use for ${roles}. If you do not need consistency across datacenters,`,
             msg`use ${toLocalLevel(use.level)}, which waits only for local replicas.`,
           ),

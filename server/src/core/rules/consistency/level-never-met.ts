@@ -7,14 +7,14 @@ import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import {
   evaluateWorkloadUses,
-  findHealthyUseShortage,
+  findShortageWithAllNodesUp,
   isNonexistentDatacenter,
-  type UseTolerance,
+  type WorkloadUseTolerance,
 } from '../../simulation/workload-tolerance.ts'
 import { adviseOnUnmetLevel } from '../replica-advice.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../shared-supersessions.ts'
-import { assumedLevelNote, describeUse, formatClientClause, locateUse } from '../workload-messages.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
+import { assumedLevelNote, describeWorkloadUse, formatClientClause, locateWorkloadUse } from '../workload-messages.ts'
 
 /** Describes a shortage, such as `2 replicas in dc1 must respond, and there is only 1`. */
 function describeMissingReplicas({ datacenter, needed, remaining }: ReplicaShortage): string {
@@ -50,7 +50,7 @@ export default defineRule({
     'Measured on 3.11 to 6.0: a local datacenter that is not in the replication map reports required 1, alive 0',
   ],
   supersededBy: [
-    ...locationNameRules,
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'replication/factor-exceeds-nodes', sharing: ['keyspace', 'datacenter'], maxOwnSeverity: 'info' },
   ],
@@ -86,8 +86,8 @@ workloads:
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)
     if (!cluster || !replication) return
-    const groups = new Map<unknown, (UseTolerance & { readonly healthyShortage: ReplicaShortage })[]>()
-    const addShortage = (tolerance: UseTolerance) => {
+    const groups = new Map<unknown, (WorkloadUseTolerance & { readonly healthyShortage: ReplicaShortage })[]>()
+    const addShortage = (tolerance: WorkloadUseTolerance) => {
       const { healthyShortage } = tolerance
       if (!healthyShortage) return
       const group = groups.get(tolerance.use) ?? []
@@ -102,7 +102,7 @@ workloads:
           addShortage({
             ...tolerance,
             client,
-            healthyShortage: findHealthyUseShortage(cluster, replication, tolerance.use, client),
+            healthyShortage: findShortageWithAllNodesUp(cluster, replication, tolerance.use, client),
             failures: [],
           })
     }
@@ -110,10 +110,10 @@ workloads:
       const first = group[0]!
       const { healthyShortage, workload, use } = first
       yield {
-        ...locateUse(first),
+        ...locateWorkloadUse(first),
         effect: workload.levelsAssumed ? 'informs' : 'never-works',
         message: joinSentences(
-          msg`${capitalize(describeUse(keyspace, use))}${formatClientClause(group)} will always fail,`,
+          msg`${capitalize(describeWorkloadUse(keyspace, use))}${formatClientClause(group)} will always fail,`,
           msg`even with every node up: ${describeMissingReplicas(healthyShortage)}.`,
           adviseOnUnmetLevel({ cluster, replication, level: use.level }, healthyShortage),
           workload.levelsAssumed ? assumedLevelNote : 'Alternatively, use another consistency level.',

@@ -5,7 +5,7 @@ import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
-import { isLevelRejected, type WorkloadOperation } from '../../model/keyspace/workload.ts'
+import { isConsistencyLevelRejected, type WorkloadOperation } from '../../model/keyspace/workload.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
@@ -102,7 +102,7 @@ function findRejection(
   kind: WorkloadOperation,
   level: string,
 ): { readonly reason: string; readonly span?: Span | undefined } | undefined {
-  if (isLevelRejected(kind, level)) return { reason: operationTexts[kind].rejectionReason }
+  if (isConsistencyLevelRejected(kind, level)) return { reason: operationTexts[kind].rejectionReason }
   if (level === 'NODE_LOCAL') {
     if (isCertainlyBefore(keyspace.version, '4.0')) return { reason: 'NODE_LOCAL needs Cassandra 4.0 or later.' }
     const nodeWithoutFlag = listCoordinators(keyspace, workload).find(node => {

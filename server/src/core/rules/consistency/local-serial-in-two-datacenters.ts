@@ -6,7 +6,7 @@ import { formatList } from '../../format/text-format.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
-import { createLevelFixes, formatDatacenters, locateLevel } from '../workload-messages.ts'
+import { createLevelFixes, formatDatacenters, locateConsistencyLevel } from '../workload-messages.ts'
 
 export default defineRule({
   id: 'consistency/local-serial-in-two-datacenters',
@@ -77,7 +77,7 @@ workloads:
     const datacenters = [...new Set(serialUses.flatMap(({ workload }) => workload.clients))].filter(hasReplicas)
     const first = serialUses.find(({ workload }) => workload.clients.some(hasReplicas))
     if (!first || datacenters.length < 2) return
-    const location = locateLevel(first.workload, first.use, 'serial')
+    const location = locateConsistencyLevel(first.workload, first.use, 'serial')
     yield {
       span: location.span,
       message: joinSentences(
@@ -89,7 +89,7 @@ workloads:
           : 'Run the transactions in only one datacenter, or use SERIAL, which will fail during a datacenter outage.',
       ),
       related: serialUses.slice(serialUses.indexOf(first) + 1).map(({ workload, use }) => ({
-        span: locateLevel(workload, use, 'serial').span,
+        span: locateConsistencyLevel(workload, use, 'serial').span,
         message: `also used by clients in ${formatList(workload.clients)}`,
       })),
       entities: [keyspace],

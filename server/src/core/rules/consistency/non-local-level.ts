@@ -10,10 +10,10 @@ import { getRingReplication, getWorkloads, type Workload } from '../../model/key
 import { defineRule } from '../rule.ts'
 import {
   createLevelFixes,
-  describeUse,
+  describeWorkloadUse,
   findLinkWithRoundTrip,
   formatDatacenters,
-  locateLevel,
+  locateConsistencyLevel,
   toLocalLevel,
 } from '../workload-messages.ts'
 
@@ -65,9 +65,9 @@ workloads:
         const remote = describeRemoteDatacenters(cluster, replication, workload)
         if (remote === undefined) continue
         yield {
-          ...locateLevel(workload, use),
+          ...locateConsistencyLevel(workload, use),
           message: joinSentences(
-            msg`${capitalize(describeUse(keyspace, use))} may wait for replicas in ${remote}.`,
+            msg`${capitalize(describeWorkloadUse(keyspace, use))} may wait for replicas in ${remote}.`,
             'If you do not need consistency across datacenters,',
             msg`use ${toLocalLevel(use.level)}, which waits only for local replicas.`,
           ),

@@ -17,7 +17,7 @@ import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
 import { isNonexistentDatacenter } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
-import { locateLevel } from '../workload-messages.ts'
+import { locateConsistencyLevel } from '../workload-messages.ts'
 
 export default defineRule({
   id: 'consistency/read-may-miss-write',
@@ -79,8 +79,8 @@ workloads:
       if (!problem) continue
       const { strong } = workload.config
       const strongNote = strong ? ' The workload requires strong consistency (`strong: true`).' : ''
-      const location = locateLevel(workload, read, 'read')
-      const writeSpan = locateLevel(workload, write, 'write').span
+      const location = locateConsistencyLevel(workload, read, 'read')
+      const writeSpan = locateConsistencyLevel(workload, write, 'write').span
       yield {
         span: location.span,
         effect: strong ? 'breaks-promise' : 'informs',

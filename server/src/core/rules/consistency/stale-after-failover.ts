@@ -7,7 +7,7 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
-import { formatDatacenters, locateLevel } from '../workload-messages.ts'
+import { formatDatacenters, locateConsistencyLevel } from '../workload-messages.ts'
 
 export default defineRule({
   id: 'consistency/stale-after-failover',
@@ -62,7 +62,7 @@ workloads:
       )
       if (!workload.config || !use || failover.length === 0) continue
       yield {
-        ...locateLevel(workload, use, 'write'),
+        ...locateConsistencyLevel(workload, use, 'write'),
         message: joinSentences(
           msg`After a failover to ${formatDatacenters(failover, 3)}, reads of keyspace ${code(keyspace)}`,
           msg`may miss the latest ${use.level} writes.`,

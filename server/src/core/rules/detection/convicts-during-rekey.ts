@@ -11,7 +11,7 @@ import { getNumberSetting } from '../../model/node/setting.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
 /** The longest measured stall of a restarted tunnel without keepalive. */
 const maxStallSeconds = 16.1
@@ -35,7 +35,7 @@ export default defineRule({
   remedy: 'Set `PersistentKeepalive = 25` on the peers, or set phi_convict_threshold to 10 or more.',
   errorMessages: ['InetAddress … is now DOWN'],
   sources: ['Cassandra: FailureDetector', 'WireGuard protocol: REKEY_TIMEOUT and keepalive (measured)'],
-  supersededBy: [outOfRangeRule],
+  supersededBy: [supersededByOutOfRange],
   invalid: `
 #- cluster: 2x1
 #- */*/cassandra.yaml (patch)

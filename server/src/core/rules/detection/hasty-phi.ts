@@ -13,7 +13,7 @@ import { getNumberSetting } from '../../model/node/setting.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { misspelledKeyRule, outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByMisspelledKey, supersededByOutOfRange } from '../shared-supersessions.ts'
 
 /** A node is marked down after phi × ln 10 × its mean heartbeat interval, which is one second in a healthy cluster. */
 const secondsPerPhi = Math.LN10
@@ -40,7 +40,11 @@ export default defineRule({
     'cassandra.yaml: phi_convict_threshold',
     'DataStax documentation: phi_convict_threshold (12 in unreliable networks)',
   ],
-  supersededBy: [outOfRangeRule, misspelledKeyRule, { rule: 'detection/convicts-during-rekey', sharing: 'cluster' }],
+  supersededBy: [
+    supersededByOutOfRange,
+    supersededByMisspelledKey,
+    { rule: 'detection/convicts-during-rekey', sharing: 'cluster' },
+  ],
   invalid: `
 #- cluster: 2x1
 #- */*/cassandra.yaml (patch)

@@ -4,10 +4,10 @@ import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { appendLines } from '../line-edits.ts'
-import { findNeighborLines } from '../neighbor-values.ts'
+import { findMostCommonSettingLines } from '../neighbor-values.ts'
 import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { misspelledKeyRule } from '../shared-supersessions.ts'
+import { supersededByMisspelledKey } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'disk/failures-ignored',
@@ -28,7 +28,7 @@ export default defineRule({
     'but keeps running so that you can inspect it.',
   ),
   sources: ['Cassandra: Config.disk_failure_policy', 'cassandra.yaml: disk_failure_policy'],
-  supersededBy: [misspelledKeyRule],
+  supersededBy: [supersededByMisspelledKey],
   invalid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
@@ -74,7 +74,7 @@ disk_failure_policy: stop
         entities: [nodeSettingEntity(node, 'disk_failure_policy')],
         relatedEntities: [node],
         fixes: ({ getClusterNodes }) => {
-          const neighborLines = findNeighborLines(getClusterNodes(node), 'disk_failure_policy')
+          const neighborLines = findMostCommonSettingLines(getClusterNodes(node), 'disk_failure_policy')
           const line =
             neighborLines && !neighborLines.toLowerCase().includes('ignore')
               ? neighborLines

@@ -6,13 +6,13 @@ import {
   createMajorityEdit,
   defineComparedSettings,
   findSettingMismatches,
-  formatNodeValue,
+  formatNodeSettingValue,
 } from '../../model/node/compare-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
-import type { ValueGroup } from '../../model/node/value-groups.ts'
+import type { NodeValueGroup } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { driftRootCauseRules } from '../shared-supersessions.ts'
+import { supersededByDriftRootCause } from '../shared-supersessions.ts'
 
 const clusterWideSettings = new Set([
   'authenticator',
@@ -55,7 +55,7 @@ export default defineRule({
     'Cassandra: DatabaseDescriptor, Guardrails, AuthConfig',
     'Montecristo (Apache Cassandra health checks): configuration drift',
   ],
-  supersededBy: driftRootCauseRules,
+  supersededBy: supersededByDriftRootCause,
   invalid: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
@@ -84,8 +84,8 @@ authenticator: PasswordAuthenticator
         yield {
           span: outlier.span ?? outlier.node.span,
           message: joinSentences(
-            msg`${name} is ${formatNodeValue(outlier, name)} on [node|nodes] ${listNodes(minority)},`,
-            msg`but ${formatNodeValue(example, name)} on [node|nodes] ${listNodes(majority!)}.`,
+            msg`${name} is ${formatNodeSettingValue(outlier, name)} on [node|nodes] ${listNodes(minority)},`,
+            msg`but ${formatNodeSettingValue(example, name)} on [node|nodes] ${listNodes(majority!)}.`,
             'Requests will behave differently depending on the node that handles them.',
             'Use the same value on all nodes.',
           ),
@@ -119,4 +119,4 @@ authenticator: PasswordAuthenticator
   },
 })
 
-const listNodes = ({ nodes }: ValueGroup<string>): readonly Node[] => nodes.map(({ node }) => node)
+const listNodes = ({ nodes }: NodeValueGroup<string>): readonly Node[] => nodes.map(({ node }) => node)

@@ -9,14 +9,14 @@ import {
   createMajorityEdit,
   defineComparedSettings,
   findSettingMismatches,
-  formatNodeValue,
+  formatNodeSettingValue,
 } from '../../model/node/compare-settings.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { groupByValue, type ValueGroup } from '../../model/node/value-groups.ts'
+import { groupNodesByValue, type NodeValueGroup } from '../../model/node/value-groups.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { driftRootCauseRules } from '../shared-supersessions.ts'
+import { supersededByDriftRootCause } from '../shared-supersessions.ts'
 
 const includedSettingPattern =
   /^(?:phi_convict_threshold|max_hint_window|native_transport_port)$|^(?:concurrent|memtable|commitlog)_|throughput|_cache_|_(?:timeout|throttle|failure_policy)$/
@@ -83,7 +83,7 @@ export default defineRule({
     'Montecristo (Apache Cassandra health checks): configuration drift',
     'cassandra-analyzer: configuration comparison',
   ],
-  supersededBy: driftRootCauseRules,
+  supersededBy: supersededByDriftRootCause,
   invalid: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
@@ -111,8 +111,8 @@ phi_convict_threshold: 8
         const difference = {
           name,
           subject: `${name} is`,
-          minorityValue: formatNodeValue(outlier, name),
-          majorityValue: formatNodeValue(example, name),
+          minorityValue: formatNodeSettingValue(outlier, name),
+          majorityValue: formatNodeSettingValue(example, name),
         }
         yield {
           ...createViolation(datacenter, minority, majority!, difference),
@@ -126,7 +126,7 @@ phi_convict_threshold: 8
       }
     }
     for (const { name, subject, getFact, format } of otherProperties) {
-      const [majority, ...minorities] = groupByValue(nodes, getFact)
+      const [majority, ...minorities] = groupNodesByValue(nodes, getFact)
       if (!majority || !isTwoThirdsMajority(majority, nodes)) continue
       for (const minority of minorities)
         yield createViolation(datacenter, minority, majority, {
@@ -139,7 +139,7 @@ phi_convict_threshold: 8
   },
 })
 
-function isTwoThirdsMajority(majority: ValueGroup<string>, nodes: readonly Node[]): boolean {
+function isTwoThirdsMajority(majority: NodeValueGroup<string>, nodes: readonly Node[]): boolean {
   return majority.nodes.length * 3 >= nodes.length * 2
 }
 
@@ -152,8 +152,8 @@ interface Difference {
 
 function createViolation(
   datacenter: Datacenter,
-  minority: ValueGroup<string>,
-  majority: ValueGroup<string>,
+  minority: NodeValueGroup<string>,
+  majority: NodeValueGroup<string>,
   { name, subject, minorityValue, majorityValue }: Difference,
 ): Violation {
   const outlier = minority.nodes.find(({ span }) => span) ?? minority.nodes[0]!

@@ -3,7 +3,7 @@
 import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { defineRule } from '../rule.ts'
-import { driftRootCauseRules } from '../shared-supersessions.ts'
+import { supersededByDriftRootCause } from '../shared-supersessions.ts'
 
 const fileKinds: readonly {
   readonly name: string
@@ -44,7 +44,7 @@ export default defineRule({
     'Montecristo (Apache Cassandra health checks): configuration drift',
     'Cassandra: GossipingPropertyFileSnitch',
   ],
-  supersededBy: driftRootCauseRules,
+  supersededBy: supersededByDriftRootCause,
   invalid: `
 #- cluster: 1x3
 #- removed: dc1/db3/cassandra-rackdc.properties

@@ -6,9 +6,9 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { projectCluster } from '../../simulation/cluster-projection.ts'
-import { defineRule, type Effect, type Violation } from '../rule.ts'
-import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
+import { defineRule, type FindingEffect, type Violation } from '../rule.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import { formatShare } from '../workload-messages.ts'
 
 const strategyAdvice = joinSentences(
@@ -40,10 +40,10 @@ export default defineRule({
   ),
   sources: ['Cassandra: SimpleStrategy', 'Cassandra: NetworkTopologyStrategy'],
   supersededBy: [
-    ...locationNameRules,
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'replication/single-copy', sharing: 'keyspace' },
-    failedAssertionRule,
+    supersededByFailedAssertion,
   ],
   invalid: `
 #- cluster: 1x4
@@ -129,7 +129,7 @@ function* checkSimpleStrategy(
   cluster: Cluster,
   replication: Extract<RingReplication, { kind: 'simple' }>,
 ): Generator<Violation> {
-  const { ring, topology } = projectCluster(cluster).simulated
+  const { ring, topology } = getClusterAnalysisInput(cluster).simulated
   if (ring) {
     const colocated = findRacksWithAllReplicas(ring, replication)
     const [rackIndex] = colocated.racks
@@ -170,7 +170,7 @@ function listRacks({ datacenters }: Cluster) {
   return datacenters.flatMap(({ racks, name }) => racks.map(rack => ({ rack, datacenter: name as string })))
 }
 
-function createViolation(keyspace: Keyspace, message: string, effect: Effect, datacenter: string): Violation {
+function createViolation(keyspace: Keyspace, message: string, effect: FindingEffect, datacenter: string): Violation {
   return {
     span: keyspace.replication.span,
     effect,

@@ -1,6 +1,6 @@
 /** Message text for requests that fail while a tunnel or gateway is down. */
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
-import { describeShortage } from '../../simulation/shortage-messages.ts'
+import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import { formatShare } from '../workload-messages.ts'
 
 /**
@@ -9,5 +9,5 @@ import { formatShare } from '../workload-messages.ts'
  */
 export function describeUnreachableReplicas({ short, share }: SinglePointOfFailure): string {
   const portion = share === undefined || share > 0.9995 ? '' : ` for ${formatShare(share)} of the data`
-  return `will fail${portion}: ${describeShortage(short, true)}.`
+  return `will fail${portion}: ${describeReplicaShortage(short, true)}.`
 }

@@ -2,18 +2,18 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
-import { describeShortage } from '../../simulation/shortage-messages.ts'
-import type { UseTolerance } from '../../simulation/workload-tolerance.ts'
+import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
+import type { WorkloadUseTolerance } from '../../simulation/workload-tolerance.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
-import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
   createLevelFixes,
-  describeUse,
+  describeWorkloadUse,
   getFailureEntities,
   groupBySmallestFailure,
-  locateUse,
+  locateWorkloadUse,
   toLocalLevel,
 } from '../workload-messages.ts'
 
@@ -38,9 +38,9 @@ export default defineRule({
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor'],
   supersededBy: [
-    ...locationNameRules,
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
-    failedAssertionRule,
+    supersededByFailedAssertion,
   ],
   invalid: `
 #- cluster: 2x3
@@ -78,11 +78,11 @@ workloads:
       const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
       const { short } = failures[0]!
       yield {
-        ...locateUse(first),
+        ...locateWorkloadUse(first),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`${capitalize(describeUse(keyspace, use))} will fail ${uses.map(describeFailureCase).join(', and ')}:`,
-          `${describeShortage(short)}.`,
+          msg`${capitalize(describeWorkloadUse(keyspace, use))} will fail ${uses.map(describeFailureCase).join(', and ')}:`,
+          `${describeReplicaShortage(short)}.`,
           workload.levelsAssumed ? assumedLevelNote : suggestLocalQuorum(use.level),
         ),
         // The clients' datacenters are left out of the related entities because they are not the ones that fail.
@@ -94,7 +94,7 @@ workloads:
   },
 })
 
-function describeFailureCase({ client, failures }: UseTolerance): string {
+function describeFailureCase({ client, failures }: WorkloadUseTolerance): string {
   const failedNames = failures[0]!.critical.map(({ datacenter }) => datacenter)
   if (client === undefined) return `while ${formatAnyOf(failedNames)} is down or unreachable`
   const remoteNames = failedNames.filter(name => name !== client)

@@ -1,19 +1,19 @@
 /** Reports a workload that fails while a single gateway is down. */
 
-import { filterUsedRoutes } from '../../analysis/network/route-table.ts'
+import { filterUsedGroupRoutes } from '../../analysis/network/route-table.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
-import { projectCluster } from '../../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
-import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
-  describeUse,
+  describeWorkloadUse,
   formatClientClause,
   getFailureEntities,
   groupBySmallestFailure,
-  locateUse,
+  locateWorkloadUse,
 } from '../workload-messages.ts'
 import { describeUnreachableReplicas } from './failure-messages.ts'
 
@@ -97,11 +97,11 @@ export default defineRule({
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Measured: traffic is still routed to a peer that is down'],
   supersededBy: [
-    ...locationNameRules,
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'failure/lost-with-one-node', sharing: 'use' },
     { rule: 'failure/lost-with-one-tunnel', sharing: 'use' },
-    failedAssertionRule,
+    supersededByFailedAssertion,
   ],
   invalid: `
 #- cluster: 1x3
@@ -142,10 +142,10 @@ workloads:
       const gateways = [...new Set(failures.flatMap(({ units }) => units))]
       const routedNodes = listNodesRoutedThrough(keyspace.cluster, gateways[0]!)
       yield {
-        ...locateUse(uses[0]!),
+        ...locateWorkloadUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`While gateway ${gateways[0]} is down, ${describeUse(keyspace, use)}${formatClientClause(uses)}`,
+          msg`While gateway ${gateways[0]} is down, ${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)}`,
           describeUnreachableReplicas(failures[0]!),
           `This gateway carries the traffic of ${formatList(routedNodes, 4)}.`,
           gateways.length > 1 && msg`The same applies to [gateway|gateways] ${gateways.slice(1)}.`,
@@ -158,13 +158,16 @@ workloads:
 })
 
 /** Lists the names of the nodes that send or receive traffic through a gateway. */
-function listNodesRoutedThrough(cluster: Parameters<typeof projectCluster>[0], gateway: string): readonly string[] {
-  const { topology, network } = projectCluster(cluster)
+function listNodesRoutedThrough(
+  cluster: Parameters<typeof getClusterAnalysisInput>[0],
+  gateway: string,
+): readonly string[] {
+  const { topology, network } = getClusterAnalysisInput(cluster)
   const gatewayIndex = network?.hosts.indexOf(gateway) ?? -1
   if (!network || gatewayIndex < 0) return []
   const usesGateway = network.chains.map(({ via }) => via.includes(gatewayIndex))
   const nodes = new Set<number>()
-  for (const { to } of filterUsedRoutes(network.routes, route => usesGateway[route] === true))
+  for (const { to } of filterUsedGroupRoutes(network.routes, route => usesGateway[route] === true))
     for (const node of to) nodes.add(node)
   return [...nodes].sort((a, b) => a - b).map(node => topology.nodes[node]!.name)
 }

@@ -3,18 +3,18 @@
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { describeShortage } from '../../simulation/shortage-messages.ts'
+import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
-import { adviseOnNodeFailure, findWeakerLevel, type ReplicatedRequest } from '../replica-advice.ts'
+import { adviseOnNodeFailure, findWeakerLevel, type ReplicaAdviceQuery } from '../replica-advice.ts'
 import { defineRule } from '../rule.ts'
-import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
-  describeUse,
+  describeWorkloadUse,
   formatClientClause,
   getFailureEntities,
   groupBySmallestFailure,
-  locateUse,
+  locateWorkloadUse,
 } from '../workload-messages.ts'
 
 export default defineRule({
@@ -40,11 +40,11 @@ export default defineRule({
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
   supersededBy: [
-    ...locationNameRules,
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'replication/single-copy', sharing: 'keyspace' },
     { rule: 'replication/factor-exceeds-nodes', sharing: ['keyspace', 'datacenter'] },
-    failedAssertionRule,
+    supersededByFailedAssertion,
   ],
   invalid: `
 #- cluster: 1x3
@@ -80,11 +80,11 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       const isUncertain = worst.certainty === 'possible'
       const datacenterClause = datacenters.some(name => name !== '') && ` in datacenter ${datacenters.join(' or ')}`
       yield {
-        ...locateUse(uses[0]!),
+        ...locateWorkloadUse(uses[0]!),
         effect: isUncertain || workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`While any one node${datacenterClause} is down, ${describeUse(keyspace, use)}${formatClientClause(uses)}`,
-          msg`${isUncertain ? 'may fail' : 'will fail'} for part of the data: ${describeShortage(worst.short)}.`,
+          msg`While any one node${datacenterClause} is down, ${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)}`,
+          msg`${isUncertain ? 'may fail' : 'will fail'} for part of the data: ${describeReplicaShortage(worst.short)}.`,
           workload.levelsAssumed ? assumedLevelNote : describeRemedies(request, shortages),
         ),
         ...getFailureEntities(keyspace, uses, failures),
@@ -93,7 +93,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   },
 })
 
-function describeRemedies(request: ReplicatedRequest, shortages: readonly ReplicaShortage[]): string {
+function describeRemedies(request: ReplicaAdviceQuery, shortages: readonly ReplicaShortage[]): string {
   const weakerLevel = request.level === 'ALL' ? undefined : findWeakerLevel(request, shortages)
   const caveat = weakerLevel !== 'QUORUM' && ' if stale reads are acceptable'
   return joinSentences(

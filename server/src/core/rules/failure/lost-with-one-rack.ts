@@ -3,18 +3,18 @@
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
-import { describeShortage } from '../../simulation/shortage-messages.ts'
+import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
-import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
-  describeUse,
+  describeWorkloadUse,
   formatClientClause,
   formatShare,
   getFailureEntities,
   groupBySmallestFailure,
-  locateUse,
+  locateWorkloadUse,
 } from '../workload-messages.ts'
 
 export default defineRule({
@@ -38,10 +38,10 @@ export default defineRule({
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: ConsistencyLevel.blockFor'],
   supersededBy: [
-    ...locationNameRules,
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'topology/racks-fewer-than-factor', sharing: ['keyspace', 'datacenter'], maxOwnSeverity: 'info' },
-    failedAssertionRule,
+    supersededByFailedAssertion,
   ],
   invalid: `
 #- cluster: 1x3
@@ -94,11 +94,11 @@ workloads:
       const failures = keepFirstPerDatacenter(uses.flatMap(tolerance => tolerance.failures[0]!.critical))
       const worst = failures.find(failure => failure.certainty !== 'possible') ?? failures[0]!
       yield {
-        ...locateUse(uses[0]!),
+        ...locateWorkloadUse(uses[0]!),
         effect: worst.certainty === 'possible' || levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
           msg`While ${failures.map(describeRacks).join(' or ')} is down,`,
-          msg`${describeUse(keyspace, use)}${formatClientClause(uses)}`,
+          msg`${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)}`,
           `${worst.certainty === 'possible' ? 'may fail' : 'will fail'} for part of the data.`,
           ...failures.map(describeReplicasInRack),
           levelsAssumed ? assumedLevelNote : 'Use as many racks as the replication factor.',
@@ -118,7 +118,7 @@ function describeRacks({ datacenter, units, certainty }: SinglePointOfFailure): 
 function describeReplicasInRack(failure: SinglePointOfFailure): string {
   const { datacenter, units, certainty, failedReplicas, placed, short, share } = failure
   const replicas = `${failedReplicas} of ${placed} replicas`
-  const shortage = describeShortage(short)
+  const shortage = describeReplicaShortage(short)
   const portion = share !== undefined && share < 0.9995 && ` for ${formatShare(share)} of the data`
   if (certainty === 'exact') return msg`Rack ${units[0]} in ${datacenter} holds ${replicas}${portion} (${shortage}).`
   const rack = `${units.length === 1 ? `rack ${units[0]}` : 'one rack'} in ${datacenter}`

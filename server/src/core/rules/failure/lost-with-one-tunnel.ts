@@ -3,14 +3,14 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
-import { failedAssertionRule, locationNameRules } from '../shared-supersessions.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
   assumedLevelNote,
-  describeUse,
+  describeWorkloadUse,
   formatClientClause,
   getFailureEntities,
   groupBySmallestFailure,
-  locateUse,
+  locateWorkloadUse,
 } from '../workload-messages.ts'
 import { describeUnreachableReplicas } from './failure-messages.ts'
 
@@ -58,10 +58,10 @@ export default defineRule({
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Cassandra: ConsistencyLevel.blockFor'],
   supersededBy: [
-    ...locationNameRules,
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'failure/lost-with-one-node', sharing: 'use' },
-    failedAssertionRule,
+    supersededByFailedAssertion,
   ],
   invalid: `
 #- cluster: 2x3
@@ -118,11 +118,11 @@ workloads:
         ),
       ]
       yield {
-        ...locateUse(uses[0]!),
+        ...locateWorkloadUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
           msg`While [tunnel|any of the tunnels] ${tunnels} is down,`,
-          msg`${describeUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
+          msg`${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
           gateways.length > 0 && msg`The same will happen while [gateway|any of the gateways] ${gateways} is down.`,
           workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not fail over to another route.',
         ),

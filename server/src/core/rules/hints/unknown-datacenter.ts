@@ -7,7 +7,7 @@ import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../shared-supersessions.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'hints/unknown-datacenter',
@@ -21,7 +21,7 @@ export default defineRule({
     'Cassandra does not validate the names in hinted_handoff_disabled_datacenters. A misspelled name has no effect.',
   remedy: 'Use the datacenter name exactly as the nodes have it. Names are case-sensitive.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Cassandra: DatabaseDescriptor.hintedHandoffDisabledDCs'],
-  supersededBy: locationNameRules,
+  supersededBy: supersededByLocationName,
   invalid: `
 #- cluster: 2x1
 #- dc1/db1/cassandra.yaml (patch)

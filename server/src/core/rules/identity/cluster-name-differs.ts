@@ -2,10 +2,10 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { groupByValue } from '../../model/node/value-groups.ts'
+import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { entrypointBypassedRule } from '../shared-supersessions.ts'
+import { supersededByEntrypointBypassed } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'identity/cluster-name-differs',
@@ -33,7 +33,7 @@ export default defineRule({
     'Cassandra: GossipDigestSynVerbHandler (ClusterName mismatch)',
     'Cassandra: SystemKeyspace (Saved cluster name)',
   ],
-  supersededBy: [{ rule: 'deploy/names-collide', sharing: 'node' }, entrypointBypassedRule],
+  supersededBy: [{ rule: 'deploy/names-collide', sharing: 'node' }, supersededByEntrypointBypassed],
   invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
@@ -42,7 +42,7 @@ cluster_name: Prod
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [majority, ...otherGroups] = groupByValue(cluster.nodes, node => node.clusterName)
+    const [majority, ...otherGroups] = groupNodesByValue(cluster.nodes, node => node.clusterName)
     if (!majority) return
     const reference = majority.nodes[0]!
     for (const group of otherGroups)

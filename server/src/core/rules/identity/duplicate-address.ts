@@ -1,7 +1,7 @@
 /** Reports two nodes of a cluster that have the same address. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { findDuplicateEndpoints } from '../../model/cluster/duplicate-endpoints.ts'
+import { findDuplicateNodeAddresses } from '../../model/cluster/duplicate-endpoints.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 
@@ -31,7 +31,7 @@ listen_address: 10.20.1.12
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    for (const { address, span, node, first } of findDuplicateEndpoints(cluster)) {
+    for (const { address, span, node, first } of findDuplicateNodeAddresses(cluster)) {
       const firstAddress = first.addresses.effectiveBroadcast
       yield {
         span: span ?? node.span,

@@ -5,10 +5,10 @@ import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { listWireGuardAddresses } from '../../model/mesh/wireguard-addresses.ts'
-import { findFactSpan, listSpansByFile, type SharedSpan } from '../../model/node/value-groups.ts'
+import { findFactSpan, listSpansByFile, type SpanSharedByNodes } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { entrypointBypassedRule } from '../shared-supersessions.ts'
+import { supersededByEntrypointBypassed } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'identity/loopback-in-cluster',
@@ -16,7 +16,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  supersededBy: [entrypointBypassedRule],
+  supersededBy: [supersededByEntrypointBypassed],
   title: 'loopback address in a multi-node cluster',
   description: joinSentences(
     'Reports a node of a multi-node cluster that announces a loopback address to other nodes or to clients.',
@@ -83,7 +83,7 @@ rpc_address: localhost
   },
 })
 
-function reportLoopbackAddress(cluster: Cluster, { span, nodes }: SharedSpan): Violation {
+function reportLoopbackAddress(cluster: Cluster, { span, nodes }: SpanSharedByNodes): Violation {
   const [node] = nodes
   const broadcast = node!.addresses.effectiveBroadcast
   const address = knownValue(broadcast)
@@ -105,7 +105,7 @@ function reportLoopbackAddress(cluster: Cluster, { span, nodes }: SharedSpan): V
   }
 }
 
-function reportAllOnLoopback(cluster: Cluster, sharedSpans: readonly SharedSpan[]): Violation {
+function reportAllOnLoopback(cluster: Cluster, sharedSpans: readonly SpanSharedByNodes[]): Violation {
   const [first, ...rest] = sharedSpans
   const nodes = sharedSpans.flatMap(shared => shared.nodes)
   return {

@@ -2,7 +2,7 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { groupByValue } from '../../model/node/value-groups.ts'
+import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 
@@ -33,7 +33,7 @@ partitioner: RandomPartitioner
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [majority, ...otherGroups] = groupByValue(cluster.nodes, node => node.partitioner)
+    const [majority, ...otherGroups] = groupNodesByValue(cluster.nodes, node => node.partitioner)
     if (!majority) return
     const reference = majority.nodes[0]!
     for (const group of otherGroups)

@@ -1,6 +1,6 @@
 /** Reports two listeners of one node that use the same port. */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { getClientEncryption, getInternodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -70,7 +70,7 @@ interface Listener {
 function collectListeners(node: Node): Listener[] {
   const listeners: Listener[] = []
   const isBefore40 = isCertainlyBefore(node.version, '4.0')
-  const isSince40 = isCertainlySince(node.version, '4.0')
+  const isSince40 = isVersionCertainlySince(node.version, '4.0')
   const addListener = (
     name: string,
     fact: ReturnType<typeof getNumberSetting>,

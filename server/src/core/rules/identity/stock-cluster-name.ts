@@ -3,7 +3,7 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { entrypointBypassedRule } from '../shared-supersessions.ts'
+import { supersededByEntrypointBypassed } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'identity/stock-cluster-name',
@@ -11,7 +11,7 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'advice',
   versions: 'all',
-  supersededBy: [entrypointBypassedRule],
+  supersededBy: [supersededByEntrypointBypassed],
   title: 'default cluster name "Test Cluster"',
   description: 'Reports a cluster in which two or more nodes use the default cluster_name, "Test Cluster".',
   rationale: joinSentences(

@@ -5,7 +5,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { groupByValue } from '../../model/node/value-groups.ts'
+import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
@@ -44,7 +44,7 @@ storage_port: 7010
   *check(cluster) {
     const encrypted = cluster.nodes.some(node => (knownValue(getInternodeEncryption(node)) ?? 'none') !== 'none')
     for (const name of ['storage_port', ...(encrypted ? ['ssl_storage_port'] : [])]) {
-      const [majority, ...otherGroups] = groupByValue(cluster.nodes, node => getNumberSetting(node, name))
+      const [majority, ...otherGroups] = groupNodesByValue(cluster.nodes, node => getNumberSetting(node, name))
       if (!majority) continue
       for (const group of otherGroups)
         for (const { node, span } of group.nodes)

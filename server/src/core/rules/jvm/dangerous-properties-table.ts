@@ -1,6 +1,6 @@
 /** System properties that disable a safety check of Cassandra, and the values that activate them. */
 
-export interface DangerousProperty {
+export interface DangerousJvmProperty {
   /** The property name without the `cassandra.` prefix. */
   readonly name: string
   /** Matches the values that disable the check. */
@@ -10,7 +10,7 @@ export interface DangerousProperty {
   readonly keepsNodeOffline?: true
 }
 
-export const dangerousProperties: readonly DangerousProperty[] = [
+export const dangerousJvmProperties: readonly DangerousJvmProperty[] = [
   {
     name: 'ignore_dc',
     unsafeValue: /^true$/i,

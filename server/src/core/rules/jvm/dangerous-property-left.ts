@@ -4,7 +4,7 @@ import { code, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { defineRule } from '../rule.ts'
-import { dangerousProperties } from './dangerous-properties-table.ts'
+import { dangerousJvmProperties } from './dangerous-properties-table.ts'
 
 export default defineRule({
   id: 'jvm/dangerous-property-left',
@@ -38,7 +38,7 @@ export default defineRule({
 `,
   *check(node) {
     const { properties } = getJvmFacts(node)
-    for (const { name, unsafeValue, consequence, keepsNodeOffline } of dangerousProperties) {
+    for (const { name, unsafeValue, consequence, keepsNodeOffline } of dangerousJvmProperties) {
       const flag = properties.get(`cassandra.${name}`)
       if (!flag || flag.placeholder || !unsafeValue.test(flag.value)) continue
       yield {

@@ -1,5 +1,5 @@
 /** Combinations of heap sizes and garbage collectors that the startup script or the JVM rejects. */
-import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { type GarbageCollector, type JvmFlag, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Span } from '../../source/span.ts'
@@ -37,7 +37,7 @@ function* checkOptionFileHeap(node: Node, flags: readonly JvmFlag[]): Generator<
       span: xmn.span,
       message: 'The JVM option files set -Xmn without -Xmx. Set the heap size too, or remove -Xmn.',
     }
-  if (xmn && fileFlags.some(isG1) && isCertainlySince(node.version, '4.0'))
+  if (xmn && fileFlags.some(isG1) && isVersionCertainlySince(node.version, '4.0'))
     yield {
       span: xmn.span,
       message: 'A fixed young generation size is not allowed with G1. Remove -Xmn.',

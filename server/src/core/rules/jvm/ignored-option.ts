@@ -1,9 +1,9 @@
 /** Reports lines in JVM option files that have no effect. */
 
-import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
-import { getJvmFacts, isReadByServer, redactJvmFlag } from '../../model/node/jvm-facts.ts'
+import { getJvmFacts, isJvmOptionsFileReadByNode, redactJvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { baseName } from '../../source/source-file.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -43,7 +43,7 @@ Xss1m
   *check(node) {
     for (const file of node.jvmOptions) {
       if (file.audience === 'clients') continue
-      if (!isReadByServer(file, node)) {
+      if (!isJvmOptionsFileReadByNode(file, node)) {
         yield* checkUnreadFile(node, file)
         continue
       }
@@ -93,7 +93,7 @@ function* checkUnreadFile(node: Node, file: Node['jvmOptions'][number]): Generat
   const line = file.lines.find(candidate => candidate.passedToJvm && candidate.unconditional)
   if (!line || node.version.candidates.length === 0) return
   const isLegacyFile = /^jvm\.options/.test(baseName(file.file.path))
-  if (!isLegacyFile || !isCertainlySince(node.version, '4.0')) return
+  if (!isLegacyFile || !isVersionCertainlySince(node.version, '4.0')) return
   yield {
     span: line.span,
     message: joinSentences(
@@ -144,7 +144,7 @@ function parseFlagName(flag: string): string | undefined {
  * them.
  */
 function* checkSettingProperties(node: Node): Generator<Violation> {
-  if (!isCertainlySince(node.version, '4.1')) return
+  if (!isVersionCertainlySince(node.version, '4.1')) return
   const { properties, isComplete } = getJvmFacts(node)
   const allowFlag = properties.get('cassandra.config.allow_system_properties')
   if (allowFlag ? !/^false$/i.test(allowFlag.value) : !isComplete) return

@@ -13,7 +13,7 @@ const replacementFlags: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Describes the options of one file that a Java version has removed, and their replacements. */
-export function describeRemovedOptions(names: readonly string[], java: string): string {
+export function describeRemovedJavaOptions(names: readonly string[], java: string): string {
   const replacements = new Set(
     names.flatMap(name => replacementFlags.find(([pattern]) => pattern.test(name))?.[1] ?? []),
   )
@@ -30,7 +30,7 @@ export function describeJavaOptionError(error: JavaOptionError, java: string): s
     case 'misspelt':
       return `Java has no option ${name}. Did you mean ${error.nearest}?`
     case 'gone':
-      return describeRemovedOptions([name], java)
+      return describeRemovedJavaOptions([name], java)
     case 'too-new':
       return `${name} needs Java ${error.since} or later, but this file is read by ${java}.`
     case 'locked':
@@ -85,7 +85,7 @@ function describeRange({ name, min, max }: Extract<JavaOptionError, { kind: 'out
 }
 
 /** Describes a rejected token that is not the first on its line. The startup script splits lines at spaces. */
-export function describeSplitOption(token: string, line: string): string {
+export function describeSplitJvmOption(token: string, line: string): string {
   return joinSentences(
     `The startup script splits each line at spaces, and ${code(token)} is not a valid Java option.`,
     line.startsWith('-XX:OnOutOfMemoryError=')

@@ -3,7 +3,7 @@
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Span } from '../../source/span.ts'
-import { type JavaOptionError, takesSeparateArgument, validateJavaOption } from '../../validation/java/java-option.ts'
+import { type JavaOptionError, javaOptionTakesArgument, validateJavaOption } from '../../validation/java/java-option.ts'
 import { listJavaVersionsForFlag } from './java-support-table.ts'
 import { getUnlockFlag } from './option-error-messages.ts'
 
@@ -44,7 +44,7 @@ const isOnLine = (line: Span | undefined, { span }: JvmFlag) => line?.file === s
 function* joinOptionValues(flags: readonly JvmFlag[]): Generator<{ readonly flag: JvmFlag; readonly text: string }> {
   let isValue = false
   for (const [i, flag] of flags.entries()) {
-    const next: JvmFlag | undefined = isValue || !takesSeparateArgument(flag.text) ? undefined : flags[i + 1]
+    const next: JvmFlag | undefined = isValue || !javaOptionTakesArgument(flag.text) ? undefined : flags[i + 1]
     if (!isValue) yield { flag, text: next ? `${flag.text} ${next.text}` : flag.text }
     isValue = next !== undefined
   }

@@ -9,15 +9,15 @@ import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Span } from '../../source/span.ts'
 import type { JavaOptionError } from '../../validation/java/java-option.ts'
-import { insertAbove } from '../line-edits.ts'
+import { insertLineAbove } from '../line-edits.ts'
 import { describeNode } from '../node-messages.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { findHeapConflicts } from './heap-conflicts-table.ts'
 import { findJavaSupport } from './java-support-table.ts'
 import {
   describeJavaOptionError,
-  describeRemovedOptions,
-  describeSplitOption,
+  describeRemovedJavaOptions,
+  describeSplitJvmOption,
   getUnlockFlag,
 } from './option-error-messages.ts'
 import { getJavaOptionName } from './option-name-messages.ts'
@@ -113,7 +113,7 @@ function* checkRejectedOptions(node: Node, flags: readonly JvmFlag[]): Generator
     const { flag, error, java } = rejected
     const linePrefix = getLinePrefix(flag)
     if (error.kind !== 'gone' || linePrefix) {
-      const message = linePrefix ? describeSplitOption(flag.text, linePrefix) : describeJavaOptionError(error, java)
+      const message = linePrefix ? describeSplitJvmOption(flag.text, linePrefix) : describeJavaOptionError(error, java)
       yield { ...createViolation(node, flag.span, message), fixes: () => (linePrefix ? [] : createFixes(rejected)) }
       continue
     }
@@ -124,10 +124,10 @@ function* checkRejectedOptions(node: Node, flags: readonly JvmFlag[]): Generator
     const { flag, java } = group[0]!
     const names = group.map(({ error }) => error.name)
     yield {
-      ...createViolation(node, flag.span, describeRemovedOptions(names, java)),
+      ...createViolation(node, flag.span, describeRemovedJavaOptions(names, java)),
       related: group
         .slice(1, 20)
-        .map(option => ({ span: option.flag.span, message: describeRemovedOptions([option.error.name], java) })),
+        .map(option => ({ span: option.flag.span, message: describeRemovedJavaOptions([option.error.name], java) })),
       fixes: () => [createCommentOutFix(group.map(option => option.flag))].filter(fix => fix.edits.length > 0),
     }
   }
@@ -146,7 +146,7 @@ function createFixes({ flag, error }: RejectedJavaOption): readonly Fix[] {
   if (flag.fromScript) return []
   if (error.kind === 'locked') {
     const unlock = getUnlockFlag(error.lock)
-    return [{ title: `Add ${unlock} before this option`, safe: false, edits: [insertAbove(flag.span, unlock)] }]
+    return [{ title: `Add ${unlock} before this option`, safe: false, edits: [insertLineAbove(flag.span, unlock)] }]
   }
   const corrected = suggestOption(flag.text, error)
   return corrected === undefined
@@ -201,7 +201,7 @@ function* checkTrailingComments(node: Node): Generator<Violation> {
             title: 'Move the comment to the line above',
             safe: true,
             edits: [
-              insertAbove(span, text.slice(spaceIndex + 1)),
+              insertLineAbove(span, text.slice(spaceIndex + 1)),
               { span: { ...commentSpan, start: start - 1 }, newText: '' },
             ],
           },

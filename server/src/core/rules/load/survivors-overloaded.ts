@@ -2,7 +2,7 @@
 import { type FailureUnit, noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
-import { projectCluster } from '../../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
 import { computeReadsPerNode } from '../../simulation/estimates/read-growth.ts'
 import { defineRule } from '../rule.ts'
 
@@ -54,7 +54,7 @@ workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond
       const capacity = datacenter.config?.readsPerSecond
       if (capacity === undefined || getMaxReadRate(cluster, datacenter, healthyReads) > capacity) continue
       for (const { unit, name } of listFailureUnits(cluster, datacenter)) {
-        const { topology, network } = projectCluster(cluster)
+        const { topology, network } = getClusterAnalysisInput(cluster)
         const { failure } = resolveFailureUnits(topology, network, [unit])
         const outageReads = computeReadsPerNode(cluster, failure)
         const maxReads = outageReads ? getMaxReadRate(cluster, datacenter, outageReads, failure.hosts) : 0
@@ -82,7 +82,7 @@ function getMaxReadRate(
   reads: Float64Array,
   downNodes: ReadonlySet<number> = new Set(),
 ): number {
-  const { topology } = projectCluster(cluster)
+  const { topology } = getClusterAnalysisInput(cluster)
   const nodes = topology.ownersByDatacenter[topology.datacenters.indexOf(datacenter.name)] ?? []
   return Math.max(0, ...nodes.filter(node => !downNodes.has(node)).map(node => reads[node]!))
 }

@@ -8,10 +8,10 @@ import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
 import type { InterfaceAddress, Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
 import { findUncoveredAddresses, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
-import { insertBelow } from '../line-edits.ts'
+import { insertLinesBelow } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { prefixConflictRules, unmatchedPeerRules } from '../shared-supersessions.ts'
-import { downgradeIfUncertain } from './uncertain-match-messages.ts'
+import { supersededByPrefixConflict, supersededByUnmatchedPeer } from '../shared-supersessions.ts'
+import { downgradeIfPeerUncertain } from './uncertain-match-messages.ts'
 
 export default defineRule({
   id: 'mesh/address-not-allowed',
@@ -36,8 +36,8 @@ export default defineRule({
     'Measured with three nodes: with wrong AllowedIPs, the handshake succeeds and all data is dropped both ways',
   ],
   supersededBy: [
-    ...prefixConflictRules,
-    ...unmatchedPeerRules,
+    ...supersededByPrefixConflict,
+    ...supersededByUnmatchedPeer,
     { rule: 'mesh/duplicate-address', sharing: 'node' },
     { rule: 'mesh/duplicate-address', sharing: 'tunnel' },
   ],
@@ -92,7 +92,7 @@ PersistentKeepalive = 25
     for (const peer of listTunnelPeers(mesh)) {
       if (peer.prefixes.length === 0 || peer.prefixes.some(({ isOverridden }) => isOverridden)) continue
       for (const uncovered of findUncoveredAddresses(peer))
-        yield downgradeIfUncertain(createViolation(peer, uncovered), peer, peer.reverse)
+        yield downgradeIfPeerUncertain(createViolation(peer, uncovered), peer, peer.reverse)
     }
   },
 })
@@ -126,7 +126,7 @@ function createViolation({ iface, section, remote }: MeshPeer, { address, span }
       {
         title: msg`Add ${hostPrefix} to AllowedIPs`,
         safe: false,
-        edits: [insertBelow(setting.lineSpan, `AllowedIPs = ${hostPrefix}`)],
+        edits: [insertLinesBelow(setting.lineSpan, `AllowedIPs = ${hostPrefix}`)],
       },
     ],
   }

@@ -3,7 +3,7 @@
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import {
   formatIpAddress,
-  getPrefixKey,
+  getIpPrefixMapKey,
   type IpAddress,
   isSamePrefix,
   parseIpAddress,
@@ -15,7 +15,7 @@ import { formatInterfaceName, getMeshAddressKeys, isLinkLocal, toHostPrefix } fr
 import { knownValue } from '../../source/fact.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/duplicate-address',
@@ -33,7 +33,7 @@ export default defineRule({
   ),
   remedy: 'Give each host a unique Address.',
   sources: ['Measured with three nodes: if two nodes have the same Address, packets from the second are dropped'],
-  supersededBy: unmatchedPeerRules,
+  supersededBy: supersededByUnmatchedPeer,
   invalid: `
 #- db1/wg0.conf
 [Interface]
@@ -85,7 +85,7 @@ PersistentKeepalive = 25
     for (const iface of mesh.interfaces)
       for (const assigned of iface.addresses) {
         if (isLinkLocal(assigned.address) || !assigned.entry) continue
-        const key = getPrefixKey(toHostPrefix(assigned.address))
+        const key = getIpPrefixMapKey(toHostPrefix(assigned.address))
         const first = owners.get(key)
         if (!first) owners.set(key, { iface, assigned })
         else if (first.iface.host !== iface.host && !haveSameKey(first.iface, iface))
@@ -141,7 +141,8 @@ function findIntendedAddress(mesh: Mesh, { iface, assigned }: AddressOwner): IpA
     .flatMap(fact => (fact && parseIpAddress(knownValue(fact) ?? '')) ?? [])
     .find(
       address =>
-        prefixContains(assigned.network, address) && !getMeshAddressKeys(mesh).has(getPrefixKey(toHostPrefix(address))),
+        prefixContains(assigned.network, address) &&
+        !getMeshAddressKeys(mesh).has(getIpPrefixMapKey(toHostPrefix(address))),
     )
 }
 

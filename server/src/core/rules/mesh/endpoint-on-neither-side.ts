@@ -6,10 +6,10 @@ import { interfaceTunnelEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
 import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
-import { addWithKeepalive, needsKeepalive } from '../peer-edits.ts'
+import { addPeerLinesWithKeepalive, needsKeepalive } from '../peer-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
-import { downgradeIfUncertain } from './uncertain-match-messages.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
+import { downgradeIfPeerUncertain } from './uncertain-match-messages.ts'
 
 export default defineRule({
   id: 'mesh/endpoint-on-neither-side',
@@ -34,7 +34,7 @@ export default defineRule({
     'Linux: drivers/net/wireguard/device.c, EDESTADDRREQ',
     'Measured with two nodes: with no Endpoint on either side, no packet is sent',
   ],
-  supersededBy: unmatchedPeerRules,
+  supersededBy: supersededByUnmatchedPeer,
   invalid: `
 #- db1/wg0.conf
 [Interface]
@@ -119,7 +119,7 @@ PersistentKeepalive = 25
         entities: [interfaceTunnelEntity(a.iface, b.iface)],
         fixes: () => [...createEndpointFixes(mesh, a), ...createEndpointFixes(mesh, b)].slice(0, 1),
       }
-      yield downgradeIfUncertain(violation, a, b)
+      yield downgradeIfPeerUncertain(violation, a, b)
     }
   },
 })
@@ -151,7 +151,7 @@ function createEndpointFixes(mesh: Mesh, meshPeer: MeshPeer): readonly Fix[] {
   const endpoint = chooseEndpoint(mesh, iface, remote!)
   if (endpoint === undefined) return []
   const line = `Endpoint = ${endpoint}`
-  const edits = addWithKeepalive(meshPeer, [line])
+  const edits = addPeerLinesWithKeepalive(meshPeer, [line])
   const title = msg`Add ${line}${needsKeepalive(meshPeer) && ' and a keepalive'} on ${formatInterfaceName(iface)}`
   return [{ title, safe: false, edits }]
 }

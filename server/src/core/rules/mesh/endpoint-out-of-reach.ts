@@ -5,11 +5,11 @@ import { formatIpAddress } from '../../ip/ip-network.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
-import { findPublicAlternative, isContainerBridge } from '../../model/mesh/private-endpoints.ts'
+import { findPeerWithPublicEndpoint, isContainerBridge } from '../../model/mesh/private-endpoints.ts'
 import { getSpanText } from '../../source/span.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/endpoint-out-of-reach',
@@ -29,7 +29,7 @@ export default defineRule({
   ),
   remedy: 'Set Endpoint to the public address of the peer.',
   sources: ['RFC 1918, section 3', 'Measured with two nodes: Endpoint on one side only'],
-  supersededBy: unmatchedPeerRules,
+  supersededBy: supersededByUnmatchedPeer,
   invalid: `
 #- cluster: 2x2
 #- mesh: 4
@@ -66,7 +66,7 @@ PersistentKeepalive = 25
   *check(mesh) {
     for (const iface of mesh.interfaces)
       for (const peer of iface.peers) {
-        const alternative = findPublicAlternative(mesh, peer)
+        const alternative = findPeerWithPublicEndpoint(mesh, peer)
         if (!alternative) continue
         const [remoteIface, endpoint] = [peer.remote!, peer.endpoint!]
         const [local, remote, otherHost] = [

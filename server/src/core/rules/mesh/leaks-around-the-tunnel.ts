@@ -6,7 +6,7 @@ import { hostEntity } from '../../model/entity.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { findLongestRouteLength, findPeerForAddress, mayHaveCustomRouting } from '../../model/mesh/mesh-routes.ts'
 import { knownValue } from '../../source/fact.ts'
-import { insertBelow } from '../line-edits.ts'
+import { insertLinesBelow } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -114,7 +114,7 @@ PersistentKeepalive = 25
             title: 'Add PostUp hooks that route the addresses',
             safe: false,
             edits: [
-              insertBelow(
+              insertLinesBelow(
                 setting.lineSpan,
                 ...leaking.map(
                   ({ address }) =>

@@ -4,17 +4,17 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { prefixContains } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
-import { isSharedNetwork } from '../../model/mesh/mesh-interfaces.ts'
+import { isShareableSubnet } from '../../model/mesh/mesh-interfaces.ts'
 import {
   areAllPeerKeysKnown,
-  coversAddress,
   formatInterfaceName,
   hasUnknownAllowedIps,
+  ownsOrRoutesAddress,
 } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { addBothPeers } from '../peer-edits.ts'
 import { defineRule } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/missing-pair',
@@ -37,7 +37,7 @@ export default defineRule({
     'Measured with three nodes: a peer that is not listed',
     'Cassandra: OutboundConnections, one set of connections to every peer',
   ],
-  supersededBy: [...unmatchedPeerRules, { rule: 'reach/missing-path', sharing: 'tunnel' }],
+  supersededBy: [...supersededByUnmatchedPeer, { rule: 'reach/missing-path', sharing: 'tunnel' }],
   // In this example the mesh has its own addresses, which Cassandra does not use.
   invalid: `
 #- cluster: 1x3
@@ -189,12 +189,12 @@ function isTunnelMissing(
   if (clusterName === undefined || clusterName !== otherClusterName) return false
   const shareNetwork = a.addresses.some(
     local =>
-      isSharedNetwork(local.network) &&
-      b.addresses.some(remote => isSharedNetwork(remote.network) && prefixContains(local.network, remote.address)),
+      isShareableSubnet(local.network) &&
+      b.addresses.some(remote => isShareableSubnet(remote.network) && prefixContains(local.network, remote.address)),
   )
   return (
     shareNetwork &&
-    !b.addresses.some(({ address }) => coversAddress(a.node ? a.host.interfaces : [a], address)) &&
-    !a.addresses.some(({ address }) => coversAddress(b.host.interfaces, address))
+    !b.addresses.some(({ address }) => ownsOrRoutesAddress(a.node ? a.host.interfaces : [a], address)) &&
+    !a.addresses.some(({ address }) => ownsOrRoutesAddress(b.host.interfaces, address))
   )
 }

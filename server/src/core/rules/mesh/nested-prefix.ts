@@ -2,11 +2,11 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, getAddressWidth, type IpPrefix, PrefixTable, prefixContains } from '../../ip/ip-network.ts'
-import { peerEntity, prefixEntity } from '../../model/entity.ts'
+import { ipPrefixEntity, peerEntity } from '../../model/entity.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName, isSameAddress } from '../../model/mesh/mesh-queries.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { prefixConflictRules } from '../shared-supersessions.ts'
+import { supersededByPrefixConflict } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/nested-prefix',
@@ -30,7 +30,7 @@ export default defineRule({
     'Linux: drivers/net/wireguard/allowedips.c',
     'Measured with three nodes: /24 on one peer and /32 on another',
   ],
-  supersededBy: prefixConflictRules,
+  supersededBy: supersededByPrefixConflict,
   invalid: `
 #- mesh: 3
 #- db1/wg0.conf
@@ -97,7 +97,7 @@ function createViolation({ peer, allowed }: PeerRoute, wider: PeerRoute): Violat
       'No change is needed if this is intended.',
     ),
     related: [{ span: wider.allowed.entry.span, message: 'the wider prefix' }],
-    entities: [prefixEntity(peer.iface.file, inner)],
+    entities: [ipPrefixEntity(peer.iface.file, inner)],
     relatedEntities: [peerEntity(peer.iface.file, peer.section)],
   }
 }

@@ -6,7 +6,7 @@ import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { areAllPeerKeysKnown, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { addReversePeer } from '../peer-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { downgradeIfUncertain } from './uncertain-match-messages.ts'
+import { downgradeIfPeerUncertain } from './uncertain-match-messages.ts'
 
 export default defineRule({
   id: 'mesh/one-sided-peer',
@@ -91,7 +91,7 @@ PersistentKeepalive = 25
       if (hasDuplicateKey(mesh, iface)) continue
       for (const peer of iface.peers) {
         if (!peer.remote || intendedRemotes.get(peer.remote)?.has(iface) || !isOneSided(mesh, peer)) continue
-        yield downgradeIfUncertain(
+        yield downgradeIfPeerUncertain(
           createViolation(mesh, peer, peer.remote),
           areBothKeysKnown(peer) ? undefined : { ...peer, matchedBy: 'likely' },
         )

@@ -9,9 +9,9 @@ import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshPeer, MeshTunnel } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
-import { insertBelow, replaceSpan } from '../line-edits.ts'
+import { insertLinesBelow, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/passive-side-cut-off',
@@ -30,7 +30,7 @@ export default defineRule({
   sources: [
     'Measured with two nodes: with one Endpoint, 0 of 3 packets arrive; with a keepalive, a restart costs 0.0 s',
   ],
-  supersededBy: unmatchedPeerRules,
+  supersededBy: supersededByUnmatchedPeer,
   invalid: `
 #- cluster: 1x2
 #- dc1/db1/wg0.conf
@@ -131,6 +131,8 @@ function hasNoKeepalive({ section }: MeshPeer): boolean {
 
 function createKeepaliveFix({ section, endpoint }: MeshPeer): Fix {
   const setting = section.settings.findLast(({ key }) => key === 'PersistentKeepalive')
-  const edit = setting ? replaceSpan(setting.valueSpan, '25') : insertBelow(endpoint!.span, 'PersistentKeepalive = 25')
+  const edit = setting
+    ? replaceSpan(setting.valueSpan, '25')
+    : insertLinesBelow(endpoint!.span, 'PersistentKeepalive = 25')
   return { title: 'Set PersistentKeepalive to 25', safe: false, edits: [edit] }
 }

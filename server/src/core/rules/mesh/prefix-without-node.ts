@@ -1,8 +1,14 @@
 /** Reports an AllowedIPs prefix that contains no node of the mesh and so opens the mesh to other machines. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatIpPrefix, getAddressWidth, getPrefixKey, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
-import { hostEntity, prefixEntity } from '../../model/entity.ts'
+import {
+  formatIpPrefix,
+  getAddressWidth,
+  getIpPrefixMapKey,
+  parseIpAddress,
+  prefixContains,
+} from '../../ip/ip-network.ts'
+import { hostEntity, ipPrefixEntity } from '../../model/entity.ts'
 import { findUncoveredAddresses, formatInterfaceName, getMeshAddressKeys } from '../../model/mesh/mesh-queries.ts'
 import { defineRule } from '../rule.ts'
 
@@ -77,7 +83,7 @@ PersistentKeepalive = 25
         // A [Peer] section with the wrong address is reported by mesh/address-not-allowed.
         if (findUncoveredAddresses(peer).length > 0) continue
         for (const { prefix, entry } of peer.prefixes) {
-          if (prefix.length === getAddressWidth(prefix.family) && addressKeys.has(getPrefixKey(prefix))) continue
+          if (prefix.length === getAddressWidth(prefix.family) && addressKeys.has(getIpPrefixMapKey(prefix))) continue
           if (addresses.some(address => prefixContains(prefix, address))) continue
           yield {
             span: entry.span,
@@ -86,7 +92,7 @@ PersistentKeepalive = 25
               msg`and lets other machines reach node ${formatInterfaceName(iface)}.`,
               'Remove the prefix from AllowedIPs if it is not needed.',
             ),
-            entities: [prefixEntity(iface.file, formatIpPrefix(prefix))],
+            entities: [ipPrefixEntity(iface.file, formatIpPrefix(prefix))],
             relatedEntities: [hostEntity(iface)],
           }
         }

@@ -7,8 +7,8 @@ import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { doPresharedKeysMatch } from '../../model/mesh/wireguard-keys.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
-import { downgradeIfUncertain } from './uncertain-match-messages.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
+import { downgradeIfPeerUncertain } from './uncertain-match-messages.ts'
 
 export default defineRule({
   id: 'mesh/preshared-key-mismatch',
@@ -28,7 +28,7 @@ export default defineRule({
   sources: [
     'Measured with two nodes: a preshared key on one side, "Received invalid response message" only in the debug log',
   ],
-  supersededBy: unmatchedPeerRules,
+  supersededBy: supersededByUnmatchedPeer,
   invalid: `
 #- mesh: 2
 #- db1/wg0.conf
@@ -83,7 +83,7 @@ PersistentKeepalive = 25
       if (mayBeSetElsewhere(a) || mayBeSetElsewhere(b) || doPresharedKeysMatch(a.section, b.section) !== false) continue
       const [offender, other] = findPresharedKeySpan(b) ? [b, a] : [a, b]
       const [localName, remoteName] = [formatInterfaceName(offender.iface), formatInterfaceName(other.iface)]
-      yield downgradeIfUncertain(
+      yield downgradeIfPeerUncertain(
         {
           span: findPresharedKeySpan(offender) ?? offender.section.header,
           message: joinSentences(

@@ -7,7 +7,7 @@ import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/shared-endpoint',
@@ -25,7 +25,7 @@ export default defineRule({
   ),
   remedy: 'Forward a separate port to each host, and use that port in the Endpoint for the host.',
   sources: ['wireguard-go: device/receive.go (a handshake for another key is dropped)', 'udp(7): bind, EADDRINUSE'],
-  supersededBy: unmatchedPeerRules,
+  supersededBy: supersededByUnmatchedPeer,
   invalid: `
 #- mesh: 3
 #- db1/wg0.conf

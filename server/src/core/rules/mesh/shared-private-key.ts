@@ -7,7 +7,7 @@ import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/shared-private-key',
@@ -23,7 +23,7 @@ export default defineRule({
   ),
   remedy: 'Generate a new key for one of the two hosts, and update its PublicKey on all of its peers.',
   sources: ['Measured with three nodes: a cloned private key, 0 of 6 packets reach the real node'],
-  supersededBy: unmatchedPeerRules,
+  supersededBy: supersededByUnmatchedPeer,
   invalid: `
 #- db1/wg0.conf
 [Interface]

@@ -5,9 +5,9 @@ import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
-import { insertBelow, replaceSpan } from '../line-edits.ts'
+import { insertLinesBelow, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/slow-keepalive',
@@ -33,7 +33,7 @@ export default defineRule({
     'Measured with two nodes behind NAT: keepalive 60 loses 3 of 3 packets, keepalive 25 none',
     'Measured with two nodes: a restart costs 16.1 s without keepalive, 0.0 s with it',
   ],
-  supersededBy: [...unmatchedPeerRules, { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' }],
+  supersededBy: [...supersededByUnmatchedPeer, { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' }],
   invalid: `
 #- db1/wg0.conf
 [Interface]
@@ -145,7 +145,7 @@ function reportMissingKeepalives(iface: MeshInterface, silentPeers: readonly Mes
         const setting = findKeepaliveSetting(peer)
         return setting
           ? replaceSpan(setting.valueSpan, '25')
-          : insertBelow(peer.endpoint!.span, 'PersistentKeepalive = 25')
+          : insertLinesBelow(peer.endpoint!.span, 'PersistentKeepalive = 25')
       })
       return [{ title: 'Set PersistentKeepalive to 25', safe: false, edits }]
     },

@@ -1,10 +1,10 @@
 /** Reports two WireGuard interfaces of one host that need the same route. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatIpPrefix, getPrefixKey, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
-import { hostEntity, prefixEntity } from '../../model/entity.ts'
+import { formatIpPrefix, getIpPrefixMapKey, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
+import { hostEntity, ipPrefixEntity } from '../../model/entity.ts'
 import type { MeshHost, MeshInterface } from '../../model/mesh/mesh.ts'
-import { isSharedNetwork } from '../../model/mesh/mesh-interfaces.ts'
+import { isShareableSubnet } from '../../model/mesh/mesh-interfaces.ts'
 import { routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
@@ -107,7 +107,7 @@ function* checkHost(host: MeshHost): Generator<Violation> {
   const routes = new Map<string | number, Route>()
   for (const iface of host.interfaces)
     for (const route of listRoutes(iface)) {
-      const key = getPrefixKey(route.prefix)
+      const key = getIpPrefixMapKey(route.prefix)
       const existing = routes.get(key)
       if (!existing) routes.set(key, route)
       if (!existing || existing.iface === iface || areAlternatives(existing.iface, iface)) continue
@@ -125,7 +125,7 @@ function* checkHost(host: MeshHost): Generator<Violation> {
           'Give each interface its own networks.',
         ),
         related: [{ span: other.span, message: msg`the same route on interface ${other.iface.interfaceName}` }],
-        entities: [prefixEntity(offender.iface.file, prefix)],
+        entities: [ipPrefixEntity(offender.iface.file, prefix)],
         relatedEntities: [hostEntity(offender.iface)],
       }
     }
@@ -133,12 +133,12 @@ function* checkHost(host: MeshHost): Generator<Violation> {
 
 function* listRoutes(iface: MeshInterface): Generator<Route> {
   if (knownValue(iface.file.interface.table) === 'off' || !routesAllowedIps(iface)) return
-  const networks = iface.addresses.filter(({ network, entry }) => entry && isSharedNetwork(network))
+  const networks = iface.addresses.filter(({ network, entry }) => entry && isShareableSubnet(network))
   for (const { network, span } of networks) yield { iface, prefix: network, span, isExplicit: false }
   const seen = new Set<string | number>()
   for (const peer of iface.peers)
     for (const { prefix, entry } of peer.prefixes) {
-      const key = getPrefixKey(prefix)
+      const key = getIpPrefixMapKey(prefix)
       // A default route goes into a separate routing table.
       if (prefix.length === 0 || seen.has(key) || networks.some(({ network }) => prefixContains(network, prefix)))
         continue

@@ -6,14 +6,14 @@
 
 import { joinSentences } from '../../format/message-template.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { areMatchedByKey } from '../../model/mesh/mesh-queries.ts'
+import { arePeersMatchedByKey } from '../../model/mesh/mesh-queries.ts'
 import type { Violation } from '../rule.ts'
 
 /**
  * Returns the violation unchanged if all peers were matched by key, and as advice if any was matched only by address.
  */
-export function downgradeIfUncertain(violation: Violation, ...peers: readonly (MeshPeer | undefined)[]): Violation {
-  if (areMatchedByKey(...peers)) return violation
+export function downgradeIfPeerUncertain(violation: Violation, ...peers: readonly (MeshPeer | undefined)[]): Violation {
+  if (arePeersMatchedByKey(...peers)) return violation
   return {
     ...violation,
     effect: 'breaks-later',

@@ -9,7 +9,7 @@ import {
   prefixContains,
   prefixesOverlap,
 } from '../../ip/ip-network.ts'
-import { prefixEntity } from '../../model/entity.ts'
+import { ipPrefixEntity } from '../../model/entity.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
 import { deleteLines, replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
@@ -87,7 +87,7 @@ PersistentKeepalive = 25
               msg`AllowedIPs of this peer lists ${count} prefixes that together equal ${formatIpPrefix(summary)}.`,
               'Replace them with that one prefix.',
             ),
-            entities: [prefixEntity(iface.file, formatIpPrefix(summary))],
+            entities: [ipPrefixEntity(iface.file, formatIpPrefix(summary))],
             fixes: () => {
               const rest = prefixes.filter(prefix => !prefixContains(summary, prefix)).map(formatIpPrefix)
               return [

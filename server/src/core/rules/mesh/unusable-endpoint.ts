@@ -12,11 +12,11 @@ import {
 } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { isSharedNetwork } from '../../model/mesh/mesh-interfaces.ts'
+import { isShareableSubnet } from '../../model/mesh/mesh-interfaces.ts'
 import { formatInterfaceName, isSameAddress } from '../../model/mesh/mesh-queries.ts'
 import { findPeerForAddress, routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
 import { defineRule } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/unusable-endpoint',
@@ -39,7 +39,7 @@ export default defineRule({
     'Measured with wireguard-tools 1.0.20210914: 0.0.0.0, 127.0.0.1, 224.0.0.1 and own addresses as endpoints',
     'Measured with wireguard-tools 1.0.20210914: an endpoint inside AllowedIPs',
   ],
-  supersededBy: unmatchedPeerRules,
+  supersededBy: supersededByUnmatchedPeer,
   invalid: `
 #- mesh: 2
 #- db1/wg0.conf
@@ -105,7 +105,7 @@ function isLocalAddress({ iface, remote }: MeshPeer, address: IpAddress): boolea
 }
 
 function describeRoutingLoop({ iface }: MeshPeer, address: IpAddress): string | undefined {
-  const assigned = iface.addresses.find(({ network }) => isSharedNetwork(network) && prefixContains(network, address))
+  const assigned = iface.addresses.find(({ network }) => isShareableSubnet(network) && prefixContains(network, address))
   const routedPeer = routesAllowedIps(iface) ? findPeerForAddress(iface, address) : undefined
   const allowed = routedPeer?.prefixes.find(({ prefix }) => prefix.length > 1 && prefixContains(prefix, address))
   const tunnelPrefix = assigned?.network ?? allowed?.prefix

@@ -7,7 +7,7 @@ import { findEndpointHost, formatInterfaceName, indexPeersByEndpointHost } from 
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { unmatchedPeerRules } from '../shared-supersessions.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'mesh/wrong-endpoint-port',
@@ -31,7 +31,7 @@ export default defineRule({
     'Measured with two nodes: with a wrong port on one side, the tunnel comes up when the other side connects',
     'wg(8): ListenPort, chosen randomly if not given',
   ],
-  supersededBy: [...unmatchedPeerRules, { rule: 'mesh/endpoint-out-of-reach', sharing: 'tunnel' }],
+  supersededBy: [...supersededByUnmatchedPeer, { rule: 'mesh/endpoint-out-of-reach', sharing: 'tunnel' }],
   invalid: `
 #- mesh: 4
 #- db1/wg0.conf

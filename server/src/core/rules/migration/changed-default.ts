@@ -1,6 +1,6 @@
 /** Reports a setting that cassandra.yaml does not set and whose default changes with the planned upgrade. */
 
-import { isBefore, listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { isSeriesBefore, listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findSettingNameInSeries, getLatestSettingName } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { formatDuration } from '../../format/duration.ts'
@@ -147,5 +147,5 @@ function toYamlValue(series: VersionSeries, name: string, value: SettingValue): 
   if (typeof value !== 'number') return undefined
   if (/_mb_per_sec$/.test(name)) return String(value / 1048576)
   if (name === 'compaction_throughput') return `${value / 1048576}MiB/s`
-  return isBefore(series, '4.1') ? String(value) : undefined
+  return isSeriesBefore(series, '4.1') ? String(value) : undefined
 }

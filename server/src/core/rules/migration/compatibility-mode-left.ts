@@ -1,7 +1,7 @@
 /** Reports a cluster that runs Cassandra 5.0 on all nodes but is still in storage compatibility mode for 4.x. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { isBetween, listSeriesBetween } from '../../catalog/cassandra-version.ts'
+import { isSeriesBetween, listSeriesBetween } from '../../catalog/cassandra-version.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -55,7 +55,7 @@ storage_compatibility_mode: NONE
     const spans: Span[] = []
     for (const node of nodes) {
       const mode = getCompatibilityMode(node)
-      const isVersion5 = node.version.stated && isBetween(node.version.series, '5.0', '6.0')
+      const isVersion5 = node.version.stated && isSeriesBetween(node.version.series, '5.0', '6.0')
       if (!isVersion5 || mode.kind !== 'known' || mode.value !== 'CASSANDRA_4') return
       // If an image generates the file, the user cannot edit it in this workspace.
       if (!node.yaml || isRendered(node.yaml.file)) return

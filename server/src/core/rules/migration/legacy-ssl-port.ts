@@ -4,7 +4,7 @@
  * Since Cassandra 4.0, one port accepts both plain and TLS connections, but 3.x nodes still connect to the separate TLS
  * port.
  */
-import { isBefore, isBetween } from '../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isSeriesBetween } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
@@ -71,10 +71,10 @@ upgradeTo: "4.1"
 `,
   *check(cluster) {
     const target = cluster.config.upgradeTo?.series
-    if (target === undefined || !isBetween(target, '4.0', '5.0')) return
+    if (target === undefined || !isSeriesBetween(target, '4.0', '5.0')) return
     const affectedNodes = cluster.nodes.filter(node => {
       const mode = knownValue(getInternodeEncryption(node))
-      const isBefore40 = node.version.stated && isBefore(node.version.series, '4.0')
+      const isBefore40 = node.version.stated && isSeriesBefore(node.version.series, '4.0')
       const legacyPortEnabled = getBooleanSetting(
         node,
         'server_encryption_options.legacy_ssl_storage_port_enabled',
@@ -85,7 +85,9 @@ upgradeTo: "4.1"
     const [first] = affectedNodes
     if (!first) return
     const encryption = getInternodeEncryption(first)
-    const legacyPortKey = isBefore(target, '4.1') ? 'enable_legacy_ssl_storage_port' : 'legacy_ssl_storage_port_enabled'
+    const legacyPortKey = isSeriesBefore(target, '4.1')
+      ? 'enable_legacy_ssl_storage_port'
+      : 'legacy_ssl_storage_port_enabled'
     yield {
       span: (encryption.kind === 'known' && encryption.span) || first.span,
       message: joinSentences(

@@ -1,5 +1,5 @@
 /** Reports a cluster whose nodes are configured with different Cassandra versions. */
-import { isBefore, isSince } from '../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isSince } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
@@ -63,7 +63,7 @@ storage_compatibility_mode: NONE
     const minority = sortedSeries.at(-1)!
     const otherNodes = sortedSeries.filter(series => series !== minority).flatMap(series => nodesBySeries.get(series)!)
     const nodes = nodesBySeries.get(minority)!
-    const hasPre50Nodes = sortedSeries.some(series => isBefore(series, '5.0'))
+    const hasPre50Nodes = sortedSeries.some(series => isSeriesBefore(series, '5.0'))
     const incompatible = versionedNodes.find(
       node =>
         isSince(node.version.series, '5.0') &&

@@ -1,6 +1,6 @@
 /** Reports settings, schemas and Java options that the target version of a planned upgrade will reject. */
-import { isBefore } from '../../catalog/cassandra-version.ts'
-import { findConfigProperty, getLatestSettingName, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { findConfigClassProperty, getLatestSettingName, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -9,7 +9,7 @@ import { getSetting } from '../../model/node/setting.ts'
 import { validateNodeSettings, validateSettingsForSeries } from '../../model/node/settings-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import type { LoadErrorKind } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import type { SettingLoadErrorKind } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { getDefaultSetting } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
@@ -119,7 +119,7 @@ CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANG
       yield* checkJavaOptionsForUpgrade(target, node)
     }
     for (const keyspace of cluster.keyspaces)
-      if (isBefore(keyspace.version.series, target)) yield* checkSchemaForUpgrade(target, keyspace)
+      if (isSeriesBefore(keyspace.version.series, target)) yield* checkSchemaForUpgrade(target, keyspace)
   },
 })
 
@@ -135,7 +135,7 @@ function describeRemovalTime(node: Node, name: string): string {
     : 'Remove the line as part of the upgrade.'
 }
 
-const loadErrorReasons: { readonly [K in LoadErrorKind]?: string } = {
+const loadErrorReasons: { readonly [K in SettingLoadErrorKind]?: string } = {
   'unknown-key': 'that version has no such setting',
   'null-value': 'the value is missing',
   'wrong-unit': 'the value needs a valid unit',
@@ -152,11 +152,11 @@ function describeErrorReason(error: StartupError): string {
 function* checkRenamedSettings(node: Node, target: VersionSeries): Iterable<Violation> {
   const { series } = node.version
   for (const entry of node.yaml?.root?.entries ?? []) {
-    const property = findConfigProperty(target, rootConfigClass, entry.key.text)
+    const property = findConfigClassProperty(target, rootConfigClass, entry.key.text)
     const isRenamed = property?.renamed !== undefined && property.name !== entry.key.text
-    if (!isRenamed || findConfigProperty(series, rootConfigClass, entry.key.text)?.renamed) continue
+    if (!isRenamed || findConfigClassProperty(series, rootConfigClass, entry.key.text)?.renamed) continue
     const createEdits = () =>
-      (findConfigProperty(series, rootConfigClass, property.name)
+      (findConfigClassProperty(series, rootConfigClass, property.name)
         ? buildLegacyRenameEdits(entry, property)
         : undefined) ?? []
     yield {

@@ -1,12 +1,12 @@
 /** Checks for schemas and Java options that the current Cassandra version accepts and the upgrade target rejects. */
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
-import { isBefore, isSince } from '../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isSince } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { fileEntity, settingEntity, tableEntity } from '../../model/entity.ts'
 import { findKeyspaceErrors } from '../../model/keyspace/keyspace-validation.ts'
-import { getJvmFacts, isReadByServer } from '../../model/node/jvm-facts.ts'
+import { getJvmFacts, isJvmOptionsFileReadByNode } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { baseName } from '../../source/source-file.ts'
 import { validateTableStatement } from '../../validation/cql/validate-table.ts'
@@ -15,7 +15,7 @@ import { describeJavaOptionError } from '../jvm/option-error-messages.ts'
 import { getJavaOptionName } from '../jvm/option-name-messages.ts'
 import { findRejectedJavaOptions } from '../jvm/rejected-options-table.ts'
 import { describeTableError } from '../repair/table-error-messages.ts'
-import { describeKeyspaceError, errorKindsReportedElsewhere } from '../replication/keyspace-error-messages.ts'
+import { describeKeyspaceError, keyspaceErrorsReportedElsewhere } from '../replication/keyspace-error-messages.ts'
 import type { Violation } from '../rule.ts'
 
 const toExplicitVersion = (series: VersionSeries): CassandraVersion => ({ stated: true, series, candidates: [series] })
@@ -26,10 +26,10 @@ export function* checkSchemaForUpgrade(target: VersionSeries, keyspace: Keyspace
   for (const run of keyspace.statements) {
     const existingOffsets = new Set(findKeyspaceErrors(keyspace, run).map(({ span }) => span.start))
     for (const error of findKeyspaceErrors(upgraded, run))
-      if (!existingOffsets.has(error.span.start) && !errorKindsReportedElsewhere.has(error.kind))
+      if (!existingOffsets.has(error.span.start) && !keyspaceErrorsReportedElsewhere.has(error.kind))
         yield { span: error.span, message: describeKeyspaceError(error, upgraded, run.statement), entities: [keyspace] }
   }
-  if (isBefore(keyspace.version.series, '5.0') && isSince(target, '5.0')) yield* checkFunctionLanguages(keyspace)
+  if (isSeriesBefore(keyspace.version.series, '5.0') && isSince(target, '5.0')) yield* checkFunctionLanguages(keyspace)
 }
 
 function* checkTablesForUpgrade(target: VersionSeries, keyspace: Keyspace): Iterable<Violation> {
@@ -85,7 +85,7 @@ export function* checkJavaOptionsForUpgrade(target: VersionSeries, node: Node): 
   const upgraded = toUpgradedNode(node, target)
   for (const file of node.jvmOptions) {
     const firstLine = file.lines.find(({ passedToJvm }) => passedToJvm)
-    if (!firstLine || !isReadByServer(file, node) || isReadByServer(file, upgraded)) continue
+    if (!firstLine || !isJvmOptionsFileReadByNode(file, node) || isJvmOptionsFileReadByNode(file, upgraded)) continue
     const name = baseName(file.file.path)
     yield {
       span: firstLine.span,

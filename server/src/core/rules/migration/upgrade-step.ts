@@ -1,7 +1,7 @@
 /**
  * Reports the steps that a planned upgrade needs in addition to file changes, in the order in which to perform them.
  */
-import { isBefore, isSince } from '../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isSince } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -45,7 +45,7 @@ cluster_name: prod
   *check(cluster) {
     const target = cluster.config.upgradeTo?.series
     const first = cluster.nodes.find(({ version }) => version.stated)
-    if (target === undefined || !first || !isBefore(first.version.series, target)) return
+    if (target === undefined || !first || !isSeriesBefore(first.version.series, target)) return
     // An upgrade within 4.x needs only file changes.
     if (first.version.series[0] === target[0]) return
     const message = joinSentences(
@@ -83,7 +83,7 @@ function describeJavaStep({ version, config }: Node, target: VersionSeries): str
  */
 function describeCompatibilityStep(node: Node, target: VersionSeries): string | undefined {
   if (!isSince(target, '6.0')) return undefined
-  const mode = isBefore(node.version.series, '5.0') ? 'CASSANDRA_4' : 'CASSANDRA_5'
+  const mode = isSeriesBefore(node.version.series, '5.0') ? 'CASSANDRA_4' : 'CASSANDRA_5'
   return joinSentences(
     `Set \`storage_compatibility_mode: ${mode}\` on each node when you upgrade it,`,
     'or the old version will not be able to read its files.',
@@ -95,7 +95,7 @@ function describeCompatibilityStep(node: Node, target: VersionSeries): string | 
  * and is unavailable while that node is down.
  */
 function describeMetadataStep({ datacenters }: Cluster, { version }: Node, target: VersionSeries): string | undefined {
-  if (!isBefore(version.series, '6.0') || !isSince(target, '6.0')) return undefined
+  if (!isSeriesBefore(version.series, '6.0') || !isSince(target, '6.0')) return undefined
   const factors = datacenters.map(({ name, nodes }) => `${name}:${Math.min(3, nodes.length)}`)
   const factorArguments = factors.length > 0 && factors.length < 6 ? ` ${factors.join(' ')}` : ''
   return joinSentences(

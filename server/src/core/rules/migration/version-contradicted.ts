@@ -5,7 +5,7 @@ import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { validateNodeSettings } from '../../model/node/settings-validation.ts'
-import { findLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
+import { findSettingLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -50,7 +50,7 @@ seed_provider:
   *check(node) {
     const { version, yaml } = node
     if (!version.stated || !yaml?.root || !validateNodeSettings(node)) return
-    if (findLoadErrors(yaml, version.series).length === 0) return
+    if (findSettingLoadErrors(yaml, version.series).length === 0) return
     const keys = yaml.root.entries.filter(entry => !entry.key.placeholder).map(entry => entry.key.text)
     const rejected = keys.filter(key => !acceptsSetting(version.series, key))
     if (rejected.length < 3) return

@@ -1,5 +1,5 @@
 /** Reports a TCP MSS clamp that leaves no room for WireGuard's padding. */
-import { computeSafeSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
+import { computeSafeTcpSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
@@ -97,7 +97,7 @@ function* checkClamps(
 ): Generator<Violation> {
   for (const { command, setting } of iface.file.interface.hooks)
     for (const { program, size, offset } of findMssClamps(command)) {
-      const maxMss = computeSafeSegmentSize(underlayMtu, outerFamily, program === 'ip6tables' ? 6 : 4)
+      const maxMss = computeSafeTcpSegmentSize(underlayMtu, outerFamily, program === 'ip6tables' ? 6 : 4)
       if (Number(size) <= maxMss) continue
       const start = setting.valueSpan.start + offset
       const span = createSpan(setting.valueSpan.file, start, start + size.length)

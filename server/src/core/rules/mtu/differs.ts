@@ -5,7 +5,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { hostEntity, interfaceTunnelEntity, settingEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { findConfiguredUnderlayMtu, findExplicitMtu } from '../../model/mesh/mesh-mtu.ts'
-import { formatInterfaceName, getOuterFamily } from '../../model/mesh/mesh-queries.ts'
+import { formatInterfaceName, getTunnelOuterIpVersion } from '../../model/mesh/mesh-queries.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -95,7 +95,7 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
   const remotes = peers.map(({ remote }) => remote!)
   const [localMtu, remoteMtu] = [findExplicitMtu(iface)!, findExplicitMtu(first!.remote!)!]
   const [smaller, larger] = [Math.min(localMtu, remoteMtu), Math.max(localMtu, remoteMtu)]
-  const pathMtu = computePathMtuForUnequalEnds(smaller, larger, getOuterFamily(first!))
+  const pathMtu = computePathMtuForUnequalEnds(smaller, larger, getTunnelOuterIpVersion(first!))
   return {
     span: getMtuSpan(iface),
     message: joinSentences(

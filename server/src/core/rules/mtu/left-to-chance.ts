@@ -7,7 +7,7 @@ import { hostEntity, settingEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
 import { computeInterfaceAutoMtu, findConfiguredUnderlayMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
-import { insertBelow } from '../line-edits.ts'
+import { insertLinesBelow } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({
@@ -105,6 +105,6 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
     fixes: () =>
       safeMtu === undefined
         ? []
-        : [{ title: `Set MTU to ${safeMtu}`, safe: false, edits: [insertBelow(span, `MTU = ${safeMtu}`)] }],
+        : [{ title: `Set MTU to ${safeMtu}`, safe: false, edits: [insertLinesBelow(span, `MTU = ${safeMtu}`)] }],
   }
 }

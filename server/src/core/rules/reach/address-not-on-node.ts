@@ -7,7 +7,7 @@ import { getNodeInterfaces, isSameAddress } from '../../model/mesh/mesh-queries.
 import { findUnbindableAddresses } from '../../model/mesh/node-faults.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/address-not-on-node',
@@ -31,7 +31,7 @@ export default defineRule({
     'Failed to bind port … on …',
   ],
   sources: ['POSIX: bind, EADDRNOTAVAIL', 'Cassandra: InboundSockets'],
-  supersededBy: [loopbackRule, { rule: 'mesh/duplicate-address', sharing: 'node' }],
+  supersededBy: [supersededByLoopback, { rule: 'mesh/duplicate-address', sharing: 'node' }],
   invalid: `
 #- cluster: 1x2
 #- mesh: 2

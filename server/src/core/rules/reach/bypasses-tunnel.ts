@@ -4,13 +4,18 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { classifyIpAddress, formatIpAddress, type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { InterfaceAddress, Mesh } from '../../model/mesh/mesh.ts'
-import { coversAddress, findEndpointHost, getNodeInterfaces, isInTunnelNetwork } from '../../model/mesh/mesh-queries.ts'
+import {
+  findEndpointHost,
+  getNodeInterfaces,
+  isInTunnelNetwork,
+  ownsOrRoutesAddress,
+} from '../../model/mesh/mesh-queries.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
-import { insertBelow, replaceSpan } from '../line-edits.ts'
+import { insertLinesBelow, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/bypasses-tunnel',
@@ -34,7 +39,7 @@ export default defineRule({
     'cassandra.yaml: broadcast_address',
     'Measured with three nodes: an address outside AllowedIPs leaves by the default route',
   ],
-  supersededBy: [loopbackRule],
+  supersededBy: [supersededByLoopback],
   invalid: `
 #- cluster: 2x1
 #- mesh: 2
@@ -82,7 +87,7 @@ rpc_address: 10.20.1.12
       if (!meshNodes.some(other => other.datacenter !== undefined && other.datacenter !== datacenter)) continue
       const isEndpoint = endpoints.get(formatIpAddress(address))?.node === node
       if (!isEndpoint && classifyIpAddress(address) !== 'public') continue
-      if (meshNodes.some(other => other.node !== node && coversAddress(other.interfaces, address))) continue
+      if (meshNodes.some(other => other.node !== node && ownsOrRoutesAddress(other.interfaces, address))) continue
       const tunnelAddress = interfaces[0]!.addresses.find(assigned => assigned.address.family === address.family)
       yield createViolation(node, address, tunnelAddress)
     }
@@ -112,7 +117,7 @@ function createViolation(node: Node, address: IpAddress, tunnelAddress: Interfac
       // Changing only the broadcast address would announce an address that the node does not listen on.
       const listensOnBroadcast =
         node.addresses.broadcast.kind === 'absent' || knownValue(node.addresses.listen) === replacement
-      const edits = listensOnBroadcast ? [] : [insertBelow(span, 'listen_on_broadcast_address: true')]
+      const edits = listensOnBroadcast ? [] : [insertLinesBelow(span, 'listen_on_broadcast_address: true')]
       return [
         {
           title: msg`Change the address to ${replacement}`,

@@ -6,7 +6,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { deleteLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/ipv6-on-ipv4-only-java',
@@ -29,7 +29,7 @@ export default defineRule({
     'Java: Networking Properties, java.net.preferIPv4Stack',
     'jvm-server.options of Cassandra: -Djava.net.preferIPv4Stack=true',
   ],
-  supersededBy: [loopbackRule],
+  supersededBy: [supersededByLoopback],
   invalid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)

@@ -8,10 +8,10 @@ import { tunnelEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { findMissingPeerGroups, type MeshMember, type MissingPeerGroup } from '../../model/mesh/missing-peers.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-import { insertBelow } from '../line-edits.ts'
+import { insertLinesBelow } from '../line-edits.ts'
 import { addBothPeers, addReversePeer } from '../peer-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { loopbackRule, unmatchedPeerRules } from '../shared-supersessions.ts'
+import { supersededByLoopback, supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/missing-path',
@@ -33,8 +33,8 @@ export default defineRule({
   remedy: 'Add the address to AllowedIPs in the [Peer] section for the other node, or add that section.',
   sources: ['Linux: drivers/net/wireguard/device.c, ENOKEY', 'Measured with three nodes: a peer without the prefix'],
   supersededBy: [
-    loopbackRule,
-    ...unmatchedPeerRules,
+    supersededByLoopback,
+    ...supersededByUnmatchedPeer,
     { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' },
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },
     { rule: 'mesh/preshared-key-mismatch', sharing: 'tunnel' },
@@ -141,5 +141,5 @@ function findPeer(interfaces: readonly MeshInterface[], { node }: MeshMember): M
 
 function allowAddress({ section }: MeshPeer, { address }: MeshMember): readonly TextEdit[] {
   const anchor = section.settings.findLast(({ key }) => key === 'AllowedIPs')?.lineSpan ?? section.header
-  return [insertBelow(anchor, `AllowedIPs = ${formatIpAddress(address)}/${getAddressWidth(address.family)}`)]
+  return [insertLinesBelow(anchor, `AllowedIPs = ${formatIpAddress(address)}/${getAddressWidth(address.family)}`)]
 }

@@ -5,7 +5,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import { findUnboundBroadcastAddress } from '../../model/mesh/node-faults.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
-import { insertBelow } from '../line-edits.ts'
+import { insertLinesBelow } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -68,7 +68,7 @@ listen_on_broadcast_address: true
       relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_on_broadcast_address')]),
       fixes: () => {
         const spans = nodes.map(node => findFactSpan(node.addresses.broadcast))
-        const edits = spans.flatMap(span => (span ? [insertBelow(span, 'listen_on_broadcast_address: true')] : []))
+        const edits = spans.flatMap(span => (span ? [insertLinesBelow(span, 'listen_on_broadcast_address: true')] : []))
         return edits.length === nodes.length
           ? [{ title: 'Enable listen_on_broadcast_address', safe: false, edits }]
           : []

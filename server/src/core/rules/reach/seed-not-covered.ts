@@ -5,14 +5,14 @@ import { formatIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import {
   areAllPeerKeysKnown,
-  coversAddress,
   getNodeInterfaces,
   hasUnknownAllowedIps,
   isInTunnelNetwork,
+  ownsOrRoutesAddress,
 } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/seed-not-covered',
@@ -33,7 +33,7 @@ export default defineRule({
   remedy: 'Add the address to the AllowedIPs of a peer, or remove it from the seed list.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address outside all AllowedIPs'],
-  supersededBy: [loopbackRule, { rule: 'reach/missing-path', sharing: 'tunnel' }],
+  supersededBy: [supersededByLoopback, { rule: 'reach/missing-path', sharing: 'tunnel' }],
   invalid: `
 #- cluster: 1x2
 #- mesh: 2
@@ -65,7 +65,7 @@ seed_provider:
           !address ||
           broadcastAddresses.has(value.address!) ||
           !isInTunnelNetwork(mesh, address) ||
-          coversAddress(interfaces, address)
+          ownsOrRoutesAddress(interfaces, address)
         )
           continue
         yield {

@@ -3,9 +3,9 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { findBlockedStoragePort } from '../../model/mesh/node-faults.ts'
-import { insertBelow } from '../line-edits.ts'
+import { insertLinesBelow } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'reach/storage-port-blocked',
@@ -25,7 +25,7 @@ export default defineRule({
   remedy:
     'Add a firewall rule that accepts the storage port on the interface, before the rule that drops other traffic.',
   sources: ['cassandra.yaml: storage_port, ssl_storage_port', 'iptables(8): the first rule that matches decides'],
-  supersededBy: [loopbackRule],
+  supersededBy: [supersededByLoopback],
   invalid: `
 #- cluster: 1x2
 #- mesh: 2
@@ -83,7 +83,10 @@ PersistentKeepalive = 25
             title: `Accept TCP port ${port} first`,
             safe: false,
             edits: [
-              insertBelow(hook.setting.lineSpan, `PostUp = iptables -I INPUT 1 -i %i -p tcp --dport ${port} -j ACCEPT`),
+              insertLinesBelow(
+                hook.setting.lineSpan,
+                `PostUp = iptables -I INPUT 1 -i %i -p tcp --dport ${port} -j ACCEPT`,
+              ),
             ],
           },
         ],

@@ -6,7 +6,7 @@
 
 import {
   computeRepairMargin,
-  computeValidationRate,
+  computeRepairValidationRate,
   estimateRepairCycleSeconds,
 } from '../../analysis/estimates/repair-cycle.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
@@ -116,7 +116,7 @@ function estimateLongestCycle(cluster: Cluster, keyspace: Keyspace): number | un
       nodes: datacenter.nodes.length,
       rf: Math.min(rf, datacenter.nodes.length),
       bytesPerNode,
-      validationRate: computeValidationRate(cluster.version.series, configuredRate, throttle),
+      validationRate: computeRepairValidationRate(cluster.version.series, configuredRate, throttle),
       isSequential: false,
       primaryRange: true,
     })

@@ -14,10 +14,10 @@ import { findClosestName } from '../../strings/closest-name.ts'
 import type { CqlTableStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
 import { findCqlMapValue } from '../../validation/cql/replication-map.ts'
-import { type TableError, validateTableStatement } from '../../validation/cql/validate-table.ts'
-import { formatServerName } from '../replication/replication-messages.ts'
+import { type CqlTableError, validateTableStatement } from '../../validation/cql/validate-table.ts'
+import { formatCassandraWithVersion } from '../replication/replication-messages.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { describeTableError, suggestMapOption } from './table-error-messages.ts'
+import { describeTableError, suggestTableMapOption } from './table-error-messages.ts'
 
 export default defineRule({
   id: 'repair/removed-table-option',
@@ -84,7 +84,7 @@ CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000 AND 
         if (!errorsInOtherSeries.every(errors => errors.some(({ span }) => span.start === error.span.start))) continue
         yield {
           span: error.span,
-          message: describeTableError(error, formatServerName(version), table, version.series),
+          message: describeTableError(error, formatCassandraWithVersion(version), table, version.series),
           ...(table.name ? { entities: [statementEntity(parsed, `table ${table.name.text} ${error.option}`)] } : {}),
           fixes: () => buildFixes(error, table, version.series),
         }
@@ -106,9 +106,13 @@ function isForAnotherProduct({ statements }: ParsedCql): boolean {
   })
 }
 
-function buildFixes(error: TableError, { properties, span }: CqlTableStatement, series: VersionSeries): readonly Fix[] {
+function buildFixes(
+  error: CqlTableError,
+  { properties, span }: CqlTableStatement,
+  series: VersionSeries,
+): readonly Fix[] {
   const { kind, option, property, span: errorSpan, keySpan } = error
-  const key = suggestMapOption(error)
+  const key = suggestTableMapOption(error)
   if (key && keySpan && !acceptsTableOption(error.key!, series))
     return [{ title: `Replace with '${key}'`, safe: false, edits: [{ span: keySpan, newText: `'${key}'` }] }]
   if (kind === 'unknown-option') {

@@ -4,11 +4,11 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
-import { describeExpectedOption } from '../../validation/cql/table-messages.ts'
-import type { TableError } from '../../validation/cql/validate-table.ts'
+import { describeExpectedTableOption } from '../../validation/cql/table-messages.ts'
+import type { CqlTableError } from '../../validation/cql/validate-table.ts'
 
 export function describeTableError(
-  error: TableError,
+  error: CqlTableError,
   serverName: string,
   { name }: CqlTableStatement,
   series: VersionSeries,
@@ -26,7 +26,7 @@ export function describeTableError(
       return `Cassandra will reject the unknown table option ${code(option)}.`
     case 'bad-value': {
       const assignment = key === undefined ? `\`${option} = ${value}\`` : `\`'${key}': '${value}'\` in \`${option}\``
-      return `${serverName} will reject ${assignment}. Expected ${expected && describeExpectedOption(expected)}.`
+      return `${serverName} will reject ${assignment}. Expected ${expected && describeExpectedTableOption(expected)}.`
     }
     case 'unknown-map-option':
       return joinSentences(
@@ -34,7 +34,7 @@ export function describeTableError(
         `because ${error.knownOptions?.owner ?? 'it'} has no such option.`,
         acceptsTableOption(key!, series)
           ? `Set \`${key} = ${value}\` as a table option, outside ${code(option)}.`
-          : suggestMapOption(error) && `Did you mean \`'${suggestMapOption(error)}'\`?`,
+          : suggestTableMapOption(error) && `Did you mean \`'${suggestTableMapOption(error)}'\`?`,
       )
     case 'no-primary-key':
       return `Cassandra will reject table ${code(name?.text ?? option)} because it has no PRIMARY KEY.`
@@ -55,7 +55,7 @@ export function describeTableError(
 }
 
 /** Suggests the intended key for a map option that the Cassandra version does not recognize. */
-export function suggestMapOption({ key, knownOptions, expected }: TableError): string | undefined {
+export function suggestTableMapOption({ key, knownOptions, expected }: CqlTableError): string | undefined {
   if (expected?.kind === 'renamed') return expected.to
   return key !== undefined && knownOptions ? findClosestName(key, knownOptions.options.keys()) : undefined
 }

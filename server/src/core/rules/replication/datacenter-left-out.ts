@@ -3,13 +3,13 @@
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { datacenterEntity } from '../../model/entity.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
+import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { createSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../shared-supersessions.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 import { formatDatacenters } from '../workload-messages.ts'
-import { findReplicationMap, listOperationalDatacenters } from './replication-messages.ts'
+import { findReplicationMap, listClientFacingDatacenters } from './replication-messages.ts'
 
 export default defineRule({
   id: 'replication/datacenter-left-out',
@@ -33,7 +33,7 @@ export default defineRule({
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Apache Cassandra documentation: Adding a datacenter to a cluster', 'Cassandra: ConsistencyLevel.blockFor'],
-  supersededBy: locationNameRules,
+  supersededBy: supersededByLocationName,
   invalid: `
 #- cluster: 2x3
 #- schema.cql
@@ -55,10 +55,10 @@ CREATE KEYSPACE shop WITH replication =
       !cluster ||
       keyspace.isSystem ||
       replication.kind !== 'network-topology' ||
-      !isReplicationApplied(keyspace)
+      !isReplicationStatementAccepted(keyspace)
     )
       return
-    const operational = listOperationalDatacenters(cluster)
+    const operational = listClientFacingDatacenters(cluster)
     const missing = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0)
     const replicated = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) > 0)
     if (missing.length === 0 || replicated.length === 0) return

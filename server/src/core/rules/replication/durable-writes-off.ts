@@ -1,7 +1,7 @@
 /** Reports a keyspace with `durable_writes = false`, whose writes skip the commit log. */
 
 import { code, joinSentences, msg } from '../../format/message-template.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
+import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -36,7 +36,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   *check(keyspace) {
     const { durableWrites, name } = keyspace
     if (durableWrites.kind !== 'known' || durableWrites.value || !durableWrites.span || keyspace.isSystem) return
-    if (!keyspace.statements.some(({ applied }) => applied) && !isReplicationApplied(keyspace)) return
+    if (!keyspace.statements.some(({ applied }) => applied) && !isReplicationStatementAccepted(keyspace)) return
     const span = durableWrites.span
     yield {
       span,

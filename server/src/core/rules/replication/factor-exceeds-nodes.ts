@@ -8,13 +8,13 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
-import { countNodesByDatacenter, isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
+import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../shared-supersessions.ts'
-import { findDatacenterEntry } from './replication-messages.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
+import { findReplicationMapEntry } from './replication-messages.ts'
 
 export default defineRule({
   id: 'replication/factor-exceeds-nodes',
@@ -38,7 +38,7 @@ export default defineRule({
     'Cannot achieve consistency level …',
   ],
   sources: ['Cassandra: NetworkTopologyStrategy.maybeWarnOnOptions, ConsistencyLevel.blockFor'],
-  supersededBy: locationNameRules,
+  supersededBy: supersededByLocationName,
   invalid: `
 #- cluster: 2x2
 #- schema.cql
@@ -55,7 +55,7 @@ CREATE KEYSPACE shop WITH replication =
   *check(keyspace) {
     const nodeCounts = countNodesByDatacenter(keyspace.cluster)
     // Cassandra does not give this warning for its system keyspaces.
-    if (!nodeCounts || keyspace.isSystem || !isReplicationApplied(keyspace)) return
+    if (!nodeCounts || keyspace.isSystem || !isReplicationStatementAccepted(keyspace)) return
     const { name } = keyspace
     for (const shortage of [
       ...findClusterShortage(keyspace, nodeCounts),
@@ -118,7 +118,7 @@ function findDatacenterShortages(keyspace: Keyspace, nodeCounts: ReadonlyMap<str
   return [...(getReplicationFactors(keyspace) ?? [])].flatMap(([datacenter, { total }]) => {
     const nodeCount = nodeCounts.get(datacenter) ?? 0
     if (nodeCount === 0 || total <= nodeCount) return []
-    const rfLiteral = findDatacenterEntry(keyspace, datacenter)?.value
+    const rfLiteral = findReplicationMapEntry(keyspace, datacenter)?.value
     const span = rfLiteral?.span ?? implicitSpan ?? replication.span
     return [{ rf: total, nodeCount, datacenter, span, isLiteral: rfLiteral !== undefined }]
   })

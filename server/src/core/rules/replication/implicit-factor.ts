@@ -7,10 +7,10 @@
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
-import { getKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
+import { getKeyspaceRelatedSettings } from '../../model/keyspace/keyspace-settings.ts'
 import {
   findReplicationStatement,
-  isReplicationApplied,
+  isReplicationStatementAccepted,
   listKnownDatacenterNames,
 } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -66,7 +66,7 @@ CREATE KEYSPACE shop WITH replication =
   *check(keyspace) {
     const { name, replication, version } = keyspace
     const map = findReplicationMap(keyspace)
-    if (replication.kind !== 'network-topology' || !map || !isReplicationApplied(keyspace)) return
+    if (replication.kind !== 'network-topology' || !map || !isReplicationStatementAccepted(keyspace)) return
     const names = listKnownDatacenterNames(keyspace)
     const factors = getReplicationFactors(keyspace)
     const fixes = () => {
@@ -97,7 +97,7 @@ CREATE KEYSPACE shop WITH replication =
     }
     const hasOnlyClass = map.entries.length === 1
     const isCreate = findReplicationStatement(keyspace)?.kind === 'create-keyspace'
-    const defaultRf = knownValue(getKeyspaceSettings(keyspace.cluster).defaultRf)
+    const defaultRf = knownValue(getKeyspaceRelatedSettings(keyspace.cluster).defaultRf)
     if (
       !hasOnlyClass ||
       !isCreate ||

@@ -11,10 +11,10 @@ import { findClosestName } from '../../strings/closest-name.ts'
 import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
 import type { KeyspaceError, KeyspaceErrorKind } from '../../validation/cql/keyspace-result.ts'
 import type { Fix } from '../rule.ts'
-import { formatNetworkTopologyMap, formatServerName } from './replication-messages.ts'
+import { formatCassandraWithVersion, formatNetworkTopologyMap } from './replication-messages.ts'
 
 /** Error kinds that another rule reports, or that only a running server can detect. */
-export const errorKindsReportedElsewhere: ReadonlySet<KeyspaceErrorKind> = new Set(['unknown-datacenter'])
+export const keyspaceErrorsReportedElsewhere: ReadonlySet<KeyspaceErrorKind> = new Set(['unknown-datacenter'])
 
 export function describeKeyspaceError(
   error: KeyspaceError,
@@ -22,7 +22,7 @@ export function describeKeyspaceError(
   statement: CqlKeyspaceStatement,
 ): string {
   const { name } = keyspace
-  const serverName = formatServerName(keyspace.version)
+  const serverName = formatCassandraWithVersion(keyspace.version)
   const command = statement.kind === 'create-keyspace' ? 'CREATE KEYSPACE' : 'ALTER KEYSPACE'
   return describeReplicationError(error, name, serverName) ?? describeStatementError(error, keyspace, command)
 }
@@ -92,7 +92,7 @@ function describeReplicationError(
 /** Describes the remaining errors: properties, names, disabled features and guardrails. */
 function describeStatementError({ kind, text, detail }: KeyspaceError, keyspace: Keyspace, command: string): string {
   const { name, version } = keyspace
-  const serverName = formatServerName(version)
+  const serverName = formatCassandraWithVersion(version)
   const rejectedValue = `Cassandra will reject "${text}" for '${detail}'`
   const rejectedRf = `Cassandra will reject RF ${text} for keyspace ${code(name)}`
   switch (kind) {

@@ -17,7 +17,7 @@ export function formatNetworkTopologyMap(factors: Iterable<readonly [string, num
 }
 
 /** Returns a name such as `Cassandra 4.1`, or just `Cassandra` if the version is unknown. */
-export function formatServerName({ candidates, series }: CassandraVersion): string {
+export function formatCassandraWithVersion({ candidates, series }: CassandraVersion): string {
   return candidates.length === 1 ? `Cassandra ${series}` : 'Cassandra'
 }
 
@@ -31,7 +31,7 @@ export function findReplicationMap(keyspace: Keyspace): CqlMap | undefined {
 /**
  * Lists the datacenters that have nodes and serve clients: those not declared as analytics or search, and not joining.
  */
-export function listOperationalDatacenters(cluster: Cluster): readonly Datacenter[] {
+export function listClientFacingDatacenters(cluster: Cluster): readonly Datacenter[] {
   return cluster.datacenters.filter(({ nodes, config }) => {
     const isOperational = config?.role === undefined || config.role === 'operational'
     return nodes.length > 0 && isOperational && config?.state === undefined
@@ -39,6 +39,6 @@ export function listOperationalDatacenters(cluster: Cluster): readonly Datacente
 }
 
 /** Finds a datacenter's entry in the map that set the keyspace's replication. */
-export function findDatacenterEntry(keyspace: Keyspace, name: string) {
+export function findReplicationMapEntry(keyspace: Keyspace, name: string) {
   return findReplicationMap(keyspace)?.entries.findLast(({ key }) => key.text === name)
 }

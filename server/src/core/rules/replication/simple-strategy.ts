@@ -2,7 +2,7 @@
 
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
+import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { formatDatacenters } from '../workload-messages.ts'
@@ -62,7 +62,7 @@ CREATE KEYSPACE shop WITH replication =
       isSystem ||
       !cluster ||
       cluster.datacenters.length === 0 ||
-      !isReplicationApplied(keyspace)
+      !isReplicationStatementAccepted(keyspace)
     )
       return
     const isMultiDatacenter = cluster.datacenters.length >= 2

@@ -2,10 +2,10 @@
 
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { countNodesByDatacenter, isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
+import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../source/fact.ts'
-import { getEffectiveFactors } from '../../validation/cql/replication-map.ts'
+import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
 import { adviseOnRf, recommendedRf } from '../replica-advice.ts'
 import { defineRule } from '../rule.ts'
 
@@ -38,13 +38,13 @@ CREATE KEYSPACE shop WITH replication =
 `,
   *check(keyspace) {
     const { replication, isSystem, name, version } = keyspace
-    if (isSystem || !isReplicationApplied(keyspace)) return
+    if (isSystem || !isReplicationStatementAccepted(keyspace)) return
     let replicas: number | undefined
     if (replication.kind === 'simple') replicas = knownValue(replication.rf)?.total
     if (replication.kind === 'network-topology') {
       const nodeCounts = countNodesByDatacenter(keyspace.cluster)
       if (replication.otherDatacenters.kind !== 'absent' && !nodeCounts) return
-      const factors = getEffectiveFactors(replication, nodeCounts?.keys() ?? [], version.series)
+      const factors = getEffectiveReplicationFactors(replication, nodeCounts?.keys() ?? [], version.series)
       replicas = factors && [...factors.values()].reduce((sum, { total }) => sum + total, 0)
     }
     if (replicas !== 1) return

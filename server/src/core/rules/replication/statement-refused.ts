@@ -3,19 +3,23 @@
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { cqlFalseValues, cqlTrueValues, replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
-import type { Keyspace, RunStatement } from '../../model/cluster/cluster.ts'
-import { findKeyspaceErrors, getServerState, isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
-import { authKeyspaceName, findLogins } from '../../model/keyspace/logins.ts'
+import type { Keyspace, KeyspaceStatementExecution } from '../../model/cluster/cluster.ts'
+import {
+  findKeyspaceErrors,
+  getCqlServerState,
+  isReplicationStatementAccepted,
+} from '../../model/keyspace/keyspace-validation.ts'
+import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { createSpan } from '../../source/span.ts'
 import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
-import { findCqlProperty, getEffectiveFactors } from '../../validation/cql/replication-map.ts'
+import { findCqlProperty, getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
 import { validateKeyspaceStatement } from '../../validation/cql/validate-keyspace.ts'
 import { recommendedRf } from '../replica-advice.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import {
   buildKeyspaceErrorFixes,
   describeKeyspaceError,
-  errorKindsReportedElsewhere,
+  keyspaceErrorsReportedElsewhere,
 } from './keyspace-error-messages.ts'
 
 export default defineRule({
@@ -99,7 +103,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         continue
       }
       for (const error of findKeyspaceErrors(keyspace, executed)) {
-        if (errorKindsReportedElsewhere.has(error.kind) || (error.kind === 'already-exists' && !keyspace.isSystem))
+        if (keyspaceErrorsReportedElsewhere.has(error.kind) || (error.kind === 'already-exists' && !keyspace.isSystem))
           continue
         yield {
           span: error.span,
@@ -118,9 +122,9 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
  * Reports a CREATE of a system keyspace. Cassandra creates these keyspaces at its first start, so only ALTER KEYSPACE
  * can set their replication.
  */
-function* checkCreateOfSystemKeyspace(keyspace: Keyspace, executed: RunStatement): Iterable<Violation> {
+function* checkCreateOfSystemKeyspace(keyspace: Keyspace, executed: KeyspaceStatementExecution): Iterable<Violation> {
   const { statement, applied } = executed
-  const isAltered = isReplicationApplied(keyspace)
+  const isAltered = isReplicationStatementAccepted(keyspace)
   // An applied CREATE is part of a schema dump. A conditional one is harmless if an ALTER sets the replication.
   if (applied || (statement.conditional && isAltered)) return
   yield {
@@ -142,13 +146,16 @@ function* checkCreateOfSystemKeyspace(keyspace: Keyspace, executed: RunStatement
  * Offers to replace CREATE with ALTER, but only if Cassandra would accept it and it would not leave logins with too few
  * replicas.
  */
-function replaceWithAlter(keyspace: Keyspace, executed: RunStatement): readonly Fix[] {
+function replaceWithAlter(keyspace: Keyspace, executed: KeyspaceStatementExecution): readonly Fix[] {
   const { cluster, version } = keyspace
   const alter = { ...executed.statement, kind: 'alter-keyspace', conditional: false } as const
-  const { errors, replication } = validateKeyspaceStatement(alter, getServerState(keyspace, executed, version.series))
+  const { errors, replication } = validateKeyspaceStatement(
+    alter,
+    getCqlServerState(keyspace, executed, version.series),
+  )
   if (errors.length > 0 || !replication) return []
   const datacenters = cluster?.datacenters ?? []
-  const factors = getEffectiveFactors(
+  const factors = getEffectiveReplicationFactors(
     replication,
     datacenters.map(({ name }) => name),
     version.series,
@@ -156,13 +163,13 @@ function replaceWithAlter(keyspace: Keyspace, executed: RunStatement): readonly 
   const isRedundant = datacenters.every(
     ({ name, nodes }) => Math.min(factors?.get(name)?.total ?? 0, nodes.length) >= recommendedRf,
   )
-  if (keyspace.name === authKeyspaceName && cluster && findLogins(cluster) && !isRedundant) return []
+  if (keyspace.name === authKeyspaceName && cluster && findLoginWorkload(cluster) && !isRedundant) return []
   const span = createSpan(alter.span.file, alter.span.start, alter.name!.span.start)
   return [{ title: 'Use ALTER KEYSPACE', safe: false, edits: [{ span, newText: 'ALTER KEYSPACE ' }] }]
 }
 
 /** Reports a duplicate property or map key, which Cassandra's parser rejects. */
-function checkDuplicateName(keyspace: Keyspace, { statement }: RunStatement): Violation | undefined {
+function checkDuplicateName(keyspace: Keyspace, { statement }: KeyspaceStatementExecution): Violation | undefined {
   const results = keyspace.version.candidates.map(series => validateCqlSyntax(statement, series))
   const result = results[0]!
   if (result.accepted !== false || result.reason === 'grammar') return undefined
@@ -184,7 +191,7 @@ function checkDuplicateName(keyspace: Keyspace, { statement }: RunStatement): Vi
 /**
  * Reports an unrecognized value of durable_writes. Cassandra 3.x accepts any text and reads anything but true as false.
  */
-function* checkDurableWritesValue(keyspace: Keyspace, { statement }: RunStatement): Iterable<Violation> {
+function* checkDurableWritesValue(keyspace: Keyspace, { statement }: KeyspaceStatementExecution): Iterable<Violation> {
   const value = findCqlProperty(statement.properties, 'durable_writes')?.value
   if (value?.kind !== 'constant' || value.placeholder || !isCertainlyBefore(keyspace.version, '4.0')) return
   const text = value.text.toLowerCase()

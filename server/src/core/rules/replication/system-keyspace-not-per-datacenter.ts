@@ -4,19 +4,28 @@ import { findSinglePointsOfFailure } from '../../analysis/failure/failure-point-
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
 import { type ConsistencyLevel, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
-import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceEntity } from '../../model/entity.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
-import { authKeyspaceName, findLogins, type Logins, superuserReadLevel } from '../../model/keyspace/logins.ts'
+import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
+import {
+  authKeyspaceName,
+  findLoginWorkload,
+  type LoginWorkload,
+  superuserReadLevel,
+} from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
-import { buildFailureQuery, findHealthyUseShortage, listUseRequirements } from '../../simulation/workload-tolerance.ts'
+import {
+  buildFailureQuery,
+  findShortageWithAllNodesUp,
+  listWorkloadUseRequirements,
+} from '../../simulation/workload-tolerance.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { createSpan } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -24,7 +33,7 @@ import {
   adviseOnNodeFailure,
   adviseOnUnmetLevel,
   findWeakerLevel,
-  type ReplicatedRequest,
+  type ReplicaAdviceQuery,
   recommendedRf,
 } from '../replica-advice.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
@@ -94,9 +103,9 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(cluster) {
-    const logins = findLogins(cluster)
+    const logins = findLoginWorkload(cluster)
     const keyspace = cluster.keyspaces.find(
-      keyspace => keyspace.name === authKeyspaceName && isReplicationApplied(keyspace),
+      keyspace => keyspace.name === authKeyspaceName && isReplicationStatementAccepted(keyspace),
     )
     const violation = keyspace ? logins && checkExplicit(cluster, keyspace, logins) : checkDefault(cluster, logins)
     if (violation) yield { ...violation, entities: [keyspaceEntity(cluster, authKeyspaceName)] }
@@ -105,7 +114,7 @@ ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy
 
 type Problem = Pick<Violation, 'effect' | 'message'>
 
-function checkExplicit(cluster: Cluster, keyspace: Keyspace, logins: Logins): Violation | undefined {
+function checkExplicit(cluster: Cluster, keyspace: Keyspace, logins: LoginWorkload): Violation | undefined {
   const replication = getRingReplication(keyspace)
   if (!replication) return undefined
   const span = keyspace.replication.span
@@ -119,7 +128,7 @@ function checkExplicit(cluster: Cluster, keyspace: Keyspace, logins: Logins): Vi
   return problem && { ...problem, span, fixes: () => fixReplication(cluster, logins, newText => ({ span, newText })) }
 }
 
-function checkDatacenters({ cluster, replication }: ReplicatedRequest): Problem | undefined {
+function checkDatacenters({ cluster, replication }: ReplicaAdviceQuery): Problem | undefined {
   if (cluster.nodes.length < 2) return undefined
   const advice = 'Use NetworkTopologyStrategy with replicas in every datacenter, then run a full repair.'
   if (replication.kind === 'simple') {
@@ -134,14 +143,15 @@ function checkDatacenters({ cluster, replication }: ReplicatedRequest): Problem 
   return { effect: 'breaks-later', message: joinSentences(problem, consequence, advice) }
 }
 
-function checkReads(request: ReplicatedRequest, logins: Logins, isSetByOperator: boolean): Problem | undefined {
+function checkReads(request: ReplicaAdviceQuery, logins: LoginWorkload, isSetByOperator: boolean): Problem | undefined {
   const { cluster, replication, level } = request
   const { withAllUp, withNodeDown } = findShortages(request)
   const shortages = withAllUp ? [withAllUp] : withNodeDown
   if (shortages.length === 0) return undefined
   const factors = formatFactors(replication, shortages)
   const facts = `Keyspace \`system_auth\` has ${factors}, and logins read it at ${level}.`
-  const weakerLevel = isCertainlySince(cluster.version, '4.1') && !withAllUp && findWeakerLevel(request, shortages)
+  const weakerLevel =
+    isVersionCertainlySince(cluster.version, '4.1') && !withAllUp && findWeakerLevel(request, shortages)
   const operatorAdvice = 'The operator sets RF to the size of the datacenter, up to 3, so use at least 3 nodes.'
   const advice = withAllUp ? adviseOnUnmetLevel(request, withAllUp) : adviseOnNodeFailure(request, shortages)
   // Without a stated version, the level may be LOCAL_ONE, which needs only one replica.
@@ -158,7 +168,7 @@ function checkReads(request: ReplicatedRequest, logins: Logins, isSetByOperator:
   }
 }
 
-function checkSuperuserReads({ cluster, replication }: ReplicatedRequest): Problem | undefined {
+function checkSuperuserReads({ cluster, replication }: ReplicaAdviceQuery): Problem | undefined {
   const request = { cluster, replication, level: superuserReadLevel }
   const { withNodeDown } = findShortages(request)
   if (withNodeDown.length === 0) return undefined
@@ -177,7 +187,7 @@ function checkSuperuserReads({ cluster, replication }: ReplicatedRequest): Probl
  * Checks the default replication, which applies if no statement in the files changes it. Such a statement may still
  * have been run on the cluster.
  */
-function checkDefault(cluster: Cluster, logins: Logins | undefined): Violation | undefined {
+function checkDefault(cluster: Cluster, logins: LoginWorkload | undefined): Violation | undefined {
   if (cluster.nodes.length < 2 || cluster.nodes.some(hasReplicationProperty)) return undefined
   const rf = logins?.defaultRf ?? 1
   const replication: RingReplication = { kind: 'simple', rf: { total: rf, transient: 0 } }
@@ -217,7 +227,7 @@ interface Shortages {
   readonly withNodeDown: readonly ReplicaShortage[]
 }
 
-function findShortages({ cluster, replication, level }: ReplicatedRequest): Shortages {
+function findShortages({ cluster, replication, level }: ReplicaAdviceQuery): Shortages {
   const use = { level, kinds: ['read' as const], span: undefined }
   const coordinators = isLocalLevel(level) && cluster.datacenters.length > 0 ? cluster.datacenters : [undefined]
   const results = coordinators.map(datacenter => {
@@ -227,13 +237,13 @@ function findShortages({ cluster, replication, level }: ReplicatedRequest): Shor
     const query = buildFailureQuery(
       cluster,
       replication,
-      listUseRequirements(cluster, replication, use, client),
+      listWorkloadUseRequirements(cluster, replication, use, client),
       client,
     )
     // When the only node of a datacenter is down, no coordinator is left there to log in to.
     const failures = (datacenter ?? cluster).nodes.length > 1 ? findSinglePointsOfFailure(query, 'node') : []
     return {
-      withAllUp: findHealthyUseShortage(cluster, replication, use, client),
+      withAllUp: findShortageWithAllNodesUp(cluster, replication, use, client),
       withNodeDown: failures.map(({ short }) => short),
     }
   })
@@ -251,7 +261,7 @@ function toNonLocalLevel(level: ConsistencyLevel): ConsistencyLevel {
   return level === 'LOCAL_ONE' ? 'ONE' : 'QUORUM'
 }
 
-function isAvailable(request: ReplicatedRequest): boolean {
+function isAvailable(request: ReplicaAdviceQuery): boolean {
   const { withAllUp, withNodeDown } = findShortages(request)
   return !withAllUp && withNodeDown.length === 0
 }
@@ -271,7 +281,7 @@ function formatFactors(replication: RingReplication, shortages: readonly Replica
  */
 function fixReplication(
   cluster: Cluster,
-  logins: Logins | undefined,
+  logins: LoginWorkload | undefined,
   createEdit: (map: string) => TextEdit,
 ): readonly Fix[] {
   if (cluster.mayHaveExternalNodes || cluster.datacenters.length === 0) return []
@@ -286,7 +296,7 @@ function fixReplication(
 
 function appendAlterStatements({ statement, cluster }: Keyspace, map: string): TextEdit {
   const unaltered = replicatedSystemKeyspaces.filter(
-    name => !cluster?.keyspaces.some(keyspace => keyspace.name === name && isReplicationApplied(keyspace)),
+    name => !cluster?.keyspaces.some(keyspace => keyspace.name === name && isReplicationStatementAccepted(keyspace)),
   )
   return {
     span: createSpan(statement.file, statement.end, statement.end),

@@ -3,11 +3,11 @@
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
+import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../shared-supersessions.ts'
-import { listOperationalDatacenters } from './replication-messages.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
+import { listClientFacingDatacenters } from './replication-messages.ts'
 
 export default defineRule({
   id: 'replication/uneven-factors',
@@ -30,7 +30,7 @@ export default defineRule({
     'Cassandra: ConsistencyLevel.localQuorumFor',
     'Apache Cassandra documentation: Dynamo, multi-datacenter replication',
   ],
-  supersededBy: locationNameRules,
+  supersededBy: supersededByLocationName,
   invalid: `
 #- cluster: 2x3
 #- schema.cql
@@ -47,8 +47,8 @@ CREATE KEYSPACE shop WITH replication =
   *check(keyspace) {
     const factors = getReplicationFactors(keyspace)
     const { cluster } = keyspace
-    if (!factors || !cluster || keyspace.isSystem || !isReplicationApplied(keyspace)) return
-    const replicated = listOperationalDatacenters(cluster).flatMap(({ name }) => {
+    if (!factors || !cluster || keyspace.isSystem || !isReplicationStatementAccepted(keyspace)) return
+    const replicated = listClientFacingDatacenters(cluster).flatMap(({ name }) => {
       const total = factors.get(name)?.total ?? 0
       return total > 0 ? [{ name: name as string, total }] : []
     })

@@ -7,7 +7,7 @@ import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter } from '../../model/keyspace/keyspace-validation.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../shared-supersessions.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'replication/unknown-datacenter',
@@ -30,7 +30,7 @@ export default defineRule({
     'Cannot achieve consistency level …',
   ],
   sources: ['Cassandra: AbstractReplicationStrategy.validateExpectedOptions, NetworkTopologyStrategy'],
-  supersededBy: [...locationNameRules, { rule: 'replication/statement-refused', sharing: 'keyspace' }],
+  supersededBy: [...supersededByLocationName, { rule: 'replication/statement-refused', sharing: 'keyspace' }],
   invalid: `
 #- cluster: 2x3
 #- schema.cql

@@ -6,7 +6,7 @@
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
-import { isReplicationApplied } from '../../model/keyspace/keyspace-validation.ts'
+import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { createSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { findReplicationMap } from './replication-messages.ts'
@@ -52,7 +52,7 @@ CREATE KEYSPACE shop WITH replication =
   *check(keyspace) {
     const { name, replication, version } = keyspace
     const map = findReplicationMap(keyspace)
-    if (replication.kind !== 'network-topology' || !map || !isReplicationApplied(keyspace)) return
+    if (replication.kind !== 'network-topology' || !map || !isReplicationStatementAccepted(keyspace)) return
     const hasImplicitRf = map.entries.some(({ key }) => key.text === 'replication_factor')
     if (hasImplicitRf) return
     const keepsEntry = version.candidates.every(series => !hasReplicationBehavior('drops-zero-factors', series))

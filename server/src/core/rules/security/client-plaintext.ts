@@ -10,7 +10,7 @@ import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { misspelledKeyRule } from '../shared-supersessions.ts'
+import { supersededByMisspelledKey } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'security/client-plaintext',
@@ -37,7 +37,7 @@ export default defineRule({
     'cassandra.yaml: client_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption, client to node',
   ],
-  supersededBy: [misspelledKeyRule],
+  supersededBy: [supersededByMisspelledKey],
   invalid: `
 #- cluster: 2x1
 #- dc1/db1/cassandra.yaml (patch)

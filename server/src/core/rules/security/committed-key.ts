@@ -5,7 +5,7 @@ import { settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
-import { deleteLines, insertBelow, replaceSpan } from '../line-edits.ts'
+import { deleteLines, insertLinesBelow, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
 
 export default defineRule({
@@ -126,7 +126,7 @@ function replaceKeysWithHooks({ interface: iface, peers }: ParsedWireGuard): rea
   const header = iface.headers[0]
   if (hooks.length === 0 || !header) return []
   const title = hooks.length === 1 ? 'Load the key from a file' : 'Load the keys from files'
-  const hookEdit = privateKey ? replaceSpan(privateKey.lineSpan, hooks.join('\n')) : insertBelow(header, ...hooks)
+  const hookEdit = privateKey ? replaceSpan(privateKey.lineSpan, hooks.join('\n')) : insertLinesBelow(header, ...hooks)
   return [
     {
       title: `${title} on the host with PostUp`,

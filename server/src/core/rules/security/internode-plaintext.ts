@@ -1,6 +1,6 @@
 /** Reports traffic between datacenters that neither TLS nor a tunnel encrypts. */
 
-import { routeKind } from '../../analysis/network/reachability.ts'
+import { routeCodes } from '../../analysis/network/reachability.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -10,10 +10,10 @@ import { areOnOneMachine, hasOverlayAddress } from '../../model/node/exposure.ts
 import type { Node } from '../../model/node/node.ts'
 import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
-import { projectCluster } from '../../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { misspelledKeyRule } from '../shared-supersessions.ts'
+import { supersededByMisspelledKey } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'security/internode-plaintext',
@@ -42,7 +42,7 @@ export default defineRule({
   supersededBy: [
     { rule: 'security/internode-encryption-differs', sharing: 'cluster' },
     { rule: 'mesh/duplicate-address', sharing: 'node' },
-    misspelledKeyRule,
+    supersededByMisspelledKey,
   ],
   invalid: `
 #- cluster: 2x1
@@ -110,7 +110,7 @@ server_encryption_options:
 
 /** Finds the plaintext nodes whose traffic to a plaintext node in another datacenter bypasses every tunnel. */
 function findExposedSenders(cluster: Cluster, plaintextNodes: readonly Node[]): readonly Node[] {
-  const { network, nodes, topology } = projectCluster(cluster)
+  const { network, nodes, topology } = getClusterAnalysisInput(cluster)
   if (!network) return plaintextNodes
   const plaintextSet = new Set(plaintextNodes)
   const { groupByNode, groups, matrix } = network.routes
@@ -123,7 +123,7 @@ function findExposedSenders(cluster: Cluster, plaintextNodes: readonly Node[]): 
       exposureCache.get(key) ??
       groups.some(
         (members, to) =>
-          matrix[group * groups.length + to] === routeKind.underlay &&
+          matrix[group * groups.length + to] === routeCodes.underlay &&
           members.some(member => topology.datacenterByNode[member] !== datacenter && plaintextSet.has(nodes[member]!)),
       )
     exposureCache.set(key, isExposed)

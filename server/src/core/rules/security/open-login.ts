@@ -9,7 +9,7 @@ import { getClassSetting, getNumberSetting } from '../../model/node/setting.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { misspelledKeyRule } from '../shared-supersessions.ts'
+import { supersededByMisspelledKey } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'security/open-login',
@@ -34,7 +34,7 @@ export default defineRule({
     'and grant the permissions on the first node before you continue.',
   ),
   sources: ['cassandra.yaml: authenticator', 'Apache Cassandra documentation: Security, internal authentication'],
-  supersededBy: [misspelledKeyRule],
+  supersededBy: [supersededByMisspelledKey],
   invalid: `
 #- cluster: 1x2
 #- dc1/db1/cassandra.yaml (patch)

@@ -3,14 +3,14 @@
 import { memoize } from '../../cache/memoize.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { getSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
+import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/auto-bootstrap-off',
@@ -36,7 +36,7 @@ export default defineRule({
     'Cassandra: StorageService.shouldBootstrap',
     'Cassandra: StorageService (Replacing a node without bootstrapping …)',
   ],
-  supersededBy: [loopbackRule],
+  supersededBy: [supersededByLoopback],
   invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
@@ -92,7 +92,7 @@ function listDisabledBootstraps(cluster: Cluster): readonly SettingLocation[] {
       .map(({ name }) => name),
   )
   const locations: SettingLocation[] = []
-  for (const [node, seeds] of getSeedMap(cluster).editableLists) {
+  for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
     const setting = getAutoBootstrap(node)
     if (setting.kind !== 'known' || !setting.span || setting.value) continue
     if (newDatacenters.has(knownValue(node.location.datacenter) ?? '')) continue

@@ -1,6 +1,6 @@
 /** Reports a datacenter whose seeds are all in other datacenters. */
 
-import { isBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import {
@@ -13,7 +13,7 @@ import { findTopologyEntry, parseTopologyLocation } from '../../model/node/locat
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLocationName, supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/datacenter-without-seed',
@@ -38,8 +38,8 @@ export default defineRule({
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',
   ],
   supersededBy: [
-    ...locationNameRules,
-    loopbackRule,
+    ...supersededByLocationName,
+    supersededByLoopback,
     { rule: 'seeds/islands', sharing: 'cluster' },
     { rule: 'seeds/islands', sharing: 'node' },
   ],
@@ -61,7 +61,7 @@ seed_provider:
   *check(datacenter) {
     const { cluster, name, nodes } = datacenter
     if (cluster.datacenters.length < 2 || datacenter.config?.state !== undefined) return
-    if (isCertainlySince(cluster.version, '6.0') || hasDisputedLocation(datacenter)) return
+    if (isVersionCertainlySince(cluster.version, '6.0') || hasDisputedLocation(datacenter)) return
     const seeds = collectSeedNodes(cluster, nodes)
     if (!seeds || seeds.size === 0) return
     const seedDatacenters = new Set<string>()
@@ -76,7 +76,8 @@ seed_provider:
       message: joinSentences(
         msg`All seeds of datacenter ${name} are in [datacenter|datacenters] ${[...seedDatacenters]}.`,
         msg`While ${name} is cut off from its seeds, no new node can join it.`,
-        isBefore(cluster.version.series, '6.0') && 'If all of its nodes restart during that time, they will not start.',
+        isSeriesBefore(cluster.version.series, '6.0') &&
+          'If all of its nodes restart during that time, they will not start.',
         msg`Add two nodes of ${name} to every seed list.`,
       ),
       related: nodes

@@ -2,12 +2,12 @@
  * Reports an empty entry in a seed list, such as a trailing comma, which Cassandra before 4.0 resolves to 127.0.0.1.
  */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/empty-entry',
@@ -24,7 +24,7 @@ export default defineRule({
   ),
   remedy: 'Remove the empty entry and its comma.',
   sources: ['Cassandra: SimpleSeedProvider', 'Java: InetAddress.getByName("")'],
-  supersededBy: [loopbackRule, { rule: 'seeds/wrong-separator', sharing: 'setting' }],
+  supersededBy: [supersededByLoopback, { rule: 'seeds/wrong-separator', sharing: 'setting' }],
   invalid: `
 #- cluster: 1x3
 #- cassandra: 3.11
@@ -55,7 +55,7 @@ seed_provider:
     const nonEmpty = seeds.value.filter(seed => seed.value.text !== '')
     if (nonEmpty.length === seeds.value.length || nonEmpty.length === 0) return
     const isBefore40 = isCertainlyBefore(node.version, '4.0')
-    if (!isBefore40 && !isCertainlySince(node.version, '4.0')) return
+    if (!isBefore40 && !isVersionCertainlySince(node.version, '4.0')) return
     const span = seeds.span
     yield {
       span,

@@ -6,10 +6,10 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
-import { getSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { getResolvedSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/every-node-a-seed',
@@ -36,7 +36,7 @@ export default defineRule({
     'Cassandra: StorageService (Replacing a node without bootstrapping …)',
     'Apache Cassandra documentation, FAQ, What are seeds?: "Seeds do not auto bootstrap"',
   ],
-  supersededBy: [loopbackRule],
+  supersededBy: [supersededByLoopback],
   invalid: `
 #- cluster: 1x4
 #- dc1/*/cassandra.yaml (patch)
@@ -51,7 +51,7 @@ seed_provider:
     if (cluster.nodes.length < 4 || cluster.templates.length > 0) return
     // Each datacenter needs a seed, so with one node per datacenter every node has to be a seed.
     if (cluster.datacenters.length === cluster.nodes.length) return
-    const seedMap = getSeedMap(cluster)
+    const seedMap = getResolvedSeedMap(cluster)
     for (const node of cluster.nodes) {
       const list = seedMap.editableLists.get(node)
       if (!list || getSeedNodes(list).size < cluster.nodes.length) return

@@ -3,7 +3,7 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
-import { getSeedMap, getSeedNodes, type ResolvedSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { getResolvedSeedMap, getSeedNodes, type ResolvedSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
 import { findSeedsScalar } from '../../model/node/identity-settings.ts'
 import { broadcastsLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -11,7 +11,7 @@ import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { findYamlEntry, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/islands',
@@ -33,7 +33,7 @@ export default defineRule({
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.doShadowRound'],
-  supersededBy: [loopbackRule],
+  supersededBy: [supersededByLoopback],
   invalid: `
 #- cluster: 2x3
 #- dc1/*/cassandra.yaml (patch)
@@ -75,7 +75,7 @@ seed_provider:
   ],
   valid: '#- cluster: 2x3',
   *check(cluster) {
-    const seedMap = getSeedMap(cluster)
+    const seedMap = getResolvedSeedMap(cluster)
     const stranded = findNodesWithDefaultSeed(cluster)
     if (stranded.length > 0) {
       yield reportDefaultSeed(cluster, stranded)
@@ -143,7 +143,7 @@ seed_provider:
 function findNodesWithDefaultSeed(cluster: Cluster): readonly Node[] {
   // If a node does listen on a loopback address, the seed may be right and the address wrong.
   if (cluster.nodes.length < 2 || cluster.nodes.some(broadcastsLoopback)) return []
-  const { editableLists } = getSeedMap(cluster)
+  const { editableLists } = getResolvedSeedMap(cluster)
   return cluster.nodes.filter(node => editableLists.has(node) && hasOnlyLoopbackSeeds(node))
 }
 

@@ -3,13 +3,13 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
-import { getSeedMap, getSeedNodes, normalizeSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { getResolvedSeedMap, getSeedNodes, normalizeSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { findFactSpan, groupByValue, type ValueGroup } from '../../model/node/value-groups.ts'
+import { findFactSpan, groupNodesByValue, type NodeValueGroup } from '../../model/node/value-groups.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/lists-differ',
@@ -35,7 +35,7 @@ export default defineRule({
     'Cassandra: StorageService.shouldBootstrap',
   ],
   supersededBy: [
-    loopbackRule,
+    supersededByLoopback,
     { rule: 'seeds/port-mismatch', sharing: 'node' },
     { rule: 'seeds/empty-entry', sharing: 'node' },
     { rule: 'seeds/seed-is-no-node', sharing: 'node' },
@@ -71,7 +71,7 @@ seed_provider:
     const joinedNodes = cluster.nodes.filter(node => node.config.state !== 'joining' && node.config.state !== 'new')
     const selfSeeded = joinedNodes.filter(node => isSeedForItselfOnly(cluster, node))
     if (selfSeeded.length > 0 && joinedNodes.length > 1) yield reportSelfSeeded(cluster, selfSeeded)
-    const [majority, ...minorities] = groupByValue(joinedNodes, node => normalizeSeedList(cluster, node))
+    const [majority, ...minorities] = groupNodesByValue(joinedNodes, node => normalizeSeedList(cluster, node))
     for (const minority of minorities) yield reportDifferentList(cluster, minority, majority!)
   },
 })
@@ -81,7 +81,7 @@ seed_provider:
  * separately.
  */
 function normalizeSeedList(cluster: Cluster, node: Node): Fact<string> {
-  const list = getSeedMap(cluster).editableLists.get(node)
+  const list = getResolvedSeedMap(cluster).editableLists.get(node)
   if (node.seeds.kind !== 'known') return node.seeds
   if (!list) return unknown('a program manages the seed list')
   const isSelfSeeded = isSeedForItselfOnly(cluster, node)
@@ -114,7 +114,11 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
   }
 }
 
-function reportDifferentList(cluster: Cluster, minority: ValueGroup<string>, majority: ValueGroup<string>): Violation {
+function reportDifferentList(
+  cluster: Cluster,
+  minority: NodeValueGroup<string>,
+  majority: NodeValueGroup<string>,
+): Violation {
   const [outlier, reference] = [minority.nodes[0]!, majority.nodes[0]!]
   const [actual, expected] = [minority.value.split(','), majority.value.split(',')]
   const added = actual.filter(seed => !expected.includes(seed))
@@ -140,7 +144,7 @@ function reportDifferentList(cluster: Cluster, minority: ValueGroup<string>, maj
  * better list.
  */
 function buildAlignmentFix(cluster: Cluster, outliers: readonly Node[], reference: Node): readonly Fix[] {
-  const seeds = getSeedMap(cluster).editableLists.get(reference) ?? []
+  const seeds = getResolvedSeedMap(cluster).editableLists.get(reference) ?? []
   const referenceSeeds = getSeedNodes(seeds)
   const texts = knownValue(reference.seeds)?.map(({ value }) => value.text) ?? []
   const isSound =

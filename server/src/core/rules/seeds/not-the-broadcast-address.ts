@@ -3,13 +3,13 @@
  */
 
 import { code, joinSentences, msg } from '../../format/message-template.ts'
-import { getSeedMap } from '../../model/cluster/seed-map.ts'
+import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/not-the-broadcast-address',
@@ -27,7 +27,7 @@ export default defineRule({
   remedy: 'Replace the listen address in the seed list with the broadcast address.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: StorageService.isSeed', 'Cassandra: FBUtilities.getBroadcastAddressAndPort'],
-  supersededBy: [loopbackRule],
+  supersededBy: [supersededByLoopback],
   invalid: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
@@ -42,7 +42,7 @@ seed_provider:
   valid: '#- cluster: 1x3',
   *check(cluster) {
     const seedsByAddress = new Map<string, { readonly target: Node; readonly spans: Span[] }>()
-    for (const seeds of getSeedMap(cluster).editableLists.values())
+    for (const seeds of getResolvedSeedMap(cluster).editableLists.values())
       for (const { entry, target } of seeds) {
         if (typeof target === 'string') continue
         const { listen, broadcast } = target.addresses

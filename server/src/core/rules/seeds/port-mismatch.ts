@@ -3,16 +3,16 @@
  * 4.0.
  */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
-import { getSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
+import { getResolvedSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/port-mismatch',
@@ -33,7 +33,7 @@ export default defineRule({
   remedy: 'Use the storage_port of the seed in the entry. Before Cassandra 4.0, remove the port.',
   errorMessages: ['Unable to gossip with any peers', "Seed provider couldn't lookup host …"],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: InetAddressAndPort.getByName'],
-  supersededBy: [loopbackRule],
+  supersededBy: [supersededByLoopback],
   invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
@@ -47,9 +47,9 @@ cassandra: "5.0"
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    for (const [node, seeds] of getSeedMap(cluster).editableLists) {
+    for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
       const isBefore40 = isCertainlyBefore(node.version, '4.0')
-      if (!isBefore40 && !isCertainlySince(node.version, '4.0')) continue
+      if (!isBefore40 && !isVersionCertainlySince(node.version, '4.0')) continue
       for (const seed of seeds) {
         const violation = isBefore40 ? checkUnsupportedPort(node, seed) : checkPortMismatch(node, seed)
         if (violation) yield violation

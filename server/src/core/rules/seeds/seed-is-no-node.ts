@@ -3,14 +3,14 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { getSeedMap } from '../../model/cluster/seed-map.ts'
+import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/seed-is-no-node',
@@ -34,7 +34,7 @@ export default defineRule({
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.sendGossip'],
   // When two nodes share an address, the unknown seed is often the address that one of them should have.
-  supersededBy: [loopbackRule, { rule: 'identity/duplicate-address', sharing: 'node' }],
+  supersededBy: [supersededByLoopback, { rule: 'identity/duplicate-address', sharing: 'node' }],
   invalid: `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)
@@ -82,7 +82,7 @@ interface SeedLocation {
 function findUnknownSeeds(cluster: Cluster): ReadonlyMap<string, readonly SeedLocation[]> {
   const configuredAddresses = new Set([...cluster.config.nodes.values()].flatMap(node => node.address?.value ?? []))
   const unknownSeeds = new Map<string, SeedLocation[]>()
-  for (const [node, seeds] of getSeedMap(cluster).editableLists) {
+  for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
     if (!seeds.some(seed => typeof seed.target !== 'string' && !isLoopback(seed.entry.value.address ?? '127.0.0.1')))
       continue
     for (const { entry, target } of seeds) {
@@ -103,7 +103,9 @@ function buildFixes(
   locations: readonly SeedLocation[],
 ): readonly Fix[] {
   const listed = new Set(
-    [...getSeedMap(cluster).editableLists.values()].flatMap(seeds => seeds.map(({ entry }) => entry.value.address)),
+    [...getResolvedSeedMap(cluster).editableLists.values()].flatMap(seeds =>
+      seeds.map(({ entry }) => entry.value.address),
+    ),
   )
   const unlisted = cluster.nodes
     .flatMap(node => knownValue(node.addresses.effectiveBroadcast) ?? [])

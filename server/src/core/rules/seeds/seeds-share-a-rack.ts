@@ -9,7 +9,7 @@ import {
 } from '../../model/cluster/seed-map.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLocationName, supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/seeds-share-a-rack',
@@ -30,8 +30,8 @@ export default defineRule({
     'Apache Cassandra documentation, FAQ, Does single seed mean single point of failure?',
   ],
   supersededBy: [
-    ...locationNameRules,
-    loopbackRule,
+    ...supersededByLocationName,
+    supersededByLoopback,
     { rule: 'seeds/islands', sharing: 'cluster' },
     { rule: 'seeds/islands', sharing: 'node' },
     { rule: 'seeds/lists-differ', sharing: 'node' },

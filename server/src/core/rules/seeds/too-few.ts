@@ -9,7 +9,7 @@ import {
 } from '../../model/cluster/seed-map.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, loopbackRule } from '../shared-supersessions.ts'
+import { supersededByLocationName, supersededByLoopback } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'seeds/too-few',
@@ -32,8 +32,8 @@ export default defineRule({
     'Apache Cassandra documentation, FAQ, What are seeds?: "pick two (or more) nodes per data center as seed nodes"',
   ],
   supersededBy: [
-    ...locationNameRules,
-    loopbackRule,
+    ...supersededByLocationName,
+    supersededByLoopback,
     { rule: 'seeds/islands', sharing: 'cluster' },
     { rule: 'seeds/islands', sharing: 'node' },
     { rule: 'seeds/lists-differ', sharing: 'node' },

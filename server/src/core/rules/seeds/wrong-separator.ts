@@ -1,6 +1,6 @@
 /** Reports seeds that are separated by spaces or semicolons. Cassandra splits the list only at commas. */
 
-import { isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findSeedsScalar } from '../../model/node/identity-settings.ts'
@@ -83,7 +83,7 @@ function checkList(node: Node, seeds: readonly Located<SeedEntry>[]): Problem | 
   const malformed = new Set(entries.flatMap(({ malformedEntry }) => malformedEntry ?? []))
   if (malformed.size === 0) return undefined
   const quoted = [...malformed].map(text => `"${text.replace(/\s+/g, ' ')}"`)
-  const emptyEntryResolvesTo = isCertainlySince(node.version, '4.0') ? [] : ['127.0.0.1']
+  const emptyEntryResolvesTo = isVersionCertainlySince(node.version, '4.0') ? [] : ['127.0.0.1']
   const usable = entries.filter(entry => !entry.malformedEntry).flatMap(({ text }) => text || emptyEntryResolvesTo)
   const hasInvalidPort = getNodeStartupErrors(node).some(({ check }) => check === 'seed-port')
   let outcome = msg`The node will use only ${usable} as [a seed|seeds].`

@@ -11,7 +11,7 @@ import { knownValue } from '../../source/fact.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { appendLines, deleteYamlEntry, replaceSpan } from '../line-edits.ts'
 import type { Fix, FixContext } from '../rule.ts'
-import { findEntryByPath } from './entry-lookup.ts'
+import { findYamlEntryByPath } from './entry-lookup.ts'
 
 interface Conflict {
   readonly error: StartupError
@@ -65,7 +65,11 @@ const changesByCheck: { readonly [check: string]: (conflict: Conflict) => readon
 }
 
 /** Builds the fixes for a startup conflict between settings. */
-export function buildConflictFixes(node: Node, error: StartupError, { getClusterNodes }: FixContext): readonly Fix[] {
+export function buildSettingConflictFixes(
+  node: Node,
+  error: StartupError,
+  { getClusterNodes }: FixContext,
+): readonly Fix[] {
   const [a = '', b = ''] = error.settings
   const getChanges = Object.hasOwn(changesByCheck, error.check) ? changesByCheck[error.check] : undefined
   const changes = getChanges
@@ -83,13 +87,13 @@ function removeEither(settings: readonly string[]): readonly SettingChange[] {
 }
 
 function buildRemoveFix(node: Node, name: string): readonly Fix[] {
-  const entry = findEntryByPath(node.yaml?.root, name)?.entry
+  const entry = findYamlEntryByPath(node.yaml?.root, name)?.entry
   return entry ? [{ title: `Remove ${name}`, safe: false, edits: [deleteYamlEntry(entry)] }] : []
 }
 
 function buildSetFix(node: Node, name: string, value: string): readonly Fix[] {
   const root = node.yaml?.root
-  const entry = findEntryByPath(root, name)?.entry
+  const entry = findYamlEntryByPath(root, name)?.entry
   const title = `Set ${name} to ${value}`
   if (!entry) return root ? [{ title, safe: false, edits: [appendLines(root.span, `${name}: ${value}`)] }] : []
   return entry.value?.kind === 'scalar' ? [{ title, safe: false, edits: [replaceSpan(entry.value.span, value)] }] : []

@@ -1,12 +1,12 @@
 /** Reports a setting that is deprecated in the node's Cassandra version. */
 
-import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { validateNodeSettings } from '../../model/node/settings-validation.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
+import { createYamlEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { deleteYamlEntry } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 
@@ -59,8 +59,8 @@ seed_provider:
 })
 
 function isDeprecated({ key }: YamlEntry, series: VersionSeries): boolean {
-  const resolved = key.placeholder ? undefined : findConfigProperty(series, rootConfigClass, key.text)
+  const resolved = key.placeholder ? undefined : findConfigClassProperty(series, rootConfigClass, key.text)
   return resolved !== undefined && resolved.renamed === undefined && resolved.property.deprecated !== undefined
 }
 
-const findDeprecatedEntries = createEntrySearch(isDeprecated)
+const findDeprecatedEntries = createYamlEntrySearch(isDeprecated)

@@ -1,18 +1,18 @@
 /** Lookup of cassandra.yaml entries by the dotted paths in validation errors, for use in fixes. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Span } from '../../source/span.ts'
 import {
-  createEntrySearch,
+  createYamlEntrySearch,
   findYamlEntry,
   type YamlEntry,
   type YamlMapping,
   type YamlNode,
 } from '../../syntax/yaml/yaml-tree.ts'
 
-export interface EntryMatch {
+export interface YamlEntryWithSiblings {
   readonly entry: YamlEntry
   /** The keys of the mapping that contains the entry. */
   readonly siblings: readonly string[]
@@ -25,7 +25,11 @@ const getMappingKeys = memoize((mapping: YamlMapping): readonly string[] => mapp
  *
  * Also searches lists. Their items share one path, so `keySpan` selects among them.
  */
-export function findEntryByPath(root: YamlMapping | undefined, path: string, keySpan?: Span): EntryMatch | undefined {
+export function findYamlEntryByPath(
+  root: YamlMapping | undefined,
+  path: string,
+  keySpan?: Span,
+): YamlEntryWithSiblings | undefined {
   if (!root) return undefined
   const siblings = getMappingKeys(root)
   // A hostile file can have one finding per key, so this lookup must take constant time.
@@ -39,14 +43,14 @@ export function findEntryByPath(root: YamlMapping | undefined, path: string, key
     if (key === path) return { entry, siblings }
     if (!path.startsWith(`${key}.`)) continue
     for (const inner of listValueMappings(entry.value)) {
-      const match = findEntryByPath(inner, path.slice(key.length + 1), keySpan)
+      const match = findYamlEntryByPath(inner, path.slice(key.length + 1), keySpan)
       if (match && matchesKeySpan(match, keySpan)) return match
     }
   }
   return undefined
 }
 
-const matchesKeySpan = ({ entry }: EntryMatch, keySpan: Span | undefined) =>
+const matchesKeySpan = ({ entry }: YamlEntryWithSiblings, keySpan: Span | undefined) =>
   !keySpan || entry.key.span.start === keySpan.start
 
 function listValueMappings(node: YamlNode | undefined): readonly YamlMapping[] {
@@ -69,6 +73,6 @@ export function collectYamlMappings(root: YamlNode): readonly YamlMapping[] {
 }
 
 /** Finds the top-level entries whose keys are legacy names in a version series. */
-export const findLegacyNameEntries = createEntrySearch(
-  ({ key }, series: VersionSeries) => findConfigProperty(series, rootConfigClass, key.text)?.renamed !== undefined,
+export const findLegacyNameEntries = createYamlEntrySearch(
+  ({ key }, series: VersionSeries) => findConfigClassProperty(series, rootConfigClass, key.text)?.renamed !== undefined,
 )

@@ -1,23 +1,23 @@
 /** Reports a key that the node's Cassandra version rejects but another version accepts. */
 
 import { isSince } from '../../catalog/cassandra-version.ts'
-import { listUnits, toBaseAmount } from '../../catalog/quantity.ts'
+import { listQuantityUnits, toBaseAmount } from '../../catalog/quantity.ts'
 import { acceptsSetting, listSettingAliases, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import { findFirstPatchWithSetting } from '../../catalog/settings-since-patch.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNodeLoadErrors, validateNodeSettings } from '../../model/node/settings-validation.ts'
+import { getNodeSettingLoadErrors, validateNodeSettings } from '../../model/node/settings-validation.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
+import { createYamlEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { findLegacyUnit } from '../../validation/cassandra-yaml/load/legacy-converters.ts'
-import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { findEntryByPath } from './entry-lookup.ts'
-import { listSeriesAcceptingKey } from './key-suggestions.ts'
+import { findYamlEntryByPath } from './entry-lookup.ts'
+import { listSeriesAcceptingSettingKey } from './key-suggestions.ts'
 
 export default defineRule({
   id: 'settings/key-from-another-version',
@@ -60,8 +60,8 @@ seed_provider:
   valid: '#- cluster: 1x1',
   *check(node) {
     const { series } = node.version
-    for (const error of getNodeLoadErrors(node)) {
-      const acceptingSeries = error.kind === 'unknown-key' ? listSeriesAcceptingKey(error) : []
+    for (const error of getNodeSettingLoadErrors(node)) {
+      const acceptingSeries = error.kind === 'unknown-key' ? listSeriesAcceptingSettingKey(error) : []
       if (acceptingSeries.length === 0) continue
       const equivalent = error.owner === rootConfigClass ? findEquivalentKey(series, error.path) : undefined
       yield {
@@ -101,7 +101,7 @@ function* checkLaterPatchKeys(node: Node): Iterable<Violation> {
   }
 }
 
-const findPatchDependentEntries = createEntrySearch(
+const findPatchDependentEntries = createYamlEntrySearch(
   ({ key }, series: VersionSeries) => findFirstPatchWithSetting(series, key.text) !== undefined,
 )
 
@@ -110,8 +110,8 @@ function findEquivalentKey(series: VersionSeries, key: string): string | undefin
   return listSettingAliases(key).find(name => name !== key && acceptsSetting(series, name))
 }
 
-function buildFixes(node: Node, error: LoadError, equivalent: string | undefined): readonly Fix[] {
-  const match = findEntryByPath(node.yaml?.root, error.path, error.keySpan)
+function buildFixes(node: Node, error: SettingLoadError, equivalent: string | undefined): readonly Fix[] {
+  const match = findYamlEntryByPath(node.yaml?.root, error.path, error.keySpan)
   if (!match) return []
   const removal: Fix = { title: `Remove ${error.path}`, safe: false, edits: [deleteYamlEntry(match.entry)] }
   if (equivalent === undefined || match.siblings.includes(equivalent)) return [removal]
@@ -139,7 +139,7 @@ function buildRenameEdits(equivalent: string, { key, value }: YamlEntry): readon
   const unit = findLegacyUnit(equivalent)
   const match = value?.kind === 'scalar' ? /^(\d{1,18})([a-zA-Zµ/]+)$/.exec(value.text) : undefined
   if (!value || !unit || !match) return [renameEdit]
-  const amount = listUnits(unit.kind).includes(match[2]!)
+  const amount = listQuantityUnits(unit.kind).includes(match[2]!)
     ? toBaseAmount(BigInt(match[1]!), match[2]!, unit.kind)
     : undefined
   if (amount === undefined || amount % unit.amount !== 0) return undefined

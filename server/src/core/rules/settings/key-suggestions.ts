@@ -4,7 +4,7 @@ import { memoizeByText } from '../../cache/lru-cache.ts'
 import { lazy, memoize } from '../../cache/memoize.ts'
 import {
   findClassSchema,
-  findConfigProperty,
+  findConfigClassProperty,
   getLatestSettingName,
   listSeriesWithSetting,
   listTopLevelSettings,
@@ -12,30 +12,30 @@ import {
 } from '../../catalog/settings-catalog.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNodeLoadErrors } from '../../model/node/settings-validation.ts'
+import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
-import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
-import { findMistakenKey } from './mistaken-keys-table.ts'
+import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { findUnknownSettingAdvice } from './mistaken-keys-table.ts'
 
-export interface KeySuggestions {
+export interface SettingNameSuggestions {
   readonly names: readonly string[]
   /** True if only the spelling differs. False if, for example, the written key is just a part of the name. */
   readonly isCertain: boolean
 }
 
 /** Returns the last key of the rejected path, or the whole path for a dotted key at the top level. */
-export function getRejectedKey({ owner, path }: LoadError): string {
+export function getRejectedSettingKey({ owner, path }: SettingLoadError): string {
   return owner === rootConfigClass ? path : path.slice(path.lastIndexOf('.') + 1)
 }
 
 /** Checks whether any Cassandra version accepts the key at this path, in which case it is not a misspelling. */
-export function isKeyInAnyVersion(error: LoadError): boolean {
-  return listSeriesAcceptingKey(error).length > 0
+export function isSettingInAnyVersion(error: SettingLoadError): boolean {
+  return listSeriesAcceptingSettingKey(error).length > 0
 }
 
 /** Lists the version series that accept a rejected key at its path. */
-export function listSeriesAcceptingKey(error: LoadError): readonly VersionSeries[] {
-  const key = getRejectedKey(error)
+export function listSeriesAcceptingSettingKey(error: SettingLoadError): readonly VersionSeries[] {
+  const key = getRejectedSettingKey(error)
   if (error.owner === rootConfigClass) return key.includes('.') ? [] : listSeriesWithSetting(key)
   return allVersionSeries.filter(series => listValidKeys(series, error.owner, error.path).includes(key))
 }
@@ -64,15 +64,18 @@ function findBlockClass(series: VersionSeries, path: string): string | undefined
   return path
     .split('.')
     .slice(0, -1)
-    .reduce<string | undefined>((owner, key) => owner && findConfigProperty(series, owner, key)?.type, rootConfigClass)
+    .reduce<string | undefined>(
+      (owner, key) => owner && findConfigClassProperty(series, owner, key)?.type,
+      rootConfigClass,
+    )
 }
 
-const noSuggestions: KeySuggestions = { names: [], isCertain: false }
+const noSuggestions: SettingNameSuggestions = { names: [], isCertain: false }
 
 /** Suggests the keys of the version series that a rejected key was probably meant to be. */
-export function suggestSettingKeys(error: LoadError, series: VersionSeries): KeySuggestions {
-  const key = getRejectedKey(error)
-  if (key.length > 100 || (error.owner === rootConfigClass && findMistakenKey(key))) return noSuggestions
+export function suggestSettingKeys(error: SettingLoadError, series: VersionSeries): SettingNameSuggestions {
+  const key = getRejectedSettingKey(error)
+  if (key.length > 100 || (error.owner === rootConfigClass && findUnknownSettingAdvice(key))) return noSuggestions
   return getCachedSuggester(listValidKeys(series, error.owner, error.path))(key)
 }
 
@@ -81,7 +84,7 @@ const getCachedSuggester = memoize((keys: readonly string[]) =>
   memoizeByText(50_000, key => computeSuggestions(key, keys)),
 )
 
-function computeSuggestions(key: string, keys: readonly string[]): KeySuggestions {
+function computeSuggestions(key: string, keys: readonly string[]): SettingNameSuggestions {
   const similar = findSimilarKey(key, keys)
   // Template syntax and control characters are not typos.
   if (similar !== undefined) return { names: [similar], isCertain: !/[{}<>%$\0-\x1f]/.test(key) }
@@ -138,10 +141,10 @@ const maxMisspelledKeys = 500
 export const getMisspelledSettings: (node: Node) => ReadonlySet<string> = memoize(
   node =>
     new Set(
-      getNodeLoadErrors(node)
+      getNodeSettingLoadErrors(node)
         .slice(0, maxMisspelledKeys)
         .flatMap(error =>
-          error.kind === 'unknown-key' && !isKeyInAnyVersion(error)
+          error.kind === 'unknown-key' && !isSettingInAnyVersion(error)
             ? suggestSettingKeys(error, node.version.series).names
             : [],
         ),

@@ -5,13 +5,13 @@ import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNodeStartupErrors, type WithVersionSuffix } from '../../model/node/settings-validation.ts'
+import { getNodeStartupErrors, type WithVersionMessageSuffix } from '../../model/node/settings-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { appendLines } from '../line-edits.ts'
-import { findNeighborLines } from '../neighbor-values.ts'
+import { findMostCommonSettingLines } from '../neighbor-values.ts'
 import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
 import { getMisspelledSettings } from './key-suggestions.ts'
 
@@ -96,7 +96,7 @@ seed_provider:
 })
 
 /** Reports all missing top-level settings of a file in one finding. */
-function reportMissingSettings(node: Node, missing: readonly WithVersionSuffix<StartupError>[]): Violation {
+function reportMissingSettings(node: Node, missing: readonly WithVersionMessageSuffix<StartupError>[]): Violation {
   const names = missing.map(({ check, settings }) => (check === 'locator' ? 'endpoint_snitch' : settings[0]!))
   const { span, suffix } = missing[0]!
   return {
@@ -116,7 +116,7 @@ function buildInsertFix(node: Node, names: readonly string[], { getClusterNodes 
   const ownAddress = knownValue(node.addresses.effectiveBroadcast)
   const isSet = (name: string) => node.yaml?.root?.entries.some(({ key }) => key.text === name) === true
   const lines = names.flatMap(name => {
-    const neighborLines = findNeighborLines(neighbors, name)
+    const neighborLines = findMostCommonSettingLines(neighbors, name)
     const line = neighborLines ?? defaultLines[name]!(ownAddress)
     if (name !== 'commitlog_sync' || !/periodic/.test(line)) return line
     const period = isSince(node.version.series, '4.1')

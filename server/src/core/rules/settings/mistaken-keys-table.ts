@@ -3,7 +3,7 @@
  * from forum questions, blogs and other products.
  */
 
-export interface MistakenKey {
+export interface UnknownSettingAdvice {
   /** The last sentence of the message, which says what to do instead. */
   readonly advice: string
   /** The intended setting, if there is one. The fix keeps the value. */
@@ -12,7 +12,7 @@ export interface MistakenKey {
   readonly remove?: true
 }
 
-const mistakenKeys: { readonly [key: string]: MistakenKey } = {
+const mistakenKeys: { readonly [key: string]: UnknownSettingAdvice } = {
   gossip_interval_ms: {
     advice: 'Nodes gossip every second, and this interval is not configurable. Remove the line.',
     remove: true,
@@ -107,7 +107,7 @@ const mistakenKeys: { readonly [key: string]: MistakenKey } = {
   },
 }
 
-export function findMistakenKey(key: string): MistakenKey | undefined {
+export function findUnknownSettingAdvice(key: string): UnknownSettingAdvice | undefined {
   const name = key.toLowerCase()
   return Object.hasOwn(mistakenKeys, name) ? mistakenKeys[name] : undefined
 }

@@ -1,14 +1,14 @@
 /** Reports a key that has no value although the setting requires one. */
 
-import { findPropertyPath } from '../../catalog/settings-catalog.ts'
+import { findSettingSchemaPath } from '../../catalog/settings-catalog.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { getNodeLoadErrors } from '../../model/node/settings-validation.ts'
+import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
 import type { Span } from '../../source/span.ts'
 import { getDefaultSetting } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import { deleteYamlEntry, isFirstOnLine } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { findEntryByPath } from './entry-lookup.ts'
+import { findYamlEntryByPath } from './entry-lookup.ts'
 import { quoteSettingValue } from './setting-messages.ts'
 
 export default defineRule({
@@ -49,11 +49,14 @@ seed_provider:
 `,
   valid: '#- cluster: 1x1',
   *check(node) {
-    for (const error of getNodeLoadErrors(node)) {
+    for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'null-value') continue
-      if (isFollowedByQuote(error.keySpan) && !findEntryByPath(node.yaml?.root, error.path, error.keySpan)?.entry.value)
+      if (
+        isFollowedByQuote(error.keySpan) &&
+        !findYamlEntryByPath(node.yaml?.root, error.path, error.keySpan)?.entry.value
+      )
         continue
-      const defaultValue = findPropertyPath(node.version.series, error.path)
+      const defaultValue = findSettingSchemaPath(node.version.series, error.path)
         ? getDefaultSetting(node.version.series, error.path)
         : undefined
       const defaultNote =
@@ -68,7 +71,7 @@ seed_provider:
         ),
         entities: [nodeSettingEntity(node, error.path)],
         fixes: () => {
-          const match = findEntryByPath(node.yaml?.root, error.path, error.keySpan)
+          const match = findYamlEntryByPath(node.yaml?.root, error.path, error.keySpan)
           // After a dash, the entry may be the list's only content, and removing it would leave the list without a
           // value.
           if (!match || !isFirstOnLine(match.entry.key.span)) return []

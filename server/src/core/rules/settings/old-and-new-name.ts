@@ -1,17 +1,17 @@
 /** Reports a setting that is present under both its legacy name and its new name. */
 
-import { isBetween, listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { isSeriesBetween, listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
-import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNodeLoadErrors, validateNodeSettings } from '../../model/node/settings-validation.ts'
+import { getNodeSettingLoadErrors, validateNodeSettings } from '../../model/node/settings-validation.ts'
 import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { findEntryByPath, findLegacyNameEntries } from './entry-lookup.ts'
-import { suggestQuantity } from './quantity-suggestions.ts'
+import { findLegacyNameEntries, findYamlEntryByPath } from './entry-lookup.ts'
+import { suggestQuantityCorrection } from './quantity-suggestions.ts'
 
 export default defineRule({
   id: 'settings/old-and-new-name',
@@ -64,7 +64,7 @@ seed_provider:
   ],
   valid: '#- cluster: 1x1',
   *check(node) {
-    for (const error of getNodeLoadErrors(node)) {
+    for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'old-and-new-name' || !error.newKey) continue
       const { name, span } = error.newKey
       yield {
@@ -81,7 +81,7 @@ seed_provider:
     }
     if (!node.version.candidates.every(acceptsBothNames) || !validateNodeSettings(node)) return
     for (const entry of findLegacyNameEntries(node.yaml?.root, node.version.series)) {
-      const resolved = findConfigProperty(node.version.series, rootConfigClass, entry.key.text)
+      const resolved = findConfigClassProperty(node.version.series, rootConfigClass, entry.key.text)
       const newEntry = resolved?.renamed
         ? node.yaml?.root?.entries.find(sibling => sibling.key.text === resolved.name)
         : undefined
@@ -105,18 +105,18 @@ seed_provider:
  * Checks whether a series accepts both names together, in which case the last one wins. Cassandra 4.1 and later reject
  * them.
  */
-const acceptsBothNames = (series: VersionSeries): boolean => isBetween(series, '4.0', '4.1')
+const acceptsBothNames = (series: VersionSeries): boolean => isSeriesBetween(series, '4.0', '4.1')
 
 /** Builds a fix that removes the legacy entry, and corrects the value of the new entry if that is invalid too. */
 function buildRemoveLegacyFix({ yaml, version }: Node, legacyName: string, name: string): readonly Fix[] {
-  const entry = findEntryByPath(yaml?.root, legacyName)?.entry
-  const value = findEntryByPath(yaml?.root, name)?.entry.value
+  const entry = findYamlEntryByPath(yaml?.root, legacyName)?.entry
+  const value = findYamlEntryByPath(yaml?.root, name)?.entry.value
   if (!entry) return []
-  const type = findQuantityType(findConfigProperty(version.series, rootConfigClass, name)?.type ?? '')
+  const type = findQuantityType(findConfigClassProperty(version.series, rootConfigClass, name)?.type ?? '')
   const parsed = type && value?.kind === 'scalar' && !value.placeholder ? parseQuantity(value.text, type) : undefined
   const edits = [deleteYamlEntry(entry)]
   if (type && value?.kind === 'scalar' && parsed?.ok === false) {
-    const amount = suggestQuantity(value.text, type, name, parsed.error)
+    const amount = suggestQuantityCorrection(value.text, type, name, parsed.error)
     if (amount === undefined) return []
     edits.push(replaceSpan(value.span, amount))
   }

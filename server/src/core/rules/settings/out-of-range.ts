@@ -2,7 +2,7 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { getNodeLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
+import { getNodeSettingLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
@@ -45,7 +45,7 @@ seed_provider:
 `,
   valid: '#- cluster: 1x1',
   *check(node) {
-    for (const error of getNodeLoadErrors(node)) {
+    for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'too-large') continue
       yield {
         span: error.span,

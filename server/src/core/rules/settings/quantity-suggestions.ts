@@ -11,7 +11,7 @@ import { findLegacyUnit } from '../../validation/cassandra-yaml/load/legacy-conv
  * Suggests valid text for a quantity, or returns undefined if the intent is unclear. A bare number is read in the unit
  * of the legacy name of `setting`.
  */
-export function suggestQuantity(
+export function suggestQuantityCorrection(
   text: string,
   type: QuantityType,
   setting: string,

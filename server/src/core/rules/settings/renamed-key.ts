@@ -1,7 +1,7 @@
 /** Reports a legacy setting name that Cassandra still accepts but warns about at every start. */
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
-import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { validateNodeSettings } from '../../model/node/settings-validation.ts'
@@ -49,11 +49,11 @@ seed_provider:
     for (const entry of findLegacyNameEntries(yaml.root, version.series)) {
       if (entry.key.placeholder) continue
       const legacyName = entry.key.text
-      const resolved = findConfigProperty(version.series, rootConfigClass, legacyName)
+      const resolved = findConfigClassProperty(version.series, rootConfigClass, legacyName)
       if (!resolved?.renamed || resolved.renamed.by === legacyName) continue
       if (
         !version.candidates.every(
-          series => findConfigProperty(series, rootConfigClass, legacyName)?.renamed?.by === resolved.name,
+          series => findConfigClassProperty(series, rootConfigClass, legacyName)?.renamed?.by === resolved.name,
         )
       )
         continue

@@ -4,7 +4,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { rejectsDuplicateKeys, validateNodeSettings } from '../../model/node/settings-validation.ts'
 import type { YamlEntry, YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
-import { createEntrySearch, getEntryTable } from '../../syntax/yaml/yaml-tree.ts'
+import { createYamlEntrySearch, getYamlEntryTable } from '../../syntax/yaml/yaml-tree.ts'
 import { deleteYamlEntry } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 import { collectYamlMappings } from './entry-lookup.ts'
@@ -98,12 +98,12 @@ concurrent_reads: 64
   },
 })
 
-const findBlocksWithDuplicates = createEntrySearch(
+const findBlocksWithDuplicates = createYamlEntrySearch(
   ({ value }) => value !== undefined && collectYamlMappings(value).some(mapping => findDuplicates(mapping).length > 0),
 )
 
 function hasDuplicateKeys(root: YamlMapping): boolean {
-  const { texts, lastIndexByKey } = getEntryTable(root).keys
+  const { texts, lastIndexByKey } = getYamlEntryTable(root).keys
   return lastIndexByKey.size < texts.length || findBlocksWithDuplicates(root).length > 0
 }
 

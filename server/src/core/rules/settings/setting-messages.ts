@@ -2,8 +2,8 @@
  * Message and fix helpers for setting values: quoting with secrets redacted, describing types for users, and converting
  * legacy values to new units.
  */
-import { findQuantityType, listAcceptedUnits } from '../../catalog/quantity.ts'
-import { findEnumConstants, type ResolvedProperty } from '../../catalog/settings-catalog.ts'
+import { findQuantityType, listAcceptedQuantityUnits } from '../../catalog/quantity.ts'
+import { findEnumConstants, type ResolvedSettingSchema } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { parseYamlInteger } from '../../syntax/yaml/snake-yaml.ts'
@@ -35,7 +35,7 @@ export function describeExpectedType(
 ): string {
   const quantity = findQuantityType(type ?? '')
   if (quantity) {
-    const units = listAcceptedUnits(quantity)
+    const units = listAcceptedQuantityUnits(quantity)
     const { kind, number } = quantityExamples[quantity.kind]
     const example = `${number}${units[Math.min(1, units.length - 1)]}`
     const leadingUnits = units.length > 1 ? `${units.slice(0, -1).join(', ')} or ` : ''
@@ -78,7 +78,7 @@ export function describeExpectedType(
  * Converts the value of a legacy setting to the text for its new name. Returns undefined if the value cannot be
  * converted, and null if the line should be removed.
  */
-export function convertLegacyValueText(text: string, resolved: ResolvedProperty): string | null | undefined {
+export function convertLegacyValueText(text: string, resolved: ResolvedSettingSchema): string | null | undefined {
   const converter = findLegacyConverter(resolved.renamed?.converter)
   if (!converter) return text
   if (converter.subtractsSystemKeyspaces || converter.alwaysFails) return undefined
@@ -98,7 +98,10 @@ export function convertLegacyValueText(text: string, resolved: ResolvedProperty)
  * Builds edits that rename a legacy key and convert its value. Returns undefined if the value is not a plain,
  * convertible scalar.
  */
-export function buildLegacyRenameEdits(entry: YamlEntry, resolved: ResolvedProperty): readonly TextEdit[] | undefined {
+export function buildLegacyRenameEdits(
+  entry: YamlEntry,
+  resolved: ResolvedSettingSchema,
+): readonly TextEdit[] | undefined {
   const { value } = entry
   if (value === undefined) return [replaceSpan(entry.key.span, resolved.name)]
   if (!resolved.renamed?.converter || resolved.renamed.converter === 'IDENTITY')

@@ -4,7 +4,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { defineRule } from '../rule.ts'
-import { buildConflictFixes } from './conflict-fixes-table.ts'
+import { buildSettingConflictFixes } from './conflict-fixes-table.ts'
 import { describeStartupConflict } from './conflict-messages.ts'
 
 export default defineRule({
@@ -76,7 +76,7 @@ sstable:
           .map(other => ({ span: other.at, message: `${other.name} is set here` })),
         entities: error.settings.map(name => nodeSettingEntity(node, name)),
         relatedEntities: [node],
-        fixes: context => buildConflictFixes(node, error, context),
+        fixes: context => buildSettingConflictFixes(node, error, context),
       }
     }
   },

@@ -1,22 +1,22 @@
 /** Reports settings that Cassandra adjusts, ignores or only warns about at startup. */
 
-import { isBetween, isCertainlySince, isSince } from '../../catalog/cassandra-version.ts'
+import { isSeriesBetween, isSince, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findStartupConfig } from '../../model/node/settings-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import {
-  getConfigAmount,
-  getConfigFlag,
-  getConfigKeyName,
-  getConfigSpan,
-  getConfigText,
-  getConfigValue,
-  isSetInFile,
+  getStartupSettingAmount,
+  getStartupSettingFlag,
+  getStartupSettingName,
+  getStartupSettingSpan,
+  getStartupSettingText,
+  getStartupSettingValue,
+  isSettingSetInFile,
   type StartupConfig,
 } from '../../validation/cassandra-yaml/startup/startup-config.ts'
-import type { Effect, Violation } from '../rule.ts'
+import type { FindingEffect, Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -72,7 +72,7 @@ memtable_cleanup_threshold: 0.05
   *check(node) {
     const config = findStartupConfig(node)
     if (!config) return
-    if (!isCertainlySince(node.version, '4.0') && isSince(node.version.series, '4.0')) return
+    if (!isVersionCertainlySince(node.version, '4.0') && isSince(node.version.series, '4.0')) return
     yield* checkNotices({ node, config })
   },
 })
@@ -101,12 +101,17 @@ function* checkNotices(context: NoticeContext): Iterable<Violation> {
   yield* checkRedundantSettings(context)
 }
 
-function createNotice({ node, config }: NoticeContext, name: string, effect: Effect, message: string): Violation {
+function createNotice(
+  { node, config }: NoticeContext,
+  name: string,
+  effect: FindingEffect,
+  message: string,
+): Violation {
   return {
-    span: getConfigSpan(config, name),
+    span: getStartupSettingSpan(config, name),
     effect,
     message,
-    entities: [nodeSettingEntity(node, getConfigKeyName(config, name))],
+    entities: [nodeSettingEntity(node, getStartupSettingName(config, name))],
   }
 }
 
@@ -114,9 +119,9 @@ function* checkRaisedTimeouts(context: NoticeContext): Iterable<Violation> {
   const { config } = context
   if (!isSince(config.series, '4.0')) return
   for (const name of timeoutSettings) {
-    const amount = knownValue(getConfigAmount(config, name))
-    if (amount === undefined || amount >= 10 || !isSetInFile(config, name)) continue
-    const message = `Cassandra will raise ${getConfigKeyName(config, name)} to 10 ms, which is the minimum timeout.`
+    const amount = knownValue(getStartupSettingAmount(config, name))
+    if (amount === undefined || amount >= 10 || !isSettingSetInFile(config, name)) continue
+    const message = `Cassandra will raise ${getStartupSettingName(config, name)} to 10 ms, which is the minimum timeout.`
     yield createNotice(context, name, 'informs', message)
   }
 }
@@ -125,12 +130,12 @@ const serverOptionsKey = 'server_encryption_options'
 
 function* checkEncryption(context: NoticeContext): Iterable<Violation> {
   const { config } = context
-  const mode = knownValue(getConfigText(config, `${serverOptionsKey}.internode_encryption`))
+  const mode = knownValue(getStartupSettingText(config, `${serverOptionsKey}.internode_encryption`))
   const enabledKey = `${serverOptionsKey}.enabled`
   if (
     isSince(config.series, '4.0') &&
-    isSetInFile(config, enabledKey) &&
-    knownValue(getConfigFlag(config, enabledKey)) === true &&
+    isSettingSetInFile(config, enabledKey) &&
+    knownValue(getStartupSettingFlag(config, enabledKey)) === true &&
     mode === 'none'
   )
     yield createNotice(
@@ -146,7 +151,7 @@ function* checkEncryption(context: NoticeContext): Iterable<Violation> {
 
 function* checkUserFunctions(context: NoticeContext): Iterable<Violation> {
   const { config } = context
-  if (knownValue(getConfigFlag(config, 'allow_extra_insecure_udfs')) === true)
+  if (knownValue(getStartupSettingFlag(config, 'allow_extra_insecure_udfs')) === true)
     yield createNotice(
       context,
       'allow_extra_insecure_udfs',
@@ -157,7 +162,7 @@ function* checkUserFunctions(context: NoticeContext): Iterable<Violation> {
       ),
     )
   const scriptedKey = 'scripted_user_defined_functions_enabled'
-  if (isBetween(config.series, '4.0', '5.0') && knownValue(getConfigFlag(config, scriptedKey)) === true)
+  if (isSeriesBetween(config.series, '4.0', '5.0') && knownValue(getStartupSettingFlag(config, scriptedKey)) === true)
     yield createNotice(
       context,
       scriptedKey,
@@ -168,7 +173,7 @@ function* checkUserFunctions(context: NoticeContext): Iterable<Violation> {
 
 function* checkCompaction(context: NoticeContext): Iterable<Violation> {
   const { config } = context
-  const depth = knownValue(getConfigAmount(config, 'repair_session_max_tree_depth'))
+  const depth = knownValue(getStartupSettingAmount(config, 'repair_session_max_tree_depth'))
   if (depth !== undefined && depth > 20)
     yield createNotice(
       context,
@@ -176,8 +181,13 @@ function* checkCompaction(context: NoticeContext): Iterable<Violation> {
       'breaks-later',
       `A Merkle tree of depth ${depth} can exhaust the heap during repair. The recommended maximum is 20.`,
     )
-  const cleanup = knownValue(getConfigAmount(config, 'memtable_cleanup_threshold'))
-  if (cleanup !== undefined && cleanup >= 0.01 && cleanup < 0.1 && isSetInFile(config, 'memtable_cleanup_threshold'))
+  const cleanup = knownValue(getStartupSettingAmount(config, 'memtable_cleanup_threshold'))
+  if (
+    cleanup !== undefined &&
+    cleanup >= 0.01 &&
+    cleanup < 0.1 &&
+    isSettingSetInFile(config, 'memtable_cleanup_threshold')
+  )
     yield createNotice(
       context,
       'memtable_cleanup_threshold',
@@ -187,8 +197,8 @@ function* checkCompaction(context: NoticeContext): Iterable<Violation> {
         'This slows down writes and compaction.',
       ),
     )
-  const upgrades = knownValue(getConfigAmount(config, 'max_concurrent_automatic_sstable_upgrades'))
-  const compactors = knownValue(getConfigAmount(config, 'concurrent_compactors'))
+  const upgrades = knownValue(getStartupSettingAmount(config, 'max_concurrent_automatic_sstable_upgrades'))
+  const compactors = knownValue(getStartupSettingAmount(config, 'concurrent_compactors'))
   if (upgrades !== undefined && compactors !== undefined && upgrades > compactors)
     yield createNotice(
       context,
@@ -204,7 +214,7 @@ function* checkCompaction(context: NoticeContext): Iterable<Violation> {
 /** Reports settings that a replacement or another setting makes unnecessary. */
 function* checkRedundantSettings(context: NoticeContext): Iterable<Violation> {
   const { config } = context
-  if (isBetween(config.series, '5.0', '6.0') && isSetInFile(config, 'native_transport_port_ssl'))
+  if (isSeriesBetween(config.series, '5.0', '6.0') && isSettingSetInFile(config, 'native_transport_port_ssl'))
     yield createNotice(
       context,
       'native_transport_port_ssl',
@@ -214,15 +224,18 @@ function* checkRedundantSettings(context: NoticeContext): Iterable<Violation> {
         'One port is enough, because native_transport_port accepts both encrypted and unencrypted connections.',
       ),
     )
-  if (isSince(config.series, '5.0') && knownValue(getConfigText(config, 'endpoint_snitch')) === 'CloudstackSnitch')
+  if (
+    isSince(config.series, '5.0') &&
+    knownValue(getStartupSettingText(config, 'endpoint_snitch')) === 'CloudstackSnitch'
+  )
     yield createNotice(
       context,
       'endpoint_snitch',
       'informs',
       'CloudstackSnitch is deprecated. GossipingPropertyFileSnitch does the same job with a properties file.',
     )
-  if (getConfigText(config, 'initial_token').kind !== 'known') return
+  if (getStartupSettingText(config, 'initial_token').kind !== 'known') return
   for (const name of ['allocate_tokens_for_keyspace', 'allocate_tokens_for_local_replication_factor'])
-    if (isSetInFile(config, name) && getConfigValue(config, name).kind === 'known')
+    if (isSettingSetInFile(config, name) && getStartupSettingValue(config, name).kind === 'known')
       yield createNotice(context, name, 'informs', `${name} has no effect because initial_token sets the tokens.`)
 }

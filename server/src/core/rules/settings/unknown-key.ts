@@ -2,22 +2,27 @@
 
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
-import { acceptsSetting, findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { acceptsSetting, findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNodeLoadErrors } from '../../model/node/settings-validation.ts'
+import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
-import { findProductByKey } from '../../validation/cassandra-yaml/other-products.ts'
+import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { findOtherProductBySetting } from '../../validation/cassandra-yaml/other-products.ts'
 import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { findEntryByPath } from './entry-lookup.ts'
-import { getRejectedKey, isKeyInAnyVersion, type KeySuggestions, suggestSettingKeys } from './key-suggestions.ts'
-import { findMistakenKey, type MistakenKey } from './mistaken-keys-table.ts'
-import { suggestQuantity } from './quantity-suggestions.ts'
+import { findYamlEntryByPath } from './entry-lookup.ts'
+import {
+  getRejectedSettingKey,
+  isSettingInAnyVersion,
+  type SettingNameSuggestions,
+  suggestSettingKeys,
+} from './key-suggestions.ts'
+import { findUnknownSettingAdvice, type UnknownSettingAdvice } from './mistaken-keys-table.ts'
+import { suggestQuantityCorrection } from './quantity-suggestions.ts'
 
 export default defineRule({
   id: 'settings/unknown-key',
@@ -66,9 +71,10 @@ server_encryption_options:
   *check(node) {
     if (node.yaml?.isFragment) return
     const { series } = node.version
-    for (const error of getNodeLoadErrors(node)) {
-      if (error.kind !== 'unknown-key' || isKeyInAnyVersion(error)) continue
-      const mistakenKey = error.owner === rootConfigClass ? findMistakenKey(getRejectedKey(error)) : undefined
+    for (const error of getNodeSettingLoadErrors(node)) {
+      if (error.kind !== 'unknown-key' || isSettingInAnyVersion(error)) continue
+      const mistakenKey =
+        error.owner === rootConfigClass ? findUnknownSettingAdvice(getRejectedSettingKey(error)) : undefined
       const suggestions = suggestSettingKeys(error, series)
       yield {
         span: error.span,
@@ -84,9 +90,9 @@ server_encryption_options:
   },
 })
 
-function formatAdvice(error: LoadError, { names }: KeySuggestions, series: VersionSeries): string {
+function formatAdvice(error: SettingLoadError, { names }: SettingNameSuggestions, series: VersionSeries): string {
   if (names.length > 0) return `Did you mean \`${names.join('` or `')}\`?`
-  const product = error.owner === rootConfigClass ? findProductByKey(error.path) : undefined
+  const product = error.owner === rootConfigClass ? findOtherProductBySetting(error.path) : undefined
   if (product) return `It is a setting of ${product}. Remove it.`
   const isDotted = error.owner === rootConfigClass && error.path.includes('.') && !isSince(series, '4.1')
   return isDotted
@@ -96,11 +102,11 @@ function formatAdvice(error: LoadError, { names }: KeySuggestions, series: Versi
 
 function buildFixes(
   node: Node,
-  error: LoadError,
-  suggestions: KeySuggestions,
-  mistakenKey?: MistakenKey,
+  error: SettingLoadError,
+  suggestions: SettingNameSuggestions,
+  mistakenKey?: UnknownSettingAdvice,
 ): readonly Fix[] {
-  const match = findEntryByPath(node.yaml?.root, error.path, error.keySpan)
+  const match = findYamlEntryByPath(node.yaml?.root, error.path, error.keySpan)
   if (!match) return []
   const { series } = node.version
   const names = mistakenKey?.setting === undefined ? suggestions.names : [mistakenKey.setting]
@@ -126,10 +132,10 @@ function buildRenameEdits(
 ): readonly TextEdit[] | undefined {
   if (!acceptsSetting(series, name)) return undefined
   const edit = replaceSpan(key.span, name)
-  const type = findQuantityType(findConfigProperty(series, rootConfigClass, name)?.type ?? '')
+  const type = findQuantityType(findConfigClassProperty(series, rootConfigClass, name)?.type ?? '')
   if (!type || value?.kind !== 'scalar' || value.placeholder) return [edit]
   const parsed = parseQuantity(value.text, type)
   if (parsed.ok) return [edit]
-  const amount = suggestQuantity(value.text, type, name, parsed.error)
+  const amount = suggestQuantityCorrection(value.text, type, name, parsed.error)
   return amount === undefined ? undefined : [edit, replaceSpan(value.span, amount)]
 }

@@ -4,10 +4,10 @@ import { findEnumConstants } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { getNodeLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
+import { getNodeSettingLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { getSpanText } from '../../source/span.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
-import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
 import { replaceSpan } from '../line-edits.ts'
@@ -67,7 +67,7 @@ sstable:
   ],
   valid: '#- cluster: 1x1',
   *check(node) {
-    for (const error of getNodeLoadErrors(node)) {
+    for (const error of getNodeSettingLoadErrors(node)) {
       const message = describeLoadError(error, node.version.series)
       if (message !== undefined)
         yield {
@@ -93,7 +93,7 @@ sstable:
   },
 })
 
-function describeLoadError(error: LoadError, series: VersionSeries): string | undefined {
+function describeLoadError(error: SettingLoadError, series: VersionSeries): string | undefined {
   const { kind, path, type, typeArguments } = error
   if (kind === 'never-converted')
     return joinSentences(
@@ -107,7 +107,7 @@ function describeLoadError(error: LoadError, series: VersionSeries): string | un
   )
 }
 
-function describeActualValue({ path, text, node }: LoadError): string {
+function describeActualValue({ path, text, node }: SettingLoadError): string {
   if (text !== undefined) return `it is ${quoteSettingValue(path, text)}`
   if (node?.kind === 'sequence') return 'it is a list'
   return node?.kind === 'mapping' ? 'it is a mapping' : 'its value cannot be read'
@@ -126,7 +126,7 @@ function suggestAcceptedValue({ nearest, actual = '', expected }: StartupError):
   return nearest ?? findSimilarValue(actual, expected?.kind === 'names' ? expected.names : [])
 }
 
-function buildFixes(error: LoadError, series: VersionSeries): readonly Fix[] {
+function buildFixes(error: SettingLoadError, series: VersionSeries): readonly Fix[] {
   const { text, type, span, kind } = error
   if (kind === 'never-converted') return []
   if (text === undefined || type === undefined)
@@ -143,7 +143,7 @@ function buildFixes(error: LoadError, series: VersionSeries): readonly Fix[] {
 }
 
 /** Builds a fix for a list where a string is expected. Joins the items with commas, as in a seed list. */
-function buildJoinFix(error: LoadError): readonly Fix[] {
+function buildJoinFix(error: SettingLoadError): readonly Fix[] {
   if (error.node?.kind !== 'sequence') return []
   const texts = error.node.items.flatMap(item => (item?.kind === 'scalar' && !item.placeholder ? [item.text] : []))
   if (texts.length !== error.node.items.length || texts.length === 0 || !error.node.flow) return []

@@ -4,11 +4,11 @@ import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, type QuantityError } from '../../catalog/quantity.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { getNodeLoadErrors } from '../../model/node/settings-validation.ts'
-import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
+import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
-import { suggestQuantity } from './quantity-suggestions.ts'
+import { suggestQuantityCorrection } from './quantity-suggestions.ts'
 import { describeExpectedType, quoteSettingValue } from './setting-messages.ts'
 
 export default defineRule({
@@ -59,7 +59,7 @@ seed_provider:
 `,
   valid: '#- cluster: 1x1',
   *check(node) {
-    for (const error of getNodeLoadErrors(node)) {
+    for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'wrong-unit') continue
       const { text = '', path, span, suffix, quantityProblem: problem = 'grammar' } = error
       const suggestion = suggestValue(error, problem)
@@ -87,7 +87,7 @@ const quantityErrorMessages: { readonly [P in QuantityError]: string } = {
   negative: 'is negative',
 }
 
-function suggestValue({ text, type, path }: LoadError, problem: QuantityError): string | undefined {
+function suggestValue({ text, type, path }: SettingLoadError, problem: QuantityError): string | undefined {
   const expectedType = findQuantityType(type ?? '')
-  return expectedType && suggestQuantity(text ?? '', expectedType, path, problem)
+  return expectedType && suggestQuantityCorrection(text ?? '', expectedType, path, problem)
 }

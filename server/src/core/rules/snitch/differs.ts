@@ -2,9 +2,9 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { groupByValue } from '../../model/node/value-groups.ts'
+import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { entrypointBypassedRule } from '../shared-supersessions.ts'
+import { supersededByEntrypointBypassed } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'snitch/differs',
@@ -23,7 +23,7 @@ export default defineRule({
     'Cassandra: PropertyFileSnitch, GossipingPropertyFileSnitch',
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
   ],
-  supersededBy: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }, entrypointBypassedRule],
+  supersededBy: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }, supersededByEntrypointBypassed],
   invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
@@ -32,7 +32,7 @@ endpoint_snitch: RackInferringSnitch
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [majority, ...minorities] = groupByValue(cluster.nodes, node => node.snitch)
+    const [majority, ...minorities] = groupNodesByValue(cluster.nodes, node => node.snitch)
     const reference = majority?.nodes[0]
     for (const minority of minorities) {
       const [outlier, ...rest] = minority.nodes

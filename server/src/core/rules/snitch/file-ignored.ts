@@ -5,12 +5,16 @@ import { addToGroup } from '../../collections/group-by.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { fileEntity } from '../../model/entity.ts'
-import { getTopologyTable, locationSources, parseTopologyLocation } from '../../model/node/location.ts'
+import { indexTopologyFile, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
-import { findPropertyEntry, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
+import {
+  findPropertyEntry,
+  type ParsedSnitchProperties,
+  type PropertiesFileEntry,
+} from '../../syntax/properties/properties.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { isFromContainerVariable } from './container-variables.ts'
 
@@ -74,7 +78,7 @@ rack=rack7
 
 /** Reports nodes whose snitch ignores the location in their rackdc file, with one finding per snitch. */
 function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
-  const bySnitch = new Map<string, { readonly node: Node; readonly entry: PropertyEntry }[]>()
+  const bySnitch = new Map<string, { readonly node: Node; readonly entry: PropertiesFileEntry }[]>()
   for (const node of cluster.nodes) {
     const snitch = knownValue(node.snitch)
     const entry = findIgnoredEntry(node)
@@ -123,9 +127,9 @@ function describeIgnoredVariables(nodes: readonly Node[], snitch: string): strin
  * Returns the `dc` entry of an ignored rackdc file, if its location is neither the default nor the node's effective
  * one.
  */
-function findIgnoredEntry(node: Node): PropertyEntry | undefined {
+function findIgnoredEntry(node: Node): PropertiesFileEntry | undefined {
   const snitch = knownValue(node.snitch)
-  const source = snitch === undefined ? undefined : locationSources[snitch]
+  const source = snitch === undefined ? undefined : locationSourceBySnitch[snitch]
   if (!node.rackdc || !source || source === 'rackdc') return undefined
   const dc = findPropertyEntry(node.rackdc, 'dc')
   const rack = findPropertyEntry(node.rackdc, 'rack')
@@ -162,13 +166,13 @@ function* checkTopologyConflicts(cluster: Cluster): Generator<Violation> {
     const address = knownValue(node.addresses.effectiveBroadcast)
     if (address !== undefined && node.location.source === 'rackdc') byAddress.set(address, node)
   }
-  const seen = new Set<ParsedProperties>()
+  const seen = new Set<ParsedSnitchProperties>()
   for (const reader of cluster.nodes) {
     const { topology } = reader
     if (!topology || seen.has(topology) || reader.location.source !== 'rackdc') continue
     if (!isCertainlyBefore(reader.version, '6.0')) continue
     seen.add(topology)
-    for (const [address, entry] of getTopologyTable(topology).byAddress) {
+    for (const [address, entry] of indexTopologyFile(topology).byAddress) {
       const node = byAddress.get(address)
       const violation = node && !entry.placeholder && checkStaleEntry(reader, node, entry)
       if (violation) yield violation
@@ -176,7 +180,7 @@ function* checkTopologyConflicts(cluster: Cluster): Generator<Violation> {
   }
 }
 
-function checkStaleEntry(reader: Node, node: Node, entry: PropertyEntry): Violation | undefined {
+function checkStaleEntry(reader: Node, node: Node, entry: PropertiesFileEntry): Violation | undefined {
   const listed = parseTopologyLocation(entry)
   const actual = formatLocation(node.location)
   if (actual === undefined || actual === describeLocation(listed.datacenter, listed.rack)) return undefined

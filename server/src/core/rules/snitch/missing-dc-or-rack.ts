@@ -2,13 +2,17 @@
 
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { datacenterLocationEntity, fileEntity } from '../../model/entity.ts'
+import { claimedDatacenterEntity, fileEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
-import { locationSources } from '../../model/node/location.ts'
+import { locationSourceBySnitch } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
-import { findPropertyEntry, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
+import {
+  findPropertyEntry,
+  type ParsedSnitchProperties,
+  type PropertiesFileEntry,
+} from '../../syntax/properties/properties.ts'
 import { appendLines, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 
@@ -59,23 +63,23 @@ type RequiredKey = (typeof requiredKeys)[number]
 function needsBothKeys(node: Node): boolean {
   const { rackdc } = node
   const snitch = knownValue(node.snitch)
-  if (!rackdc || snitch === undefined || locationSources[snitch] !== 'rackdc') return false
+  if (!rackdc || snitch === undefined || locationSourceBySnitch[snitch] !== 'rackdc') return false
   if (rackdc.keysMayBeElsewhere || rackdc.problems.length > 0) return false
   return !getJvmFacts(node).properties.has('cassandra-rackdc.properties')
 }
 
 interface Misspelling {
   readonly key: RequiredKey
-  readonly entry: PropertyEntry
+  readonly entry: PropertiesFileEntry
 }
 
 /** Finds a variant of the key, such as `DC`, ` rack` or a key after a byte order mark. */
-function findMisspelling({ entries }: ParsedProperties, key: RequiredKey): Misspelling | undefined {
+function findMisspelling({ entries }: ParsedSnitchProperties, key: RequiredKey): Misspelling | undefined {
   const entry = entries.findLast(candidate => candidate.key.replace(/^ï»¿/, '').trim().toLowerCase() === key)
   return entry && { key, entry }
 }
 
-function reportMisspelledKey(node: Node, { file }: ParsedProperties, { key, entry }: Misspelling): Violation {
+function reportMisspelledKey(node: Node, { file }: ParsedSnitchProperties, { key, entry }: Misspelling): Violation {
   return {
     span: entry.keySpan,
     message: joinSentences(
@@ -86,7 +90,7 @@ function reportMisspelledKey(node: Node, { file }: ParsedProperties, { key, entr
       msg`Change the line to ${code(`${key}=…`)}.`,
     ),
     entities: [fileEntity(file)],
-    relatedEntities: [node, datacenterLocationEntity(node)],
+    relatedEntities: [node, claimedDatacenterEntity(node)],
     fixes: () => [{ title: msg`Rename the key to ${key}`, safe: true, edits: [replaceSpan(entry.keySpan, key)] }],
   }
 }
@@ -94,7 +98,7 @@ function reportMisspelledKey(node: Node, { file }: ParsedProperties, { key, entr
 function reportMissingKeys(
   cluster: Cluster,
   node: Node,
-  rackdc: ParsedProperties,
+  rackdc: ParsedSnitchProperties,
   missing: readonly RequiredKey[],
 ): Violation {
   const { file, entries } = rackdc
@@ -105,7 +109,7 @@ function reportMissingKeys(
       msg`Add ${missing.map(key => code(`${key}=…`))}.`,
     ),
     entities: [fileEntity(file)],
-    relatedEntities: [node, datacenterLocationEntity(node)],
+    relatedEntities: [node, claimedDatacenterEntity(node)],
     fixes: (): readonly Fix[] => {
       const lines = missing.flatMap(key => {
         const name = guessLocationName(cluster, node, rackdc, key)
@@ -124,7 +128,7 @@ function reportMissingKeys(
 function guessLocationName(
   cluster: Cluster,
   node: Node,
-  { file }: ParsedProperties,
+  { file }: ParsedSnitchProperties,
   key: RequiredKey,
 ): string | undefined {
   const comments = file.text.matchAll(/^[ \t]*[#!][ \t]*(dc|rack)[ \t]*[=:]([^\r\n]*)/gm)

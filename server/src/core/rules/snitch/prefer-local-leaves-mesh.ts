@@ -2,7 +2,7 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
-import { locationSources } from '../../model/node/location.ts'
+import { locationSourceBySnitch } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { findPropertyEntry } from '../../syntax/properties/properties.ts'
@@ -92,7 +92,7 @@ prefer_local=false
 
 function findPreferLocalEntry(node: Node) {
   const snitch = knownValue(node.snitch)
-  if (snitch === undefined || locationSources[snitch] !== 'rackdc') return undefined
+  if (snitch === undefined || locationSourceBySnitch[snitch] !== 'rackdc') return undefined
   const entry = findPropertyEntry(node.rackdc, 'prefer_local')
   return entry && !entry.placeholder && /^true$/i.test(entry.value) ? entry : undefined
 }

@@ -2,7 +2,7 @@
 
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
-import { locationSources } from '../../model/node/location.ts'
+import { locationSourceBySnitch } from '../../model/node/location.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
@@ -55,7 +55,7 @@ prefer_local=true
   *check(node) {
     const { rackdc } = node
     const snitch = knownValue(node.snitch)
-    if (!rackdc || snitch === undefined || locationSources[snitch] !== 'rackdc') return
+    if (!rackdc || snitch === undefined || locationSourceBySnitch[snitch] !== 'rackdc') return
     for (const entry of rackdc.entries) {
       if (entry.placeholder || entry.key === 'dc' || entry.key === 'rack') continue
       if (entry.key !== 'prefer_local') {

@@ -4,14 +4,14 @@
  * PropertyFileSnitch looks up every node in this file, starting with its own.
  */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
-import { findTopologyEntry, locationSources, parseTopologyLocation } from '../../model/node/location.ts'
+import { findTopologyEntry, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { parseTopologyKey } from '../../model/node/topology-hosts.ts'
 import { knownValue } from '../../source/fact.ts'
-import type { ParsedProperties, PropertyEntry } from '../../syntax/properties/properties.ts'
+import type { ParsedSnitchProperties, PropertiesFileEntry } from '../../syntax/properties/properties.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({
@@ -67,7 +67,7 @@ endpoint_snitch: PropertyFileSnitch
   *check(node) {
     const { topology } = node
     const snitch = knownValue(node.snitch)
-    if (!topology || snitch === undefined || locationSources[snitch] !== 'topology') return
+    if (!topology || snitch === undefined || locationSourceBySnitch[snitch] !== 'topology') return
     const ownAddress = knownValue(node.addresses.effectiveBroadcast)
     const { file } = topology
     const invalidLines = [...checkInvalidLines(node, topology)]
@@ -105,13 +105,13 @@ endpoint_snitch: PropertyFileSnitch
 })
 
 /** Checks whether the node has no usable entry. Since 6.0, an empty default counts as missing. */
-function isMissing({ version }: Node, entry: PropertyEntry | 'unknown' | undefined): boolean {
+function isMissing({ version }: Node, entry: PropertiesFileEntry | 'unknown' | undefined): boolean {
   if (entry === undefined) return true
-  return entry !== 'unknown' && entry.key === 'default' && entry.value === '' && isCertainlySince(version, '6.0')
+  return entry !== 'unknown' && entry.key === 'default' && entry.value === '' && isVersionCertainlySince(version, '6.0')
 }
 
 /** Reports the lines that make Cassandra reject the whole file. */
-function* checkInvalidLines(node: Node, topology: ParsedProperties): Generator<Violation> {
+function* checkInvalidLines(node: Node, topology: ParsedSnitchProperties): Generator<Violation> {
   const common = { effect: 'refuses', entities: [fileEntity(topology.file)], relatedEntities: [node] } as const
   for (const problem of topology.problems)
     if (problem.kind === 'properties-escape')
@@ -149,7 +149,7 @@ function* checkInvalidLines(node: Node, topology: ParsedProperties): Generator<V
   }
 }
 
-function mayHaveOwnEntry({ addresses }: Node, topology: ParsedProperties): boolean {
+function mayHaveOwnEntry({ addresses }: Node, topology: ParsedSnitchProperties): boolean {
   const ownAddress = knownValue(addresses.effectiveBroadcast)
   const entry = ownAddress === undefined ? 'unknown' : findTopologyEntry(topology, ownAddress)
   return entry === 'unknown' || (entry !== undefined && entry.key !== 'default')

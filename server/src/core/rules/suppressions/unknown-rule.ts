@@ -64,7 +64,7 @@ export function reportUnknownRule(
 }
 
 /** Reports a rule pattern that would suppress an error. An error can be suppressed only by its exact rule id. */
-export function reportPatternMatchingError(span: Span, pattern: string, ruleId: string): Violation {
+export function reportWildcardErrorSuppression(span: Span, pattern: string, ruleId: string): Violation {
   return {
     span,
     message: joinSentences(

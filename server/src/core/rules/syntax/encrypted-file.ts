@@ -2,11 +2,11 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
-import type { Encryption } from '../../syntax/encrypted-file.ts'
+import type { FileEncryption } from '../../syntax/encrypted-file.ts'
 import { defineRule } from '../rule.ts'
 
 /** For each format, a description of the file and instructions for making it readable. */
-const encryptionMessages: Readonly<Record<Encryption, readonly [description: string, instructions: string]>> = {
+const encryptionMessages: Readonly<Record<FileEncryption, readonly [description: string, instructions: string]>> = {
   'ansible-vault': ['encrypted with Ansible Vault', 'decrypt it with `ansible-vault decrypt`'],
   'git-crypt': ['encrypted with git-crypt', 'unlock the repository with `git-crypt unlock`'],
   'git-lfs': ['a Git LFS pointer', 'fetch its content with `git lfs pull`'],

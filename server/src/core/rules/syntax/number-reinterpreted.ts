@@ -1,10 +1,10 @@
 /** Reports an integer that YAML 1.1 may read as a different number because of a leading zero, `_` or `:`. */
 
-import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { parseYamlInteger } from '../../syntax/yaml/snake-yaml.ts'
-import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
+import { createYamlEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 
@@ -43,7 +43,7 @@ seed_provider:
     if (parsed.kind !== 'cassandra-yaml' || !parsed.root) return
     for (const { key, value } of findAmbiguousNumbers(parsed.root)) {
       if (value?.kind !== 'scalar') continue
-      const resolved = findConfigProperty(version.series, rootConfigClass, key.text)
+      const resolved = findConfigClassProperty(version.series, rootConfigClass, key.text)
       const number = resolved && integerTypes.has(resolved.type) ? parseYamlInteger(value.text) : undefined
       if (number === undefined) continue
       yield {
@@ -58,7 +58,7 @@ seed_provider:
   },
 })
 
-const findAmbiguousNumbers = createEntrySearch(({ value }) => {
+const findAmbiguousNumbers = createYamlEntrySearch(({ value }) => {
   if (value?.kind !== 'scalar' || value.style !== 'plain' || value.placeholder || value.tag !== undefined) return false
   return /^[-+]?(?:0[0-7_]+|[1-9][0-9]*(?:_[0-9_]*)|[1-9][0-9_]*(?::[0-5]?[0-9])+)$/.test(value.text)
 })

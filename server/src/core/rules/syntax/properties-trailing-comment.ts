@@ -2,11 +2,11 @@
 
 import { code, joinSentences } from '../../format/message-template.ts'
 import {
-  datacenterLocationEntity,
+  type ClaimedLocationEntity,
+  claimedDatacenterEntity,
+  claimedRackEntity,
   type FileEntity,
   fileEntity,
-  type LocationEntity,
-  rackLocationEntity,
   settingEntity,
 } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -91,9 +91,9 @@ rack=r3
 const keyLabels: { readonly [key: string]: string | undefined } = { dc: 'datacenter', rack: 'rack' }
 
 /** Returns the entity of the datacenter or rack that a key of a rackdc file sets. */
-function getLocationEntities(file: FileEntity, key: string): readonly LocationEntity[] {
-  if (key === 'dc') return [datacenterLocationEntity(file)]
-  return key === 'rack' ? [rackLocationEntity(file)] : []
+function getLocationEntities(file: FileEntity, key: string): readonly ClaimedLocationEntity[] {
+  if (key === 'dc') return [claimedDatacenterEntity(file)]
+  return key === 'rack' ? [claimedRackEntity(file)] : []
 }
 
 /** Finds the whitespace and comment marker after a value. Visits each whitespace character only once. */

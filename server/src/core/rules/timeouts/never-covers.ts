@@ -1,5 +1,5 @@
 /** Reports lightweight transactions whose round trips cannot fit within the single timeout that covers them. */
-import { getMillisWithinTimeout } from '../../analysis/estimates/minimum-latency.ts'
+import { getMillisSubjectToTimeout } from '../../analysis/estimates/minimum-latency.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
@@ -8,9 +8,9 @@ import { datacenterEntity, nodeSettingEntity, workloadEntity } from '../../model
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
-import { projectCluster } from '../../simulation/cluster-projection.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
 import { toTimedRequest } from '../../simulation/estimates/latency-estimates.ts'
-import { requestFloor } from '../../simulation/estimates/min-latency.ts'
+import { computeRequestMinLatency } from '../../simulation/estimates/min-latency.ts'
 import { listKeyspaceRequests } from '../../simulation/workload-requests.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -67,7 +67,7 @@ workloads:
 `,
   *check(cluster) {
     if (!cluster.config.links.some(({ roundTripMillis }) => roundTripMillis)) return
-    const { paxos = 'v1' } = projectCluster(cluster).simulated
+    const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
     const setting = paxos === 'v2' ? 'cas_contention_timeout' : 'write_request_timeout'
     for (const keyspace of cluster.keyspaces) {
       const replication = getRingReplication(keyspace)
@@ -76,9 +76,9 @@ workloads:
       )
       for (const request of replication ? updates : []) {
         const timed = toTimedRequest(request, paxos)!
-        const minLatency = requestFloor(cluster, replication!, timed)
+        const minLatency = computeRequestMinLatency(cluster, replication!, timed)
         if (minLatency?.kind !== 'floor') continue
-        const millis = getMillisWithinTimeout(minLatency.time, timed)
+        const millis = getMillisSubjectToTimeout(minLatency.time, timed)
         const shortest = findShortestTimeout(cluster, request.client, setting)
         if (!shortest || millis < shortest.millis) continue
         const description = joinSentences(

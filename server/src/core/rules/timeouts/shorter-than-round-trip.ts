@@ -1,6 +1,6 @@
 /** Reports a timeout of which a cross-datacenter round trip uses half or more. */
 
-import { computeQuorum, getLevelClauses } from '../../analysis/requests/consistency-level.ts'
+import { computeQuorum, getLiveReplicaConditions } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
 import { formatDuration } from '../../format/duration.ts'
@@ -124,7 +124,12 @@ function* listWorkloadWaits(cluster: Cluster): Generator<WorkloadWait> {
     for (const { uses, clients } of workloads)
       for (const { level, span, kinds } of uses)
         for (const client of clients) {
-          const wait = findRemoteWait(cluster, replication!, client, getLevelClauses(level, replication!, client))
+          const wait = findRemoteWait(
+            cluster,
+            replication!,
+            client,
+            getLiveReplicaConditions(level, replication!, client),
+          )
           const settings = [...kinds.flatMap(kind => timeoutsByOperation[kind]), connectTimeout]
           const description = `${level} on keyspace ${code(keyspace)}`
           if (wait) yield { ...wait, description, levelSpan: span, settings }
@@ -140,7 +145,7 @@ function findRemoteWait(
   cluster: Cluster,
   replication: RingReplication,
   client: string,
-  clauses: ReturnType<typeof getLevelClauses>,
+  clauses: ReturnType<typeof getLiveReplicaConditions>,
 ): RemoteWait | undefined {
   if (replication.kind === 'simple') return undefined
   const getRoundTrip = (name: string) =>

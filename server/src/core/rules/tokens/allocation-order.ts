@@ -13,7 +13,7 @@ import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { findTokenAllocationRf, tokenAllocationRfSetting } from '../../model/node/token-allocation-rf.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByLocationName, supersededByOutOfRange } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/allocation-order',
@@ -39,7 +39,7 @@ export default defineRule({
     "Cassandra: TokenAllocation.createStrategy (if topology hasn't been setup yet for this dc+rack then treat it as a separate unit)",
     'Measured on 4.0.19, 4.1.10 and 5.0.9: with two racks and RF 3, the next node is rejected until a third rack joins',
   ],
-  supersededBy: [...locationNameRules, outOfRangeRule],
+  supersededBy: [...supersededByLocationName, supersededByOutOfRange],
   invalid: `
 #- cluster: 1x6
 #- dc1/*/cassandra.yaml (patch)

@@ -15,7 +15,7 @@ import { findTokenAllocationRf, tokenAllocationRfSetting } from '../../model/nod
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByLocationName, supersededByOutOfRange } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/allocation-refused',
@@ -41,7 +41,7 @@ export default defineRule({
     'Token allocation failed: the number of racks … in datacenter … is lower than its replication factor …',
   ],
   sources: ['Cassandra: TokenAllocation (the number of racks … is lower than its replication factor)'],
-  supersededBy: [...locationNameRules, outOfRangeRule],
+  supersededBy: [...supersededByLocationName, supersededByOutOfRange],
   invalid: `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)

@@ -3,9 +3,9 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatDecimal } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { groupByValue } from '../../model/node/value-groups.ts'
+import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/count-differs',
@@ -24,7 +24,7 @@ export default defineRule({
     'To change it, decommission the node and bootstrap it again.',
   ),
   sources: ['Apache Cassandra documentation: cassandra.yaml, num_tokens', 'Cassandra: BootStrapper.getBootstrapTokens'],
-  supersededBy: [outOfRangeRule, { rule: 'settings/startup-conflict', sharing: 'setting' }],
+  supersededBy: [supersededByOutOfRange, { rule: 'settings/startup-conflict', sharing: 'setting' }],
   invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
@@ -34,7 +34,7 @@ num_tokens: 64
   valid: '#- cluster: 1x3',
   *check(datacenter) {
     if (datacenter.config?.state !== undefined || datacenter.nodes.some(node => node.config.state !== undefined)) return
-    const [majority, ...minorities] = groupByValue(datacenter.nodes, node => node.tokenCount)
+    const [majority, ...minorities] = groupNodesByValue(datacenter.nodes, node => node.tokenCount)
     if (!majority) return
     const reference = majority.nodes[0]!
     for (const minority of minorities)

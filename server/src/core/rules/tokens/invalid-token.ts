@@ -5,7 +5,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/invalid-token',
@@ -25,7 +25,7 @@ export default defineRule({
     'Token must be >= 0 and <= 2**127',
   ],
   sources: ['Cassandra: Murmur3Partitioner.validate, RandomPartitioner.validate'],
-  supersededBy: [outOfRangeRule],
+  supersededBy: [supersededByOutOfRange],
   invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml

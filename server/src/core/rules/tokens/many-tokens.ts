@@ -7,7 +7,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/many-tokens',
@@ -32,7 +32,7 @@ export default defineRule({
     'Lynch and Snyder: Cassandra Availability with Virtual Nodes',
     'NEWS 4.0: num_tokens is now 16 by default',
   ],
-  supersededBy: [outOfRangeRule],
+  supersededBy: [supersededByOutOfRange],
   invalid: `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)

@@ -11,7 +11,7 @@ import { getSetting } from '../../model/node/setting.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/random-tokens',
@@ -37,7 +37,7 @@ export default defineRule({
     'Cassandra: BootStrapper.getBootstrapTokens',
     'cassandra.yaml: num_tokens, allocate_tokens_for_local_replication_factor',
   ],
-  supersededBy: [outOfRangeRule],
+  supersededBy: [supersededByOutOfRange],
   invalid: `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)

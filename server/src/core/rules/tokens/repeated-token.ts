@@ -4,7 +4,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { defineRule } from '../rule.ts'
-import { outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/repeated-token',
@@ -21,7 +21,7 @@ export default defineRule({
   remedy: 'Give each node unique tokens. In an additional datacenter, offset the tokens by a small amount.',
   errorMessages: ['Bootstrapping to existing token … is not allowed (decommission/removenode the old node first).'],
   sources: ['Cassandra: BootStrapper (Bootstrapping to existing token … is not allowed)'],
-  supersededBy: [outOfRangeRule],
+  supersededBy: [supersededByOutOfRange],
   invalid: `
 #- cluster: 2x1
 #- dc1/db1/cassandra.yaml (patch)

@@ -7,7 +7,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { ignoredEditRule, nodeJoiningRule, outOfRangeRule } from '../shared-supersessions.ts'
+import { supersededByIgnoredEdit, supersededByNodeJoining, supersededByOutOfRange } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'tokens/uneven-ownership',
@@ -33,7 +33,12 @@ export default defineRule({
     'Apache Cassandra documentation: Dynamo, consistent hashing',
     'Cassandra: Murmur3Partitioner.describeOwnership',
   ],
-  supersededBy: [outOfRangeRule, nodeJoiningRule, ignoredEditRule, { rule: 'tokens/repeated-token', sharing: 'node' }],
+  supersededBy: [
+    supersededByOutOfRange,
+    supersededByNodeJoining,
+    supersededByIgnoredEdit,
+    { rule: 'tokens/repeated-token', sharing: 'node' },
+  ],
   invalid: `
 #- cluster: 1x2
 #- dc1/db1/cassandra.yaml (patch)

@@ -9,7 +9,7 @@ import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../shared-supersessions.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'topology/asymmetric-datacenters',
@@ -31,7 +31,7 @@ export default defineRule({
     'For an analytics datacenter, set `role: analytics` in foretell.yaml.',
   ),
   sources: ['Cassandra: NetworkTopologyStrategy'],
-  supersededBy: locationNameRules,
+  supersededBy: supersededByLocationName,
   invalid: `
 #- cluster: 2x3
 #- dc2/*/cassandra-rackdc.properties

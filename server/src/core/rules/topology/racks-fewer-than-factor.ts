@@ -5,7 +5,7 @@ import { pluralize } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../shared-supersessions.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'topology/racks-fewer-than-factor',
@@ -26,7 +26,7 @@ export default defineRule({
   ),
   sources: ['Cassandra: NetworkTopologyStrategy'],
   supersededBy: [
-    ...locationNameRules,
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'failure/lost-with-one-rack', sharing: ['keyspace', 'datacenter'], minSeverity: 'warning' },
   ],

@@ -4,7 +4,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules } from '../shared-supersessions.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'topology/single-rack',
@@ -30,7 +30,7 @@ export default defineRule({
     'Cassandra: NetworkTopologyStrategy',
     'Apache Cassandra documentation, Snitch: "Cassandra will do its best not to have more than one replica on the same"',
   ],
-  supersededBy: locationNameRules,
+  supersededBy: supersededByLocationName,
   invalid: `
 #- cluster: 1x3
 #- dc1/*/cassandra-rackdc.properties

@@ -5,7 +5,7 @@ import { formatDecimal, pluralize } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
-import { locationNameRules, nodeJoiningRule } from '../shared-supersessions.ts'
+import { supersededByLocationName, supersededByNodeJoining } from '../shared-supersessions.ts'
 
 export default defineRule({
   id: 'topology/uneven-racks',
@@ -25,7 +25,7 @@ export default defineRule({
   ),
   remedy: 'Give all racks of a datacenter the same number of nodes.',
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: TokenMetadata.Topology'],
-  supersededBy: [...locationNameRules, nodeJoiningRule],
+  supersededBy: [...supersededByLocationName, supersededByNodeJoining],
   invalid: `
 #- cluster: 1x4
 #- dc1/db4/cassandra-rackdc.properties

@@ -1,7 +1,7 @@
 /** Reports a datacenter or rack name that is read differently than intended, or that other tools cannot express. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { datacenterLocationEntity, rackLocationEntity } from '../../model/entity.ts'
+import { claimedDatacenterEntity, claimedRackEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Fact } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -56,7 +56,7 @@ rack="r3"
           'Use only ASCII letters and digits, unless the node already has data and must keep the name.',
         ),
         entities: [node],
-        relatedEntities: [kind === 'datacenter' ? datacenterLocationEntity(node) : rackLocationEntity(node)],
+        relatedEntities: [kind === 'datacenter' ? claimedDatacenterEntity(node) : claimedRackEntity(node)],
         fixes: () =>
           isFromRackdc(node) && /["']/.test(fact.value) && unquoted !== '' && fact.span
             ? [

@@ -2,7 +2,7 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
-import { prefixEntity } from '../../model/entity.ts'
+import { ipPrefixEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
@@ -64,7 +64,7 @@ PersistentKeepalive = 25
             msg`All traffic from this node will go through this peer, because ${text} is a default route.`,
             'List only the networks of the mesh in AllowedIPs.',
           ),
-          entities: [prefixEntity(parsed, text)],
+          entities: [ipPrefixEntity(parsed, text)],
         }
     for (const pair of [ipv4Halves, ipv6Halves]) {
       const [lower, upper] = pair.map(half => prefixes.find(({ text }) => text === half))
@@ -77,7 +77,7 @@ PersistentKeepalive = 25
             'List only the networks of the mesh in AllowedIPs.',
           ),
           related: [{ span: upper.span, message: 'the other half of the default route' }],
-          entities: [prefixEntity(parsed, pair[0]!)],
+          entities: [ipPrefixEntity(parsed, pair[0]!)],
         }
     }
   },

@@ -2,14 +2,14 @@
 
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, formatIpPrefix, getAddressWidth, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
-import { prefixEntity, settingEntity } from '../../model/entity.ts'
+import { ipPrefixEntity, settingEntity } from '../../model/entity.ts'
 import type { FileSubject } from '../../model/file-subject.ts'
 import type { Span } from '../../source/span.ts'
 import type {
   ParsedWireGuard,
   WireGuardEndpoint,
-  WireGuardKey,
   WireGuardPrefix,
+  WireGuardSettingName,
 } from '../../syntax/wireguard/syntax-tree.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
@@ -119,7 +119,7 @@ interface MisreadValue {
   readonly isCosmetic?: boolean
 }
 
-function createViolation(parsed: ParsedWireGuard, key: WireGuardKey, misread: MisreadValue): Violation {
+function createViolation(parsed: ParsedWireGuard, key: WireGuardSettingName, misread: MisreadValue): Violation {
   const { span, value, interpretation, equivalent, intended, isCosmetic } = misread
   const createFix = (text: string, safe: boolean): Fix => ({
     title: `Replace with ${text}`,
@@ -163,7 +163,7 @@ function reportHostBits(parsed: ParsedWireGuard, prefix: WireGuardPrefix): Viola
     ),
     entities: [settingEntity(parsed, 'AllowedIPs')],
     cause: 'host bits',
-    relatedEntities: [prefixEntity(parsed, network)],
+    relatedEntities: [ipPrefixEntity(parsed, network)],
     fixes: () => {
       // A sole peer also carries the traffic for other hosts, which a single address would cut off.
       if (isInTunnel && parsed.peers.length === 1) return [networkFix]

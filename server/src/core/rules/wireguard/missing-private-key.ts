@@ -4,7 +4,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
-import { insertBelow } from '../line-edits.ts'
+import { insertLinesBelow } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -84,7 +84,7 @@ PersistentKeepalive = 25
               {
                 title: 'Add a PostUp hook that sets the key',
                 safe: false,
-                edits: [insertBelow(header, 'PostUp = wg set %i private-key /etc/wireguard/%i.key')],
+                edits: [insertLinesBelow(header, 'PostUp = wg set %i private-key /etc/wireguard/%i.key')],
               },
             ]
           : [],

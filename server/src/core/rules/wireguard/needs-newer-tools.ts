@@ -2,7 +2,7 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
-import { hasToolsVersion } from '../../model/mesh/wireguard-keys.ts'
+import { hasWgToolsVersion } from '../../model/mesh/wireguard-keys.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 
@@ -68,7 +68,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
     for (const error of parsed.errors)
-      if (error.acceptedFrom !== undefined && !hasToolsVersion(wireguardTools, error.acceptedFrom))
+      if (error.acceptedFrom !== undefined && !hasWgToolsVersion(wireguardTools, error.acceptedFrom))
         yield {
           span: error.span,
           effect: 'refuses',
@@ -79,7 +79,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           ),
           entities: [settingEntity(parsed, 'AllowedIPs')],
         }
-    if (hasToolsVersion(wireguardTools, '1.0.20260223')) return
+    if (hasWgToolsVersion(wireguardTools, '1.0.20260223')) return
     for (const { key, command, fullCommand, setting } of parsed.interface.hooks) {
       if (command !== fullCommand && hasOpenQuote(command) && !hasOpenQuote(fullCommand))
         yield {

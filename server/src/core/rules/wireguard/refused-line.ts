@@ -4,10 +4,10 @@ import { joinSentences } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardError } from '../../syntax/wireguard/syntax-tree.ts'
-import { isUnfilledValue } from '../../validation/wireguard/unfilled-values.ts'
+import { isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
 import { deleteLines, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { describeRejectedLine, suggestWireGuardKey } from './rejected-line-messages.ts'
+import { describeRejectedWireGuardLine, suggestWireGuardSettingName } from './rejected-line-messages.ts'
 
 export default defineRule({
   id: 'wireguard/refused-line',
@@ -66,8 +66,8 @@ PersistentKeepalive = 25
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const error of parsed.errors) {
-      const message = describeRejectedLine(error, parsed)
-      if (message === undefined || isUnfilledValue(error)) continue
+      const message = describeRejectedWireGuardLine(error, parsed)
+      if (message === undefined || isUnfilledWireGuardValue(error)) continue
       yield {
         span: getErrorSpan(error),
         message,
@@ -130,7 +130,7 @@ function buildFixes(error: WireGuardError, parsed: ParsedWireGuard): readonly Fi
 
 function buildSpellingFix(error: WireGuardError, parsed: ParsedWireGuard): readonly Fix[] {
   const { kind, word, span } = error
-  const suggestion = suggestWireGuardKey(word)
+  const suggestion = suggestWireGuardSettingName(word)
   if (!suggestion) return []
   const isSet = parsed.settings.some(setting => setting.key === suggestion && setting.lineSpan.start !== span.start)
   return buildReplaceFix(`Replace with ${suggestion}`, suggestion, kind === 'spaced-key' || !isSet, getErrorSpan(error))
@@ -151,6 +151,6 @@ function stripInvisible(text: string): string {
 
 function buildColonFix({ word, span }: WireGuardError): readonly Fix[] {
   const text = getSpanText(span)
-  if (!suggestWireGuardKey(word) || !/^\S+\s*:\s*\S/.test(text)) return []
+  if (!suggestWireGuardSettingName(word) || !/^\S+\s*:\s*\S/.test(text)) return []
   return buildReplaceFix('Replace the colon with =', text.replace(/^(\S+?)\s*:\s*/, '$1 = '), true, span)
 }

@@ -6,7 +6,7 @@ import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/syntax-tree.ts'
-import { isUnfilledAddress, isUnfilledValue } from '../../validation/wireguard/unfilled-values.ts'
+import { isUnfilledAddress, isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
 import { findWgQuickUpErrors, type WgQuickUpError } from '../../validation/wireguard/wg-quick-up.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
@@ -110,7 +110,7 @@ PersistentKeepalive = 25
     if (parsed.kind !== 'wireguard') return
     for (const error of parsed.errors) {
       const hint = formatHints[error.kind]
-      if (!hint || isUnfilledValue(error)) continue
+      if (!hint || isUnfilledWireGuardValue(error)) continue
       yield {
         span: error.span.end > error.span.start ? error.span : extendToLineStart(error),
         message: joinSentences(

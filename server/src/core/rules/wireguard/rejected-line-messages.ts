@@ -26,7 +26,7 @@ function getKeySection(key: string): '[Interface]' | '[Peer]' {
 }
 
 /** Suggests the WireGuard key that is closest to a word, within two edits. */
-export function suggestWireGuardKey(word: string): string | undefined {
+export function suggestWireGuardSettingName(word: string): string | undefined {
   const normalized = word.toLowerCase().replace(/[\s_-]/g, '')
   const ranked = [...interfaceKeys, ...peerKeys]
     .map(key => ({ key, distance: computeEditDistance(normalized, key.toLowerCase(), 3) }))
@@ -52,7 +52,7 @@ const formattersByKind: { readonly [K in WireGuardErrorKind]?: LineErrorFormatte
     `Move the line below ${word === '' ? '[Interface] or [Peer]' : getKeySection(word)}.`,
   ],
   'unknown-key': word => {
-    const suggestion = suggestWireGuardKey(word)
+    const suggestion = suggestWireGuardSettingName(word)
     return [
       word === '' ? 'Unknown setting' : `Unknown setting ${code(word)}`,
       suggestion ? `Did you mean \`${suggestion}\`?` : 'Delete the line, or turn it into a comment with `#`.',
@@ -65,7 +65,7 @@ const formattersByKind: { readonly [K in WireGuardErrorKind]?: LineErrorFormatte
   ],
   'spaced-key': word => [`wg-quick does not recognize ${code(word)} with spaces in its name`, 'Remove the spaces.'],
   'no-equals': word => {
-    const suggestion = suggestWireGuardKey(word)
+    const suggestion = suggestWireGuardSettingName(word)
     return [
       word === '' ? 'This line has no `=`' : `The line that begins with \`${word}\` has no \`=\``,
       suggestion ? `Use \`${suggestion} = …\`.` : 'Use `key = value`, or turn the line into a comment with `#`.',
@@ -86,7 +86,10 @@ const formattersByKind: { readonly [K in WireGuardErrorKind]?: LineErrorFormatte
 }
 
 /** Describes a line that wg rejects. Returns undefined for errors in a value. */
-export function describeRejectedLine({ kind, word }: WireGuardError, parsed: ParsedWireGuard): string | undefined {
+export function describeRejectedWireGuardLine(
+  { kind, word }: WireGuardError,
+  parsed: ParsedWireGuard,
+): string | undefined {
   const parts = formattersByKind[kind]?.(word, parsed)
   return parts && `${parts[0]}. wg will reject the file and leave the interface unconfigured. ${parts[1]}`
 }

@@ -5,7 +5,7 @@ import { peerEntity } from '../../model/entity.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { getSpanText } from '../../source/span.ts'
 import type { WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
-import { deleteLines, getLineNumber, insertBelow } from '../line-edits.ts'
+import { deleteLines, getLineNumber, insertLinesBelow } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -90,6 +90,8 @@ function buildMergeFix(earlier: WireGuardPeer, later: WireGuardPeer) {
   )
   const anchor = later.settings.at(-1)?.lineSpan ?? later.header
   const added =
-    missing.length > 0 ? [insertBelow(anchor, `AllowedIPs = ${missing.map(prefix => prefix.text).join(', ')}`)] : []
+    missing.length > 0
+      ? [insertLinesBelow(anchor, `AllowedIPs = ${missing.map(prefix => prefix.text).join(', ')}`)]
+      : []
   return [{ title: 'Merge the [Peer] sections', safe: false, edits: [deleteLines(earlier.block), ...added] }]
 }

@@ -1,7 +1,7 @@
 /** Reports lines so long that wg-quick can take seconds to parse them. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { hasToolsVersion } from '../../model/mesh/wireguard-keys.ts'
+import { hasWgToolsVersion } from '../../model/mesh/wireguard-keys.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 
@@ -58,7 +58,7 @@ MTU = 1420
 `,
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
-    const hasNewerTools = hasToolsVersion(wireguardTools, '1.0.20260223')
+    const hasNewerTools = hasWgToolsVersion(wireguardTools, '1.0.20260223')
     for (const { span, key } of parsed.longLines) {
       if (key !== 'AllowedIPs' && !hasNewerTools) continue
       const length = span.end - span.start

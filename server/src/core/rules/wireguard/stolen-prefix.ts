@@ -5,11 +5,11 @@ import {
   formatIpAddress,
   formatIpPrefix,
   getAddressWidth,
-  getPrefixKey,
+  getIpPrefixMapKey,
   hasHostBits,
   toIpPrefix,
 } from '../../ip/ip-network.ts'
-import { peerEntity, prefixEntity } from '../../model/entity.ts'
+import { ipPrefixEntity, peerEntity } from '../../model/entity.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import { replaceSpan } from '../line-edits.ts'
@@ -98,7 +98,7 @@ function groupClaimsByPrefix({ peers }: ParsedWireGuard): Iterable<readonly Pref
   for (const peer of peers) {
     if (peer.publicKey.kind !== 'known') continue
     for (const prefix of peer.allowedIps) {
-      const key = getPrefixKey(toIpPrefix(prefix, prefix.length))
+      const key = getIpPrefixMapKey(toIpPrefix(prefix, prefix.length))
       const claimsByKey = claimsByPrefix.get(key) ?? new Map<string, PrefixClaim>()
       claimsByPrefix.set(key, claimsByKey)
       if (!claimsByKey.has(peer.publicKey.value)) claimsByKey.set(peer.publicKey.value, { peer, prefix })
@@ -133,7 +133,7 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
         span: claim.prefix.span,
         message: claim === winner ? 'this peer gets the prefix' : 'the same prefix',
       })),
-    entities: [prefixEntity(parsed, prefix)],
+    entities: [ipPrefixEntity(parsed, prefix)],
     ...(hostClaims.length > 0 ? { cause: 'host bits' } : {}),
     relatedEntities: claims.map(({ peer }) => peerEntity(parsed, peer)),
     fixes: () => (hostClaims.length >= losers.length ? [buildSingleAddressFix(hostClaims)] : []),

@@ -3,7 +3,7 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
-import { findUnfilledValues, type UnfilledValue } from '../../validation/wireguard/unfilled-values.ts'
+import { findUnfilledWireGuardValues, type UnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
 
@@ -63,7 +63,7 @@ PersistentKeepalive = 25
   *check({ parsed }) {
     // A template is meant to be filled in.
     if (parsed.kind !== 'wireguard' || parsed.template) return
-    const values = findUnfilledValues(parsed)
+    const values = findUnfilledWireGuardValues(parsed)
     const [first, ...rest] = values
     if (!first) return
     const keys = [...new Set(values.map(({ key }) => key))]
@@ -85,11 +85,11 @@ PersistentKeepalive = 25
 /**
  * Checks whether only the private key is missing, which suggests that it is deliberately kept out of the repository.
  */
-function lacksOnlyPrivateKey(values: readonly UnfilledValue[]): boolean {
+function lacksOnlyPrivateKey(values: readonly UnfilledWireGuardValue[]): boolean {
   return values.length === 1 && values[0]!.key === 'PrivateKey'
 }
 
-function buildKeyHookFix(parsed: ParsedWireGuard, { span }: UnfilledValue): Fix {
+function buildKeyHookFix(parsed: ParsedWireGuard, { span }: UnfilledWireGuardValue): Fix {
   const setting = parsed.interface.settings.findLast(({ key }) => key === 'PrivateKey')
   const hook = 'PostUp = wg set %i private-key /etc/wireguard/%i.key'
   return { title: 'Set the key with a PostUp hook', safe: false, edits: [replaceSpan(setting?.lineSpan ?? span, hook)] }

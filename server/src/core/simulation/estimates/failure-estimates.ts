@@ -11,11 +11,11 @@ import { formatEstimate, formatEstimateAmount } from '../../format/estimate.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getNodeSettingName } from '../../model/node/setting.ts'
-import { projectCluster } from '../cluster-projection.ts'
+import { getClusterAnalysisInput } from '../cluster-projection.ts'
 import { getOutageSettings } from '../failure-timeline.ts'
 import type { UnknownFact } from '../simulate-failure.ts'
 import { type ClusterEstimate, createEstimate, formulaSources } from './cluster-estimate.ts'
-import { describeDeliveryLimit, listHintEstimates } from './hint-estimates.ts'
+import { describeHintDeliveryLimit, listHintEstimates } from './hint-estimates.ts'
 import {
   findSignificantHintGap,
   forecastHints,
@@ -24,7 +24,7 @@ import {
   suggestHintTuning,
 } from './hint-forecast.ts'
 import { estimateLatencies } from './latency-estimates.ts'
-import { computeReadGrowth, type ReadGrowth } from './read-growth.ts'
+import { computeReadGrowth, type ReadLoadGrowth } from './read-growth.ts'
 import { computeWriteRates } from './write-rates.ts'
 
 export interface FailureEstimates {
@@ -37,7 +37,7 @@ export interface FailureEstimates {
 const noEstimates: FailureEstimates = { estimates: [], messages: [], unknown: [] }
 
 /** Estimates the cost of an outage of `forSeconds`, or the cost per hour if `forSeconds` is undefined. */
-export function estimateFailureCost(
+export function estimateOutageImpact(
   cluster: Cluster,
   failure: Failure,
   forSeconds: number | undefined,
@@ -64,7 +64,7 @@ function estimateHintCost(cluster: Cluster, failure: Failure, forSeconds: number
   }
   const forecast = result.value
   if (!forecast) return noEstimates
-  const { topology, network } = projectCluster(cluster)
+  const { topology, network } = getClusterAnalysisInput(cluster)
   const summary = summarizeFailure(topology, network, failure)
   const assuming = [...describeWriteRates(cluster, failure), ...forecast.assuming]
   return {
@@ -90,7 +90,7 @@ function describeWriteRates(cluster: Cluster, failure: Failure): readonly string
 function describeHourlyCost({ backlog, ...rest }: HintForecast, names: readonly string[]): string {
   if (backlog.rate === undefined) return describeStoredHints({ backlog, ...rest }, 'After one hour,')
   const time = formatEstimate({ value: backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
-  const limit = describeDeliveryLimit({ backlog, ...rest })
+  const limit = describeHintDeliveryLimit({ backlog, ...rest })
   return msg`For each hour that ${names} [is|are] down, hint delivery takes ${time}, because ${limit}.`
 }
 
@@ -105,7 +105,7 @@ function describeHintForecast(cluster: Cluster, forecast: HintForecast, names: r
   const lines = [describeStoredHints(forecast, 'By the end of the outage,')]
   if (backlog.rate === undefined) return lines
   const time = formatEstimate({ value: backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
-  lines.push(`Once ${recovered}, hint delivery takes ${time}, because ${describeDeliveryLimit(forecast)}.`)
+  lines.push(`Once ${recovered}, hint delivery takes ${time}, because ${describeHintDeliveryLimit(forecast)}.`)
   const gap = findSignificantHintGap(backlog)
   if (gap) lines.push(describeHintGap(gap))
   const tuning = suggestHintTuning(forecast)
@@ -152,7 +152,7 @@ function estimateExtraLoad({
   shareBefore,
   nodes,
   isMean,
-}: ReadGrowth): FailureEstimates {
+}: ReadLoadGrowth): FailureEstimates {
   const assuming = [
     isMean
       ? 'Reads are spread evenly over the remaining nodes.'

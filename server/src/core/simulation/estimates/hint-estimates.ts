@@ -5,7 +5,7 @@ import { formatBytes } from '../../format/text-format.ts'
 import { type ClusterEstimate, createEstimate, formulaSources } from './cluster-estimate.ts'
 import type { HintForecast } from './hint-forecast.ts'
 
-export function describeDeliveryLimit({ outage, backlog }: HintForecast): string {
+export function describeHintDeliveryLimit({ outage, backlog }: HintForecast): string {
   const otherNodeCount = outage.endpoints - 1
   if (backlog.limitedBy === 'round trip') return 'only one page of hints is sent per round trip'
   return otherNodeCount > 1
@@ -61,7 +61,7 @@ function estimateDelivery(forecast: HintForecast): HintEstimate {
     what: 'hintDelivery',
     title: `Hint delivery after an outage of ${formatDuration(outageSeconds * 1000)}`,
     ...createEstimate(backlog.deliverySeconds, 's', 'atLeast'),
-    limitedBy: describeDeliveryLimit(forecast),
+    limitedBy: describeHintDeliveryLimit(forecast),
     formula: `⌈lost nodes ÷ threads⌉ × hints for each ÷ (${isThrottled ? 'throttle ÷ other nodes' : '512 KiB ÷ round trip'})`,
     inputs: {
       'lost nodes': String(targetRates.length),

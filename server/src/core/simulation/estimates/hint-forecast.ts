@@ -25,9 +25,9 @@ import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { projectCluster } from '../cluster-projection.ts'
+import { getClusterAnalysisInput } from '../cluster-projection.ts'
 import { findRoundTripMillis } from './round-trip-times.ts'
-import { computeWriteRates, type KeyspaceWrites } from './write-rates.ts'
+import { computeWriteRates, type KeyspaceWriteRates } from './write-rates.ts'
 
 export interface HintForecast {
   /** The datacenter of the coordinators whose delivery takes longest. */
@@ -52,7 +52,7 @@ export function forecastHints(
   failure: Failure,
   outageSeconds: number,
 ): Result<HintForecast | undefined, readonly string[]> {
-  const { simulated, nodes } = projectCluster(cluster)
+  const { simulated, nodes } = getClusterAnalysisInput(cluster)
   const { writes, missing, assuming } = computeWriteRates(cluster, failure)
   if (missing.length > 0) return err(missing)
   if (writes.length === 0) return ok(undefined)
@@ -117,7 +117,7 @@ export interface DatacenterHintForecast extends HintForecast {
 /** Forecasts the hints for an outage of each datacenter, longest delivery first. Empty if no writes are declared. */
 export function forecastDatacenterOutages(cluster: Cluster, outageSeconds: number): readonly DatacenterHintForecast[] {
   if (cluster.config.workloads.every(({ writesPerSecond }) => writesPerSecond === undefined)) return []
-  const { topology, network } = projectCluster(cluster)
+  const { topology, network } = getClusterAnalysisInput(cluster)
   if (topology.datacenters.length < 2) return []
   const forecasts = topology.datacenters.flatMap(failedDatacenter => {
     const { failure } = resolveFailureUnits(topology, network, [{ kind: 'datacenter', name: failedDatacenter }])
@@ -165,7 +165,7 @@ interface WritingDatacenter {
 /** Returns the bytes of hints per second that one coordinator stores for each unreachable node that has replicas. */
 function computeHintRates(
   unreachable: readonly number[],
-  writes: readonly KeyspaceWrites[],
+  writes: readonly KeyspaceWriteRates[],
   { datacenter, liveCount, shares }: WritingDatacenter,
 ): readonly number[] {
   return unreachable

@@ -8,16 +8,16 @@ import { formatEstimate } from '../../format/estimate.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import type { LinkConfig } from '../../model/project-config/project-config.ts'
-import { projectCluster } from '../cluster-projection.ts'
-import { operationNouns } from '../operation-nouns.ts'
+import { getClusterAnalysisInput } from '../cluster-projection.ts'
+import { requestOperationNouns } from '../operation-nouns.ts'
 import { listKeyspaceRequests, listReplicaDatacenters } from '../workload-requests.ts'
 import { toTimedRequest } from './latency-estimates.ts'
-import { type RequestFloor, requestFloor } from './min-latency.ts'
+import { computeRequestMinLatency, type MinLatencyResult } from './min-latency.ts'
 
 export interface LatencyRow {
   /** For example, `QUORUM reads and writes`. */
   readonly label: string
-  readonly latencies: readonly { readonly client: string; readonly latency: RequestFloor }[]
+  readonly latencies: readonly { readonly client: string; readonly latency: MinLatencyResult }[]
 }
 
 type RequestKind = Pick<TimedRequest, 'operation' | 'level' | 'serial'>
@@ -38,11 +38,11 @@ export const computeLatencyTable: (keyspace: Keyspace) => readonly LatencyRow[] 
   if (!cluster || !replication || replication.kind === 'simple' || !hasRoundTripTimes(cluster)) return []
   const clients = listReplicaDatacenters(cluster, replication)
   if (clients.length < 2) return []
-  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
   return tableRequests.map(({ label, ...request }) => ({
     label,
     latencies: clients.flatMap(client => {
-      const latency = requestFloor(cluster, replication, { ...request, paxos, clientDatacenter: client })
+      const latency = computeRequestMinLatency(cluster, replication, { ...request, paxos, clientDatacenter: client })
       return latency ? [{ client, latency }] : []
     }),
   }))
@@ -50,7 +50,7 @@ export const computeLatencyTable: (keyspace: Keyspace) => readonly LatencyRow[] 
 
 const hasRoundTripTimes = ({ config }: Cluster) => config.links.some(({ roundTripMillis }) => roundTripMillis)
 
-export function formatMinLatency(latency: RequestFloor): string {
+export function formatMinLatency(latency: MinLatencyResult): string {
   if (latency.kind === 'unavailable') return 'unavailable'
   if (latency.kind === 'undeclared') return `unknown (no round-trip time between ${latency.between.join(' and ')})`
   const { minMillis } = latency.time
@@ -68,10 +68,10 @@ export function findHighestMinLatency(
   const { cluster } = keyspace
   const replication = getRingReplication(keyspace)
   if (!cluster || !replication || !hasRoundTripTimes(cluster)) return undefined
-  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
   const configured = listKeyspaceRequests(keyspace).flatMap(request => {
     const timed = request.isDeclared && toTimedRequest(request, paxos)
-    const latency = timed && requestFloor(cluster, replication, timed)
+    const latency = timed && computeRequestMinLatency(cluster, replication, timed)
     return latency && latency.kind === 'floor'
       ? [{ label: request.level as string, millis: latency.time.minMillis }]
       : []
@@ -88,7 +88,7 @@ export function findHighestMinLatency(
  * keyspace shop, clients in dc1: at least 80 ms`.
  */
 export function listRequestsDelayedByLink(cluster: Cluster, link: LinkConfig): readonly string[] {
-  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
   const withInstantLink: Cluster = {
     ...cluster,
     config: {
@@ -104,12 +104,12 @@ export function listRequestsDelayedByLink(cluster: Cluster, link: LinkConfig): r
     return listKeyspaceRequests(keyspace).flatMap(request => {
       const timed = request.isDeclared && toTimedRequest(request, paxos)
       if (!timed) return []
-      const actual = requestFloor(cluster, replication, timed)
-      const ideal = requestFloor(withInstantLink, replication, timed)
+      const actual = computeRequestMinLatency(cluster, replication, timed)
+      const ideal = computeRequestMinLatency(withInstantLink, replication, timed)
       if (actual?.kind !== 'floor' || ideal?.kind !== 'floor' || ideal.time.minMillis >= actual.time.minMillis)
         return []
       const latency = formatEstimate({ value: actual.time.minMillis, unit: 'ms', relation: 'atLeast' })
-      const label = operationNouns[request.operation]
+      const label = requestOperationNouns[request.operation]
       return [`${request.level} ${label} of keyspace ${keyspace.name}, clients in ${request.client}: ${latency}`]
     })
   })

@@ -11,11 +11,11 @@ import { msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { projectCluster } from '../cluster-projection.ts'
-import { operationNouns } from '../operation-nouns.ts'
+import { getClusterAnalysisInput } from '../cluster-projection.ts'
+import { requestOperationNouns } from '../operation-nouns.ts'
 import { type ClientRequest, listKeyspaceRequests } from '../workload-requests.ts'
 import { type ClusterEstimate, createEstimate, formulaSources } from './cluster-estimate.ts'
-import { requestFloor } from './min-latency.ts'
+import { computeRequestMinLatency } from './min-latency.ts'
 import { findRoundTripMillis } from './round-trip-times.ts'
 
 /**
@@ -44,14 +44,14 @@ interface LatencyChange {
 }
 
 function* listLatencyChanges(cluster: Cluster, failure: Failure): Generator<LatencyChange> {
-  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
   for (const keyspace of cluster.keyspaces) {
     const replication = getRingReplication(keyspace)
     for (const request of replication ? listKeyspaceRequests(keyspace) : []) {
       const timed = request.isDeclared && toTimedRequest(request, paxos)
       if (!timed) continue
-      const before = requestFloor(cluster, replication!, timed)
-      const after = requestFloor(cluster, replication!, timed, failure)
+      const before = computeRequestMinLatency(cluster, replication!, timed)
+      const after = computeRequestMinLatency(cluster, replication!, timed, failure)
       if (before?.kind !== 'floor' || after?.kind !== 'floor') continue
       const [beforeMillis, afterMillis] = [before.time.minMillis, after.time.minMillis]
       yield { keyspace: keyspace.name, request, beforeMillis, afterMillis, rounds: after.time.roundTrips }
@@ -72,7 +72,7 @@ function toLatencyEstimate(
   })
   return {
     what: 'latencyFloor',
-    title: `Minimum latency of ${level} ${operationNouns[operation]} of keyspace ${keyspace} from ${client}`,
+    title: `Minimum latency of ${level} ${requestOperationNouns[operation]} of keyspace ${keyspace} from ${client}`,
     keyspace,
     datacenter: client,
     ...createLowerBound(afterMillis),
@@ -100,7 +100,7 @@ export function estimateLatencies(
     const before = beforeMillis > 0 ? ` (before: ${createLowerBound(beforeMillis).told})` : ''
     const after = createLowerBound(afterMillis).told
     const text = `of keyspace ${keyspace} at ${request.level} from ${request.client} will take ${after}${before}`
-    addToGroup(operationsByText, text, operationNouns[request.operation])
+    addToGroup(operationsByText, text, requestOperationNouns[request.operation])
   }
   return {
     estimates: changes.map(change => toLatencyEstimate(cluster, change)),

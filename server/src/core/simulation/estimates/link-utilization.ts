@@ -7,7 +7,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { createEstimate, type DerivedEstimate, formulaSources } from './cluster-estimate.ts'
 import { isDatacenterUnreachable } from './min-latency.ts'
 import { findLinkPayloadRate } from './streaming-forecast.ts'
-import { computeWriteRates, type KeyspaceWrites } from './write-rates.ts'
+import { computeWriteRates, type KeyspaceWriteRates } from './write-rates.ts'
 
 /** The traffic as a share of the link's capacity if its rate is declared, and in bytes per second otherwise. */
 export interface LinkUtilization extends DerivedEstimate {
@@ -61,5 +61,5 @@ export function estimateLinkUtilization(cluster: Cluster, failure: Failure): rea
   })
 }
 
-const hasReplicasIn = ({ replication }: KeyspaceWrites, datacenter: string) =>
+const hasReplicasIn = ({ replication }: KeyspaceWriteRates, datacenter: string) =>
   replication.kind === 'networkTopology' && (replication.rfByDatacenter.get(datacenter)?.total ?? 0) > 0

@@ -10,14 +10,14 @@ import { getLiveCoordinators } from '../../analysis/failure/live-coordinators.ts
 import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { projectCluster } from '../cluster-projection.ts'
+import { getClusterAnalysisInput } from '../cluster-projection.ts'
 import { findRoundTripMillis } from './round-trip-times.ts'
 
 /**
  * `floor` is a known minimum latency. `unavailable` means that too few replicas can respond. `undeclared` means that
  * the latency depends on a link without a declared round-trip time.
  */
-export type RequestFloor =
+export type MinLatencyResult =
   | { readonly kind: 'floor'; readonly time: MinLatency }
   | { readonly kind: 'unavailable' }
   | { readonly kind: 'undeclared'; readonly between: readonly [string, string] }
@@ -26,12 +26,12 @@ export type RequestFloor =
  * Computes the minimum latency of a request. Returns undefined for SimpleStrategy, whose replicas can be in any
  * datacenter.
  */
-export function requestFloor(
+export function computeRequestMinLatency(
   cluster: Cluster,
   replication: RingReplication,
   request: TimedRequest,
   failure: Failure = noFailure,
-): RequestFloor | undefined {
+): MinLatencyResult | undefined {
   if (replication.kind === 'simple') return undefined
   const from = request.clientDatacenter
   const failedReplicas = new Map(
@@ -61,7 +61,7 @@ export function requestFloor(
  */
 export function isDatacenterUnreachable(cluster: Cluster, failure: Failure, from: string, to: string): boolean {
   if (failure.hosts.size === 0 && failure.tunnels.size === 0) return false
-  const { simulated } = projectCluster(cluster)
+  const { simulated } = getClusterAnalysisInput(cluster)
   const targets = simulated.topology.ownersByDatacenter[simulated.topology.datacenters.indexOf(to)] ?? []
   const classes = getLiveCoordinators(simulated, failure, from)
   return targets.length > 0 && targets.every(node => classes.every(({ reaches }) => reaches[node] === 0))

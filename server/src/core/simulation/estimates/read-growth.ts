@@ -13,12 +13,12 @@ import {
 } from '../../analysis/requests/consistency-level.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Workload } from '../../model/keyspace/workload.ts'
-import { projectCluster } from '../cluster-projection.ts'
+import { getClusterAnalysisInput } from '../cluster-projection.ts'
 import { evaluateAvailability } from '../request-availability.ts'
-import { listReplicaDatacenters, resolveClientLocations } from '../workload-requests.ts'
-import { distributeRequests, listConfiguredWorkloads, type WorkloadInCluster } from './write-rates.ts'
+import { listReplicaDatacenters, resolveClientDatacenters } from '../workload-requests.ts'
+import { computeRequestRatesByDatacenter, listConfiguredWorkloads, type WorkloadInCluster } from './write-rates.ts'
 
-export interface ReadGrowth {
+export interface ReadLoadGrowth {
   readonly keyspace: string
   readonly level: ConsistencyLevel
   readonly datacenter: string
@@ -68,7 +68,7 @@ function staysInOneDatacenter({ cluster, replication }: WorkloadInCluster, level
  * Finds the nodes with the largest increase, for each declared workload and datacenter. There is no entry if the reads
  * do not increase, or if they fail.
  */
-export function computeReadGrowth(cluster: Cluster, failure: Failure): readonly ReadGrowth[] {
+export function computeReadGrowth(cluster: Cluster, failure: Failure): readonly ReadLoadGrowth[] {
   return listConfiguredWorkloads(cluster).flatMap(context => {
     const use = findReadUse(context.workload)
     return use ? computeWorkloadGrowth({ ...context, level: use.level }, failure) : []
@@ -79,15 +79,16 @@ interface WorkloadReads extends WorkloadInCluster {
   readonly level: ConsistencyLevel
 }
 
-function computeWorkloadGrowth(context: WorkloadReads, failure: Failure): readonly ReadGrowth[] {
+function computeWorkloadGrowth(context: WorkloadReads, failure: Failure): readonly ReadLoadGrowth[] {
   const { cluster, replication, workload, level } = context
-  const { simulated } = projectCluster(cluster)
+  const { simulated } = getClusterAnalysisInput(cluster)
   if (!staysInOneDatacenter(context, level)) return []
-  const { clients, failover } = resolveClientLocations(cluster, replication, workload)
+  const { clients, failover } = resolveClientDatacenters(cluster, replication, workload)
   const isAvailable = (client: string) => {
     const request = { operation: 'read', level, client, failover: failover.filter(name => name !== client) } as const
     return (
-      evaluateAvailability({ projection: projectCluster(cluster), replication, request }, failure).kind === 'served'
+      evaluateAvailability({ projection: getClusterAnalysisInput(cluster), replication, request }, failure).kind ===
+      'served'
     )
   }
   if (!clients.every(isAvailable)) return []
@@ -127,9 +128,9 @@ interface ReadShares {
 
 function computeReadShares(context: WorkloadReads, failure: Failure): ReadShares | undefined {
   const { cluster, replication, level } = context
-  const { topology, ring } = projectCluster(cluster).simulated
+  const { topology, ring } = getClusterAnalysisInput(cluster).simulated
   const reads = new Float64Array(topology.nodes.length)
-  for (const [clientDatacenter, share] of distributeRequests(context, failure, 1)) {
+  for (const [clientDatacenter, share] of computeRequestRatesByDatacenter(context, failure, 1)) {
     const shares = ring
       ? computeReadLoad(ring, replication, { level, clientDatacenter, failedNodes: failure.hosts })?.reads
       : estimateMeanShares(context, failure, clientDatacenter)
@@ -149,7 +150,7 @@ function estimateMeanShares(
   failure: Failure,
   from: string,
 ): Float64Array {
-  const { topology } = projectCluster(cluster).simulated
+  const { topology } = getClusterAnalysisInput(cluster).simulated
   const owners = topology.ownersByDatacenter[topology.datacenters.indexOf(from)]!
   const collectRacks = (nodes: readonly number[]) => new Set(nodes.map(node => topology.nodes[node]!.rack))
   const remaining = owners.filter(node => !failure.hosts.has(node))

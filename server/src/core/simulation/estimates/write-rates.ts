@@ -7,10 +7,10 @@ import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
-import { projectCluster } from '../cluster-projection.ts'
-import { resolveClientLocations } from '../workload-requests.ts'
+import { getClusterAnalysisInput } from '../cluster-projection.ts'
+import { resolveClientDatacenters } from '../workload-requests.ts'
 
-export interface KeyspaceWrites {
+export interface KeyspaceWriteRates {
   readonly keyspace: string
   readonly replication: RingReplication
   /** The mean serialized size of a write. */
@@ -20,7 +20,7 @@ export interface KeyspaceWrites {
 }
 
 export interface WriteRates {
-  readonly writes: readonly KeyspaceWrites[]
+  readonly writes: readonly KeyspaceWriteRates[]
   readonly assuming: readonly string[]
   /** Describes each of writesPerSecond and meanWriteSize that a workload omits although it declares the other. */
   readonly missing: readonly string[]
@@ -31,7 +31,7 @@ export interface WriteRates {
  * writing.
  */
 export function computeWriteRates(cluster: Cluster, failure: Failure): WriteRates {
-  const writes: KeyspaceWrites[] = []
+  const writes: KeyspaceWriteRates[] = []
   const missing: string[] = []
   const evenlySpread = new Set<string>()
   for (const context of listConfiguredWorkloads(cluster)) {
@@ -41,7 +41,7 @@ export function computeWriteRates(cluster: Cluster, failure: Failure): WriteRate
     if (writesPerSecond === undefined) missing.push(`writesPerSecond for keyspace ${name} (foretell.yaml)`)
     else if (meanWriteBytes === undefined) missing.push(`meanWriteSize for keyspace ${name} (foretell.yaml)`)
     else {
-      const perSecond = distributeRequests(context, failure, writesPerSecond)
+      const perSecond = computeRequestRatesByDatacenter(context, failure, writesPerSecond)
       if (!isUndivided(perSecond, writesPerSecond)) evenlySpread.add(name)
       writes.push({ keyspace: name, replication: context.replication, meanWriteBytes, perSecond })
     }
@@ -68,14 +68,14 @@ export interface WorkloadInCluster {
 }
 
 /** Returns requests per second by coordinating datacenter. Each client datacenter is assumed to send an equal share. */
-export function distributeRequests(
+export function computeRequestRatesByDatacenter(
   { cluster, replication, workload }: WorkloadInCluster,
   failure: Failure,
   requestsPerSecond: number,
 ): ReadonlyMap<string, number> {
-  const { simulated } = projectCluster(cluster)
+  const { simulated } = getClusterAnalysisInput(cluster)
   const isLive = (name: string) => getLiveCoordinators(simulated, failure, name).length > 0
-  const { clients, failover } = resolveClientLocations(cluster, replication, workload)
+  const { clients, failover } = resolveClientDatacenters(cluster, replication, workload)
   const perSecond = new Map<string, number>()
   for (const client of clients) {
     const coordinating = isLive(client) ? client : failover.find(isLive)

@@ -1,13 +1,13 @@
 /** Error-tolerant parser for the columns and primary key of CREATE TABLE. */
 import { createSpan } from '../../source/span.ts'
-import { consumeSymbol, consumeWordPair, isSymbol, isWord, peek } from './cursor.ts'
+import { consumeCqlSymbol, consumeCqlWordPair, isCqlSymbol, isCqlWord, peekCqlToken } from './cursor.ts'
 import type { CqlToken } from './lexer.ts'
 import { type CqlParserState, parseCqlName } from './name-parser.ts'
 import type { CqlColumn, CqlName, CqlTableStatement } from './syntax-tree.ts'
 
 export type CqlColumns = Pick<CqlTableStatement, 'columns' | 'partitionKey' | 'clusteringKey'>
 
-export const noColumns: CqlColumns = { columns: [], partitionKey: [], clusteringKey: [] }
+export const noCqlColumns: CqlColumns = { columns: [], partitionKey: [], clusteringKey: [] }
 
 interface MutableColumns {
   readonly columns: CqlColumn[]
@@ -16,12 +16,12 @@ interface MutableColumns {
 }
 
 /** Parses the column list, from its opening parenthesis to the closing one. */
-export function parseColumns(parser: CqlParserState): CqlColumns {
-  if (!consumeSymbol(parser, '(')) return noColumns
+export function parseCqlColumns(parser: CqlParserState): CqlColumns {
+  if (!consumeCqlSymbol(parser, '(')) return noCqlColumns
   const result: MutableColumns = { columns: [], partitionKey: [], clusteringKey: [] }
-  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
-    if (consumeSymbol(parser, ',')) continue
-    if (consumeWordPair(parser, 'primary', 'key')) parsePrimaryKey(parser, result)
+  while (parser.index < parser.tokens.length && !consumeCqlSymbol(parser, ')')) {
+    if (consumeCqlSymbol(parser, ',')) continue
+    if (consumeCqlWordPair(parser, 'primary', 'key')) parsePrimaryKey(parser, result)
     else parseColumn(parser, result)
   }
   return result
@@ -29,10 +29,10 @@ export function parseColumns(parser: CqlParserState): CqlColumns {
 
 /** Parses the list after PRIMARY KEY, such as `((a, b), c)`. The first element is the partition key. */
 function parsePrimaryKey(parser: CqlParserState, { partitionKey, clusteringKey }: MutableColumns): void {
-  if (!consumeSymbol(parser, '(')) return
+  if (!consumeCqlSymbol(parser, '(')) return
   let isFirst = true
-  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
-    if (isFirst && consumeSymbol(parser, '(')) {
+  while (parser.index < parser.tokens.length && !consumeCqlSymbol(parser, ')')) {
+    if (isFirst && consumeCqlSymbol(parser, '(')) {
       parseNameList(parser, partitionKey)
       isFirst = false
       continue
@@ -48,7 +48,7 @@ function parsePrimaryKey(parser: CqlParserState, { partitionKey, clusteringKey }
 
 /** Parses names up to the closing parenthesis. The opening one has been consumed. */
 function parseNameList(parser: CqlParserState, names: CqlName[]): void {
-  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
+  while (parser.index < parser.tokens.length && !consumeCqlSymbol(parser, ')')) {
     const name = parseCqlName(parser)
     if (name) names.push(name)
     else parser.index++
@@ -67,18 +67,18 @@ function parseColumn(parser: CqlParserState, result: MutableColumns): void {
     parser.index++
     return
   }
-  const start = peek(parser)?.start ?? name.span.end
+  const start = peekCqlToken(parser)?.start ?? name.span.end
   let end = start
   let isStatic = false
   let inType = true
   let depth = 0
-  for (let token = peek(parser); token; token = peek(parser)) {
-    if (depth === 0 && (isSymbol(token, ',') || isSymbol(token, ')'))) break
+  for (let token = peekCqlToken(parser); token; token = peekCqlToken(parser)) {
+    if (depth === 0 && (isCqlSymbol(token, ',') || isCqlSymbol(token, ')'))) break
     depth += getDepthChange(token)
     if (depth === 0 && token.kind === 'word' && typeTerminators.has(token.text)) {
       inType = false
       if (token.text === 'static') isStatic = true
-      if (token.text === 'primary' && isWord(peek(parser, 1), 'key')) result.partitionKey.push(name)
+      if (token.text === 'primary' && isCqlWord(peekCqlToken(parser, 1), 'key')) result.partitionKey.push(name)
     }
     if (inType) end = token.end
     parser.index++

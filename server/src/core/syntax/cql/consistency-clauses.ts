@@ -2,7 +2,7 @@
  * Finds consistency clauses, which CQL does not support: USING CONSISTENCY, WITH CONSISTENCY and WITH CL. Strings and
  * comments are skipped.
  */
-import { isWord } from './cursor.ts'
+import { isCqlWord } from './cursor.ts'
 import { type CqlToken, tokenizeCql } from './lexer.ts'
 
 export interface ConsistencyClause {
@@ -40,7 +40,7 @@ export function findConsistencyClauses(text: string, start: number, end: number)
 function parseClause(tokens: readonly CqlToken[], index: number): ConsistencyClause | undefined {
   const keyword = tokens[index]!
   const name = tokens[index + 1]
-  if (!isWord(keyword, 'using', 'with') || !isWord(name, 'consistency', 'cl')) return undefined
+  if (!isCqlWord(keyword, 'using', 'with') || !isCqlWord(name, 'consistency', 'cl')) return undefined
   let next = index + 2
   const hasEquals = tokens[next]?.text === '='
   if (name!.text === 'cl' && !hasEquals) return undefined

@@ -5,7 +5,7 @@
 
 import { substringBefore } from '../../strings/trim.ts'
 import { mayContainConsistencyClause } from './consistency-clauses.ts'
-import { findCommentEnd, tokenizeCql } from './lexer.ts'
+import { findCqlCommentEnd, tokenizeCql } from './lexer.ts'
 import { splitCqlStatements } from './statement-splitter.ts'
 
 /** Builds a regex alternation from comma-separated phrases. A space matches any whitespace. */
@@ -43,7 +43,7 @@ const otherLanguagePattern = new RegExp(
 const detectionPrefixLength = 200_000
 
 /** Returns the start of a text without its comments and the contents of its strings. Line breaks are preserved. */
-export function stripCommentsAndStrings(text: string): string {
+export function stripCqlCommentsAndStrings(text: string): string {
   let stripped = ''
   let previousEnd = 0
   for (const { kind, start, end } of tokenizeCql(text, 0, Math.min(text.length, detectionPrefixLength))) {
@@ -85,7 +85,7 @@ function dropFirstWord(text: string): string {
   let offset = /^\w*/.exec(text)![0].length
   for (let next = offset; ; offset = next) {
     while (/\s/.test(text[next] ?? '')) next++
-    next = findCommentEnd(text, next) ?? next
+    next = findCqlCommentEnd(text, next) ?? next
     if (next === offset) return text.slice(offset)
   }
 }
@@ -113,5 +113,5 @@ export function looksLikeCql(text: string): boolean {
     return !isCertain
   })
   if (!isCertain && !isLikely) isLikely = mayContainConsistencyClause(text) && legacyConsistencyPattern.test(text)
-  return isCertain || (isLikely && !otherLanguagePattern.test(stripCommentsAndStrings(text)))
+  return isCertain || (isLikely && !otherLanguagePattern.test(stripCqlCommentsAndStrings(text)))
 }

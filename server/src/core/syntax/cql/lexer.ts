@@ -62,7 +62,7 @@ const maxTokens = 1_000_000
  */
 export function tokenizeCql(source: string, start: number, end: number): readonly CqlToken[] {
   const lexer = createCqlLexer(source, start, end)
-  scanTo(lexer, end)
+  scanCqlToOffset(lexer, end)
   return lexer.tokens
 }
 
@@ -73,7 +73,7 @@ export function createCqlLexer(source: string, start: number, end: number): CqlL
 }
 
 /** Scans up to an offset. A token that starts before the offset is scanned in full. */
-export function scanTo(lexer: CqlLexer, end: number): void {
+export function scanCqlToOffset(lexer: CqlLexer, end: number): void {
   while (lexer.offset < end) {
     if (lexer.tokens.length < maxTokens) scanNext(lexer)
     else addToken(lexer, 'refused', lexer.text.length, lexer.text.charAt(lexer.offset))
@@ -110,7 +110,7 @@ function matchSticky(pattern: RegExp, { text, offset }: CqlLexer): string | unde
  * Returns the offset after the comment that starts at `offset`, or undefined if none starts there. For an unterminated
  * comment, the result is greater than the length of the text.
  */
-export function findCommentEnd(text: string, offset: number): number | undefined {
+export function findCqlCommentEnd(text: string, offset: number): number | undefined {
   const code = text.charCodeAt(offset)
   const next = text.charCodeAt(offset + 1)
   if (code === 47 && next === 42) {
@@ -131,7 +131,7 @@ export function findLineEnd(text: string, offset: number): number {
 function scanComment(lexer: CqlLexer, code: number): boolean {
   if (code !== 45 && code !== 47) return false
   const { text, offset } = lexer
-  const end = findCommentEnd(text, offset)
+  const end = findCqlCommentEnd(text, offset)
   if (end === undefined) return false
   if (end > text.length) addToken(lexer, 'refused', text.length, text.slice(offset, offset + 2))
   else {
@@ -142,7 +142,7 @@ function scanComment(lexer: CqlLexer, code: number): boolean {
 }
 
 /** Returns the end of the string, quoted name or `$$` string that starts at `offset`, and whether it is terminated. */
-export function findQuotedEnd(text: string, offset: number): { readonly end: number; readonly closed: boolean } {
+export function findCqlQuotedEnd(text: string, offset: number): { readonly end: number; readonly closed: boolean } {
   const quote = text[offset] === '$' ? '$$' : text[offset]!
   let from = offset + quote.length
   for (;;) {
@@ -158,7 +158,7 @@ function scanQuoted(lexer: CqlLexer, code: number): boolean {
   const isQuote = code === 39 || code === 34 || (code === 36 && text.charCodeAt(offset + 1) === 36)
   if (!isQuote) return false
   const quote = code === 36 ? '$$' : text.charAt(offset)
-  const { end, closed } = findQuotedEnd(text, offset)
+  const { end, closed } = findCqlQuotedEnd(text, offset)
   if (!closed) {
     addToken(lexer, 'refused', end, quote)
     return true

@@ -2,7 +2,7 @@
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
-import { type CqlCursor, consumeSymbol, isWord, peek } from './cursor.ts'
+import { type CqlCursor, consumeCqlSymbol, isCqlWord, peekCqlToken } from './cursor.ts'
 import type { CqlToken, CqlTokenKind } from './lexer.ts'
 import type { CqlName } from './syntax-tree.ts'
 
@@ -10,7 +10,7 @@ export interface CqlParserState extends CqlCursor {
   readonly file: SourceFile
 }
 
-export function getTokenSpan(parser: CqlParserState, token: CqlToken): Span {
+export function getCqlTokenSpan(parser: CqlParserState, token: CqlToken): Span {
   return createSpan(parser.file, token.start, token.end)
 }
 
@@ -26,12 +26,12 @@ const nameKinds: ReadonlySet<CqlTokenKind> = new Set([
 
 /** Parses a name. Adjacent tokens (`my-ks`, `$KEYSPACE$_x`, `1ks`) form a single name. */
 export function parseCqlName(parser: CqlParserState): CqlName | undefined {
-  const first = peek(parser)
+  const first = peekCqlToken(parser)
   if (!first || !nameKinds.has(first.kind)) return undefined
   const quoted = first.kind === 'quoted-name' || first.kind === 'string'
   const startIndex = parser.index++
   let last = first
-  for (let next = peek(parser); !quoted && next && continuesName(last, next); next = peek(parser)) {
+  for (let next = peekCqlToken(parser); !quoted && next && continuesName(last, next); next = peekCqlToken(parser)) {
     last = next
     parser.index++
   }
@@ -54,20 +54,20 @@ function continuesName(last: CqlToken, next: CqlToken): boolean {
 }
 
 /** Parses `table` or `keyspace.table`. */
-export function parseQualifiedName(parser: CqlParserState): {
+export function parseCqlQualifiedName(parser: CqlParserState): {
   readonly keyspace: CqlName | undefined
   readonly name: CqlName | undefined
 } {
   const first = parseCqlName(parser)
-  if (first && consumeSymbol(parser, '.')) return { keyspace: first, name: parseCqlName(parser) }
+  if (first && consumeCqlSymbol(parser, '.')) return { keyspace: first, name: parseCqlName(parser) }
   return { keyspace: undefined, name: first }
 }
 
 /** Consumes IF EXISTS or IF NOT EXISTS, also when misspelled with EXIST, and returns whether it did. */
 export function consumeIfExists(parser: CqlParserState): boolean {
-  if (!isWord(peek(parser), 'if')) return false
-  const negated = isWord(peek(parser, 1), 'not')
-  if (!isWord(peek(parser, negated ? 2 : 1), 'exists', 'exist')) return false
+  if (!isCqlWord(peekCqlToken(parser), 'if')) return false
+  const negated = isCqlWord(peekCqlToken(parser, 1), 'not')
+  if (!isCqlWord(peekCqlToken(parser, negated ? 2 : 1), 'exists', 'exist')) return false
   parser.index += negated ? 3 : 2
   return true
 }

@@ -1,11 +1,19 @@
 /** Error-tolerant parser for `WITH name = value AND …` clauses: constants, maps and the clustering order. */
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { createSpan, located } from '../../source/span.ts'
-import { consumeSymbol, consumeWord, consumeWordPair, isSymbol, isWord, peek, skipGroup } from './cursor.ts'
+import {
+  consumeCqlSymbol,
+  consumeCqlWord,
+  consumeCqlWordPair,
+  isCqlSymbol,
+  isCqlWord,
+  peekCqlToken,
+  skipCqlBracketGroup,
+} from './cursor.ts'
 import type { CqlToken } from './lexer.ts'
-import { type CqlParserState, getTokenSpan, parseCqlName } from './name-parser.ts'
+import { type CqlParserState, getCqlTokenSpan, parseCqlName } from './name-parser.ts'
 import type { CqlConstant, CqlMap, CqlMapEntry, CqlName, CqlProperty } from './syntax-tree.ts'
-import { isClosingBracket, isOpeningBracket } from './token-tree.ts'
+import { isCqlClosingBracket, isCqlOpeningBracket } from './token-tree.ts'
 
 function createConstant(parser: CqlParserState, token: CqlToken): CqlConstant {
   const isString = token.kind === 'string' || token.kind === 'quoted-name'
@@ -15,19 +23,19 @@ function createConstant(parser: CqlParserState, token: CqlToken): CqlConstant {
     text: isString ? token.text : raw,
     isString,
     placeholder: token.kind === 'placeholder' || (isString && containsPlaceholder(token.text)),
-    span: getTokenSpan(parser, token),
+    span: getCqlTokenSpan(parser, token),
   }
 }
 
 /** Parses a constant. Adjacent tokens that include a placeholder (`{{a}}{{b}}`, `$RF$`) form a single unknown value. */
 function tryParseConstant(parser: CqlParserState): CqlConstant | undefined {
-  const token = peek(parser)
+  const token = peekCqlToken(parser)
   return token && token.kind !== 'symbol' ? parseConstant(parser, token) : undefined
 }
 
 function parseConstant(parser: CqlParserState, token: CqlToken): CqlConstant {
   parser.index++
-  const next = peek(parser)
+  const next = peekCqlToken(parser)
   if (
     next &&
     next.start === token.end &&
@@ -35,7 +43,8 @@ function parseConstant(parser: CqlParserState, token: CqlToken): CqlConstant {
     next.kind !== 'symbol'
   ) {
     let last = next
-    while (peek(parser)?.start === last.end && peek(parser)?.kind !== 'symbol') last = parser.tokens[parser.index++]!
+    while (peekCqlToken(parser)?.start === last.end && peekCqlToken(parser)?.kind !== 'symbol')
+      last = parser.tokens[parser.index++]!
     return {
       kind: 'constant',
       text: parser.file.text.slice(token.start, last.end),
@@ -52,16 +61,16 @@ function parseMap(parser: CqlParserState, open: CqlToken): CqlMap {
   parser.index++
   const entries: CqlMapEntry[] = []
   let { end } = open
-  for (let token = peek(parser); token; token = peek(parser)) {
+  for (let token = peekCqlToken(parser); token; token = peekCqlToken(parser)) {
     end = token.end
     if (token.kind !== 'symbol') {
-      if (isWord(token, 'and', 'with') && isSymbol(peek(parser, 2), '=')) break
+      if (isCqlWord(token, 'and', 'with') && isCqlSymbol(peekCqlToken(parser, 2), '=')) break
       entries.push(parseMapEntry(parser, token))
       end = parser.tokens[parser.index - 1]!.end
-    } else if (isOpeningBracket(token)) skipGroup(parser)
+    } else if (isCqlOpeningBracket(token)) skipCqlBracketGroup(parser)
     else {
       parser.index++
-      if (isClosingBracket(token) || token.text === ';') break
+      if (isCqlClosingBracket(token) || token.text === ';') break
     }
   }
   return { kind: 'map', entries, span: createSpan(parser.file, open.start, end) }
@@ -71,23 +80,23 @@ function parseMap(parser: CqlParserState, open: CqlToken): CqlMap {
 function parseMapEntry(parser: CqlParserState, first: CqlToken): CqlMapEntry {
   const key = parseConstant(parser, first)
   let value: CqlConstant | undefined
-  if (consumeSymbol(parser, ':') || consumeSymbol(parser, '=')) {
+  if (consumeCqlSymbol(parser, ':') || consumeCqlSymbol(parser, '=')) {
     value = tryParseConstant(parser)
-    const next = peek(parser)
-    if (!value && next && isOpeningBracket(next)) skipGroup(parser)
-  } else if (key.isString && peek(parser)?.kind === 'string') value = tryParseConstant(parser)
+    const next = peekCqlToken(parser)
+    if (!value && next && isCqlOpeningBracket(next)) skipCqlBracketGroup(parser)
+  } else if (key.isString && peekCqlToken(parser)?.kind === 'string') value = tryParseConstant(parser)
   return { key, value, span: createSpan(parser.file, key.span.start, (value ?? key).span.end) }
 }
 
 /** Parses `BY (a ASC, b DESC)` after CLUSTERING ORDER. */
 function parseClusteringOrder(parser: CqlParserState, order: CqlName[]): void {
-  consumeWord(parser, 'by')
-  if (!consumeSymbol(parser, '(')) return
-  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
+  consumeCqlWord(parser, 'by')
+  if (!consumeCqlSymbol(parser, '(')) return
+  while (parser.index < parser.tokens.length && !consumeCqlSymbol(parser, ')')) {
     const name = parseCqlName(parser)
     if (name) {
       order.push(name)
-      consumeWord(parser, 'asc', 'desc')
+      consumeCqlWord(parser, 'asc', 'desc')
     } else parser.index++
   }
 }
@@ -99,11 +108,11 @@ function parseClusteringOrder(parser: CqlParserState, order: CqlName[]): void {
 export function parseCqlProperties(parser: CqlParserState, clusteringOrder: CqlName[] = []): readonly CqlProperty[] {
   const properties: CqlProperty[] = []
   for (;;) {
-    consumeWord(parser, 'and', 'with')
-    const first = peek(parser)
+    consumeCqlWord(parser, 'and', 'with')
+    const first = peekCqlToken(parser)
     if (!first) return properties
-    if (consumeWordPair(parser, 'compact', 'storage')) continue
-    if (consumeWordPair(parser, 'clustering', 'order')) {
+    if (consumeCqlWordPair(parser, 'compact', 'storage')) continue
+    if (consumeCqlWordPair(parser, 'clustering', 'order')) {
       parseClusteringOrder(parser, clusteringOrder)
       continue
     }
@@ -118,13 +127,13 @@ export function parseCqlProperties(parser: CqlParserState, clusteringOrder: CqlN
 function parseProperty(parser: CqlParserState, name: CqlToken): CqlProperty | undefined {
   parser.index++
   if (name.kind !== 'word' && name.kind !== 'quoted-name' && name.kind !== 'string') return undefined
-  const separator = peek(parser)
-  if (!separator || !(consumeSymbol(parser, '=') || consumeSymbol(parser, ':') || isSymbol(separator, '{')))
+  const separator = peekCqlToken(parser)
+  if (!separator || !(consumeCqlSymbol(parser, '=') || consumeCqlSymbol(parser, ':') || isCqlSymbol(separator, '{')))
     return undefined
-  const next = peek(parser)
-  const value = next && isOpeningBracket(next) ? parseMap(parser, next) : tryParseConstant(parser)
+  const next = peekCqlToken(parser)
+  const value = next && isCqlOpeningBracket(next) ? parseMap(parser, next) : tryParseConstant(parser)
   return {
-    name: located(name.text, getTokenSpan(parser, name)),
+    name: located(name.text, getCqlTokenSpan(parser, name)),
     value,
     span: createSpan(parser.file, name.start, value?.span.end ?? separator.end),
   }

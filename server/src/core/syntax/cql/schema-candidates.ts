@@ -2,18 +2,18 @@
  * Files that may hold a schema although their names do not say so: `.sql`, `.txt` and source code. A repository can
  * have a hundred thousand of them, so the tests here are cheap and come before any parsing.
  */
-import { detectLanguage } from '../source-code/languages.ts'
+import { detectProgrammingLanguage } from '../source-code/languages.ts'
 
 /** Only this much of a candidate is searched. A schema is at the start of a dump, and no source file is longer. */
-export const candidatePrefixLength = 2 ** 20
+export const maxSchemaSearchLength = 2 ** 20
 
 export function isSqlOrText(path: string): boolean {
   const extension = path.slice(-4).toLowerCase()
   return extension === '.sql' || extension === '.txt'
 }
 
-export function hasCandidateExtension(path: string): boolean {
-  return isSqlOrText(path) || detectLanguage(path) !== undefined
+export function hasSchemaCandidateExtension(path: string): boolean {
+  return isSqlOrText(path) || detectProgrammingLanguage(path) !== undefined
 }
 
 const keyspaceStatementPattern = /(?:create|alter)\s{1,99}keyspace/i
@@ -31,8 +31,8 @@ export function mentionsKeyspaceStatement(text: string): boolean {
 }
 
 /** Returns whether a candidate is worth parsing. */
-export function mentionsSchema(path: string, text: string): boolean {
-  const prefix = text.slice(0, candidatePrefixLength)
+export function mentionsCqlSchema(path: string, text: string): boolean {
+  const prefix = text.slice(0, maxSchemaSearchLength)
   if (!isSqlOrText(path)) return keyspaceStatementPattern.test(prefix)
   return schemaKeywordPattern.test(prefix) && (keyspaceStatementPattern.test(prefix) || tableOptionPattern.test(prefix))
 }

@@ -4,7 +4,7 @@
  * The test is stricter than for `.cql` files, because most of these files contain another SQL dialect or prose. At
  * least one statement must be possible only in CQL, and everything must look like a statement.
  */
-import { stripCommentsAndStrings } from './detection.ts'
+import { stripCqlCommentsAndStrings } from './detection.ts'
 import { hasCqlTableOption } from './schema-candidates.ts'
 import { type CqlStatementRange, splitCqlStatements } from './statement-splitter.ts'
 
@@ -24,7 +24,7 @@ const otherDialectPattern =
 /** Keyspace options of ScyllaDB, Amazon Keyspaces and DataStax Enterprise, which Apache Cassandra rejects. */
 const otherProductOptionPattern = /\b(?:tablets|tags|graph_engine)\s{0,9}=|\bSingleRegionStrategy\b/i
 
-export function isForOtherProduct(keyspaceStatement: string): boolean {
+export function isNonCassandraKeyspaceCql(keyspaceStatement: string): boolean {
   return otherProductOptionPattern.test(keyspaceStatement)
 }
 
@@ -42,7 +42,7 @@ export function isCqlScript(text: string): boolean {
   // it.
   for (let i = 0; i < dataExtents.length; i += 3)
     if (/^[ \t]*create[ \t]+keyspace\b/im.test(text.slice(dataExtents[i + 1], dataExtents[i + 2]))) return false
-  return !otherDialectPattern.test(stripCommentsAndStrings(text))
+  return !otherDialectPattern.test(stripCqlCommentsAndStrings(text))
 }
 
 function provesCql(text: string, { kind, start, end }: CqlStatementRange): boolean {
@@ -56,7 +56,7 @@ function looksLikeStatement(text: string, { kind, from, start, end }: CqlStateme
   if (/^[ \t]*#/m.test(text.slice(from, start))) return false
   if (kind === 'cqlsh') return true
   const statement = text.slice(start, end)
-  if (kind.endsWith('keyspace') && isForOtherProduct(statement)) return false
+  if (kind.endsWith('keyspace') && isNonCassandraKeyspaceCql(statement)) return false
   const prefix = statement.slice(0, 400)
   return statementStartPatterns.some(pattern => pattern.test(prefix)) && !proseLinePattern.test(statement.slice(1))
 }

@@ -7,10 +7,16 @@
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Located, located } from '../../source/span.ts'
-import { noColumns, parseColumns } from './column-parser.ts'
-import { consumeWord, isSymbol, isWord, peek } from './cursor.ts'
+import { noCqlColumns, parseCqlColumns } from './column-parser.ts'
+import { consumeCqlWord, isCqlSymbol, isCqlWord, peekCqlToken } from './cursor.ts'
 import type { CqlToken } from './lexer.ts'
-import { type CqlParserState, consumeIfExists, getTokenSpan, parseCqlName, parseQualifiedName } from './name-parser.ts'
+import {
+  type CqlParserState,
+  consumeIfExists,
+  getCqlTokenSpan,
+  parseCqlName,
+  parseCqlQualifiedName,
+} from './name-parser.ts'
 import { parseCqlProperties } from './property-parser.ts'
 import type { CqlStatementRange } from './statement-splitter.ts'
 import type {
@@ -22,7 +28,7 @@ import type {
   CqlStatement,
   CqlTableStatement,
 } from './syntax-tree.ts'
-import { buildTokenTree, isClosingBracket, isOpeningBracket } from './token-tree.ts'
+import { buildCqlTokenTree, isCqlClosingBracket, isCqlOpeningBracket } from './token-tree.ts'
 
 /** Parses the statement in a range of a file. */
 export function parseCqlStatement(file: SourceFile, range: CqlStatementRange): CqlStatement {
@@ -30,7 +36,7 @@ export function parseCqlStatement(file: SourceFile, range: CqlStatementRange): C
   const location = { span: createSpan(file, range.start, range.end), from, closed }
   if (kind === 'other' || kind === 'broken' || kind === 'data')
     return { ...location, placeholder: false, kind: kind === 'other' ? 'other' : 'broken' }
-  const tree = buildTokenTree(file.text, range)
+  const tree = buildCqlTokenTree(file.text, range)
   const parser: CqlParserState = { file, tokens: tree.tokens, index: tree.firstIndex }
   const base = { ...location, placeholder: tree.tokens.some((token, i) => i >= tree.firstIndex && isTemplated(token)) }
   switch (kind) {
@@ -61,8 +67,8 @@ type StatementFields<S extends CqlStatement> = Omit<S, 'kind' | 'span' | 'from' 
 function parseKeyspaceStatement(parser: CqlParserState): StatementFields<CqlKeyspaceStatement> {
   parser.index += 2
   const conditional = consumeIfExists(parser)
-  const name = isWord(peek(parser), 'with') ? undefined : parseCqlName(parser)
-  consumeWord(parser, 'with')
+  const name = isCqlWord(peekCqlToken(parser), 'with') ? undefined : parseCqlName(parser)
+  consumeCqlWord(parser, 'with')
   return { name, conditional, properties: parseCqlProperties(parser) }
 }
 
@@ -78,8 +84,8 @@ function parseTableStatement(
 ): StatementFields<CqlTableStatement> {
   parser.index += kind.endsWith('view') ? 3 : 2
   const conditional = consumeIfExists(parser)
-  const names = parseQualifiedName(parser)
-  const columns = kind === 'create-table' ? parseColumns(parser) : noColumns
+  const names = parseCqlQualifiedName(parser)
+  const columns = kind === 'create-table' ? parseCqlColumns(parser) : noCqlColumns
   const clusteringOrder: CqlName[] = []
   const properties = skipToProperties(parser, kind) ? parseCqlProperties(parser, clusteringOrder) : []
   return { ...names, conditional, ...columns, clusteringOrder, properties }
@@ -91,13 +97,13 @@ function parseTableStatement(
  */
 function skipToProperties(parser: CqlParserState, kind: CqlTableStatement['kind']): boolean {
   if (kind.startsWith('drop')) return false
-  if (kind === 'alter-table') return consumeWord(parser, 'with')
+  if (kind === 'alter-table') return consumeCqlWord(parser, 'with')
   let depth = 0
-  for (let token = peek(parser); token; token = peek(parser)) {
+  for (let token = peekCqlToken(parser); token; token = peekCqlToken(parser)) {
     parser.index++
-    if (isOpeningBracket(token)) depth++
-    else if (isClosingBracket(token)) depth--
-    else if (depth <= 0 && isWord(token, 'with')) return true
+    if (isCqlOpeningBracket(token)) depth++
+    else if (isCqlClosingBracket(token)) depth--
+    else if (depth <= 0 && isCqlWord(token, 'with')) return true
   }
   return false
 }
@@ -110,8 +116,8 @@ function parseRoleStatement(parser: CqlParserState): StatementFields<CqlRoleStat
 
 function parseDatacenters(parser: CqlParserState): CqlRoleStatement['datacenters'] {
   while (parser.index < parser.tokens.length) {
-    if (consumeWord(parser, 'all') && isWord(peek(parser), 'datacenters')) return 'all'
-    if (consumeWord(parser, 'datacenters')) return parseStringSet(parser)
+    if (consumeCqlWord(parser, 'all') && isCqlWord(peekCqlToken(parser), 'datacenters')) return 'all'
+    if (consumeCqlWord(parser, 'datacenters')) return parseStringSet(parser)
     parser.index++
   }
   return undefined
@@ -120,8 +126,8 @@ function parseDatacenters(parser: CqlParserState): CqlRoleStatement['datacenters
 /** Collects the strings up to the closing brace. */
 function parseStringSet(parser: CqlParserState): readonly Located<string>[] {
   const strings: Located<string>[] = []
-  for (let token = peek(parser); token && !isSymbol(token, '}'); token = peek(parser)) {
-    if (token.kind === 'string') strings.push(located(token.text, getTokenSpan(parser, token)))
+  for (let token = peekCqlToken(parser); token && !isCqlSymbol(token, '}'); token = peekCqlToken(parser)) {
+    if (token.kind === 'string') strings.push(located(token.text, getCqlTokenSpan(parser, token)))
     parser.index++
   }
   return strings
@@ -132,15 +138,15 @@ function parseStringSet(parser: CqlParserState): readonly Located<string>[] {
  * command.
  */
 function parseShellCommand(parser: CqlParserState): StatementFields<CqlShellCommand> {
-  const first = peek(parser)
-  const serial = isWord(first, 'serial')
-  const level = peek(parser, serial ? 2 : 1)
-  const isConsistency = isWord(first, 'consistency') || (serial && isWord(peek(parser, 1), 'consistency'))
+  const first = peekCqlToken(parser)
+  const serial = isCqlWord(first, 'serial')
+  const level = peekCqlToken(parser, serial ? 2 : 1)
+  const isConsistency = isCqlWord(first, 'consistency') || (serial && isCqlWord(peekCqlToken(parser, 1), 'consistency'))
   return {
     command: serial ? 'serial consistency' : (first?.text ?? ''),
     level:
       isConsistency && level?.kind === 'word'
-        ? located(level.text.toUpperCase(), getTokenSpan(parser, level))
+        ? located(level.text.toUpperCase(), getCqlTokenSpan(parser, level))
         : undefined,
   }
 }

@@ -4,7 +4,7 @@
  * It runs in linear time and has a fast path for statements that do not affect keyspaces, because a dump consists
  * mostly of INSERTs.
  */
-import { findCommentEnd, findLineEnd, findQuotedEnd } from './lexer.ts'
+import { findCqlCommentEnd, findCqlQuotedEnd, findLineEnd } from './lexer.ts'
 
 /**
  * The kind of a statement, determined by its first words. A `broken` statement does not start with a CQL keyword or
@@ -115,8 +115,8 @@ function findStatementEnd(text: string, offset: number): StatementEnd {
 function skipSpecial(text: string, offset: number, code: number): number {
   const next = text.charCodeAt(offset + 1)
   if (code === 39 || code === 34) return skipQuoted(text, offset + 1, code)
-  if (code === 36) return next === 36 ? findQuotedEnd(text, offset).end : offset + 1
-  const comment = next === code || next === 42 ? findCommentEnd(text, offset) : undefined
+  if (code === 36) return next === 36 ? findCqlQuotedEnd(text, offset).end : offset + 1
+  const comment = next === code || next === 42 ? findCqlCommentEnd(text, offset) : undefined
   return comment === undefined ? offset + 1 : Math.min(comment, text.length)
 }
 
@@ -162,7 +162,7 @@ function skipIgnored(text: string, offset: number, code: number): number {
   switch (code) {
     case 45: // -
     case 47: // /
-      return Math.min(findCommentEnd(text, offset) ?? offset, text.length)
+      return Math.min(findCqlCommentEnd(text, offset) ?? offset, text.length)
     case 35: // #
       return findLineEnd(text, offset)
     case 42: // *

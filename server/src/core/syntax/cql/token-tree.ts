@@ -7,7 +7,7 @@
  * statements have no nesting.
  */
 import { memoize } from '../../cache/memoize.ts'
-import { type CqlComment, type CqlToken, createCqlLexer, scanTo } from './lexer.ts'
+import { type CqlComment, type CqlToken, createCqlLexer, scanCqlToOffset } from './lexer.ts'
 
 export interface CqlTokenTree {
   readonly tokens: readonly CqlToken[]
@@ -22,7 +22,7 @@ export interface CqlTokenTree {
 }
 
 /** The offsets of a statement. */
-export interface StatementOffsets {
+export interface CqlStatementOffsets {
   /** The end of the previous statement. */
   readonly from: number
   /** The start of the first word. */
@@ -35,25 +35,25 @@ export interface StatementOffsets {
  * Tokenizes a statement and the text that precedes it, since the server receives both. Runs in linear time and never
  * fails.
  */
-export function buildTokenTree(text: string, { from, start, end }: StatementOffsets): CqlTokenTree {
+export function buildCqlTokenTree(text: string, { from, start, end }: CqlStatementOffsets): CqlTokenTree {
   const lexer = createCqlLexer(text, from, end)
-  scanTo(lexer, start)
+  scanCqlToOffset(lexer, start)
   const firstIndex = lexer.tokens.length
   lexer.offset = start
-  scanTo(lexer, end)
+  scanCqlToOffset(lexer, end)
   return { tokens: lexer.tokens, comments: lexer.comments, firstIndex, end }
 }
 
-export function isOpeningBracket(token: CqlToken): boolean {
+export function isCqlOpeningBracket(token: CqlToken): boolean {
   return token.kind === 'symbol' && (token.text === '{' || token.text === '(' || token.text === '[')
 }
 
-export function isClosingBracket(token: CqlToken): boolean {
+export function isCqlClosingBracket(token: CqlToken): boolean {
   return token.kind === 'symbol' && (token.text === '}' || token.text === ')' || token.text === ']')
 }
 
 /** Returns the index after the group that the opening bracket at `index` starts. */
-export function getGroupEnd(tokens: readonly CqlToken[], index: number): number {
+export function getCqlBracketGroupEnd(tokens: readonly CqlToken[], index: number): number {
   return computeGroupEnds(tokens)[index]!
 }
 
@@ -65,8 +65,8 @@ const computeGroupEnds = memoize((tokens: readonly CqlToken[]) => {
   const ends = new Array<number>(tokens.length).fill(0)
   const open: number[] = []
   for (const [index, token] of tokens.entries()) {
-    if (isOpeningBracket(token)) open.push(index)
-    else if (isClosingBracket(token)) {
+    if (isCqlOpeningBracket(token)) open.push(index)
+    else if (isCqlClosingBracket(token)) {
       const opening = open.pop()
       if (opening !== undefined) ends[opening] = index + 1
     } else if (token.kind === 'symbol' && token.text === ';') {

@@ -26,7 +26,7 @@ export function isOtherProgramJvmOptions({ path, text }: SourceFile): boolean {
  * Returns whether a path is the main configuration file of another server that also reads a jvm.options from the same
  * directory.
  */
-export function isOtherServerConfig(path: string): boolean {
+export function isOtherJvmServerConfig(path: string): boolean {
   return /^(?:elasticsearch|opensearch|logstash)\.ya?ml(?:\.j2)?$/.test(baseName(path))
 }
 

@@ -9,7 +9,7 @@ import type { Span } from '../../source/span.ts'
 import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
 import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
 
-export interface PropertyEntry {
+export interface PropertiesFileEntry {
   /** The key after unescaping. */
   readonly key: string
   /**
@@ -26,24 +26,27 @@ export interface PropertyEntry {
 }
 
 /** A `\u` escape without four hexadecimal digits, which makes Java reject the file. */
-export interface PropertiesProblem {
+export interface PropertiesEscapeProblem {
   readonly kind: 'properties-escape'
   readonly span: Span
 }
 
-export interface ParsedProperties {
+export interface ParsedSnitchProperties {
   readonly kind: 'rackdc' | 'topology'
   readonly file: SourceFile
   /** All entries in order, including duplicates. The last entry of a key wins (see `findPropertyEntry`). */
-  readonly entries: readonly PropertyEntry[]
+  readonly entries: readonly PropertiesFileEntry[]
   /** The file has a whole-line expression, a loop or a condition, so a missing key may still be set. */
   readonly keysMayBeElsewhere: boolean
   readonly template: boolean
-  readonly problems: readonly (PropertiesProblem | MergeConflict)[]
+  readonly problems: readonly (PropertiesEscapeProblem | MergeConflict)[]
 }
 
 /** Returns the effective entry for a key, which is the last one. Keys are case-sensitive. */
-export function findPropertyEntry(parsed: ParsedProperties | undefined, key: string): PropertyEntry | undefined {
+export function findPropertyEntry(
+  parsed: ParsedSnitchProperties | undefined,
+  key: string,
+): PropertiesFileEntry | undefined {
   return parsed?.entries.findLast(entry => entry.key === key)
 }
 
@@ -51,10 +54,10 @@ export function findPropertyEntry(parsed: ParsedProperties | undefined, key: str
  * Parses a file like java.util.Properties (JDK 17). As in Java, a malformed `\u` escape stops parsing, and it is
  * reported as a problem.
  */
-export function parseProperties(file: SourceFile, kind: 'rackdc' | 'topology'): ParsedProperties {
+export function parseSnitchProperties(file: SourceFile, kind: 'rackdc' | 'topology'): ParsedSnitchProperties {
   const conflict = findMergeConflict(file)
-  const entries: PropertyEntry[] = []
-  const problems: (PropertiesProblem | MergeConflict)[] = conflict ? [conflict] : []
+  const entries: PropertiesFileEntry[] = []
+  const problems: (PropertiesEscapeProblem | MergeConflict)[] = conflict ? [conflict] : []
   const uncommented: string[] = []
   let keysMayBeElsewhere = false
   const isUndecided = isInUnresolvedBranch(file)

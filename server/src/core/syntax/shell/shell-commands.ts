@@ -1,7 +1,7 @@
 /** Groups shell tokens into simple commands, each with its input. Conditions and loops are not evaluated. */
 import type { MappedText } from '../../source/mapped-text.ts'
 import { type ShellRedirection, tokenizeShell } from './shell-lexer.ts'
-import { joinSegments, unescapeHereDocument } from './shell-words.ts'
+import { joinShellWordSegments, unescapeHereDocument } from './shell-words.ts'
 
 export interface ShellCommand {
   readonly words: readonly MappedText[]
@@ -28,7 +28,7 @@ export function parseShellCommands(script: MappedText): readonly ShellCommand[] 
       redirectInput(command, token, script)
     } else if (token.kind === 'word') {
       const isKeyword = isEmpty && !token.startsWithQuote && keywords.has(token.text)
-      if (!isKeyword) command.words.push(joinSegments(script, token.segments))
+      if (!isKeyword) command.words.push(joinShellWordSegments(script, token.segments))
     } else if (!isEmpty) {
       commands.push(command)
       command = token.text === '|' || token.text === '|&' ? { words: [], pipedFrom: command } : { words: [] }
@@ -42,10 +42,10 @@ export function parseShellCommands(script: MappedText): readonly ShellCommand[] 
 
 function redirectInput(command: CommandBuilder, { text, target, body }: ShellRedirection, script: MappedText): void {
   if (!target) return
-  if (text === '<') command.inputFile = joinSegments(script, target.segments)
-  if (text === '<<<') command.input = joinSegments(script, target.segments)
+  if (text === '<') command.inputFile = joinShellWordSegments(script, target.segments)
+  if (text === '<<<') command.input = joinShellWordSegments(script, target.segments)
   if (body) {
-    const document = joinSegments(script, body)
+    const document = joinShellWordSegments(script, body)
     command.input = target.hasQuotes ? document : unescapeHereDocument(document)
   }
 }

@@ -1,5 +1,5 @@
 /** The shell lexer: words, operators and redirections. It accepts any text and runs in linear time. */
-import { indexOrEnd, type Segment, type ShellDialect, type ShellWord, scanWord } from './shell-words.ts'
+import { indexOrEnd, type ShellDialect, type ShellSegment, type ShellWord, scanShellWord } from './shell-words.ts'
 
 export interface ShellOperator {
   readonly kind: 'operator'
@@ -15,7 +15,7 @@ export interface ShellRedirection {
   /** A file, a here-string or a here-document delimiter. Undefined if the command ends after the operator. */
   readonly target: ShellWord | undefined
   /** The lines of a here-document. The lexer sets them when it reaches the end of the command's line. */
-  body?: readonly Segment[]
+  body?: readonly ShellSegment[]
   readonly end: number
 }
 
@@ -44,7 +44,7 @@ function scanToken(source: string, start: number, dialect: ShellDialect): ShellT
   const character = source[start]!
   const redirection = dialect === 'template' ? undefined : scanRedirection(source, start)
   if (redirection) return redirection
-  if (!controlCharacters.includes(character)) return scanWord(source, start, dialect)
+  if (!controlCharacters.includes(character)) return scanShellWord(source, start, dialect)
   const text = twoCharacterOperators.find(operator => source.startsWith(operator, start)) ?? character
   return { kind: 'operator', text, end: start + text.length }
 }
@@ -56,7 +56,7 @@ function scanRedirection(source: string, start: number): ShellRedirection | unde
   if (text === undefined) return undefined
   const targetStart = skipSpaces(source, start + text.length)
   const hasTarget = targetStart < source.length && !controlCharacters.includes(source[targetStart]!)
-  const target = hasTarget ? scanWord(source, targetStart, 'shell') : undefined
+  const target = hasTarget ? scanShellWord(source, targetStart, 'shell') : undefined
   return { kind: 'redirection', text, target, end: target?.end ?? targetStart }
 }
 
@@ -67,7 +67,7 @@ function isFileDescriptor(source: string, token: ShellToken): boolean {
 
 /** Sets the body of a here-document and returns the offset after its closing delimiter. */
 function scanHereDocument(source: string, bodyStart: number, redirection: ShellRedirection): number {
-  const lines: Segment[] = []
+  const lines: ShellSegment[] = []
   redirection.body = lines
   let start = bodyStart
   while (start < source.length) {

@@ -2,7 +2,13 @@
  * The word scanner of the shell lexer. It removes quotes and escapes. Expansions stay as written, so that callers can
  * treat them as unknown values.
  */
-import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/mapped-text.ts'
+import {
+  concatMappedText,
+  createComputedMappedText,
+  findMappedSpan,
+  type MappedText,
+  sliceMappedText,
+} from '../../source/mapped-text.ts'
 
 /**
  * - `shell`: a POSIX shell or Bash script.
@@ -12,7 +18,7 @@ import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMappe
 export type ShellDialect = 'shell' | 'template' | 'compose'
 
 /** A range of the script that contributes to a word or a here-document. */
-export interface Segment {
+export interface ShellSegment {
   readonly start: number
   readonly end: number
   /** The range is a command substitution in backquotes. */
@@ -25,7 +31,7 @@ export interface ShellWord {
   readonly end: number
   /** The concatenated segments. */
   readonly text: string
-  readonly segments: readonly Segment[]
+  readonly segments: readonly ShellSegment[]
   /** A word that starts with a quote is never a reserved word. */
   readonly startsWithQuote: boolean
   /** Contains a quote or an escape. As a here-document delimiter, such a word disables expansion in the body. */
@@ -37,7 +43,7 @@ export interface ShellWord {
 interface WordScanner {
   readonly source: string
   readonly dialect: ShellDialect
-  readonly segments: Segment[]
+  readonly segments: ShellSegment[]
   offset: number
   hasQuotes: boolean
   expands: boolean
@@ -50,7 +56,7 @@ const escapeInHereDocument = /\\([\\$`]|\r?\n)/g
 const escapeInCompose = /\\([\s\S])/g
 
 /** Scans the word at `start`. Always consumes at least one character. */
-export function scanWord(source: string, start: number, dialect: ShellDialect): ShellWord {
+export function scanShellWord(source: string, start: number, dialect: ShellDialect): ShellWord {
   const scanner: WordScanner = { source, dialect, segments: [], offset: start, hasQuotes: false, expands: false }
   const terminators = dialect === 'template' ? separators : `${separators}<>`
   do scanWordPart(scanner)
@@ -69,18 +75,21 @@ export function scanWord(source: string, start: number, dialect: ShellDialect): 
 }
 
 /** Joins segments and keeps their source locations. Backquoted commands become `$(…)`, a known placeholder. */
-export function joinSegments(script: MappedText, segments: readonly Segment[]): MappedText {
-  return concatMapped(
+export function joinShellWordSegments(script: MappedText, segments: readonly ShellSegment[]): MappedText {
+  return concatMappedText(
     segments.map(({ start, end, isBackquoted }) => {
-      const part = sliceMapped(script, start, end)
-      return isBackquoted ? computedText('$(…)', findMappedSpan(part)!) : part
+      const part = sliceMappedText(script, start, end)
+      return isBackquoted ? createComputedMappedText('$(…)', findMappedSpan(part)!) : part
     }),
   )
 }
 
 /** Removes the escapes from the body of a here-document whose delimiter is not quoted. */
 export function unescapeHereDocument(body: MappedText): MappedText {
-  return joinSegments(body, splitAtEscapes(body.text, { start: 0, end: body.text.length }, escapeInHereDocument))
+  return joinShellWordSegments(
+    body,
+    splitAtEscapes(body.text, { start: 0, end: body.text.length }, escapeInHereDocument),
+  )
 }
 
 export function indexOrEnd(source: string, character: string, from: number): number {
@@ -135,8 +144,8 @@ function scanDoubleQuoted(scanner: WordScanner): void {
 }
 
 /** Returns the parts of a range that remain when the backslashes of escapes and all line continuations are removed. */
-function splitAtEscapes(source: string, range: Segment, escapes: RegExp): readonly Segment[] {
-  const segments: Segment[] = []
+function splitAtEscapes(source: string, range: ShellSegment, escapes: RegExp): readonly ShellSegment[] {
+  const segments: ShellSegment[] = []
   let start = range.start
   for (const match of source.slice(range.start, range.end).matchAll(escapes)) {
     const backslash = range.start + match.index

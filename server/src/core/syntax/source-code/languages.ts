@@ -1,8 +1,8 @@
 /** The programming languages that are searched for CQL, and how each of them writes string literals. */
 
-export type Language = 'python' | 'java' | 'kotlin' | 'scala' | 'go' | 'javascript' | 'csharp'
+export type ProgrammingLanguage = 'python' | 'java' | 'kotlin' | 'scala' | 'go' | 'javascript' | 'csharp'
 
-const languageByExtension: ReadonlyMap<string, Language> = new Map([
+const languageByExtension: ReadonlyMap<string, ProgrammingLanguage> = new Map([
   ['py', 'python'],
   ['java', 'java'],
   ['kt', 'kotlin'],
@@ -14,13 +14,13 @@ const languageByExtension: ReadonlyMap<string, Language> = new Map([
   ...['js', 'mjs', 'cjs', 'jsx', 'ts', 'mts', 'cts', 'tsx'].map(extension => [extension, 'javascript'] as const),
 ])
 
-export const sourceExtensions: readonly string[] = [...languageByExtension.keys()]
+export const sourceCodeExtensions: readonly string[] = [...languageByExtension.keys()]
 
-export function detectLanguage(path: string): Language | undefined {
+export function detectProgrammingLanguage(path: string): ProgrammingLanguage | undefined {
   return languageByExtension.get(path.slice(path.lastIndexOf('.') + 1))
 }
 
-export interface StringSyntax {
+export interface StringLiteralSyntax {
   /** The closing delimiter, which equals the opening one. */
   readonly quote: string
   readonly isMultiline: boolean
@@ -40,18 +40,18 @@ export interface StringSyntax {
  * Returns the syntax of the string literal whose opening quote is at `offset`, or undefined if none starts there.
  * `prefix` is the word directly before the quote, such as `f` or `$@`.
  */
-export function detectStringSyntax(
-  language: Language,
+export function detectStringLiteralSyntax(
+  language: ProgrammingLanguage,
   text: string,
   offset: number,
   prefix: string,
-): StringSyntax | undefined {
+): StringLiteralSyntax | undefined {
   const character = text[offset]!
   if (character === '`') return getBacktickSyntax(language)
   const hasSingleQuotedStrings = language === 'python' || language === 'javascript'
   if (character !== '"' && !(character === "'" && hasSingleQuotedStrings)) return undefined
   const isTriple = language !== 'go' && language !== 'javascript' && text.startsWith(character.repeat(3), offset)
-  const base: StringSyntax = {
+  const base: StringLiteralSyntax = {
     quote: isTriple ? character.repeat(3) : character,
     isMultiline: isTriple,
     escapes: 'backslash',
@@ -71,13 +71,13 @@ export function detectStringSyntax(
   }
 }
 
-function getBacktickSyntax(language: Language): StringSyntax | undefined {
+function getBacktickSyntax(language: ProgrammingLanguage): StringLiteralSyntax | undefined {
   if (language === 'go') return { quote: '`', isMultiline: true, escapes: 'none', interpolation: undefined }
   if (language === 'javascript') return { quote: '`', isMultiline: true, escapes: 'backslash', interpolation: '${' }
   return undefined
 }
 
-function getPythonSyntax(base: StringSyntax, prefix: string): StringSyntax {
+function getPythonSyntax(base: StringLiteralSyntax, prefix: string): StringLiteralSyntax {
   const flags = /^[rbuf]{1,2}$/i.test(prefix) ? prefix.toLowerCase() : ''
   return {
     ...base,
@@ -86,12 +86,12 @@ function getPythonSyntax(base: StringSyntax, prefix: string): StringSyntax {
   }
 }
 
-function getScalaSyntax(base: StringSyntax, prefix: string): StringSyntax {
+function getScalaSyntax(base: StringLiteralSyntax, prefix: string): StringLiteralSyntax {
   const isRaw = prefix === 'raw' || (base.isMultiline && prefix === '')
   return { ...base, escapes: isRaw ? 'none' : 'backslash', interpolation: prefix === '' ? undefined : '$' }
 }
 
-function getCsharpSyntax(base: StringSyntax, prefix: string): StringSyntax {
+function getCsharpSyntax(base: StringLiteralSyntax, prefix: string): StringLiteralSyntax {
   const singleBrace = prefix.includes('$') ? '{' : undefined
   const interpolation = prefix.includes('$$') ? '{{' : singleBrace
   if (prefix.includes('@')) return { quote: '"', isMultiline: true, escapes: 'doubled-quote', interpolation }

@@ -3,32 +3,32 @@
  * text and never backtracks. A single-line string that is not closed ends with its line, which limits the damage of
  * syntax that the lexer does not know, such as an apostrophe in JSX text.
  */
-import { detectStringSyntax, type Language, type StringSyntax } from './languages.ts'
+import { detectStringLiteralSyntax, type ProgrammingLanguage, type StringLiteralSyntax } from './languages.ts'
 
 /** Offsets in the source text; `end` is exclusive. */
-export interface SourceRange {
+export interface SourceCodeRange {
   readonly start: number
   readonly end: number
 }
 
 /** `text` is part of the value as written, `escape` stands for `value`, and `expression` is interpolated. */
-export type StringPart =
-  | (SourceRange & { readonly kind: 'text' | 'expression' })
-  | (SourceRange & { readonly kind: 'escape'; readonly value: string })
+export type StringLiteralPart =
+  | (SourceCodeRange & { readonly kind: 'text' | 'expression' })
+  | (SourceCodeRange & { readonly kind: 'escape'; readonly value: string })
 
-export interface SourceToken extends SourceRange {
+export interface SourceCodeToken extends SourceCodeRange {
   readonly kind: 'string' | 'word' | 'symbol'
   /** Empty for a string. */
   readonly text: string
   /** The contents of a string; empty for other tokens. */
-  readonly parts: readonly StringPart[]
+  readonly parts: readonly StringLiteralPart[]
   /** A line break that is not escaped precedes the token. */
   readonly startsLine: boolean
 }
 
 interface Lexer {
   readonly text: string
-  readonly language: Language
+  readonly language: ProgrammingLanguage
   offset: number
   /** The number of interpolations that are open. */
   depth: number
@@ -36,11 +36,11 @@ interface Lexer {
 
 /** Interpolations nested deeper than this are read as text, so that the stack cannot overflow. */
 const maxDepth = 20
-const noParts: readonly StringPart[] = []
+const noParts: readonly StringLiteralPart[] = []
 
-export function tokenizeSource(text: string, language: Language): readonly SourceToken[] {
+export function tokenizeSourceCode(text: string, language: ProgrammingLanguage): readonly SourceCodeToken[] {
   const lexer: Lexer = { text, language, offset: 0, depth: 0 }
-  const tokens: SourceToken[] = []
+  const tokens: SourceCodeToken[] = []
   for (let token = scanToken(lexer, undefined); token; token = scanToken(lexer, token)) tokens.push(token)
   return tokens
 }
@@ -53,13 +53,13 @@ function matchLength(pattern: RegExp, { text, offset }: Lexer): number {
   return pattern.test(text) ? pattern.lastIndex - offset : 0
 }
 
-function scanToken(lexer: Lexer, previous: SourceToken | undefined): SourceToken | undefined {
+function scanToken(lexer: Lexer, previous: SourceCodeToken | undefined): SourceCodeToken | undefined {
   const startsLine = skipTrivia(lexer) || previous === undefined
   const { text, language, offset: start } = lexer
   if (start >= text.length) return undefined
   lexer.offset += matchLength(wordPattern, lexer)
   const word = text.slice(start, lexer.offset)
-  const syntax = detectStringSyntax(language, text, lexer.offset, word)
+  const syntax = detectStringLiteralSyntax(language, text, lexer.offset, word)
   if (syntax) {
     const parts = scanString(lexer, syntax)
     return { kind: 'string', text: '', parts, start, end: lexer.offset, startsLine }
@@ -111,7 +111,7 @@ const maxRegexLength = 300
  * Returns the length of the JavaScript regular expression at the current offset, or 0. Quotes inside it do not open a
  * string.
  */
-function measureRegexLiteral({ text, offset, language }: Lexer, previous: SourceToken | undefined): number {
+function measureRegexLiteral({ text, offset, language }: Lexer, previous: SourceCodeToken | undefined): number {
   if (language !== 'javascript' || text[offset] !== '/') return 0
   if (previous && !/^(?:[(,=:[!&|?{;>]|return)$/.test(previous.text)) return 0
   let isInClass = false
@@ -123,9 +123,9 @@ function measureRegexLiteral({ text, offset, language }: Lexer, previous: Source
   return 0
 }
 
-function scanString(lexer: Lexer, syntax: StringSyntax): readonly StringPart[] {
+function scanString(lexer: Lexer, syntax: StringLiteralSyntax): readonly StringLiteralPart[] {
   const { text } = lexer
-  const parts: StringPart[] = []
+  const parts: StringLiteralPart[] = []
   lexer.offset += syntax.quote.length
   let textStart = lexer.offset
   while (lexer.offset < text.length && !isStringEnd(lexer, syntax)) {
@@ -143,7 +143,7 @@ function scanString(lexer: Lexer, syntax: StringSyntax): readonly StringPart[] {
   return parts
 }
 
-function isStringEnd({ text, offset }: Lexer, { quote, isMultiline, escapes }: StringSyntax): boolean {
+function isStringEnd({ text, offset }: Lexer, { quote, isMultiline, escapes }: StringLiteralSyntax): boolean {
   if (text[offset] === '\n') return !isMultiline
   if (!text.startsWith(quote, offset)) return false
   // In `""""` the first quote belongs to the value.
@@ -154,7 +154,7 @@ function isStringEnd({ text, offset }: Lexer, { quote, isMultiline, escapes }: S
 const escapeSequencePattern = /\\(?:\r\n|u[\da-fA-F]{4}|x[\da-fA-F]{2}|[\s\S])/y
 const escapeValues: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', s: ' ', '\n': '', '\r': '' }
 
-function scanEscape(lexer: Lexer, { escapes, interpolation }: StringSyntax): StringPart | undefined {
+function scanEscape(lexer: Lexer, { escapes, interpolation }: StringLiteralSyntax): StringLiteralPart | undefined {
   const { text, offset: start } = lexer
   const character = text[start]!
   if (character === '\\' && escapes === 'backslash') return scanEscapeSequence(lexer)
@@ -173,7 +173,7 @@ function scanEscape(lexer: Lexer, { escapes, interpolation }: StringSyntax): Str
   return { kind: 'text', start: keptOffset, end: keptOffset + 1 }
 }
 
-function scanEscapeSequence(lexer: Lexer): StringPart {
+function scanEscapeSequence(lexer: Lexer): StringLiteralPart {
   const { text, offset: start } = lexer
   lexer.offset += matchLength(escapeSequencePattern, lexer) || 1
   const end = lexer.offset
@@ -186,7 +186,7 @@ function scanEscapeSequence(lexer: Lexer): StringPart {
 
 const dollarNamePattern = /\$[A-Za-z_]\w*/y
 
-function scanInterpolation(lexer: Lexer, { interpolation }: StringSyntax): StringPart | undefined {
+function scanInterpolation(lexer: Lexer, { interpolation }: StringLiteralSyntax): StringLiteralPart | undefined {
   if (interpolation === undefined || lexer.depth >= maxDepth) return undefined
   const { text, offset: start } = lexer
   const opening = interpolation === '$' ? '${' : interpolation
@@ -200,7 +200,7 @@ function scanInterpolation(lexer: Lexer, { interpolation }: StringSyntax): Strin
 function skipExpression(lexer: Lexer, opening: string): void {
   lexer.offset += opening.length
   lexer.depth++
-  let token: SourceToken | undefined
+  let token: SourceCodeToken | undefined
   for (let braces = opening === '{{' ? 2 : 1; braces > 0; ) {
     // The format specifier in `{value:#x}` does not start a comment.
     if (lexer.text[lexer.offset] === '#') lexer.offset++

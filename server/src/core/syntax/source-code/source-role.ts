@@ -4,7 +4,7 @@
  */
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 
-export type SourceRole = 'application' | 'test' | 'vendored' | 'generated'
+export type SourceCodeRole = 'application' | 'test' | 'vendored' | 'generated'
 
 const testFolderPattern =
   /^(?:tests?|testing|specs?|e2e|cypress|__tests?__|__mocks__|__fixtures__|fixtures|test[-_]?(?:data|utils?|kit|helpers?))$/i
@@ -32,7 +32,7 @@ const minMinifiedLineLength = 1000
 /**
  * Classifies a source file. `base` is the folder of the governing foretell.yaml, and the folders above it are ignored.
  */
-export function classifySource({ path, text }: SourceFile, base: string): SourceRole {
+export function classifySourceCodeFile({ path, text }: SourceFile, base: string): SourceCodeRole {
   const name = baseName(path)
   const folders = listLayoutFolders(base === '' ? path : path.slice(base.length + 1))
   if (folders.some(folder => vendorFolderPattern.test(folder))) return 'vendored'

@@ -5,11 +5,16 @@
  * Only code that directly follows a literal is considered. Variables are not resolved, and control flow ends an
  * expression.
  */
-import type { Language } from './languages.ts'
-import { type SourceRange, type SourceToken, type StringPart, tokenizeSource } from './source-lexer.ts'
+import type { ProgrammingLanguage } from './languages.ts'
+import {
+  type SourceCodeRange,
+  type SourceCodeToken,
+  type StringLiteralPart,
+  tokenizeSourceCode,
+} from './source-lexer.ts'
 
-export interface StringExpression extends SourceRange {
-  readonly parts: readonly StringPart[]
+export interface SourceCodeString extends SourceCodeRange {
+  readonly parts: readonly StringLiteralPart[]
   /** The function that receives the string, such as `logger.info`. Formatting functions are skipped. */
   readonly callee: string | undefined
   readonly isDocstring: boolean
@@ -17,20 +22,20 @@ export interface StringExpression extends SourceRange {
 
 interface Parser {
   readonly text: string
-  readonly language: Language
-  readonly tokens: readonly SourceToken[]
+  readonly language: ProgrammingLanguage
+  readonly tokens: readonly SourceCodeToken[]
   /** For each opening bracket, the index of its closing bracket. */
   readonly closing: ReadonlyMap<number, number>
   /** For each token, the index of the innermost open bracket, or -1. */
   readonly enclosing: readonly number[]
   index: number
-  parts: StringPart[]
+  parts: StringLiteralPart[]
 }
 
-export function findStringExpressions(text: string, language: Language): readonly StringExpression[] {
-  const tokens = tokenizeSource(text, language)
+export function findSourceCodeStrings(text: string, language: ProgrammingLanguage): readonly SourceCodeString[] {
+  const tokens = tokenizeSourceCode(text, language)
   const parser: Parser = { text, language, tokens, ...matchBrackets(tokens), index: 0, parts: [] }
-  const expressions: StringExpression[] = []
+  const expressions: SourceCodeString[] = []
   const consumed = new Set<number>()
   for (const [index, token] of tokens.entries()) {
     if (token.kind !== 'string' || consumed.has(token.parts[0]!.start)) continue
@@ -44,7 +49,7 @@ export function findStringExpressions(text: string, language: Language): readonl
 const isOpening = (text: string): boolean => text === '(' || text === '[' || text === '{'
 const isClosing = (text: string): boolean => text === ')' || text === ']' || text === '}'
 
-function matchBrackets(tokens: readonly SourceToken[]): Pick<Parser, 'closing' | 'enclosing'> {
+function matchBrackets(tokens: readonly SourceCodeToken[]): Pick<Parser, 'closing' | 'enclosing'> {
   const closing = new Map<number, number>()
   const open: number[] = []
   const enclosing = tokens.map(({ text }, index) => {
@@ -58,7 +63,7 @@ function matchBrackets(tokens: readonly SourceToken[]): Pick<Parser, 'closing' |
 
 const getTokenText = ({ tokens }: Parser, index: number): string => tokens[index]?.text ?? ''
 
-function parseExpression(parser: Parser, first: number): StringExpression {
+function parseExpression(parser: Parser, first: number): SourceCodeString {
   const { tokens, language, enclosing } = parser
   parser.index = first
   parser.parts = []

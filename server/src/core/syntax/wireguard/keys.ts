@@ -5,7 +5,7 @@
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { getSpanText } from '../../source/span.ts'
-import { removeWhitespace } from './line-parser.ts'
+import { removeWireGuardWhitespace } from './line-parser.ts'
 import type { ParsedWireGuard, WireGuardPeer } from './syntax-tree.ts'
 
 const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
@@ -17,7 +17,7 @@ const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123
 export const findPublicKey: (parsed: ParsedWireGuard) => string | undefined = memoize(parsed => {
   const secret = parsed.interface.privateKey
   if (secret.kind !== 'known' || secret.value.isZero) return undefined
-  return derivePublicKey(removeWhitespace(getSpanText(secret.value.span)))
+  return derivePublicKey(removeWireGuardWhitespace(getSpanText(secret.value.span)))
 })
 
 /**
@@ -59,7 +59,7 @@ function readPresharedKey(peer: WireGuardPeer): string | undefined {
   const { presharedKey } = peer
   if (presharedKey.kind === 'unknown') return undefined
   if (presharedKey.kind === 'absent' || presharedKey.value.isZero) return ''
-  return removeWhitespace(getSpanText(presharedKey.value.span))
+  return removeWireGuardWhitespace(getSpanText(presharedKey.value.span))
 }
 
 /**
@@ -72,13 +72,13 @@ export function createPrivateKeyLookup(
   const owners = new Map<string, ParsedWireGuard>()
   for (const file of files) {
     const secret = file.interface.privateKey
-    if (secret.kind === 'known') owners.set(removeWhitespace(getSpanText(secret.value.span)), file)
+    if (secret.kind === 'known') owners.set(removeWireGuardWhitespace(getSpanText(secret.value.span)), file)
   }
   return key => owners.get(key)
 }
 
 /** Abbreviates a public key for messages, keeping enough of it to search for. */
-export function abbreviateKey(publicKey: string): string {
+export function abbreviatePublicKey(publicKey: string): string {
   return `${publicKey.slice(0, 8)}…`
 }
 

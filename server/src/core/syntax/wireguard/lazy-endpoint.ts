@@ -5,9 +5,9 @@
 import { createSpan, type Span } from '../../source/span.ts'
 import { isWhitespace } from './line-parser.ts'
 import type { WireGuardEndpoint, WireGuardSetting } from './syntax-tree.ts'
-import type { HostAndPort } from './value-parsers.ts'
+import type { WireGuardHostAndPort } from './value-parsers.ts'
 
-export class LazyEndpoint implements WireGuardEndpoint {
+export class LazyWireGuardEndpoint implements WireGuardEndpoint {
   readonly host: string
   readonly address: WireGuardEndpoint['address']
   readonly form: WireGuardEndpoint['form']
@@ -18,7 +18,7 @@ export class LazyEndpoint implements WireGuardEndpoint {
   readonly #hostStart: number
   readonly #portStart: number
 
-  constructor(setting: WireGuardSetting, parsed: HostAndPort) {
+  constructor(setting: WireGuardSetting, parsed: WireGuardHostAndPort) {
     this.host = parsed.host
     this.address = parsed.address
     this.form = parsed.form

@@ -8,16 +8,22 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
 import type {
-  WgKey,
   WgQuickKey,
+  WgSettingName,
   WireGuardErrorKind,
-  WireGuardKey,
   WireGuardSection,
   WireGuardSetting,
+  WireGuardSettingName,
 } from './syntax-tree.ts'
 
-const interfaceKeys: readonly WgKey[] = ['PrivateKey', 'ListenPort', 'FwMark']
-const peerKeys: readonly WgKey[] = ['PublicKey', 'PresharedKey', 'AllowedIPs', 'Endpoint', 'PersistentKeepalive']
+const interfaceKeys: readonly WgSettingName[] = ['PrivateKey', 'ListenPort', 'FwMark']
+const peerKeys: readonly WgSettingName[] = [
+  'PublicKey',
+  'PresharedKey',
+  'AllowedIPs',
+  'Endpoint',
+  'PersistentKeepalive',
+]
 const wgQuickKeys: readonly WgQuickKey[] = [
   'Address',
   'DNS',
@@ -31,7 +37,7 @@ const wgQuickKeys: readonly WgQuickKey[] = [
 ]
 
 interface KnownKey {
-  readonly key: WireGuardKey
+  readonly key: WireGuardSettingName
   /** The section in which the key is valid. */
   readonly section: 'interface' | 'peer'
   /** The key is read by wg-quick rather than wg. */
@@ -47,18 +53,18 @@ const knownKeys = new Map<string, KnownKey>([
 /** Fast path: almost every line spells its key in the canonical way. */
 const canonicalKeys = new Map([...knownKeys.values()].map(knownKey => [knownKey.key as string, knownKey]))
 
-export interface HeaderLine {
+export interface WireGuardHeaderLine {
   readonly kind: 'header'
   /** The section as wg sees it, after removing whitespace. */
   readonly section: 'interface' | 'peer'
   readonly span: Span
 }
-export interface SettingLine {
+export interface WireGuardSettingLine {
   readonly kind: 'setting'
   readonly setting: WireGuardSetting
   readonly readBy: 'wg-quick' | 'wg'
 }
-export interface RejectedLine {
+export interface RejectedWireGuardLine {
   readonly kind: 'refused'
   readonly reason: WireGuardErrorKind
   readonly span: Span
@@ -66,9 +72,9 @@ export interface RejectedLine {
   /** The setting that the line would define if it were in the right section and spelled correctly. */
   readonly setting: WireGuardSetting | undefined
 }
-export type WireGuardLine = HeaderLine | SettingLine | RejectedLine
+export type WireGuardLine = WireGuardHeaderLine | WireGuardSettingLine | RejectedWireGuardLine
 
-export interface LineState {
+export interface WireGuardLineState {
   /** The current section as wg sees it. */
   section: WireGuardSection
   /** wg-quick is extracting its own keys, because it saw `[Interface]` spelled without inner spaces. */
@@ -80,7 +86,7 @@ const whitespaceRunPattern = /[\t-\r \0]+/g
 /**
  * Removes the characters that getline, bash's `read` and wg's isspace skip. This includes NUL bytes, which bash drops.
  */
-export function removeWhitespace(text: string): string {
+export function removeWireGuardWhitespace(text: string): string {
   return whitespacePattern.test(text) ? text.replace(whitespaceRunPattern, '') : text
 }
 export function isWhitespace(code: number): boolean {
@@ -105,7 +111,7 @@ export function isPlaceholderValue(value: string): boolean {
 }
 
 /** The offsets of the parts of one line. */
-export interface LineOffsets {
+export interface WireGuardLineOffsets {
   /** The first non-whitespace character. */
   readonly start: number
   /** The offset after the last character before the comment. */
@@ -126,7 +132,7 @@ interface SplitLine {
   readonly end: number
 }
 
-function splitLine(file: SourceFile, { start, end }: LineOffsets): SplitLine {
+function splitLine(file: SourceFile, { start, end }: WireGuardLineOffsets): SplitLine {
   const { text } = file
   let equals = start
   while (equals < end && text.charCodeAt(equals) !== 61) equals++
@@ -136,7 +142,11 @@ function splitLine(file: SourceFile, { start, end }: LineOffsets): SplitLine {
 }
 
 /** Parses one line that is neither empty nor a comment. */
-export function parseWireGuardLine(file: SourceFile, offsets: LineOffsets, state: LineState): WireGuardLine {
+export function parseWireGuardLine(
+  file: SourceFile,
+  offsets: WireGuardLineOffsets,
+  state: WireGuardLineState,
+): WireGuardLine {
   const line = splitLine(file, offsets)
   const hasEquals = line.equals >= 0
   const keyText = file.text.slice(line.start, line.keyEnd)
@@ -149,7 +159,9 @@ export function parseWireGuardLine(file: SourceFile, offsets: LineOffsets, state
   if (state.wgQuickActive && exact?.wgQuick)
     return { kind: 'setting', readBy: 'wg-quick', setting: new LazySetting(line, exact.key, state.section) }
 
-  const knownKey = hasEquals ? (canonical ?? knownKeys.get(toAsciiLower(removeWhitespace(keyText)))) : undefined
+  const knownKey = hasEquals
+    ? (canonical ?? knownKeys.get(toAsciiLower(removeWireGuardWhitespace(keyText))))
+    : undefined
   if (knownKey) return parseWgLine(line, knownKey, state)
   return {
     kind: 'refused',
@@ -161,15 +173,19 @@ export function parseWireGuardLine(file: SourceFile, offsets: LineOffsets, state
 }
 
 /** Returns the section that a header line opens. Like wg, it ignores all whitespace. */
-function parseSectionHeader(keyText: string): HeaderLine['section'] | undefined {
+function parseSectionHeader(keyText: string): WireGuardHeaderLine['section'] | undefined {
   if (keyText.charCodeAt(0) !== 91) return undefined
-  const header = toAsciiLower(removeWhitespace(keyText))
+  const header = toAsciiLower(removeWireGuardWhitespace(keyText))
   if (header === '[interface]') return 'interface'
   return header === '[peer]' ? 'peer' : undefined
 }
 
 /** Parses a line with a known key that wg-quick passes on to wg. */
-function parseWgLine(line: SplitLine, knownKey: KnownKey, state: LineState): SettingLine | RejectedLine {
+function parseWgLine(
+  line: SplitLine,
+  knownKey: KnownKey,
+  state: WireGuardLineState,
+): WireGuardSettingLine | RejectedWireGuardLine {
   const setting = new LazySetting(line, knownKey.key, state.section)
   const reason = findRejectionReason(setting, knownKey, state)
   if (reason === undefined) return { kind: 'setting', readBy: 'wg', setting }
@@ -179,7 +195,7 @@ function parseWgLine(line: SplitLine, knownKey: KnownKey, state: LineState): Set
 function findRejectionReason(
   setting: WireGuardSetting,
   knownKey: KnownKey,
-  state: LineState,
+  state: WireGuardLineState,
 ): WireGuardErrorKind | undefined {
   if (state.section === 'none' || state.section === 'other') return 'no-section'
   if (knownKey.section !== state.section) return 'other-section'
@@ -189,7 +205,7 @@ function findRejectionReason(
 
 /** A setting that creates its spans on demand, because a mesh of 200 hosts has 200,000 of them. */
 class LazySetting implements WireGuardSetting {
-  readonly key: WireGuardKey
+  readonly key: WireGuardSettingName
   readonly section: WireGuardSection
   readonly value: string
   readonly empty: boolean
@@ -197,7 +213,7 @@ class LazySetting implements WireGuardSetting {
   readonly #line: SplitLine
   readonly #valueStart: number
 
-  constructor(line: SplitLine, key: WireGuardKey, section: WireGuardSection) {
+  constructor(line: SplitLine, key: WireGuardSettingName, section: WireGuardSection) {
     const { file, equals, end } = line
     // Without an equals sign, wg-quick uses the whole line as the value.
     let valueStart = equals < 0 ? line.start : equals + 1
@@ -227,9 +243,9 @@ class LazySetting implements WireGuardSetting {
  * Returns a value as its tool reads it: wg-quick keeps inner spaces, and wg removes all whitespace. Secrets are not
  * stored.
  */
-function normalizeValue(key: WireGuardKey, raw: string): string {
+function normalizeValue(key: WireGuardSettingName, raw: string): string {
   if (key === 'PrivateKey' || key === 'PresharedKey') return ''
-  return wgQuickKeys.includes(key as WgQuickKey) ? raw.replaceAll('\0', '') : removeWhitespace(raw)
+  return wgQuickKeys.includes(key as WgQuickKey) ? raw.replaceAll('\0', '') : removeWireGuardWhitespace(raw)
 }
 
 function classifyUnknownLine(line: string, hasEquals: boolean): WireGuardErrorKind {

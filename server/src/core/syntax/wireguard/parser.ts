@@ -10,22 +10,22 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Located, located, type Span } from '../../source/span.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import {
-  type HeaderLine,
   isPlaceholderValue,
   isWhitespace,
-  type LineOffsets,
   parseWireGuardLine,
-  type RejectedLine,
+  type RejectedWireGuardLine,
+  type WireGuardHeaderLine,
+  type WireGuardLineOffsets,
 } from './line-parser.ts'
 import { extractPeerName } from './peer-name.ts'
 import {
-  applySetting,
+  applyWireGuardSetting,
   createInterfaceBuilder,
-  createPeerBuilder,
-  finishInterface,
+  createWireGuardPeerBuilder,
   finishPeer,
-  type InterfaceBuilder,
+  finishWireGuardInterface,
   type PeerBuilder,
+  type WireGuardInterfaceBuilder,
 } from './section-builders.ts'
 import type {
   ParsedWireGuard,
@@ -49,7 +49,7 @@ const longLineThreshold = 4096
 interface ParserState {
   readonly file: SourceFile
   readonly state: { section: WireGuardSection; wgQuickActive: boolean }
-  readonly interface: InterfaceBuilder
+  readonly interface: WireGuardInterfaceBuilder
   readonly peers: PeerBuilder[]
   readonly settings: WireGuardSetting[]
   readonly headers: { section: WireGuardSection; span: Span; readByWgQuick: boolean }[]
@@ -84,7 +84,7 @@ export function parseWireGuard(file: SourceFile): ParsedWireGuard {
   else parseLines(parser, isTemplate)
   const isIncomplete = conflict !== undefined || hasTemplateControl(file.text)
   const peers = parser.peers.map(finishPeer)
-  const iface = finishInterface(parser.interface)
+  const iface = finishWireGuardInterface(parser.interface)
   if (!isIncomplete)
     for (const peer of peers)
       if (lacksPublicKey(peer))
@@ -138,7 +138,7 @@ function parseLines(parser: ParserState, isTemplate: boolean): void {
   }
 }
 
-function scanLine(text: string, lineStart: number): LineOffsets {
+function scanLine(text: string, lineStart: number): WireGuardLineOffsets {
   const newline = text.indexOf('\n', lineStart)
   const lineEnd = newline < 0 ? text.length : newline
   let start = lineStart
@@ -166,11 +166,11 @@ function findMissingDelimiter(line: string): string | undefined {
 }
 
 /** Returns the first 200 characters of a line's comment. */
-function getCommentText({ file }: ParserState, line: LineOffsets): string {
+function getCommentText({ file }: ParserState, line: WireGuardLineOffsets): string {
   return file.text.slice(line.comment, Math.min(line.lineEnd, line.comment + 200))
 }
 
-function handleComment(parser: ParserState, line: LineOffsets): void {
+function handleComment(parser: ParserState, line: WireGuardLineOffsets): void {
   const comment = getCommentText(parser, line)
   for (const { 0: name, index } of comment.matchAll(secretNamePattern)) {
     secretValuePattern.lastIndex = index + name.length
@@ -185,7 +185,7 @@ function handleComment(parser: ParserState, line: LineOffsets): void {
   else parser.pendingName = extractPeerName(comment) ?? parser.pendingName
 }
 
-function handleLine(parser: ParserState, offsets: LineOffsets): void {
+function handleLine(parser: ParserState, offsets: WireGuardLineOffsets): void {
   const line = parseWireGuardLine(parser.file, offsets, parser.state)
   if (line.kind === 'header') {
     handleHeader(parser, line, offsets)
@@ -197,10 +197,10 @@ function handleLine(parser: ParserState, offsets: LineOffsets): void {
   }
   parser.pendingName = undefined
   parser.settings.push(line.setting)
-  applySetting(line.setting, getCurrentBuilder(parser), parser)
+  applyWireGuardSetting(line.setting, getCurrentBuilder(parser), parser)
 }
 
-function handleHeader(parser: ParserState, { section, span }: HeaderLine, line: LineOffsets): void {
+function handleHeader(parser: ParserState, { section, span }: WireGuardHeaderLine, line: WireGuardLineOffsets): void {
   const { state } = parser
   state.wgQuickActive = section === 'interface' && /^\[interface\]$/i.test(getSpanText(span).replaceAll('\0', ''))
   state.section = section
@@ -208,18 +208,18 @@ function handleHeader(parser: ParserState, { section, span }: HeaderLine, line: 
   if (section === 'interface') parser.interface.headers.push(span)
   else {
     const inlineName = line.comment < line.lineEnd ? extractPeerName(getCommentText(parser, line)) : undefined
-    parser.peers.push(createPeerBuilder(span, inlineName ?? parser.pendingName))
+    parser.peers.push(createWireGuardPeerBuilder(span, inlineName ?? parser.pendingName))
   }
   parser.pendingName = undefined
 }
 
 /** Returns the builder of the current section. */
-function getCurrentBuilder(parser: ParserState): InterfaceBuilder | PeerBuilder {
+function getCurrentBuilder(parser: ParserState): WireGuardInterfaceBuilder | PeerBuilder {
   const peer = parser.state.section === 'peer' ? parser.peers[parser.peers.length - 1] : undefined
   return peer ?? parser.interface
 }
 
-function handleRejectedLine(parser: ParserState, line: RejectedLine, text: string): void {
+function handleRejectedLine(parser: ParserState, line: RejectedWireGuardLine, text: string): void {
   const { state } = parser
   if (text.startsWith('[')) {
     state.wgQuickActive = false
@@ -242,7 +242,7 @@ function handleRejectedLine(parser: ParserState, line: RejectedLine, text: strin
   parser.errors.push({ kind: line.reason, span: line.span, tool: 'wg', word: line.word })
 }
 
-function recordLongLine(parser: ParserState, { start, end, lineEnd }: LineOffsets): void {
+function recordLongLine(parser: ParserState, { start, end, lineEnd }: WireGuardLineOffsets): void {
   const last = parser.settings[parser.settings.length - 1]
   const key = last && last.lineSpan.start >= start && last.lineSpan.end <= lineEnd ? last.key : undefined
   parser.longLines.push({ span: createSpan(parser.file, start, Math.max(start, key ? end : lineEnd)), key })

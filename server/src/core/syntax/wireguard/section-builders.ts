@@ -7,10 +7,9 @@ import { hasHostBits } from '../../ip/ip-network.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
-import { LazyEndpoint } from './lazy-endpoint.ts'
-import { isWhitespace, removeWhitespace } from './line-parser.ts'
+import { LazyWireGuardEndpoint } from './lazy-endpoint.ts'
+import { isWhitespace, removeWireGuardWhitespace } from './line-parser.ts'
 import type {
-  SecretLocation,
   WireGuardEndpoint,
   WireGuardError,
   WireGuardErrorKind,
@@ -18,28 +17,29 @@ import type {
   WireGuardInterface,
   WireGuardPeer,
   WireGuardPrefix,
+  WireGuardSecretLocation,
   WireGuardSetting,
   WireGuardWarning,
 } from './syntax-tree.ts'
 import {
   isWireGuardKey,
   parseAllowedIp,
-  parseEndpoint,
   parseFwMark,
   parseInterfaceAddress,
   parseKeepalive,
-  parseServicePort,
+  parsePortOrServiceName,
+  parseWireGuardEndpoint,
 } from './value-parsers.ts'
 
 const placeholderReason = 'the value is a placeholder'
 const rejectedReason = 'wg rejects the value'
 
-export interface InterfaceBuilder {
+export interface WireGuardInterfaceBuilder {
   readonly kind: 'interface'
   readonly file: SourceFile
   readonly headers: Span[]
   end: number
-  privateKey: Fact<SecretLocation>
+  privateKey: Fact<WireGuardSecretLocation>
   listenPort: Fact<number>
   fwMark: Fact<number>
   readonly addresses: WireGuardPrefix[]
@@ -60,7 +60,7 @@ export interface PeerBuilder {
   end: number
   publicKey: Fact<string>
   publicKeySpan: Span | undefined
-  presharedKey: Fact<SecretLocation>
+  presharedKey: Fact<WireGuardSecretLocation>
   readonly allowedIps: WireGuardPrefix[]
   allowedIpsUnknown: boolean
   endpoint: Fact<WireGuardEndpoint>
@@ -75,7 +75,7 @@ export interface WireGuardDiagnostics {
   readonly warnings: WireGuardWarning[]
 }
 
-export function createInterfaceBuilder(file: SourceFile): InterfaceBuilder {
+export function createInterfaceBuilder(file: SourceFile): WireGuardInterfaceBuilder {
   return {
     kind: 'interface',
     file,
@@ -96,7 +96,7 @@ export function createInterfaceBuilder(file: SourceFile): InterfaceBuilder {
   }
 }
 
-export function createPeerBuilder(header: Span, name: string | undefined): PeerBuilder {
+export function createWireGuardPeerBuilder(header: Span, name: string | undefined): PeerBuilder {
   return {
     kind: 'peer',
     header,
@@ -114,7 +114,7 @@ export function createPeerBuilder(header: Span, name: string | undefined): PeerB
   }
 }
 
-export function finishInterface(builder: InterfaceBuilder): WireGuardInterface {
+export function finishWireGuardInterface(builder: WireGuardInterfaceBuilder): WireGuardInterface {
   const first = builder.headers[0]
   const second = builder.headers[1]
   const firstSettings = builder.settings.filter(setting => !second || setting.lineSpan.start < second.start)
@@ -132,9 +132,9 @@ export function finishPeer(builder: PeerBuilder): WireGuardPeer {
 /**
  * Adds a setting that wg or wg-quick recognizes to its section, and records any errors and warnings about its value.
  */
-export function applySetting(
+export function applyWireGuardSetting(
   setting: WireGuardSetting,
-  builder: InterfaceBuilder | PeerBuilder,
+  builder: WireGuardInterfaceBuilder | PeerBuilder,
   diagnostics: WireGuardDiagnostics,
 ): void {
   builder.settings.push(setting)
@@ -166,7 +166,7 @@ function applyPeerSetting(setting: WireGuardSetting, peer: PeerBuilder, diagnost
 
 function applyInterfaceSetting(
   setting: WireGuardSetting,
-  builder: InterfaceBuilder,
+  builder: WireGuardInterfaceBuilder,
   diagnostics: WireGuardDiagnostics,
 ): void {
   switch (setting.key) {
@@ -174,7 +174,7 @@ function applyInterfaceSetting(
       builder.privateKey = parseSecret(setting, diagnostics)
       break
     case 'ListenPort':
-      builder.listenPort = parseFact(setting, diagnostics, 'listen-port', text => parseServicePort(text)?.port)
+      builder.listenPort = parseFact(setting, diagnostics, 'listen-port', text => parsePortOrServiceName(text)?.port)
       break
     case 'FwMark':
       builder.fwMark = parseFact(setting, diagnostics, 'fwmark', parseFwMark)
@@ -211,7 +211,7 @@ function applyInterfaceSetting(
  */
 function applySaveConfig(
   setting: WireGuardSetting,
-  builder: InterfaceBuilder,
+  builder: WireGuardInterfaceBuilder,
   diagnostics: WireGuardDiagnostics,
 ): void {
   const value = parseBoolean(setting.value)
@@ -261,8 +261,8 @@ function createError(
   return kind === 'key-format' || /[A-Za-z0-9+/]{40}/.test(value) ? error : { ...error, value }
 }
 
-function parseSecret(setting: WireGuardSetting, diagnostics: WireGuardDiagnostics): Fact<SecretLocation> {
-  const text = removeWhitespace(getSpanText(setting.valueSpan))
+function parseSecret(setting: WireGuardSetting, diagnostics: WireGuardDiagnostics): Fact<WireGuardSecretLocation> {
+  const text = removeWireGuardWhitespace(getSpanText(setting.valueSpan))
   if (setting.placeholder) return unknown(placeholderReason, setting.valueSpan)
   if (!isWireGuardKey(text)) {
     diagnostics.errors.push(createError(setting, 'key-format'))
@@ -273,12 +273,12 @@ function parseSecret(setting: WireGuardSetting, diagnostics: WireGuardDiagnostic
 
 function parseEndpointFact(setting: WireGuardSetting, diagnostics: WireGuardDiagnostics): Fact<WireGuardEndpoint> {
   if (setting.placeholder) return unknown(placeholderReason, setting.valueSpan)
-  const parsed = parseEndpoint(setting.value)
+  const parsed = parseWireGuardEndpoint(setting.value)
   if (!parsed.ok) {
     diagnostics.errors.push(createError(setting, parsed.error))
     return unknown(rejectedReason, setting.valueSpan)
   }
-  return known(new LazyEndpoint(setting, parsed.value), setting.valueSpan)
+  return known(new LazyWireGuardEndpoint(setting, parsed.value), setting.valueSpan)
 }
 
 function applyAllowedIps(setting: WireGuardSetting, peer: PeerBuilder, diagnostics: WireGuardDiagnostics): void {
@@ -309,7 +309,7 @@ function applyAllowedIp(
   peer: PeerBuilder,
   diagnostics: WireGuardDiagnostics,
 ): void {
-  const text = removeWhitespace(getSpanText(span))
+  const text = removeWireGuardWhitespace(getSpanText(span))
   const parsed = parseAllowedIp(text)
   if (!parsed.ok) {
     peer.allowedIpsUnknown = true
@@ -334,7 +334,7 @@ function applyAllowedIp(
   if (hasHostBits(prefix)) diagnostics.warnings.push({ kind: 'host-bits', prefix })
 }
 
-function applyAddresses(setting: WireGuardSetting, builder: InterfaceBuilder): void {
+function applyAddresses(setting: WireGuardSetting, builder: WireGuardInterfaceBuilder): void {
   if (setting.placeholder) builder.addressesUnknown = true
   for (const { text, span } of splitList(setting, /[^\s,]+/g)) {
     const parsed = parseInterfaceAddress(text)

@@ -10,7 +10,7 @@ import type { Located, Span } from '../../source/span.ts'
 import type { MergeConflict } from '../merge-conflict.ts'
 
 /** The keys that wg reads. */
-export type WgKey =
+export type WgSettingName =
   | 'PrivateKey'
   | 'ListenPort'
   | 'FwMark'
@@ -30,14 +30,14 @@ export type WgQuickKey =
   | 'PreDown'
   | 'PostDown'
   | 'SaveConfig'
-export type WireGuardKey = WgKey | WgQuickKey
+export type WireGuardSettingName = WgSettingName | WgQuickKey
 
 /** The section that contains a line, as wg sees it. */
 export type WireGuardSection = 'none' | 'interface' | 'peer' | 'other'
 
 /** A line that sets a known key, whether or not its value is valid. */
 export interface WireGuardSetting {
-  readonly key: WireGuardKey
+  readonly key: WireGuardSettingName
   readonly section: WireGuardSection
   readonly keySpan: Span
   /** An empty span after the equals sign if there is no value. */
@@ -87,7 +87,7 @@ export interface WireGuardEndpoint {
 }
 
 /** The location of a secret key, whose text is not copied out of the file. */
-export interface SecretLocation {
+export interface WireGuardSecretLocation {
   readonly span: Span
   /** The key is all zeros, which wg treats as no key. */
   readonly isZero: boolean
@@ -101,7 +101,7 @@ export interface WireGuardPeer {
   /** The key in base64. If it is set more than once, the last value wins. */
   readonly publicKey: Fact<string>
   readonly publicKeySpan: Span | undefined
-  readonly presharedKey: Fact<SecretLocation>
+  readonly presharedKey: Fact<WireGuardSecretLocation>
   /** The entries that wg can parse, in order. */
   readonly allowedIps: readonly WireGuardPrefix[]
   /**
@@ -132,7 +132,7 @@ export interface WireGuardInterface {
   readonly headers: readonly Span[]
   /** The end of the first section's last line, where a new line is inserted. */
   readonly insertAt: Span
-  readonly privateKey: Fact<SecretLocation>
+  readonly privateKey: Fact<WireGuardSecretLocation>
   /** The port that wg uses, truncated to 16 bits. 0 means a random port. */
   readonly listenPort: Fact<number>
   readonly fwMark: Fact<number>
@@ -234,7 +234,7 @@ export interface ParsedWireGuard {
   readonly errors: readonly WireGuardError[]
   readonly warnings: readonly WireGuardWarning[]
   /** Lines of more than 4,096 characters. */
-  readonly longLines: readonly { readonly span: Span; readonly key: WireGuardKey | undefined }[]
+  readonly longLines: readonly { readonly span: Span; readonly key: WireGuardSettingName | undefined }[]
   /** Private and preshared keys in comments. */
   readonly commentedKeys: readonly Span[]
   readonly problems: readonly MergeConflict[]

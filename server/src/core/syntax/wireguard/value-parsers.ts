@@ -56,7 +56,7 @@ export function isWireGuardKey(text: string): boolean {
  * Parses a port like getaddrinfo. A number is read with strtoul into an int and truncated to 16 bits. Anything else
  * must be a UDP service name in /etc/services.
  */
-export function parseServicePort(
+export function parsePortOrServiceName(
   text: string,
 ): { readonly port: number; readonly kind: 'number' | 'service' } | undefined {
   const match = /^([+-]?)([0-9]+)$/.exec(text)
@@ -89,7 +89,7 @@ export function parseKeepalive(text: string): number | undefined {
   return value <= 65535 ? value : undefined
 }
 
-export interface HostAndPort {
+export interface WireGuardHostAndPort {
   readonly host: string
   readonly hostStart: number
   readonly portText: string
@@ -104,7 +104,7 @@ export interface HostAndPort {
  * Parses an Endpoint value without whitespace, or returns the reason why wg rejects it. Any host name that could exist
  * is accepted, because only the machine can tell whether it resolves.
  */
-export function parseEndpoint(text: string): Result<HostAndPort, WireGuardErrorKind> {
+export function parseWireGuardEndpoint(text: string): Result<WireGuardHostAndPort, WireGuardErrorKind> {
   let host: string
   let portStart: number
   const bracketed = text.startsWith('[')
@@ -121,7 +121,7 @@ export function parseEndpoint(text: string): Result<HostAndPort, WireGuardErrorK
     portStart = colon + 1
   }
   const portText = text.slice(portStart)
-  const service = portText === '*' ? { port: 0, kind: 'any' as const } : parseServicePort(portText)
+  const service = portText === '*' ? { port: 0, kind: 'any' as const } : parsePortOrServiceName(portText)
   if (!service) return err('endpoint-port')
   const parsedHost = parseHost(host, bracketed)
   if (!parsedHost) return err('endpoint-host')
@@ -138,7 +138,7 @@ export function parseEndpoint(text: string): Result<HostAndPort, WireGuardErrorK
   })
 }
 
-function parseHost(host: string, bracketed: boolean): Pick<HostAndPort, 'address' | 'form'> | undefined {
+function parseHost(host: string, bracketed: boolean): Pick<WireGuardHostAndPort, 'address' | 'form'> | undefined {
   if (host === '*') return { address: { family: 6, bits: 1n }, form: 'any' }
   const ipv4 = parseIpv4(host, 'inet_pton')
   if (ipv4 !== undefined) return { address: { family: 4, bits: ipv4 }, form: 'ipv4' }
@@ -174,14 +174,14 @@ function isPossibleHostName(name: string): boolean {
   return labels.filter(label => digitsPattern.test(label)).length < 2 || /^(?:[A-Za-z]{2,}|xn--.*)$/i.test(last)
 }
 
-export interface ParsedPrefix extends IpAddress {
+export interface ParsedIpPrefix extends IpAddress {
   readonly length: number
   readonly hasLength: boolean
   readonly sign: '+' | '-' | undefined
 }
 
 /** Parses one AllowedIPs entry, or returns the reason why wg rejects it. The address keeps its host bits. */
-export function parseAllowedIp(text: string): Result<ParsedPrefix, WireGuardErrorKind> {
+export function parseAllowedIp(text: string): Result<ParsedIpPrefix, WireGuardErrorKind> {
   const sign = text[0] === '+' || text[0] === '-' ? text[0] : undefined
   const entry = sign ? text.slice(1) : text
   const slash = entry.indexOf('/')
@@ -199,7 +199,7 @@ export function parseAllowedIp(text: string): Result<ParsedPrefix, WireGuardErro
  * Parses one Address entry like ip(8): missing octets are filled with zeros, and the mask may be dotted. Returns
  * undefined if ip(8) rejects it.
  */
-export function parseInterfaceAddress(text: string): ParsedPrefix | undefined {
+export function parseInterfaceAddress(text: string): ParsedIpPrefix | undefined {
   const slash = text.indexOf('/')
   const addressText = slash < 0 ? text : text.slice(0, slash)
   const mask = slash < 0 ? undefined : text.slice(slash + 1)

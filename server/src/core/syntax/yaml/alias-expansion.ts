@@ -17,12 +17,12 @@ interface Expansion {
 export const computeAliasBudget = (characters: number): number => 50_000 + 3 * characters
 
 /** Returns the size and depth of a node with all aliases expanded. */
-export const measureExpansion = memoize((node: YamlNode): Expansion => {
+export const measureYamlAliasExpansion = memoize((node: YamlNode): Expansion => {
   if (node.kind === 'scalar') return { size: 1 + (node.text.length >> 6), depth: 0 }
   let [size, depth] = [1, 0]
   for (const child of node.kind === 'sequence' ? node.items : node.entries.flatMap(({ key, value }) => [key, value])) {
-    size += child ? measureExpansion(child).size : 1
-    depth = Math.max(depth, child ? measureExpansion(child).depth : 0)
+    size += child ? measureYamlAliasExpansion(child).size : 1
+    depth = Math.max(depth, child ? measureYamlAliasExpansion(child).depth : 0)
   }
   return { size, depth: depth + 1 }
 })

@@ -10,17 +10,17 @@ import { LruCache } from '../../cache/lru-cache.ts'
 import { lazy } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import { createPieceMapper, type PieceMapper, splitIntoPieces } from '../../source/text-pieces.ts'
+import { createTextPieceMapper, splitIntoTextPieces, type TextPieceMapper } from '../../source/text-pieces.ts'
 import { markUppercasePlaceholders } from './uppercase-placeholders.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import { parseYamlDocument } from './yaml-document.ts'
-import { maskTemplate } from './yaml-template.ts'
+import { maskYamlTemplate } from './yaml-template.ts'
 import {
-  type EntryTable,
-  getMappingKeys,
-  type MappingKeys,
-  maxCachedEntries,
+  getYamlKeyIndex,
+  maxCachedYamlEntries,
   type YamlEntry,
+  type YamlEntryTable,
+  type YamlKeyIndex,
   type YamlMapping,
   type YamlNode,
 } from './yaml-tree.ts'
@@ -31,10 +31,10 @@ import {
  */
 type CachedBlock = YamlEntry | 'comments' | 'whole'
 
-export interface BlockCache {
-  readonly parseBlocks: PieceMapper<CachedBlock>
+export interface YamlBlockCache {
+  readonly parseBlocks: TextPieceMapper<CachedBlock>
   /** By the joined keys, so that files with the same keys share one index. */
-  readonly keyIndexes: LruCache<string, MappingKeys>
+  readonly keyIndexes: LruCache<string, YamlKeyIndex>
   readonly locatedEntries: LruCache<BlockFile, LocatedEntries>
 }
 
@@ -56,22 +56,22 @@ const maxBlockCharacters = 1_000_000
 const maxKeyIndexes = 16
 
 /** `maxLocatedFiles`: the number of files whose located entries are cached. */
-export function createBlockCache(maxLocatedFiles: number): BlockCache {
+export function createYamlBlockCache(maxLocatedFiles: number): YamlBlockCache {
   return {
-    parseBlocks: createPieceMapper(maxBlockCharacters, text => parseBlock({ path: '', text })),
+    parseBlocks: createTextPieceMapper(maxBlockCharacters, text => parseBlock({ path: '', text })),
     keyIndexes: new LruCache(maxKeyIndexes),
     locatedEntries: new LruCache(maxLocatedFiles),
   }
 }
 
 /** Parses a file through the cache. Returns undefined if the file contains anything but settings and comments. */
-export function parseWithBlockCache(file: SourceFile, cache: BlockCache): YamlMapping | undefined {
+export function parseYamlWithBlockCache(file: SourceFile, cache: YamlBlockCache): YamlMapping | undefined {
   const blocks: YamlEntry[] = []
   const starts: number[] = []
   let start = 0
-  const segments = splitIntoPieces(file.text)
+  const segments = splitIntoTextPieces(file.text)
   // Each entry can have a comment segment before it.
-  if (segments.length > 2 * maxCachedEntries) return undefined
+  if (segments.length > 2 * maxCachedYamlEntries) return undefined
   for (const { text: segmentText, value: block } of cache.parseBlocks(file.path, segments)) {
     if (block === 'whole') return undefined
     if (block !== 'comments') {
@@ -86,12 +86,12 @@ export function parseWithBlockCache(file: SourceFile, cache: BlockCache): YamlMa
   return createMapping({ file, blocks, starts }, span, cache)
 }
 
-function createMapping(source: BlockFile, span: Span, { keyIndexes, locatedEntries }: BlockCache): YamlMapping {
+function createMapping(source: BlockFile, span: Span, { keyIndexes, locatedEntries }: YamlBlockCache): YamlMapping {
   const { blocks } = source
   const locate = () => locatedEntries.get(source) ?? locatedEntries.set(source, locateOnDemand(source))
   const joinedKeys = blocks.map(({ key }) => key.text).join('\n')
-  const table: EntryTable = {
-    keys: keyIndexes.get(joinedKeys) ?? keyIndexes.set(joinedKeys, getMappingKeys(blocks)),
+  const table: YamlEntryTable = {
+    keys: keyIndexes.get(joinedKeys) ?? keyIndexes.set(joinedKeys, getYamlKeyIndex(blocks)),
     sharedEntries: blocks,
     getEntry: index => locate().at(index),
   }
@@ -123,7 +123,7 @@ const commentPattern = /(?:^|[ \t])#.*/gm
 
 function parseBlock(file: SourceFile): CachedBlock {
   const { text } = file
-  const masked = maskTemplate(file)
+  const masked = maskYamlTemplate(file)
   if (masked.text !== text || masked.isTemplate || masked.keysMayBeElsewhere) return 'whole'
   if (otherLineBreakPattern.test(text) || findControlCharacter(text)) return 'whole'
   if (/^[#\n]/.test(text)) return /^[ \t]*[^#\s]/m.test(text) ? 'whole' : 'comments'

@@ -76,7 +76,7 @@ function findOtherOwner(file: SourceFile): 'ansible' | 'jmx-exporter' | undefine
  * Returns the program that owns a file with the name and some settings of a cassandra.yaml, if that program is not
  * Cassandra.
  */
-export function findOwnerOfLookalike(file: SourceFile): ReturnType<typeof findOtherOwner> {
+export function findLookalikeYamlProduct(file: SourceFile): ReturnType<typeof findOtherOwner> {
   return countMarkers(dedent(file.text)) > 1 ? findOtherOwner(file) : undefined
 }
 

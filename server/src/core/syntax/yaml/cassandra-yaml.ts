@@ -5,12 +5,12 @@ import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCassandraYaml, ParsedForetellYaml } from '../parsed-file.ts'
-import { type BlockCache, parseWithBlockCache } from './block-cache.ts'
+import { parseYamlWithBlockCache, type YamlBlockCache } from './block-cache.ts'
 import { advanceTemplateDepth } from './template-depth.ts'
 import { markUppercasePlaceholders } from './uppercase-placeholders.ts'
 import { parseYamlDocument } from './yaml-document.ts'
 import type { YamlProblem } from './yaml-problem.ts'
-import { maskTemplate } from './yaml-template.ts'
+import { maskYamlTemplate } from './yaml-template.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from './yaml-tree.ts'
 
 /** A placeholder in one of these settings makes the file a template for any number of nodes. */
@@ -28,9 +28,9 @@ const hasStandardName = ({ path }: SourceFile) => /^cassandra\.ya?ml$/i.test(bas
  * Parses a cassandra.yaml like SnakeYAML, treating template placeholders as unknown values. Never fails. Blocks that
  * `blockCache` holds from other files are not parsed again.
  */
-export function parseCassandraYaml(file: SourceFile, blockCache?: BlockCache): ParsedCassandraYaml {
+export function parseCassandraYaml(file: SourceFile, blockCache?: YamlBlockCache): ParsedCassandraYaml {
   const isCacheable = !hasTemplateSuffix(file.path) && file.invalidUtf8Offset === undefined
-  const cachedRoot = blockCache && isCacheable ? parseWithBlockCache(file, blockCache) : undefined
+  const cachedRoot = blockCache && isCacheable ? parseYamlWithBlockCache(file, blockCache) : undefined
   return cachedRoot ? createPlainResult(file, cachedRoot) : parseUncached(file)
 }
 
@@ -54,7 +54,7 @@ function isFragmentFile(file: SourceFile, root: YamlMapping | undefined): boolea
 
 function parseUncached(file: SourceFile): ParsedCassandraYaml {
   const conflict = findMergeConflict(file)
-  const masked = maskTemplate(file)
+  const masked = maskYamlTemplate(file)
   const { root, problems } = parseYamlDocument(file, masked)
   const marked = root?.kind === 'mapping' ? markUppercasePlaceholders(root, file) : undefined
   const mapping = marked && removeSopsMetadata(marked)

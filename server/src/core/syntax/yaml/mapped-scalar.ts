@@ -3,7 +3,13 @@
  *
  * The value no longer contains quotes, escapes, folded line breaks or the indentation of a block scalar.
  */
-import { computedText, concatMapped, emptyMappedText, type MappedText, verbatimText } from '../../source/mapped-text.ts'
+import {
+  concatMappedText,
+  createComputedMappedText,
+  emptyMappedText,
+  type MappedText,
+  mapVerbatimText,
+} from '../../source/mapped-text.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { YamlScalar } from './yaml-tree.ts'
 
@@ -13,10 +19,10 @@ export function toMappedScalar(scalar: YamlScalar): MappedText {
   const quotes = style === 'plain' ? 0 : 1
   const contentSpan = createSpan(span.file, span.start + quotes, span.end - quotes)
   if (contentSpan.end - contentSpan.start === text.length && contentSpan.file.text.startsWith(text, contentSpan.start))
-    return verbatimText(contentSpan)
+    return mapVerbatimText(contentSpan)
   const isBlock = style === 'literal' || style === 'folded'
   const mapped = isBlock ? mapBlockScalar(scalar) : mapFlowScalar(scalar, contentSpan)
-  return mapped.text === text ? mapped : computedText(text, span)
+  return mapped.text === text ? mapped : createComputedMappedText(text, span)
 }
 
 /**
@@ -27,23 +33,23 @@ function mapBlockScalar({ text, span }: YamlScalar): MappedText {
   const { file } = span
   let from = findNextLineStart(file.text, span.start)
   const emptyLines = /^\n*/.exec(text)![0]
-  const parts = [computedText(emptyLines, createSpan(file, span.start, from))]
+  const parts = [createComputedMappedText(emptyLines, createSpan(file, span.start, from))]
   let offset = emptyLines.length
   while (offset < text.length && from <= span.end) {
     const end = Math.min(span.end, findLineEnd(file.text, from))
     const line = file.text.slice(from, end)
     const indent = findIndent(line, text, offset)
     if (indent !== undefined) {
-      parts.push(verbatimText(createSpan(file, from + indent, end)))
+      parts.push(mapVerbatimText(createSpan(file, from + indent, end)))
       offset += line.length - indent
       const separator = /^(?:\n+| )/.exec(text.slice(offset, offset + 1000))?.[0] ?? ''
       if (separator !== '')
-        parts.push(computedText(separator, createSpan(file, end, Math.min(end + 1, file.text.length))))
+        parts.push(createComputedMappedText(separator, createSpan(file, end, Math.min(end + 1, file.text.length))))
       offset += separator.length
     }
     from = findNextLineStart(file.text, from)
   }
-  return concatMapped(parts)
+  return concatMappedText(parts)
 }
 
 /** Returns the indentation of a source line whose content comes next in the value, or undefined for an empty line. */
@@ -81,16 +87,19 @@ function mapFlowScalar({ text, style }: YamlScalar, { file, start, end }: Span):
   for (const { 0: raw, index } of source.matchAll(transformPatterns[style as keyof typeof transformPatterns])) {
     // Spaces within a line are preserved.
     if (!/[^ \t]/.test(raw)) continue
-    parts.push(verbatimText(createSpan(file, start + from, start + index)))
+    parts.push(mapVerbatimText(createSpan(file, start + from, start + index)))
     offset += index - from
     const length = getDecodedLength(raw, text, offset)
     parts.push(
-      computedText(text.slice(offset, offset + length), createSpan(file, start + index, start + index + raw.length)),
+      createComputedMappedText(
+        text.slice(offset, offset + length),
+        createSpan(file, start + index, start + index + raw.length),
+      ),
     )
     offset += length
     from = index + raw.length
   }
-  return concatMapped([...parts, verbatimText(createSpan(file, start + from, end))])
+  return concatMappedText([...parts, mapVerbatimText(createSpan(file, start + from, end))])
 }
 
 /** Returns the number of characters in the value that an escape, doubled quote or folded line break produces. */

@@ -7,7 +7,7 @@
  */
 import { parseJavaDouble } from '../../strings/java-number.ts'
 
-export type ScalarType = 'bool' | 'int' | 'float' | 'merge' | 'null' | 'timestamp' | 'str'
+export type YamlScalarType = 'bool' | 'int' | 'float' | 'merge' | 'null' | 'timestamp' | 'str'
 export type SnakeYamlVersion = 'snake-1' | 'snake-2'
 
 const boolPattern = /^(?:yes|Yes|YES|no|No|NO|true|True|TRUE|false|False|FALSE|on|On|ON|off|Off|OFF)$/
@@ -26,7 +26,7 @@ const timestampPattern =
  * Resolves the implicit type of a plain scalar. As in SnakeYAML 2.x, a scalar longer than 1,024 characters is a string,
  * which keeps matching linear.
  */
-export function resolveImplicitType(text: string, version: SnakeYamlVersion): ScalarType {
+export function resolveImplicitType(text: string, version: SnakeYamlVersion): YamlScalarType {
   if (text === '') return 'null'
   if (text.length > 1024) return 'str'
   const first = text[0]!

@@ -5,7 +5,7 @@
  * be intended.
  */
 
-import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { YamlEntry, YamlMapping, YamlNode } from './yaml-tree.ts'
@@ -64,6 +64,6 @@ function matchesSettingName(word: string, path: readonly string[]): boolean {
 
 function isNumericSetting(key: string): boolean {
   return allVersionSeries.some(series =>
-    numericTypePattern.test(findConfigProperty(series, rootConfigClass, key)?.property.type ?? ''),
+    numericTypePattern.test(findConfigClassProperty(series, rootConfigClass, key)?.property.type ?? ''),
   )
 }

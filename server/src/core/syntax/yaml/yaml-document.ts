@@ -11,7 +11,14 @@ import { computeAliasBudget } from './alias-expansion.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import { tokenizeYaml } from './yaml-lexer.ts'
 import { parseYamlNode } from './yaml-node-parser.ts'
-import { addProblem, consume, isNext, peek, UnexpectedTokenError, type YamlParserState } from './yaml-parser-state.ts'
+import {
+  addYamlProblem,
+  consumeYamlToken,
+  isNextYamlToken,
+  peekYamlToken,
+  UnexpectedYamlTokenError,
+  type YamlParserState,
+} from './yaml-parser-state.ts'
 import type { YamlProblem } from './yaml-problem.ts'
 import type { YamlNode } from './yaml-tree.ts'
 
@@ -76,8 +83,8 @@ export function parseYamlDocument(file: SourceFile, options: YamlDocumentOptions
     tagHandles: new Set(['!', '!!']),
   }
   const controlProblem = findControlCharacter(text, from)
-  if (controlProblem) addProblem(parser, controlProblem.detail, controlProblem)
-  for (const problem of lexed.problems) addProblem(parser, problem.detail, problem)
+  if (controlProblem) addYamlProblem(parser, controlProblem.detail, controlProblem)
+  for (const problem of lexed.problems) addYamlProblem(parser, problem.detail, problem)
   return { root: parseDocument(parser), problems: parser.problems }
 }
 
@@ -85,29 +92,31 @@ function parseDocument(parser: YamlParserState): YamlNode | undefined {
   let root: YamlNode | undefined
   try {
     parsePrologue(parser)
-    if (!isNext(parser, 'stream-end', 'document-start', 'document-end')) root = parseYamlNode(parser, 'block')
+    if (!isNextYamlToken(parser, 'stream-end', 'document-start', 'document-end')) root = parseYamlNode(parser, 'block')
     parseEpilogue(parser)
   } catch (error) {
-    if (!(error instanceof UnexpectedTokenError)) throw error
-    if (parser.problems.length === 0) addProblem(parser, error.detail, toNonEmptyRange(error.token))
+    if (!(error instanceof UnexpectedYamlTokenError)) throw error
+    if (parser.problems.length === 0) addYamlProblem(parser, error.detail, toNonEmptyRange(error.token))
   }
   return root
 }
 
 function parsePrologue(parser: YamlParserState): void {
-  while (isNext(parser, 'directive')) {
-    const handle = /^%TAG +(!\w*!?)/.exec(consume(parser).text)?.[1]
+  while (isNextYamlToken(parser, 'directive')) {
+    const handle = /^%TAG +(!\w*!?)/.exec(consumeYamlToken(parser).text)?.[1]
     if (handle !== undefined) parser.tagHandles.add(handle)
   }
-  if (isNext(parser, 'document-start')) consume(parser)
-  if (isNext(parser, 'gap')) consume(parser)
+  if (isNextYamlToken(parser, 'document-start')) consumeYamlToken(parser)
+  if (isNextYamlToken(parser, 'gap')) consumeYamlToken(parser)
 }
 
 function parseEpilogue(parser: YamlParserState): void {
-  while (isNext(parser, 'document-end', 'gap')) consume(parser)
-  const token = peek(parser)
-  if (isNext(parser, 'document-start', 'directive')) addProblem(parser, { kind: 'several-documents' }, token)
-  else if (!isNext(parser, 'stream-end')) addProblem(parser, { kind: 'text-after-document' }, toNonEmptyRange(token))
+  while (isNextYamlToken(parser, 'document-end', 'gap')) consumeYamlToken(parser)
+  const token = peekYamlToken(parser)
+  if (isNextYamlToken(parser, 'document-start', 'directive'))
+    addYamlProblem(parser, { kind: 'several-documents' }, token)
+  else if (!isNextYamlToken(parser, 'stream-end'))
+    addYamlProblem(parser, { kind: 'text-after-document' }, toNonEmptyRange(token))
 }
 
 /** Returns the range of a token, widened to one character if it is empty. */

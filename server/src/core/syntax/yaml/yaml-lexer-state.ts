@@ -2,7 +2,7 @@
  * The state of the YAML lexer: the open block and flow collections, and the tokens that may turn out to be simple keys.
  */
 import type { YamlLexerProblem } from './yaml-problem.ts'
-import { getColumn, reject, type YamlCursor } from './yaml-scalar-lexer.ts'
+import { getYamlCursorColumn, throwYamlLexerError, type YamlCursor } from './yaml-scalar-lexer.ts'
 import type { YamlToken, YamlTokenKind } from './yaml-token.ts'
 
 export interface YamlLexer extends YamlCursor {
@@ -54,62 +54,62 @@ export function createYamlLexer(text: string, from: number): YamlLexer {
 }
 
 /** Adds a token from `start` to the current offset. */
-export function addToken(lexer: YamlLexer, kind: YamlTokenKind, start: number, text = ''): void {
+export function addYamlToken(lexer: YamlLexer, kind: YamlTokenKind, start: number, text = ''): void {
   lexer.tokens.push({ kind, start, end: lexer.offset, column: -1, text, style: 'plain' })
 }
 
 /** Consumes one character and adds it as a token. */
-export function addIndicator(lexer: YamlLexer, kind: YamlTokenKind): void {
+export function addYamlIndicatorToken(lexer: YamlLexer, kind: YamlTokenKind): void {
   const start = lexer.offset++
-  addToken(lexer, kind, start)
+  addYamlToken(lexer, kind, start)
 }
 
 /** Records that the next token may be a simple key. */
-export function savePossibleKey(lexer: YamlLexer): void {
+export function savePossibleYamlKey(lexer: YamlLexer): void {
   if (!lexer.keyAllowed) return
-  dropPossibleKey(lexer)
+  dropPossibleYamlKey(lexer)
   lexer.possibleKeys[lexer.flowLevel] = {
     tokenIndex: lexer.tokens.length,
-    required: lexer.flowLevel === 0 && lexer.indent === getColumn(lexer),
+    required: lexer.flowLevel === 0 && lexer.indent === getYamlCursorColumn(lexer),
     offset: lexer.offset,
     lineStart: lexer.lineStart,
-    column: getColumn(lexer),
+    column: getYamlCursorColumn(lexer),
   }
 }
 
 /** Discards the possible key of a flow level. Reports an error if a key was required there. */
-export function dropPossibleKey(lexer: YamlLexer, level = lexer.flowLevel): void {
+export function dropPossibleYamlKey(lexer: YamlLexer, level = lexer.flowLevel): void {
   const key = lexer.possibleKeys[level]
-  if (key?.required) reject(lexer, { kind: 'key-without-colon' }, key.offset, lexer.offset)
+  if (key?.required) throwYamlLexerError(lexer, { kind: 'key-without-colon' }, key.offset, lexer.offset)
   lexer.possibleKeys[level] = undefined
 }
 
 /** Discards possible keys from earlier lines, because a simple key cannot span lines. */
-export function dropStaleKeys(lexer: YamlLexer): void {
+export function dropStaleYamlSimpleKeys(lexer: YamlLexer): void {
   for (let level = 0; level < lexer.possibleKeys.length; level++) {
     const key = lexer.possibleKeys[level]
     if (key && (key.lineStart !== lexer.lineStart || lexer.offset - key.offset > maxSimpleKeyLength))
-      dropPossibleKey(lexer, level)
+      dropPossibleYamlKey(lexer, level)
   }
 }
 
 /**
  * Inserts a key token before the token that a colon has turned into a key. Returns false if there is no possible key.
  */
-export function confirmKey(lexer: YamlLexer): boolean {
+export function confirmYamlKey(lexer: YamlLexer): boolean {
   const key = lexer.possibleKeys[lexer.flowLevel]
   if (!key) return false
   lexer.possibleKeys[lexer.flowLevel] = undefined
   const base = { start: key.offset, end: key.offset, text: '', style: 'plain' } as const
   const token: YamlToken = { kind: 'key', ...base, column: lexer.flowLevel === 0 ? key.column : -1 }
-  if (lexer.flowLevel === 0 && pushIndent(lexer, key.column))
+  if (lexer.flowLevel === 0 && pushYamlIndent(lexer, key.column))
     lexer.tokens.splice(key.tokenIndex, 0, { kind: 'block-mapping', ...base, column: -1 }, token)
   else lexer.tokens.splice(key.tokenIndex, 0, token)
   return true
 }
 
 /** Opens a block collection at a column. Returns false if one is already open there. */
-export function pushIndent(lexer: YamlLexer, targetColumn: number): boolean {
+export function pushYamlIndent(lexer: YamlLexer, targetColumn: number): boolean {
   if (lexer.indent >= targetColumn) return false
   if (lexer.indents.length === 0) lexer.rootColumn = targetColumn
   lexer.indents.push(lexer.indent)
@@ -118,13 +118,13 @@ export function pushIndent(lexer: YamlLexer, targetColumn: number): boolean {
 }
 
 /** Closes the block collections that are indented more than a column. */
-export function unwindIndent(lexer: YamlLexer, targetColumn: number): void {
+export function unwindYamlIndent(lexer: YamlLexer, targetColumn: number): void {
   if (lexer.flowLevel > 0) return
-  while (lexer.indent > targetColumn) closeBlock(lexer)
+  while (lexer.indent > targetColumn) closeYamlBlock(lexer)
 }
 
 /** Closes the innermost block collection. */
-export function closeBlock(lexer: YamlLexer): void {
+export function closeYamlBlock(lexer: YamlLexer): void {
   lexer.indent = lexer.indents.pop() ?? -1
-  addToken(lexer, 'block-end', lexer.offset)
+  addYamlToken(lexer, 'block-end', lexer.offset)
 }

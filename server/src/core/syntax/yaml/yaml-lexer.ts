@@ -7,29 +7,29 @@
  */
 
 import {
-  addIndicator,
-  addToken,
-  closeBlock,
-  confirmKey,
+  addYamlIndicatorToken,
+  addYamlToken,
+  closeYamlBlock,
+  confirmYamlKey,
   createYamlLexer,
-  dropPossibleKey,
-  dropStaleKeys,
-  pushIndent,
-  savePossibleKey,
-  unwindIndent,
+  dropPossibleYamlKey,
+  dropStaleYamlSimpleKeys,
+  pushYamlIndent,
+  savePossibleYamlKey,
+  unwindYamlIndent,
   type YamlLexer,
 } from './yaml-lexer-state.ts'
 import type { YamlLexerProblem } from './yaml-problem.ts'
 import {
-  getColumn,
-  isAtEnd,
+  getYamlCursorColumn,
+  isAtYamlEnd,
   isWhitespaceOrEnd,
-  reject,
   scanBlockScalar,
-  scanLineBreak,
   scanPlainScalar,
   scanQuotedScalar,
-  skipToLineEnd,
+  scanYamlLineBreak,
+  skipToYamlLineEnd,
+  throwYamlLexerError,
   YamlLexerError,
 } from './yaml-scalar-lexer.ts'
 import type { YamlToken } from './yaml-token.ts'
@@ -75,29 +75,29 @@ export function tokenizeYaml(text: string, from = 0): YamlLexerResult {
 /** Scans at least one token. Returns false at the end of the text. */
 function scanToken(lexer: YamlLexer): boolean {
   skipToToken(lexer)
-  dropStaleKeys(lexer)
-  unwindIndent(lexer, getColumn(lexer))
-  if (!isAtEnd(lexer)) {
+  dropStaleYamlSimpleKeys(lexer)
+  unwindYamlIndent(lexer, getYamlCursorColumn(lexer))
+  if (!isAtYamlEnd(lexer)) {
     const code = lexer.text.charCodeAt(lexer.offset)
     if (!scanIndicator(lexer, code) && !scanContent(lexer, code))
-      reject(
+      throwYamlLexerError(
         lexer,
         code === 9 ? { kind: 'tab-as-blank' } : { kind: 'cannot-start-value', character: lexer.text[lexer.offset]! },
         lexer.offset,
       )
     return true
   }
-  unwindIndent(lexer, -1)
-  dropPossibleKey(lexer)
-  addToken(lexer, 'stream-end', lexer.offset)
+  unwindYamlIndent(lexer, -1)
+  dropPossibleYamlKey(lexer)
+  addYamlToken(lexer, 'stream-end', lexer.offset)
   return false
 }
 
 function skipToToken(lexer: YamlLexer): void {
   for (;;) {
     while (lexer.text.charCodeAt(lexer.offset) === 32) lexer.offset++
-    if (lexer.text.charCodeAt(lexer.offset) === 35) skipToLineEnd(lexer)
-    if (scanLineBreak(lexer) === '') return
+    if (lexer.text.charCodeAt(lexer.offset) === 35) skipToYamlLineEnd(lexer)
+    if (scanYamlLineBreak(lexer) === '') return
     if (lexer.flowLevel === 0) lexer.keyAllowed = true
   }
 }
@@ -107,7 +107,7 @@ function scanIndicator(lexer: YamlLexer, code: number): boolean {
   const isBeforeSpace = isWhitespaceOrEnd(lexer.text.charCodeAt(lexer.offset + 1))
   switch (code) {
     case 37: // %
-      if (getColumn(lexer) !== 0) return false
+      if (getYamlCursorColumn(lexer) !== 0) return false
       scanDirective(lexer)
       return true
     case 45: // -
@@ -133,8 +133,8 @@ function scanIndicator(lexer: YamlLexer, code: number): boolean {
       return true
     case 44: // ,
       lexer.keyAllowed = true
-      dropPossibleKey(lexer)
-      addIndicator(lexer, ',')
+      dropPossibleYamlKey(lexer)
+      addYamlIndicatorToken(lexer, ',')
       return true
     case 63: // ?
       if (lexer.flowLevel === 0 && !isBeforeSpace) return false
@@ -182,30 +182,30 @@ function scanContent(lexer: YamlLexer, code: number): boolean {
 
 function isDocumentMarker(lexer: YamlLexer, marker: string): boolean {
   return (
-    getColumn(lexer) === 0 &&
+    getYamlCursorColumn(lexer) === 0 &&
     lexer.text.startsWith(marker, lexer.offset) &&
     isWhitespaceOrEnd(lexer.text.charCodeAt(lexer.offset + 3))
   )
 }
 
 function scanDocumentMarker(lexer: YamlLexer, kind: 'document-start' | 'document-end'): void {
-  unwindIndent(lexer, -1)
-  dropPossibleKey(lexer)
+  unwindYamlIndent(lexer, -1)
+  dropPossibleYamlKey(lexer)
   lexer.keyAllowed = false
   const start = lexer.offset
   lexer.offset += 3
-  addToken(lexer, kind, start)
+  addYamlToken(lexer, kind, start)
 }
 
 function scanDirective(lexer: YamlLexer): void {
-  unwindIndent(lexer, -1)
-  dropPossibleKey(lexer)
+  unwindYamlIndent(lexer, -1)
+  dropPossibleYamlKey(lexer)
   lexer.keyAllowed = false
   const start = lexer.offset
-  skipToLineEnd(lexer)
+  skipToYamlLineEnd(lexer)
   const line = lexer.text.slice(start, lexer.offset)
-  if (!isDirective(line)) reject(lexer, { kind: 'unknown-directive' }, start, lexer.offset)
-  addToken(lexer, 'directive', start, line)
+  if (!isDirective(line)) throwYamlLexerError(lexer, { kind: 'unknown-directive' }, start, lexer.offset)
+  addYamlToken(lexer, 'directive', start, line)
 }
 
 function isDirective(line: string): boolean {
@@ -215,91 +215,93 @@ function isDirective(line: string): boolean {
 }
 
 function scanFlowStart(lexer: YamlLexer, kind: '[' | '{'): void {
-  savePossibleKey(lexer)
+  savePossibleYamlKey(lexer)
   // Each token checks one possible key per flow level, so unlimited nesting would take quadratic time.
   if (lexer.flowLevel === 0) lexer.flowStart = lexer.offset
-  if (++lexer.flowLevel > maxFlowLevel) reject(lexer, { kind: 'brackets-too-deep' }, lexer.offset)
+  if (++lexer.flowLevel > maxFlowLevel) throwYamlLexerError(lexer, { kind: 'brackets-too-deep' }, lexer.offset)
   lexer.keyAllowed = true
-  addIndicator(lexer, kind)
+  addYamlIndicatorToken(lexer, kind)
 }
 
 function scanFlowEnd(lexer: YamlLexer, kind: ']' | '}'): void {
-  dropPossibleKey(lexer)
-  if (lexer.flowLevel === 0) reject(lexer, { kind: 'bracket-not-opened', character: kind }, lexer.offset)
+  dropPossibleYamlKey(lexer)
+  if (lexer.flowLevel === 0) throwYamlLexerError(lexer, { kind: 'bracket-not-opened', character: kind }, lexer.offset)
   lexer.possibleKeys.length = lexer.flowLevel
   lexer.flowLevel--
   lexer.keyAllowed = true
-  addIndicator(lexer, kind)
+  addYamlIndicatorToken(lexer, kind)
 }
 
 function scanBlockEntry(lexer: YamlLexer): void {
   if (lexer.flowLevel === 0) {
-    if (!lexer.keyAllowed) reject(lexer, { kind: 'misplaced-list-entry' }, lexer.offset)
-    if (pushIndent(lexer, getColumn(lexer))) addToken(lexer, 'block-sequence', lexer.offset)
+    if (!lexer.keyAllowed) throwYamlLexerError(lexer, { kind: 'misplaced-list-entry' }, lexer.offset)
+    if (pushYamlIndent(lexer, getYamlCursorColumn(lexer))) addYamlToken(lexer, 'block-sequence', lexer.offset)
   }
   lexer.keyAllowed = true
-  dropPossibleKey(lexer)
-  addIndicator(lexer, '-')
+  dropPossibleYamlKey(lexer)
+  addYamlIndicatorToken(lexer, '-')
 }
 
 function scanExplicitKey(lexer: YamlLexer): void {
   if (lexer.flowLevel === 0) {
-    if (!lexer.keyAllowed) reject(lexer, { kind: 'misplaced-key' }, lexer.offset)
-    if (pushIndent(lexer, getColumn(lexer))) addToken(lexer, 'block-mapping', lexer.offset)
+    if (!lexer.keyAllowed) throwYamlLexerError(lexer, { kind: 'misplaced-key' }, lexer.offset)
+    if (pushYamlIndent(lexer, getYamlCursorColumn(lexer))) addYamlToken(lexer, 'block-mapping', lexer.offset)
   }
   lexer.keyAllowed = lexer.flowLevel === 0
-  dropPossibleKey(lexer)
+  dropPossibleYamlKey(lexer)
   const { offset } = lexer
-  const keyColumn = lexer.flowLevel === 0 ? getColumn(lexer) : -1
+  const keyColumn = lexer.flowLevel === 0 ? getYamlCursorColumn(lexer) : -1
   lexer.tokens.push({ kind: 'key', start: offset, end: offset + 1, column: keyColumn, text: '?', style: 'plain' })
   lexer.offset++
 }
 
 function scanColon(lexer: YamlLexer): void {
-  if (confirmKey(lexer)) lexer.keyAllowed = false
+  if (confirmYamlKey(lexer)) lexer.keyAllowed = false
   else {
     if (lexer.flowLevel === 0) {
-      if (!lexer.keyAllowed) reject(lexer, { kind: 'second-colon' }, lexer.offset)
-      if (pushIndent(lexer, getColumn(lexer))) addToken(lexer, 'block-mapping', lexer.offset)
+      if (!lexer.keyAllowed) throwYamlLexerError(lexer, { kind: 'second-colon' }, lexer.offset)
+      if (pushYamlIndent(lexer, getYamlCursorColumn(lexer))) addYamlToken(lexer, 'block-mapping', lexer.offset)
     }
     lexer.keyAllowed = lexer.flowLevel === 0
   }
-  addIndicator(lexer, ':')
+  addYamlIndicatorToken(lexer, ':')
 }
 
 function scanAnchorOrAlias(lexer: YamlLexer, kind: 'anchor' | 'alias'): void {
-  savePossibleKey(lexer)
+  savePossibleYamlKey(lexer)
   lexer.keyAllowed = false
   const start = lexer.offset
   anchorStop.lastIndex = start + 1
   lexer.offset = anchorStop.exec(lexer.text)?.index ?? lexer.text.length
-  if (lexer.offset === start + 1) reject(lexer, { kind: 'name-missing', character: lexer.text[start]! }, start)
+  if (lexer.offset === start + 1)
+    throwYamlLexerError(lexer, { kind: 'name-missing', character: lexer.text[start]! }, start)
   const next = lexer.text.charCodeAt(lexer.offset)
   if (!isWhitespaceOrEnd(next) && !':,]}'.includes(lexer.text[lexer.offset]!))
-    reject(lexer, { kind: 'character-in-name' }, lexer.offset)
-  addToken(lexer, kind, start, lexer.text.slice(start + 1, lexer.offset))
+    throwYamlLexerError(lexer, { kind: 'character-in-name' }, lexer.offset)
+  addYamlToken(lexer, kind, start, lexer.text.slice(start + 1, lexer.offset))
 }
 
 function scanTag(lexer: YamlLexer): void {
-  savePossibleKey(lexer)
+  savePossibleYamlKey(lexer)
   lexer.keyAllowed = false
   const start = lexer.offset
   tagPattern.lastIndex = start
   lexer.offset += tagPattern.exec(lexer.text)?.[0].length ?? 1
   const next = lexer.text.charCodeAt(lexer.offset)
-  if (!isWhitespaceOrEnd(next) || next === 9) reject(lexer, { kind: 'unreadable-tag' }, start, lexer.offset + 1)
-  addToken(lexer, 'tag', start, lexer.text.slice(start, lexer.offset))
+  if (!isWhitespaceOrEnd(next) || next === 9)
+    throwYamlLexerError(lexer, { kind: 'unreadable-tag' }, start, lexer.offset + 1)
+  addYamlToken(lexer, 'tag', start, lexer.text.slice(start, lexer.offset))
 }
 
 function addBlockScalar(lexer: YamlLexer, style: 'literal' | 'folded'): void {
   lexer.keyAllowed = true
-  dropPossibleKey(lexer)
+  dropPossibleYamlKey(lexer)
   const { start, end, text } = scanBlockScalar(lexer, style, lexer.indent)
   lexer.tokens.push({ kind: 'scalar', start, end, column: -1, text, style })
 }
 
 function addQuotedScalar(lexer: YamlLexer, double: boolean): void {
-  savePossibleKey(lexer)
+  savePossibleYamlKey(lexer)
   lexer.keyAllowed = false
   const { start, end, text } = scanQuotedScalar(lexer, double)
   const style = double ? 'double-quoted' : 'single-quoted'
@@ -307,7 +309,7 @@ function addQuotedScalar(lexer: YamlLexer, double: boolean): void {
 }
 
 function addPlainScalar(lexer: YamlLexer): void {
-  savePossibleKey(lexer)
+  savePossibleYamlKey(lexer)
   lexer.keyAllowed = false
   const { start, end, text } = scanPlainScalar(lexer, lexer.flowLevel > 0, lexer.indent)
   lexer.tokens.push({ kind: 'scalar', start, end, column: -1, text, style: 'plain' })
@@ -329,8 +331,8 @@ function recover(lexer: YamlLexer, from: number): void {
   lexer.keyAllowed = true
   lexer.offset = keyStart ?? lexer.text.length
   lexer.lineStart = lexer.offset
-  while (lexer.indents.length > 1) closeBlock(lexer)
-  addToken(lexer, 'gap', lexer.offset)
+  while (lexer.indents.length > 1) closeYamlBlock(lexer)
+  addYamlToken(lexer, 'gap', lexer.offset)
 }
 
 /** Returns the start of the next line that has a key in the root column. */
@@ -349,7 +351,7 @@ function findNextRootKey({ text, rootColumn }: YamlLexer, from: number): number 
 /** Closes all open collections and skips the rest of the text. */
 function abort(lexer: YamlLexer): void {
   lexer.flowLevel = 0
-  unwindIndent(lexer, -1)
+  unwindYamlIndent(lexer, -1)
   lexer.offset = lexer.text.length
-  addToken(lexer, 'stream-end', lexer.offset)
+  addYamlToken(lexer, 'stream-end', lexer.offset)
 }

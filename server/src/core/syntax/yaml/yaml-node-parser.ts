@@ -2,19 +2,19 @@
  * Recursive descent parser from YAML tokens to nodes, modeled on SnakeYAML's parser and composer. It handles anchors,
  * tags, block and flow collections, aliases and merge keys.
  */
-import { measureExpansion } from './alias-expansion.ts'
+import { measureYamlAliasExpansion } from './alias-expansion.ts'
 import { resolveMergeKeys } from './yaml-merge-keys.ts'
 import {
-  addProblem,
-  consume,
-  createEmptyScalar,
-  createScalar,
-  fail,
-  getLastEnd,
-  isNext,
-  peek,
-  toSpan,
-  UnexpectedTokenError,
+  addYamlProblem,
+  consumeYamlToken,
+  createEmptyYamlScalar,
+  createYamlScalar,
+  createYamlSpan,
+  getLastYamlTokenEnd,
+  isNextYamlToken,
+  peekYamlToken,
+  throwYamlSyntaxError,
+  UnexpectedYamlTokenError,
   type YamlParserState,
 } from './yaml-parser-state.ts'
 import type { SimpleYamlProblemKind } from './yaml-problem.ts'
@@ -22,7 +22,7 @@ import {
   collectionTagPattern,
   dropOverriddenTagErrors,
   isTagAllowedOnCollection,
-  knownTagPattern,
+  knownYamlTagPattern,
 } from './yaml-tags.ts'
 import type { YamlToken, YamlTokenKind } from './yaml-token.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar, YamlSequence } from './yaml-tree.ts'
@@ -30,7 +30,7 @@ import type { YamlEntry, YamlMapping, YamlNode, YamlScalar, YamlSequence } from 
 const maxDepth = 100
 
 /** The context of a node, which determines the styles that can start there. */
-export type NodeContext =
+export type YamlNodeContext =
   /** Inside a flow collection, where block collections are not allowed. */
   | 'flow'
   | 'block'
@@ -45,48 +45,52 @@ interface NodeProperties {
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
-/** Parses the next node. Throws `UnexpectedTokenError` if no node can start here. */
-export function parseYamlNode(parser: YamlParserState, context: NodeContext): YamlNode | undefined {
+/** Parses the next node. Throws `UnexpectedYamlTokenError` if no node can start here. */
+export function parseYamlNode(parser: YamlParserState, context: YamlNodeContext): YamlNode | undefined {
   if (++parser.depth > maxDepth) {
     parser.depth = 0
-    fail(parser, 'blocks-too-deep')
+    throwYamlSyntaxError(parser, 'blocks-too-deep')
   }
-  const node = isNext(parser, 'alias') ? resolveAlias(parser, consume(parser)) : parseContent(parser, context)
+  const node = isNextYamlToken(parser, 'alias')
+    ? resolveAlias(parser, consumeYamlToken(parser))
+    : parseContent(parser, context)
   parser.depth--
   return node
 }
 
-function parseContent(parser: YamlParserState, context: NodeContext): YamlNode {
+function parseContent(parser: YamlParserState, context: YamlNodeContext): YamlNode {
   const properties = parseProperties(parser)
   const { tag } = properties
   const kind = tag === undefined ? undefined : findTagMismatch(parser, tag)
-  if (kind) addProblem(parser, { kind }, { start: properties.start, end: peek(parser).start })
-  if (context === 'value-of-key' && isNext(parser, '-')) return parseBlockSequence(parser, properties, true)
-  switch (peek(parser).kind) {
+  if (kind) addYamlProblem(parser, { kind }, { start: properties.start, end: peekYamlToken(parser).start })
+  if (context === 'value-of-key' && isNextYamlToken(parser, '-')) return parseBlockSequence(parser, properties, true)
+  switch (peekYamlToken(parser).kind) {
     case 'scalar':
-      return registerAnchor(parser, properties, createScalar(parser, consume(parser), tag))
+      return registerAnchor(parser, properties, createYamlScalar(parser, consumeYamlToken(parser), tag))
     case '[':
       return parseFlowSequence(parser, properties)
     case '{':
       return parseFlowMapping(parser, properties)
     case 'block-sequence':
       if (context === 'flow') break
-      consume(parser)
+      consumeYamlToken(parser)
       return parseBlockSequence(parser, properties, false)
     case 'block-mapping':
       if (context === 'flow') break
       return parser.rootColumn < 0 ? parseRootMapping(parser, properties) : parseBlockMapping(parser, properties)
   }
-  if (tag === undefined && properties.anchor === undefined) return fail(parser, 'value-expected')
-  const empty = createEmptyScalar(toSpan(parser, properties.start, getLastEnd(parser)))
+  if (tag === undefined && properties.anchor === undefined) return throwYamlSyntaxError(parser, 'value-expected')
+  const empty = createEmptyYamlScalar(createYamlSpan(parser, properties.start, getLastYamlTokenEnd(parser)))
   return registerAnchor(parser, properties, tag !== undefined && tag !== '!' ? { ...empty, tag } : empty)
 }
 
 /** Returns the error if the next node is not of the kind that its tag requires. */
 function findTagMismatch(parser: YamlParserState, tag: string): SimpleYamlProblemKind | undefined {
-  if (isNext(parser, '-', '[', '{', 'block-sequence', 'block-mapping'))
-    return isTagAllowedOnCollection(tag, isNext(parser, '{', 'block-mapping')) ? undefined : 'tag-on-collection'
-  const { start, end } = peek(parser)
+  if (isNextYamlToken(parser, '-', '[', '{', 'block-sequence', 'block-mapping'))
+    return isTagAllowedOnCollection(tag, isNextYamlToken(parser, '{', 'block-mapping'))
+      ? undefined
+      : 'tag-on-collection'
+  const { start, end } = peekYamlToken(parser)
   return collectionTagPattern.test(tag) && !parser.overlapsPlaceholder?.(start, end)
     ? 'collection-tag-on-text'
     : undefined
@@ -95,9 +99,12 @@ function findTagMismatch(parser: YamlParserState, tag: string): SimpleYamlProble
 function parseProperties(parser: YamlParserState): NodeProperties {
   let anchor: string | undefined
   let tag: string | undefined
-  const { start } = peek(parser)
-  while ((anchor === undefined && isNext(parser, 'anchor')) || (tag === undefined && isNext(parser, 'tag'))) {
-    const token = consume(parser)
+  const { start } = peekYamlToken(parser)
+  while (
+    (anchor === undefined && isNextYamlToken(parser, 'anchor')) ||
+    (tag === undefined && isNextYamlToken(parser, 'tag'))
+  ) {
+    const token = consumeYamlToken(parser)
     if (token.kind === 'anchor') anchor = token.text
     else {
       tag = token.text
@@ -110,8 +117,8 @@ function parseProperties(parser: YamlParserState): NodeProperties {
 function validateTag(parser: YamlParserState, token: YamlToken): void {
   const handle = /^(!\w+!)/.exec(token.text)?.[1]
   if (handle !== undefined && !parser.tagHandles.has(handle))
-    addProblem(parser, { kind: 'undefined-tag-handle' }, token)
-  else if (!knownTagPattern.test(token.text)) addProblem(parser, { kind: 'unknown-tag' }, token)
+    addYamlProblem(parser, { kind: 'undefined-tag-handle' }, token)
+  else if (!knownYamlTagPattern.test(token.text)) addYamlProblem(parser, { kind: 'unknown-tag' }, token)
 }
 
 function registerAnchor<T extends YamlNode>(parser: YamlParserState, { anchor }: NodeProperties, node: T): T {
@@ -121,21 +128,21 @@ function registerAnchor<T extends YamlNode>(parser: YamlParserState, { anchor }:
 
 function resolveAlias(parser: YamlParserState, token: YamlToken): YamlNode | undefined {
   if (!parser.anchors.has(token.text)) {
-    addProblem(parser, { kind: 'undefined-alias' }, token)
+    addYamlProblem(parser, { kind: 'undefined-alias' }, token)
     return undefined
   }
   const target = parser.anchors.get(token.text)
   if (target && target.kind !== 'scalar' && ++parser.aliasCount === parser.maxAliases + 1)
-    addProblem(parser, { kind: 'too-many-aliases', limit: parser.maxAliases }, token)
+    addYamlProblem(parser, { kind: 'too-many-aliases', limit: parser.maxAliases }, token)
   if (parser.aliasCount > parser.maxAliases) return undefined
   if (target && parser.openCollections.has(target)) {
-    addProblem(parser, { kind: 'recursive-alias' }, token)
+    addYamlProblem(parser, { kind: 'recursive-alias' }, token)
     return undefined
   }
   if (!target) return undefined
-  const { size, depth } = measureExpansion(target)
+  const { size, depth } = measureYamlAliasExpansion(target)
   if (size > parser.aliasBudget || depth > maxDepth)
-    return createEmptyScalar(toSpan(parser, token.start, token.end), true)
+    return createEmptyYamlScalar(createYamlSpan(parser, token.start, token.end), true)
   parser.aliasBudget -= size
   return target
 }
@@ -160,7 +167,7 @@ function openSequence(parser: YamlParserState, properties: NodeProperties, start
     items,
     flow,
     ...getTagField(properties),
-    span: toSpan(parser, start, start),
+    span: createYamlSpan(parser, start, start),
   }
   return { items, node: openCollection(parser, properties, node) }
 }
@@ -172,7 +179,7 @@ function openMapping(parser: YamlParserState, properties: NodeProperties, start:
     entries,
     flow,
     ...getTagField(properties),
-    span: toSpan(parser, start, start),
+    span: createYamlSpan(parser, start, start),
   }
   return { entries, node: openCollection(parser, properties, node) }
 }
@@ -181,61 +188,61 @@ function closeMapping(parser: YamlParserState, node: Mutable<YamlMapping>): Yaml
   parser.openCollections.delete(node)
   dropOverriddenTagErrors(parser.problems, node.entries)
   node.entries = resolveMergeKeys(node.entries, entry =>
-    addProblem(parser, { kind: 'merge-without-block' }, entry.span),
+    addYamlProblem(parser, { kind: 'merge-without-block' }, entry.span),
   )
   return node
 }
 
 /** Parses a block sequence. An indentless one is in the column of its key and has no end token. */
 function parseBlockSequence(parser: YamlParserState, properties: NodeProperties, indentless: boolean): YamlSequence {
-  const { start } = peek(parser)
+  const { start } = peekYamlToken(parser)
   const { items, node } = openSequence(parser, properties, start, false)
   const terminators: readonly YamlTokenKind[] = indentless ? ['-', 'key', ':', 'block-end'] : ['-', 'block-end']
-  while (isNext(parser, '-')) {
-    consume(parser)
-    items.push(isNext(parser, ...terminators) ? undefined : parseYamlNode(parser, 'block'))
+  while (isNextYamlToken(parser, '-')) {
+    consumeYamlToken(parser)
+    items.push(isNextYamlToken(parser, ...terminators) ? undefined : parseYamlNode(parser, 'block'))
   }
-  node.span = toSpan(parser, start, getLastEnd(parser))
+  node.span = createYamlSpan(parser, start, getLastYamlTokenEnd(parser))
   if (!indentless) {
-    if (!isNext(parser, 'block-end')) fail(parser, 'list-entry-expected')
-    consume(parser)
+    if (!isNextYamlToken(parser, 'block-end')) throwYamlSyntaxError(parser, 'list-entry-expected')
+    consumeYamlToken(parser)
   }
   parser.openCollections.delete(node)
   return node
 }
 
 function parseBlockMapping(parser: YamlParserState, properties: NodeProperties): YamlMapping {
-  consume(parser)
-  const { start } = peek(parser)
+  consumeYamlToken(parser)
+  const { start } = peekYamlToken(parser)
   const { entries, node } = openMapping(parser, properties, start, false)
-  while (isNext(parser, 'key', ':')) {
+  while (isNextYamlToken(parser, 'key', ':')) {
     const entry = parseBlockEntry(parser)
     if (entry) entries.push(entry)
   }
   node.span = getEntriesSpan(parser, start, entries)
-  if (!isNext(parser, 'block-end')) fail(parser, 'key-expected-in-block')
-  consume(parser)
+  if (!isNextYamlToken(parser, 'block-end')) throwYamlSyntaxError(parser, 'key-expected-in-block')
+  consumeYamlToken(parser)
   return closeMapping(parser, node)
 }
 
 /** Parses the root mapping with error recovery, so an invalid entry does not affect the others. */
 function parseRootMapping(parser: YamlParserState, properties: NodeProperties): YamlMapping {
-  consume(parser)
-  const { start, column } = peek(parser)
+  consumeYamlToken(parser)
+  const { start, column } = peekYamlToken(parser)
   parser.rootColumn = column
   const { entries, node } = openMapping(parser, properties, start, false)
-  while (!isNext(parser, 'block-end', 'stream-end', 'document-start', 'document-end')) {
-    if (isNext(parser, 'gap')) {
-      consume(parser)
+  while (!isNextYamlToken(parser, 'block-end', 'stream-end', 'document-start', 'document-end')) {
+    if (isNextYamlToken(parser, 'gap')) {
+      consumeYamlToken(parser)
       continue
     }
     const startIndex = parser.index
     try {
-      if (!isNext(parser, 'key', ':')) fail(parser, 'key-expected')
+      if (!isNextYamlToken(parser, 'key', ':')) throwYamlSyntaxError(parser, 'key-expected')
       const entry = parseBlockEntry(parser)
       if (entry) entries.push(entry)
     } catch (error) {
-      if (!(error instanceof UnexpectedTokenError)) throw error
+      if (!(error instanceof UnexpectedYamlTokenError)) throw error
       parser.depth = 1
       const recovered = recoverEntry(parser, startIndex)
       if (recovered) entries.push(recovered)
@@ -243,69 +250,69 @@ function parseRootMapping(parser: YamlParserState, properties: NodeProperties): 
     }
   }
   node.span = getEntriesSpan(parser, start, entries)
-  if (isNext(parser, 'block-end')) consume(parser)
+  if (isNextYamlToken(parser, 'block-end')) consumeYamlToken(parser)
   return closeMapping(parser, node)
 }
 
 function getEntriesSpan(parser: YamlParserState, start: number, entries: readonly YamlEntry[]) {
-  return toSpan(parser, start, Math.max(start, entries.at(-1)?.span.end ?? getLastEnd(parser)))
+  return createYamlSpan(parser, start, Math.max(start, entries.at(-1)?.span.end ?? getLastYamlTokenEnd(parser)))
 }
 
 /** Creates an entry with an unknown value for the key at a token index. */
 function recoverEntry(parser: YamlParserState, index: number): YamlEntry | undefined {
   const key = parser.tokens[index + 1]
   if (parser.tokens[index]?.kind !== 'key' || key?.kind !== 'scalar') return undefined
-  const value = createEmptyScalar(toSpan(parser, key.end, key.end), true)
-  return { key: createScalar(parser, key, undefined), value, span: toSpan(parser, key.start, key.end) }
+  const value = createEmptyYamlScalar(createYamlSpan(parser, key.end, key.end), true)
+  return { key: createYamlScalar(parser, key, undefined), value, span: createYamlSpan(parser, key.start, key.end) }
 }
 
 /** Recovers by skipping to the next root key. At a gap, the lexer has already reported the error. */
-function recover(parser: YamlParserState, { token: rejected, index, detail }: UnexpectedTokenError): void {
+function recover(parser: YamlParserState, { token: rejected, index, detail }: UnexpectedYamlTokenError): void {
   parser.index = Math.max(parser.index, index)
   let level = 0
-  while (!isNext(parser, 'stream-end')) {
-    const token = peek(parser)
+  while (!isNextYamlToken(parser, 'stream-end')) {
+    const token = peekYamlToken(parser)
     if (token.kind === 'gap') return
     if (token !== rejected && token.kind === 'key' && token.column === parser.rootColumn && level <= 0) break
     if (token.kind === 'block-mapping' || token.kind === 'block-sequence') level++
     if (token.kind === 'block-end') level--
-    consume(parser)
+    consumeYamlToken(parser)
   }
   if (parser.problems.length === 0 || rejected.kind !== 'stream-end')
-    addProblem(parser, detail, { start: rejected.start, end: Math.max(rejected.end, rejected.start + 1) })
+    addYamlProblem(parser, detail, { start: rejected.start, end: Math.max(rejected.end, rejected.start + 1) })
 }
 
 function parseBlockEntry(parser: YamlParserState): YamlEntry | undefined {
-  if (isNext(parser, ':')) return parseKeylessEntry(parser)
-  const { start } = consume(parser)
-  const key = isNext(parser, 'key', ':', 'block-end') ? undefined : parseYamlNode(parser, 'value-of-key')
-  let end = getLastEnd(parser)
-  if (!isNext(parser, ':')) return createEntry(parser, { key, start, value: undefined, end })
-  end = consume(parser).end
-  const value = isNext(parser, 'key', ':', 'block-end')
+  if (isNextYamlToken(parser, ':')) return parseKeylessEntry(parser)
+  const { start } = consumeYamlToken(parser)
+  const key = isNextYamlToken(parser, 'key', ':', 'block-end') ? undefined : parseYamlNode(parser, 'value-of-key')
+  let end = getLastYamlTokenEnd(parser)
+  if (!isNextYamlToken(parser, ':')) return createEntry(parser, { key, start, value: undefined, end })
+  end = consumeYamlToken(parser).end
+  const value = isNextYamlToken(parser, 'key', ':', 'block-end')
     ? findGeneratedValue(parser, end)
     : parseYamlNode(parser, 'value-of-key')
-  return createEntry(parser, { key, start, value, end: value ? Math.max(end, getLastEnd(parser)) : end })
+  return createEntry(parser, { key, start, value, end: value ? Math.max(end, getLastYamlTokenEnd(parser)) : end })
 }
 
 /** Parses a colon without a key. */
 function parseKeylessEntry(parser: YamlParserState): YamlEntry | undefined {
-  const colon = consume(parser)
-  const value = isNext(parser, 'key', ':', 'block-end') ? undefined : parseYamlNode(parser, 'value-of-key')
+  const colon = consumeYamlToken(parser)
+  const value = isNextYamlToken(parser, 'key', ':', 'block-end') ? undefined : parseYamlNode(parser, 'value-of-key')
   return createEntry(parser, {
     key: undefined,
     start: colon.start,
     value,
-    end: Math.max(colon.end, getLastEnd(parser)),
+    end: Math.max(colon.end, getLastYamlTokenEnd(parser)),
   })
 }
 
 /** Returns a placeholder for a value that a template generates on separate lines. */
 function findGeneratedValue(parser: YamlParserState, from: number): YamlScalar | undefined {
   const { file, text } = parser
-  const to = peek(parser).start
+  const to = peekYamlToken(parser).start
   if (text.slice(from, to) === file.text.slice(from, to)) return undefined
-  return createEmptyScalar(toSpan(parser, from, from), true)
+  return createEmptyYamlScalar(createYamlSpan(parser, from, from), true)
 }
 
 interface EntryParts {
@@ -318,45 +325,50 @@ interface EntryParts {
 
 function createEntry(parser: YamlParserState, { key, start, value, end }: EntryParts): YamlEntry | undefined {
   if (key && key.kind !== 'scalar') {
-    addProblem(parser, { kind: 'key-not-scalar' }, key.span)
+    addYamlProblem(parser, { kind: 'key-not-scalar' }, key.span)
     return undefined
   }
-  const scalar = key ?? createEmptyScalar(toSpan(parser, start, start))
-  return { key: scalar, value, span: toSpan(parser, scalar.span.start, Math.max(end, scalar.span.end)) }
+  const scalar = key ?? createEmptyYamlScalar(createYamlSpan(parser, start, start))
+  return { key: scalar, value, span: createYamlSpan(parser, scalar.span.start, Math.max(end, scalar.span.end)) }
 }
 
 function parseFlowSequence(parser: YamlParserState, properties: NodeProperties): YamlSequence {
-  const { start } = consume(parser)
+  const { start } = consumeYamlToken(parser)
   const { items, node } = openSequence(parser, properties, start, true)
   for (const _ of iterateFlowItems(parser, ']', 'bracket-list-not-closed')) {
-    if (!isNext(parser, 'key')) items.push(parseYamlNode(parser, 'flow'))
+    if (!isNextYamlToken(parser, 'key')) items.push(parseYamlNode(parser, 'flow'))
     else {
-      const itemStart = peek(parser).start
+      const itemStart = peekYamlToken(parser).start
       const entry = parseFlowEntry(parser, ']')
-      const span = toSpan(parser, itemStart, getLastEnd(parser))
+      const span = createYamlSpan(parser, itemStart, getLastYamlTokenEnd(parser))
       items.push({ kind: 'mapping', entries: entry ? [entry] : [], flow: true, span })
     }
   }
   parser.openCollections.delete(node)
-  node.span = toSpan(parser, start, getLastEnd(parser))
+  node.span = createYamlSpan(parser, start, getLastYamlTokenEnd(parser))
   return node
 }
 
 function parseFlowMapping(parser: YamlParserState, properties: NodeProperties): YamlMapping {
-  const { start } = consume(parser)
+  const { start } = consumeYamlToken(parser)
   const { entries, node } = openMapping(parser, properties, start, true)
   for (const _ of iterateFlowItems(parser, '}', 'brace-block-not-closed')) {
-    const entry = isNext(parser, 'key') ? parseFlowEntry(parser, '}') : parseBareKey(parser)
+    const entry = isNextYamlToken(parser, 'key') ? parseFlowEntry(parser, '}') : parseBareKey(parser)
     if (entry) entries.push(entry)
   }
-  node.span = toSpan(parser, start, getLastEnd(parser))
+  node.span = createYamlSpan(parser, start, getLastYamlTokenEnd(parser))
   return closeMapping(parser, node)
 }
 
 /** Parses a key without a colon, as in `{name}`. */
 function parseBareKey(parser: YamlParserState): YamlEntry | undefined {
   const key = parseYamlNode(parser, 'flow')
-  return createEntry(parser, { key, start: peek(parser).start, value: undefined, end: getLastEnd(parser) })
+  return createEntry(parser, {
+    key,
+    start: peekYamlToken(parser).start,
+    value: undefined,
+    end: getLastYamlTokenEnd(parser),
+  })
 }
 
 /** Yields before each item of a flow collection. Consumes the commas and the closing bracket. */
@@ -365,23 +377,23 @@ function* iterateFlowItems(
   close: ']' | '}',
   errorKind: SimpleYamlProblemKind,
 ): Generator<void> {
-  for (let first = true; !isNext(parser, close); first = false) {
+  for (let first = true; !isNextYamlToken(parser, close); first = false) {
     if (!first) {
-      if (!isNext(parser, ',')) fail(parser, errorKind)
-      consume(parser)
+      if (!isNextYamlToken(parser, ',')) throwYamlSyntaxError(parser, errorKind)
+      consumeYamlToken(parser)
     }
-    if (isNext(parser, close)) break
+    if (isNextYamlToken(parser, close)) break
     yield
   }
-  consume(parser)
+  consumeYamlToken(parser)
 }
 
 function parseFlowEntry(parser: YamlParserState, close: ']' | '}'): YamlEntry | undefined {
-  const { start } = consume(parser)
-  const key = isNext(parser, ':', ',', close) ? undefined : parseYamlNode(parser, 'flow')
-  let end = getLastEnd(parser)
-  if (!isNext(parser, ':')) return createEntry(parser, { key, start, value: undefined, end })
-  end = consume(parser).end
-  const value = isNext(parser, ',', close) ? undefined : parseYamlNode(parser, 'flow')
-  return createEntry(parser, { key, start, value, end: value ? getLastEnd(parser) : end })
+  const { start } = consumeYamlToken(parser)
+  const key = isNextYamlToken(parser, ':', ',', close) ? undefined : parseYamlNode(parser, 'flow')
+  let end = getLastYamlTokenEnd(parser)
+  if (!isNextYamlToken(parser, ':')) return createEntry(parser, { key, start, value: undefined, end })
+  end = consumeYamlToken(parser).end
+  const value = isNextYamlToken(parser, ',', close) ? undefined : parseYamlNode(parser, 'flow')
+  return createEntry(parser, { key, start, value, end: value ? getLastYamlTokenEnd(parser) : end })
 }

@@ -30,7 +30,7 @@ export interface YamlParserState {
 }
 
 /** Thrown for a token that is not allowed at its position. The root mapping catches it and recovers at its next key. */
-export class UnexpectedTokenError extends Error {
+export class UnexpectedYamlTokenError extends Error {
   readonly detail: YamlErrorDetail
   readonly token: YamlToken
   readonly index: number
@@ -42,7 +42,7 @@ export class UnexpectedTokenError extends Error {
   }
 }
 
-export function addProblem(
+export function addYamlProblem(
   parser: YamlParserState,
   detail: YamlErrorDetail,
   range: { readonly start: number; readonly end: number },
@@ -55,50 +55,50 @@ export function addProblem(
   })
 }
 
-export function fail(parser: YamlParserState, kind: SimpleYamlProblemKind): never {
-  throw new UnexpectedTokenError({ kind }, peek(parser), parser.index)
+export function throwYamlSyntaxError(parser: YamlParserState, kind: SimpleYamlProblemKind): never {
+  throw new UnexpectedYamlTokenError({ kind }, peekYamlToken(parser), parser.index)
 }
 
 /** Returns the next token without consuming it. Past the end, returns the last token. */
-export function peek(parser: YamlParserState): YamlToken {
+export function peekYamlToken(parser: YamlParserState): YamlToken {
   return parser.tokens[parser.index] ?? parser.tokens.at(-1)!
 }
 
-export function consume(parser: YamlParserState): YamlToken {
+export function consumeYamlToken(parser: YamlParserState): YamlToken {
   return parser.tokens[parser.index++] ?? parser.tokens.at(-1)!
 }
 
-export function isNext(parser: YamlParserState, ...kinds: readonly YamlTokenKind[]): boolean {
-  return kinds.includes(peek(parser).kind)
+export function isNextYamlToken(parser: YamlParserState, ...kinds: readonly YamlTokenKind[]): boolean {
+  return kinds.includes(peekYamlToken(parser).kind)
 }
 
 /**
  * Returns the end of the last consumed token that has source text. `block-end` tokens are skipped, because they are
  * emitted at the next key, after its comments.
  */
-export function getLastEnd({ tokens, index }: YamlParserState): number {
+export function getLastYamlTokenEnd({ tokens, index }: YamlParserState): number {
   let i = Math.max(0, index - 1)
   while (i > 0 && tokens[i]!.kind === 'block-end') i--
   return tokens[i]!.end
 }
 
-export function toSpan(parser: YamlParserState, start: number, end: number): Span {
+export function createYamlSpan(parser: YamlParserState, start: number, end: number): Span {
   return createSpan(parser.file, start, Math.max(start, end))
 }
 
 /** Creates a scalar without text, for a value that is missing or cannot be parsed. */
-export function createEmptyScalar(span: Span, placeholder = false): YamlScalar {
+export function createEmptyYamlScalar(span: Span, placeholder = false): YamlScalar {
   return { kind: 'scalar', text: '', style: 'plain', placeholder, span }
 }
 
-export function createScalar(parser: YamlParserState, token: YamlToken, tag: string | undefined): YamlScalar {
+export function createYamlScalar(parser: YamlParserState, token: YamlToken, tag: string | undefined): YamlScalar {
   const placeholder = parser.overlapsPlaceholder?.(token.start, token.end) ?? false
   return {
     kind: 'scalar',
     text: placeholder ? parser.file.text.slice(token.start, token.end) : token.text,
     style: tag === '!' ? 'plain' : token.style,
     placeholder,
-    span: toSpan(parser, token.start, token.end),
+    span: createYamlSpan(parser, token.start, token.end),
     ...(tag !== undefined && tag !== '!' ? { tag } : {}),
   }
 }

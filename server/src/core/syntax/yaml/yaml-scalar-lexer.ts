@@ -13,7 +13,7 @@ export interface YamlCursor {
   keyAllowed: boolean
 }
 
-export interface ScannedScalar {
+export interface ScannedYamlScalar {
   readonly start: number
   readonly end: number
   readonly text: string
@@ -55,11 +55,16 @@ export class YamlLexerError extends Error {
   }
 }
 
-export function reject(cursor: YamlCursor, detail: YamlErrorDetail, start: number, end = start + 1): never {
+export function throwYamlLexerError(
+  cursor: YamlCursor,
+  detail: YamlErrorDetail,
+  start: number,
+  end = start + 1,
+): never {
   throw new YamlLexerError(detail, start, Math.max(start, Math.min(end, cursor.text.length)))
 }
 
-export function getColumn(cursor: YamlCursor): number {
+export function getYamlCursorColumn(cursor: YamlCursor): number {
   return cursor.offset - cursor.lineStart
 }
 
@@ -67,7 +72,7 @@ export function getColumn(cursor: YamlCursor): number {
  * Returns whether the cursor is at the end of the text. As in SnakeYAML, a NUL character ends the text. The NUL itself
  * is reported elsewhere.
  */
-export function isAtEnd(cursor: YamlCursor): boolean {
+export function isAtYamlEnd(cursor: YamlCursor): boolean {
   return cursor.offset >= cursor.text.length || cursor.text.charCodeAt(cursor.offset) === 0
 }
 
@@ -83,7 +88,7 @@ export function isWhitespaceOrEnd(code: number): boolean {
 /**
  * Consumes one line break, if present, and returns it. All breaks except the Unicode separators are normalized to `\n`.
  */
-export function scanLineBreak(cursor: YamlCursor): string {
+export function scanYamlLineBreak(cursor: YamlCursor): string {
   const code = cursor.text.charCodeAt(cursor.offset)
   if (!isLineBreak(code)) return ''
   cursor.offset += code === 13 && cursor.text.charCodeAt(cursor.offset + 1) === 10 ? 2 : 1
@@ -91,7 +96,7 @@ export function scanLineBreak(cursor: YamlCursor): string {
   return code === 0x2028 || code === 0x2029 ? String.fromCharCode(code) : '\n'
 }
 
-export function skipToLineEnd(cursor: YamlCursor): void {
+export function skipToYamlLineEnd(cursor: YamlCursor): void {
   lineEndPattern.lastIndex = cursor.offset
   cursor.offset = lineEndPattern.exec(cursor.text)?.index ?? cursor.text.length
 }
@@ -111,7 +116,7 @@ interface BlockScalarState {
 }
 
 /** Scans a block scalar from its `|` or `>`. `indent` is the indentation of the enclosing block collection. */
-export function scanBlockScalar(cursor: YamlCursor, style: 'literal' | 'folded', indent: number): ScannedScalar {
+export function scanBlockScalar(cursor: YamlCursor, style: 'literal' | 'folded', indent: number): ScannedYamlScalar {
   const start = cursor.offset
   const { chomping, digit } = scanBlockHeader(cursor)
   const minColumn = Math.max(1, indent + 1)
@@ -136,12 +141,13 @@ function scanBlockHeader(cursor: YamlCursor): { readonly chomping: string; reado
   blockHeaderPattern.lastIndex = cursor.offset
   const [header = '', before = '', digit = '', after = ''] = blockHeaderPattern.exec(cursor.text) ?? []
   cursor.offset += before === '' || after === '' ? header.length : header.length - 1
-  if (digit === '0') reject(cursor, { kind: 'block-text-indented-by-zero' }, cursor.offset - 1)
+  if (digit === '0') throwYamlLexerError(cursor, { kind: 'block-text-indented-by-zero' }, cursor.offset - 1)
   const next = cursor.text.charCodeAt(cursor.offset)
-  if (!isWhitespaceOrEnd(next) || next === 9) reject(cursor, { kind: 'block-text-header' }, cursor.offset)
+  if (!isWhitespaceOrEnd(next) || next === 9) throwYamlLexerError(cursor, { kind: 'block-text-header' }, cursor.offset)
   while (cursor.text.charCodeAt(cursor.offset) === 32) cursor.offset++
-  if (cursor.text.charCodeAt(cursor.offset) === 35) skipToLineEnd(cursor)
-  if (scanLineBreak(cursor) === '' && !isAtEnd(cursor)) reject(cursor, { kind: 'block-text-header' }, cursor.offset)
+  if (cursor.text.charCodeAt(cursor.offset) === 35) skipToYamlLineEnd(cursor)
+  if (scanYamlLineBreak(cursor) === '' && !isAtYamlEnd(cursor))
+    throwYamlLexerError(cursor, { kind: 'block-text-header' }, cursor.offset)
   return { chomping: before || after, digit }
 }
 
@@ -150,8 +156,8 @@ function scanLeadingLines(cursor: YamlCursor, block: BlockScalarState): number {
   let maxIndent = 0
   for (;;) {
     while (cursor.text.charCodeAt(cursor.offset) === 32) cursor.offset++
-    maxIndent = Math.max(maxIndent, getColumn(cursor))
-    const lineBreak = scanLineBreak(cursor)
+    maxIndent = Math.max(maxIndent, getYamlCursorColumn(cursor))
+    const lineBreak = scanYamlLineBreak(cursor)
     if (lineBreak === '') return maxIndent
     block.breaks += lineBreak
     block.end = cursor.offset
@@ -163,8 +169,8 @@ function scanEmptyLines(cursor: YamlCursor, block: BlockScalarState): void {
   block.breaks = ''
   block.end = cursor.offset
   for (;;) {
-    while (getColumn(cursor) < block.column && cursor.text.charCodeAt(cursor.offset) === 32) cursor.offset++
-    const lineBreak = scanLineBreak(cursor)
+    while (getYamlCursorColumn(cursor) < block.column && cursor.text.charCodeAt(cursor.offset) === 32) cursor.offset++
+    const lineBreak = scanYamlLineBreak(cursor)
     if (lineBreak === '') return
     block.breaks += lineBreak
     block.end = cursor.offset
@@ -179,15 +185,15 @@ function scanContentLines(
   parts: string[],
 ): string {
   let lastBreak = ''
-  while (getColumn(cursor) === block.column && !isAtEnd(cursor)) {
+  while (getYamlCursorColumn(cursor) === block.column && !isAtYamlEnd(cursor)) {
     parts.push(block.breaks)
     const startsWithSpace = isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))
     const from = cursor.offset
-    skipToLineEnd(cursor)
+    skipToYamlLineEnd(cursor)
     parts.push(cursor.text.slice(from, cursor.offset))
-    lastBreak = scanLineBreak(cursor)
+    lastBreak = scanYamlLineBreak(cursor)
     scanEmptyLines(cursor, block)
-    if (getColumn(cursor) !== block.column || isAtEnd(cursor)) break
+    if (getYamlCursorColumn(cursor) !== block.column || isAtYamlEnd(cursor)) break
     const folds =
       style === 'folded' &&
       lastBreak === '\n' &&
@@ -204,8 +210,8 @@ function scanQuotedSpaces(cursor: YamlCursor, start: number): string {
   const from = cursor.offset
   while (isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))) cursor.offset++
   const spaces = cursor.text.slice(from, cursor.offset)
-  if (isAtEnd(cursor)) reject(cursor, { kind: 'quote-not-closed' }, start, cursor.text.length)
-  const firstBreak = scanLineBreak(cursor)
+  if (isAtYamlEnd(cursor)) throwYamlLexerError(cursor, { kind: 'quote-not-closed' }, start, cursor.text.length)
+  const firstBreak = scanYamlLineBreak(cursor)
   if (firstBreak === '') return spaces
   const breaks = scanQuotedBreaks(cursor, start)
   if (firstBreak !== '\n') return firstBreak + breaks
@@ -219,9 +225,9 @@ function scanQuotedBreaks(cursor: YamlCursor, start: number): string {
       (cursor.text.startsWith('---', cursor.offset) || cursor.text.startsWith('...', cursor.offset)) &&
       isWhitespaceOrEnd(cursor.text.charCodeAt(cursor.offset + 3))
     )
-      reject(cursor, { kind: 'quote-open-at-document-end' }, start)
+      throwYamlLexerError(cursor, { kind: 'quote-open-at-document-end' }, start)
     while (isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))) cursor.offset++
-    const lineBreak = scanLineBreak(cursor)
+    const lineBreak = scanYamlLineBreak(cursor)
     if (lineBreak === '') return breaks
     breaks += lineBreak
   }
@@ -231,7 +237,7 @@ const doubleQuotedStop = /["\\ \t\n\r\0\x85\u2028\u2029]/g
 const singleQuotedStop = /[' \t\n\r\0\x85\u2028\u2029]/g
 
 /** Scans a quoted scalar from its opening quote. */
-export function scanQuotedScalar(cursor: YamlCursor, double: boolean): ScannedScalar {
+export function scanQuotedScalar(cursor: YamlCursor, double: boolean): ScannedYamlScalar {
   const start = cursor.offset
   const stop = double ? doubleQuotedStop : singleQuotedStop
   const quote = double ? 34 : 39
@@ -268,8 +274,8 @@ function scanEscape(cursor: YamlCursor, start: number): string {
   const digits = escapeLengths[letter]
   if (digits !== undefined) return scanHexEscape(cursor, letter, digits)
   cursor.offset++
-  if (scanLineBreak(cursor) === '')
-    reject(cursor, { kind: 'unknown-escape', character: letter }, cursor.offset - 1, cursor.offset + 1)
+  if (scanYamlLineBreak(cursor) === '')
+    throwYamlLexerError(cursor, { kind: 'unknown-escape', character: letter }, cursor.offset - 1, cursor.offset + 1)
   return scanQuotedBreaks(cursor, start)
 }
 
@@ -278,7 +284,7 @@ function scanHexEscape(cursor: YamlCursor, letter: string, digits: number): stri
   const value =
     hex.length === digits && /^[0-9A-Fa-f]+$/.test(hex) ? Number.parseInt(hex, 16) : Number.POSITIVE_INFINITY
   if (value > 0x10ffff)
-    reject(cursor, { kind: 'escape-without-digits', letter, digits }, cursor.offset, cursor.offset + 2)
+    throwYamlLexerError(cursor, { kind: 'escape-without-digits', letter, digits }, cursor.offset, cursor.offset + 2)
   cursor.offset += 2 + digits
   return String.fromCodePoint(value)
 }
@@ -291,7 +297,7 @@ function scanPlainSpaces(cursor: YamlCursor): string {
   const from = cursor.offset
   while (isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))) cursor.offset++
   const spaces = cursor.text.slice(from, cursor.offset)
-  const firstBreak = scanLineBreak(cursor)
+  const firstBreak = scanYamlLineBreak(cursor)
   if (firstBreak === '') return spaces
   cursor.keyAllowed = true
   const isAtDocumentMarker = (): boolean =>
@@ -301,7 +307,7 @@ function scanPlainSpaces(cursor: YamlCursor): string {
   let breaks = ''
   for (;;) {
     while (cursor.text.charCodeAt(cursor.offset) === 32) cursor.offset++
-    const lineBreak = scanLineBreak(cursor)
+    const lineBreak = scanYamlLineBreak(cursor)
     if (lineBreak === '') break
     breaks += lineBreak
     if (isAtDocumentMarker()) return ''
@@ -314,7 +320,7 @@ function scanPlainSpaces(cursor: YamlCursor): string {
  * Scans a plain scalar. Inside a flow collection (`flow`), it also ends at flow indicators. It may continue on lines
  * that are indented more than `indent`.
  */
-export function scanPlainScalar(cursor: YamlCursor, flow: boolean, indent: number): ScannedScalar {
+export function scanPlainScalar(cursor: YamlCursor, flow: boolean, indent: number): ScannedYamlScalar {
   const start = cursor.offset
   let end = cursor.offset
   const minColumn = indent + 1
@@ -331,7 +337,11 @@ export function scanPlainScalar(cursor: YamlCursor, flow: boolean, indent: numbe
     cursor.offset = next
     end = next
     separator = scanPlainSpaces(cursor)
-    if (separator === '' || cursor.text.charCodeAt(cursor.offset) === 35 || (!flow && getColumn(cursor) < minColumn))
+    if (
+      separator === '' ||
+      cursor.text.charCodeAt(cursor.offset) === 35 ||
+      (!flow && getYamlCursorColumn(cursor) < minColumn)
+    )
       break
   }
   return { start, end, text: value }

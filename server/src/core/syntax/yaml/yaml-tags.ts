@@ -5,7 +5,7 @@
 import type { YamlProblem } from './yaml-problem.ts'
 import type { YamlEntry } from './yaml-tree.ts'
 
-export const knownTagPattern =
+export const knownYamlTagPattern =
   /^(?:!|!!(?:str|int|float|bool|null|seq|map|set|binary|timestamp|omap|pairs|merge)|!<tag:yaml\.org,2002:(?:str|int|float|bool|null|seq|map)>)$/
 
 /** Matches collection tags, which are not allowed on scalars. */
@@ -16,7 +16,7 @@ export function isTagAllowedOnCollection(tag: string, isMapping: boolean): boole
   return (
     tag === '!' ||
     (isMapping ? /^!!(?:map|set|omap)$/ : /^!!(?:seq|omap|pairs)$/).test(tag) ||
-    !knownTagPattern.test(tag)
+    !knownYamlTagPattern.test(tag)
   )
 }
 

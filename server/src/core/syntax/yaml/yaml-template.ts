@@ -66,7 +66,7 @@ interface MaskState {
 /**
  * Masks a template: replaces inline placeholders with letters, and control structures on their own lines with spaces.
  */
-export function maskTemplate(file: SourceFile): MaskedYaml {
+export function maskYamlTemplate(file: SourceFile): MaskedYaml {
   const { text } = file
   const hasSuffix = hasTemplateSuffix(file.path)
   if (!templateHintPattern.test(text))

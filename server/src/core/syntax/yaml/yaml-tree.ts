@@ -25,7 +25,7 @@ export interface YamlMapping {
   readonly tag?: string
   readonly span: Span
   /** Set where the mapping consists of blocks that other files share (block-cache.ts). */
-  readonly blockTable?: EntryTable
+  readonly blockTable?: YamlEntryTable
 }
 
 export interface YamlSequence {
@@ -52,7 +52,7 @@ export interface YamlScalar {
 }
 
 /** An index of a mapping's keys, without values or spans. */
-export interface MappingKeys {
+export interface YamlKeyIndex {
   readonly texts: readonly string[]
   /** The index of the last entry with each key. */
   readonly lastIndexByKey: ReadonlyMap<string, number>
@@ -64,7 +64,7 @@ export interface MappingKeys {
 const minKeysToIndex = 16
 const memoizedIndex = memoize(indexKeys)
 
-export function getMappingKeys(entries: readonly YamlEntry[]): MappingKeys {
+export function getYamlKeyIndex(entries: readonly YamlEntry[]): YamlKeyIndex {
   return entries.length < minKeysToIndex ? indexKeys(entries) : memoizedIndex(entries)
 }
 
@@ -74,8 +74,8 @@ export function getMappingKeys(entries: readonly YamlEntry[]): MappingKeys {
  * The files of many hosts have the same keys and nearly the same entries, so results computed from the shared entries
  * apply to all of them.
  */
-export interface EntryTable {
-  readonly keys: MappingKeys
+export interface YamlEntryTable {
+  readonly keys: YamlKeyIndex
   /**
    * Entries whose spans need not refer to this file. If two files share an entry object, they have the same text for
    * that entry.
@@ -87,17 +87,17 @@ export interface EntryTable {
 
 const emptyTable = createEntryTable([])
 
-function createEntryTable(entries: readonly YamlEntry[]): EntryTable {
-  return { keys: getMappingKeys(entries), sharedEntries: entries, getEntry: index => entries[index]! }
+function createEntryTable(entries: readonly YamlEntry[]): YamlEntryTable {
+  return { keys: getYamlKeyIndex(entries), sharedEntries: entries, getEntry: index => entries[index]! }
 }
 
 const createTable = memoize((mapping: YamlMapping) => createEntryTable(mapping.entries))
 
-export function getEntryTable(mapping: YamlMapping | undefined): EntryTable {
+export function getYamlEntryTable(mapping: YamlMapping | undefined): YamlEntryTable {
   return mapping ? (mapping.blockTable ?? createTable(mapping)) : emptyTable
 }
 
-function indexKeys(entries: readonly YamlEntry[]): MappingKeys {
+function indexKeys(entries: readonly YamlEntry[]): YamlKeyIndex {
   const texts = entries.map(({ key }) => key.text)
   const lastIndexByKey = new Map<string, number>()
   const placeholderIndexes: number[] = []
@@ -117,18 +117,18 @@ export function findYamlEntry(mapping: YamlMapping | undefined, key: string): Ya
   }
   const entries = mapping?.entries ?? []
   if (entries.length < minKeysToIndex) return entries.findLast(entry => entry.key.text === key)
-  const index = getMappingKeys(entries).lastIndexByKey.get(key)
+  const index = getYamlKeyIndex(entries).lastIndexByKey.get(key)
   return index === undefined ? undefined : entries[index]
 }
 
 /** More than any Cassandra version has settings. A larger file does not share its blocks. */
-export const maxCachedEntries = 1000
+export const maxCachedYamlEntries = 1000
 
 /**
  * Creates a filter for the entries of a mapping that locates only the matching ones. `predicate` must not depend on
  * spans, because its result for a shared block is memoized. `variant` is one of a few strings, such as a version.
  */
-export function createEntrySearch<Variant extends [] | [string] = []>(
+export function createYamlEntrySearch<Variant extends [] | [string] = []>(
   predicate: (entry: YamlEntry, ...variant: Variant) => boolean,
 ): (mapping: YamlMapping | undefined, ...variant: Variant) => readonly YamlEntry[] {
   const getBlockFilter = memoizeByText(10_000, variant =>

@@ -11,7 +11,7 @@ import {
   listSeriesBefore,
   listSeriesBetween,
   listSeriesSince,
-  parseVersion,
+  parseCassandraVersion,
 } from '../../catalog/cassandra-version.ts'
 import { acceptsSetting } from '../../catalog/settings-catalog.ts'
 import {
@@ -23,7 +23,7 @@ import {
 import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
-import { getEntryTable, type MappingKeys } from '../../syntax/yaml/yaml-tree.ts'
+import { getYamlEntryTable, type YamlKeyIndex } from '../../syntax/yaml/yaml-tree.ts'
 
 const versionMarkerPattern = /^[ \t]*#[ \t]*foretell:[ \t]*cassandra[ \t]+([\w.-]+)[ \t]*\r?$/m
 
@@ -33,7 +33,7 @@ const versionMarkerPattern = /^[ \t]*#[ \t]*foretell:[ \t]*cassandra[ \t]+([\w.-
  */
 export const findVersionMarker: (yaml: ParsedCassandraYaml) => CassandraVersion | undefined = memoize(yaml => {
   const match = yaml.file.text.includes('foretell:') ? versionMarkerPattern.exec(yaml.file.text) : null
-  return match ? parseVersion(match[1]!) : undefined
+  return match ? parseCassandraVersion(match[1]!) : undefined
 })
 
 interface UnknownKeyCount {
@@ -43,9 +43,9 @@ interface UnknownKeyCount {
 
 /** Counts, for each version series, the top-level keys that it rejects and that another series accepts. */
 export const countUnknownKeysBySeries = (yaml: ParsedCassandraYaml): readonly UnknownKeyCount[] =>
-  countUnknownKeys(getEntryTable(yaml.root).keys)
+  countUnknownKeys(getYamlEntryTable(yaml.root).keys)
 
-const countUnknownKeys = memoize(({ lastIndexByKey }: MappingKeys) => {
+const countUnknownKeys = memoize(({ lastIndexByKey }: YamlKeyIndex) => {
   const knownKeys = [...lastIndexByKey.keys()].filter(key =>
     allVersionSeries.some(series => acceptsSetting(series, key)),
   )
@@ -115,7 +115,7 @@ export function findVersionInPath(
     .split('/')
   for (const segment of segments.toReversed()) {
     const majorMinor = versionNamePattern.exec(segment)?.[1]
-    const series = majorMinor === undefined ? undefined : parseVersion(majorMinor)?.series
+    const series = majorMinor === undefined ? undefined : parseCassandraVersion(majorMinor)?.series
     if (series !== undefined) return { series, segment }
   }
   return undefined
@@ -160,7 +160,7 @@ export function narrowVersions(versions: readonly CassandraVersion[]): Cassandra
  * Runs `check` for the displayed series, and keeps the results whose key every other candidate also produces. For an
  * explicitly stated version, returns the results of its series.
  */
-export function checkAcrossCandidates<T>(
+export function checkAcrossCandidateVersions<T>(
   version: CassandraVersion,
   check: (series: VersionSeries) => Iterable<T>,
   getKey: (result: T) => string,

@@ -11,7 +11,7 @@ import { baseName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
+import { createYamlEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
 
 export interface OtherProduct {
   readonly name: 'DataStax Enterprise' | 'ScyllaDB' | 'Cassandra 2 or older'
@@ -130,7 +130,7 @@ const products = [
 ] as const
 
 /** Finds the product that a key belongs to. Use it for keys that no supported Cassandra version has. */
-export function findProductByKey(key: string): OtherProduct['name'] | undefined {
+export function findOtherProductBySetting(key: string): OtherProduct['name'] | undefined {
   return products.find(({ keys }) => keys.has(key))?.name
 }
 
@@ -140,7 +140,7 @@ function indicatesProduct(product: (typeof products)[number], { key, value }: Ya
   return 'classes' in product && value?.kind === 'scalar' && value.text.startsWith(product.classes)
 }
 
-const findForeignEntries = createEntrySearch(entry => products.some(product => indicatesProduct(product, entry)))
+const findForeignEntries = createYamlEntrySearch(entry => products.some(product => indicatesProduct(product, entry)))
 
 /** Detects another product's file, by its name or by enough keys or classes that no supported Cassandra version has. */
 export const detectOtherProduct: (yaml: ParsedCassandraYaml) => OtherProduct | undefined = memoize(yaml => {

@@ -1,7 +1,7 @@
 /** The result of validating CREATE or ALTER KEYSPACE: errors, warnings and the resulting replication. */
 
 import type { Span } from '../../source/span.ts'
-import type { Replication } from './replication.ts'
+import type { CqlReplication } from './replication.ts'
 
 export type KeyspaceErrorKind =
   | 'no-replication'
@@ -46,10 +46,10 @@ export type KeyspaceWarning =
     }
   | { readonly kind: 'full-repair-needed' }
 
-export interface KeyspaceResult {
+export interface KeyspaceValidationResult {
   /** All errors, although the server stops at the first. Empty if the statement is accepted as far as is known. */
   readonly errors: readonly KeyspaceError[]
   readonly warnings: readonly KeyspaceWarning[]
   /** The resulting replication, if the statement is accepted and specifies one. */
-  readonly replication: Replication | undefined
+  readonly replication: CqlReplication | undefined
 }

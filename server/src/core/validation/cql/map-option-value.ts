@@ -1,11 +1,11 @@
 /** Validates the value of an option in a table's map, such as `compaction`, as Cassandra's validators parse it. */
-import type { MapOptionType } from '../../catalog/cql-table-map-options.ts'
+import type { CqlMapOptionType } from '../../catalog/cql-table-map-options.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { parseJavaDouble, parseJavaInteger } from '../../strings/java-number.ts'
 
 const maxInt = 2_147_483_647
 
-export function isValidMapOption(text: string, spec: MapOptionType): boolean {
+export function isValidCqlMapOption(text: string, spec: CqlMapOptionType): boolean {
   switch (spec.kind) {
     case 'integer':
       return isValidInteger(text, spec)
@@ -37,7 +37,7 @@ export function isValidMapOption(text: string, spec: MapOptionType): boolean {
   }
 }
 
-function isValidInteger(text: string, spec: MapOptionType & { readonly kind: 'integer' }): boolean {
+function isValidInteger(text: string, spec: CqlMapOptionType & { readonly kind: 'integer' }): boolean {
   if (spec.words?.includes(text.toUpperCase())) return true
   if (spec.unsigned && !/^\d+$/.test(text)) return false
   const number = parseJavaInteger(text, spec.long ? 64 : 32)

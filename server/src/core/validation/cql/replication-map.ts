@@ -3,14 +3,14 @@
  * replication, and expands `replication_factor` to datacenters.
  */
 
-import { getSimpleStrategyName, hasReplicationBehavior, maxReplicationFactor } from '../../catalog/cql-replication.ts'
+import { hasReplicationBehavior, maxReplicationFactor, stripLocatorPackage } from '../../catalog/cql-replication.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
-import { redactKeysInName } from '../../source/redact-secrets.ts'
+import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { located } from '../../source/span.ts'
 import type { CqlConstant, CqlMap, CqlProperty } from '../../syntax/cql/syntax-tree.ts'
-import type { Replication, ReplicationFactor } from './replication.ts'
+import type { CqlReplication, CqlReplicationFactor } from './replication.ts'
 
 /** The reason why the text of a replication factor is rejected. */
 export type ReplicationFactorError =
@@ -32,7 +32,7 @@ function parseInt32(text: string): number | undefined {
 export function parseReplicationFactor(
   text: string,
   series: VersionSeries,
-): Result<ReplicationFactor, ReplicationFactorError> {
+): Result<CqlReplicationFactor, ReplicationFactorError> {
   if (text.includes('/')) {
     if (!hasReplicationBehavior('transient-factor', series)) return err('transient-before-4.0')
     const parts = text.split('/')
@@ -48,7 +48,7 @@ export function parseReplicationFactor(
   return total < 0 ? err('negative') : ok({ total, transient: 0 })
 }
 
-function readFactorFact(value: CqlConstant | undefined, series: VersionSeries): Fact<ReplicationFactor> {
+function readFactorFact(value: CqlConstant | undefined, series: VersionSeries): Fact<CqlReplicationFactor> {
   if (!value) return unknown('no replication factor is set')
   if (value.placeholder) return unknown('the replication factor is filled in by a template', value.span)
   const factor = parseReplicationFactor(value.text, series)
@@ -71,12 +71,12 @@ export function findCqlProperty(properties: readonly CqlProperty[], name: string
  * Reads the replication that a map specifies. Returns undefined for an empty map or a value that is not a map, in which
  * case the statement changes nothing or is rejected.
  */
-export function readReplication(property: CqlProperty | undefined, series: VersionSeries): Replication | undefined {
+export function readReplication(property: CqlProperty | undefined, series: VersionSeries): CqlReplication | undefined {
   const map = property?.value
   if (map?.kind !== 'map' || map.entries.length === 0) return undefined
   const { span } = map
   const strategy = findCqlMapValue(map, 'class')
-  const name = strategy && !strategy.placeholder ? getSimpleStrategyName(strategy.text) : undefined
+  const name = strategy && !strategy.placeholder ? stripLocatorPackage(strategy.text) : undefined
   if (name === 'SimpleStrategy') {
     const factor = findCqlMapValue(map, 'replication_factor')
     return { kind: 'simple', rf: factor ? readFactorFact(factor, series) : absent, span }
@@ -89,7 +89,7 @@ export function readReplication(property: CqlProperty | undefined, series: Versi
       factors: entries
         .filter(entry => entry.key.text !== 'replication_factor')
         .map(entry => ({
-          datacenter: located(redactKeysInName(entry.key.text), entry.key.span),
+          datacenter: located(redactWireGuardKeysInName(entry.key.text), entry.key.span),
           rf: entry.key.placeholder
             ? unknown('the datacenter is filled in by a template', entry.key.span)
             : readFactorFact(entry.value, series),
@@ -99,7 +99,7 @@ export function readReplication(property: CqlProperty | undefined, series: Versi
     }
   }
   if (name === 'LocalStrategy') return { kind: 'local', span }
-  return { kind: 'unrecognised', className: redactKeysInName(strategy?.text ?? ''), span }
+  return { kind: 'unrecognised', className: redactWireGuardKeysInName(strategy?.text ?? ''), span }
 }
 
 /**
@@ -108,11 +108,11 @@ export function readReplication(property: CqlProperty | undefined, series: Versi
  * in the rest.
  */
 export function resolveReplication(
-  previous: Replication | undefined,
-  stated: Replication,
+  previous: CqlReplication | undefined,
+  stated: CqlReplication,
   series: VersionSeries,
   defaultFactor: Fact<number>,
-): Replication {
+): CqlReplication {
   if (
     stated.kind === 'simple' &&
     stated.rf.kind === 'absent' &&
@@ -137,7 +137,7 @@ export function resolveReplication(
   }
 }
 
-function toFactorFact(count: Fact<number>): Fact<ReplicationFactor> {
+function toFactorFact(count: Fact<number>): Fact<CqlReplicationFactor> {
   if (count.kind !== 'known') return count
   return known({ total: count.value, transient: 0 }, count.span)
 }
@@ -148,13 +148,13 @@ function toFactorFact(count: Fact<number>): Fact<ReplicationFactor> {
  * Returns undefined if a factor is unknown or the strategy does not place replicas by datacenter. From 4.0, entries
  * with RF 0 are dropped. In 3.x they remain, and EACH_QUORUM counts them.
  */
-export function getEffectiveFactors(
-  replication: Replication,
+export function getEffectiveReplicationFactors(
+  replication: CqlReplication,
   datacenters: Iterable<string>,
   series: VersionSeries,
-): ReadonlyMap<string, ReplicationFactor> | undefined {
+): ReadonlyMap<string, CqlReplicationFactor> | undefined {
   if (replication.kind !== 'network-topology') return undefined
-  const factors = new Map<string, ReplicationFactor>()
+  const factors = new Map<string, CqlReplicationFactor>()
   for (const { datacenter, rf } of replication.factors) {
     if (rf.kind !== 'known') return undefined
     factors.set(datacenter.value, rf.value)

@@ -2,23 +2,23 @@
 import type { Fact } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
 
-export interface ReplicationFactor {
+export interface CqlReplicationFactor {
   readonly total: number
   readonly transient: number
 }
 
 /**
  * The replication that a statement specifies. Expanding it to datacenters requires a cluster (see
- * `getEffectiveFactors`).
+ * `getEffectiveReplicationFactors`).
  */
-export type Replication =
-  | { readonly kind: 'simple'; readonly rf: Fact<ReplicationFactor>; readonly span: Span }
+export type CqlReplication =
+  | { readonly kind: 'simple'; readonly rf: Fact<CqlReplicationFactor>; readonly span: Span }
   | {
       readonly kind: 'network-topology'
       /** In source order. */
-      readonly factors: readonly { readonly datacenter: Located<string>; readonly rf: Fact<ReplicationFactor> }[]
+      readonly factors: readonly { readonly datacenter: Located<string>; readonly rf: Fact<CqlReplicationFactor> }[]
       /** The `replication_factor` option: expands to the datacenters known when the statement runs (4.0+). */
-      readonly otherDatacenters: Fact<ReplicationFactor>
+      readonly otherDatacenters: Fact<CqlReplicationFactor>
       readonly span: Span
     }
   | { readonly kind: 'local'; readonly span: Span }

@@ -4,14 +4,14 @@
  */
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
-import type { Replication } from './replication.ts'
+import type { CqlReplication } from './replication.ts'
 
-export interface ServerState {
+export interface CqlServerState {
   readonly series: VersionSeries
   /** The number of nodes in each datacenter. Undefined if the datacenters are unknown or there may be more. */
   readonly datacenters: ReadonlyMap<string, number> | undefined
   /** The replication before the statement: `none` if the keyspace does not exist, undefined if unknown. */
-  readonly previous: Replication | 'none' | undefined
+  readonly previous: CqlReplication | 'none' | undefined
   readonly defaultRf: Fact<number>
   readonly transientReplication: Fact<boolean>
   readonly tokensPerNode: Fact<number>
@@ -21,7 +21,7 @@ export interface ServerState {
 }
 
 /** Creates a state in which only the version is known. */
-export function createUnknownServerState(series: VersionSeries): ServerState {
+export function createUnknownCqlServerState(series: VersionSeries): CqlServerState {
   const unknownFact = unknown('the statement is checked without a cluster')
   return {
     series,
@@ -37,11 +37,11 @@ export function createUnknownServerState(series: VersionSeries): ServerState {
 }
 
 /** Creates the state of a server with default settings. */
-export function createDefaultServerState(
+export function createDefaultCqlServerState(
   series: VersionSeries,
   datacenters: ReadonlyMap<string, number>,
-  previous: Replication | 'none',
-): ServerState {
+  previous: CqlReplication | 'none',
+): CqlServerState {
   return {
     series,
     datacenters,

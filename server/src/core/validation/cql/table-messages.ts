@@ -1,12 +1,12 @@
 /** Message text for the values that a table option accepts. The checks in this directory return only data. */
 
 import { isSince } from '../../catalog/cassandra-version.ts'
-import type { MapOptionType } from '../../catalog/cql-table-map-options.ts'
-import { findQuantityType, listAcceptedUnits } from '../../catalog/quantity.ts'
-import type { ExpectedOptionValue } from './validate-table.ts'
-import type { ExpectedMapValue } from './validate-table-maps.ts'
+import type { CqlMapOptionType } from '../../catalog/cql-table-map-options.ts'
+import { findQuantityType, listAcceptedQuantityUnits } from '../../catalog/quantity.ts'
+import type { ExpectedTableOptionValue } from './validate-table.ts'
+import type { ExpectedCqlMapValue } from './validate-table-maps.ts'
 
-export function describeExpectedOption(expected: ExpectedOptionValue): string {
+export function describeExpectedTableOption(expected: ExpectedTableOptionValue): string {
   switch (expected.kind) {
     case 'map':
       return 'a map such as `{…}`'
@@ -42,7 +42,7 @@ const relationPhrases = {
   'below-70-percent-of': 'less than 70% of',
 } as const
 
-function describeExpectedMapValue(expected: ExpectedMapValue): string {
+function describeExpectedMapValue(expected: ExpectedCqlMapValue): string {
   switch (expected.kind) {
     case 'map-with':
       return `a map with '${expected.key}'`
@@ -60,7 +60,7 @@ function describeExpectedMapValue(expected: ExpectedMapValue): string {
   }
 }
 
-function describeMapOption(spec: MapOptionType): string {
+function describeMapOption(spec: CqlMapOptionType): string {
   switch (spec.kind) {
     case 'integer': {
       const range =
@@ -82,7 +82,7 @@ function describeMapOption(spec: MapOptionType): string {
     case 'scaling':
       return "a value such as 'T4', 'L10' or 'N', or a comma-separated list. The number after T or L must be at least 2"
     case 'quantity':
-      return `an integer with a unit (${listAcceptedUnits(findQuantityType(spec.type)!).join(', ')})`
+      return `an integer with a unit (${listAcceptedQuantityUnits(findQuantityType(spec.type)!).join(', ')})`
     case 'compress-ratio':
       return '0, or a number of at least 1'
     case 'datacenters':

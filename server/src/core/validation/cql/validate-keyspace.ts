@@ -6,11 +6,11 @@ import {
   cqlFalseValues,
   cqlTrueValues,
   findSystemKeyspace,
-  getSimpleStrategyName,
-  getStrategyStatus,
+  getReplicationStrategyStatus,
   hasReplicationBehavior,
   listKeyspaceProperties,
   maxKeyspaceNameLength,
+  stripLocatorPackage,
   systemKeyspaces,
 } from '../../catalog/cql-replication.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
@@ -18,28 +18,31 @@ import { type Fact, knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { CqlConstant, CqlKeyspaceStatement, CqlMap } from '../../syntax/cql/syntax-tree.ts'
 import { validateCqlSyntax } from './grammar/validate-syntax.ts'
-import type { KeyspaceError, KeyspaceResult, KeyspaceWarning } from './keyspace-result.ts'
-import type { Replication, ReplicationFactor } from './replication.ts'
+import type { KeyspaceError, KeyspaceValidationResult, KeyspaceWarning } from './keyspace-result.ts'
+import type { CqlReplication, CqlReplicationFactor } from './replication.ts'
 import {
   findCqlMapValue,
   findCqlProperty,
-  getEffectiveFactors,
+  getEffectiveReplicationFactors,
   parseReplicationFactor,
   readReplication,
   resolveReplication,
 } from './replication-map.ts'
-import { createUnknownServerState, type ServerState } from './server-state.ts'
+import { type CqlServerState, createUnknownCqlServerState } from './server-state.ts'
 
 /** Checks that a statement has no syntax or semantic error that can be proven from the statement alone. */
 export function isKeyspaceStatementValid(statement: CqlKeyspaceStatement, series: VersionSeries): boolean {
   return (
     validateCqlSyntax(statement, series).accepted !== false &&
-    validateKeyspaceStatement(statement, createUnknownServerState(series)).errors.length === 0
+    validateKeyspaceStatement(statement, createUnknownCqlServerState(series)).errors.length === 0
   )
 }
 
 /** Validates a syntactically valid statement against the state of the server. */
-export function validateKeyspaceStatement(statement: CqlKeyspaceStatement, server: ServerState): KeyspaceResult {
+export function validateKeyspaceStatement(
+  statement: CqlKeyspaceStatement,
+  server: CqlServerState,
+): KeyspaceValidationResult {
   if (isNoOp(statement, server)) return { errors: [], warnings: [], replication: undefined }
   const statedErrors = [
     ...validateName(statement, server),
@@ -59,11 +62,11 @@ export function validateKeyspaceStatement(statement: CqlKeyspaceStatement, serve
 }
 
 /** Checks for CREATE … IF NOT EXISTS of an existing keyspace, or ALTER … IF EXISTS of a missing one. */
-function isNoOp({ kind, conditional }: CqlKeyspaceStatement, { previous }: ServerState): boolean {
+function isNoOp({ kind, conditional }: CqlKeyspaceStatement, { previous }: CqlServerState): boolean {
   return conditional && (kind === 'create-keyspace' ? typeof previous === 'object' : previous === 'none')
 }
 
-function validateName(statement: CqlKeyspaceStatement, server: ServerState): readonly KeyspaceError[] {
+function validateName(statement: CqlKeyspaceStatement, server: CqlServerState): readonly KeyspaceError[] {
   const { name } = statement
   if (!name || name.placeholder) return []
   const kind =
@@ -76,7 +79,7 @@ function validateName(statement: CqlKeyspaceStatement, server: ServerState): rea
 function validateNewName(
   name: string,
   conditional: boolean,
-  { series, previous }: ServerState,
+  { series, previous }: CqlServerState,
 ): 'bad-name' | 'system-keyspace' | 'already-exists' | undefined {
   if (!/^\w+$/.test(name) || name.length > maxKeyspaceNameLength) return 'bad-name'
   const system = findSystemKeyspace(name, series)
@@ -87,7 +90,7 @@ function validateNewName(
 
 function validateExistingName(
   name: string,
-  { series, previous }: ServerState,
+  { series, previous }: CqlServerState,
 ): 'system-keyspace' | 'does-not-exist' | undefined {
   const system = findSystemKeyspace(name, series)
   if (system && system.kind !== 'replicated') return 'system-keyspace'
@@ -118,7 +121,7 @@ function isValidDurableWrites(value: CqlConstant | CqlMap, series: VersionSeries
 }
 
 /** Validates the `replication` property as written, before defaults and earlier replication are applied. */
-function validateReplication(statement: CqlKeyspaceStatement, server: ServerState): readonly KeyspaceError[] {
+function validateReplication(statement: CqlKeyspaceStatement, server: CqlServerState): readonly KeyspaceError[] {
   const { name, span } = statement
   const isCreate = statement.kind === 'create-keyspace'
   const property = findCqlProperty(statement.properties, 'replication')
@@ -131,7 +134,7 @@ function validateReplication(statement: CqlKeyspaceStatement, server: ServerStat
   return isCreate ? [{ kind: 'no-class', span: value.span, text: '' }] : []
 }
 
-function validateMap(statement: CqlKeyspaceStatement, map: CqlMap, server: ServerState): readonly KeyspaceError[] {
+function validateMap(statement: CqlKeyspaceStatement, map: CqlMap, server: CqlServerState): readonly KeyspaceError[] {
   const strategy = findCqlMapValue(map, 'class')
   if (!strategy) {
     if (map.entries.some(({ key }) => key.placeholder)) return []
@@ -139,10 +142,10 @@ function validateMap(statement: CqlKeyspaceStatement, map: CqlMap, server: Serve
     return [{ kind: 'no-class', span: map.span, text: miscased?.key.text ?? '' }]
   }
   if (strategy.placeholder) return []
-  const status = getStrategyStatus(strategy.text, server.series)
+  const status = getReplicationStrategyStatus(strategy.text, server.series)
   if (status === 'unknown') return []
   if (status !== 'usable') return [{ kind: 'strategy', span: strategy.span, text: strategy.text, detail: status }]
-  return getSimpleStrategyName(strategy.text) === 'NetworkTopologyStrategy'
+  return stripLocatorPackage(strategy.text) === 'NetworkTopologyStrategy'
     ? validateNetworkTopology(statement, map, server)
     : validateSimpleStrategy(map, strategy, server.series)
 }
@@ -169,7 +172,7 @@ function validateFactor(value: CqlConstant, option: string, series: VersionSerie
 function validateNetworkTopology(
   statement: CqlKeyspaceStatement,
   map: CqlMap,
-  server: ServerState,
+  server: CqlServerState,
 ): readonly KeyspaceError[] {
   const { series, datacenters } = server
   const errors: KeyspaceError[] = []
@@ -204,7 +207,7 @@ interface Expansion {
   readonly span: Span
   readonly text: string
   /** Cassandra ignores a malformed value. It then expands nothing, and does not drop datacenters with RF 0 either. */
-  readonly rf: ReplicationFactor | 'malformed' | 'unknown'
+  readonly rf: CqlReplicationFactor | 'malformed' | 'unknown'
 }
 
 function findExpansion({ entries }: CqlMap, series: VersionSeries): Expansion | undefined {
@@ -225,7 +228,7 @@ function mayHaveDatacenters(
   statement: CqlKeyspaceStatement,
   map: CqlMap,
   expansion: Expansion | undefined,
-  { series, previous, datacenters }: ServerState,
+  { series, previous, datacenters }: CqlServerState,
 ): boolean {
   const isAlter = statement.kind === 'alter-keyspace'
   if (!expansion) {
@@ -243,8 +246,8 @@ function mayHaveDatacenters(
 /** Validates the resolved replication: transient replication, guardrails, and the datacenters of system_auth. */
 function validateResolved(
   statement: CqlKeyspaceStatement,
-  replication: Replication,
-  server: ServerState,
+  replication: CqlReplication,
+  server: CqlServerState,
 ): readonly KeyspaceError[] {
   const isSystem = findSystemKeyspace(statement.name?.text ?? '', server.series) !== undefined
   return [
@@ -260,12 +263,12 @@ function validateResolved(
 interface LocatedFactor {
   /** The datacenter or option that has this replication factor. */
   readonly option: string
-  readonly rf: ReplicationFactor
+  readonly rf: CqlReplicationFactor
   readonly span: Span
 }
 
-function listKnownFactors(replication: Replication): readonly LocatedFactor[] {
-  const locate = (option: string, fact: Fact<ReplicationFactor>): readonly LocatedFactor[] =>
+function listKnownFactors(replication: CqlReplication): readonly LocatedFactor[] {
+  const locate = (option: string, fact: Fact<CqlReplicationFactor>): readonly LocatedFactor[] =>
     fact.kind === 'known' ? [{ option, rf: fact.value, span: fact.span ?? replication.span }] : []
   if (replication.kind === 'simple') return locate('replication_factor', replication.rf)
   if (replication.kind !== 'network-topology') return []
@@ -275,11 +278,11 @@ function listKnownFactors(replication: Replication): readonly LocatedFactor[] {
   ]
 }
 
-function formatFactor({ total, transient }: ReplicationFactor): string {
+function formatFactor({ total, transient }: CqlReplicationFactor): string {
   return transient > 0 ? `${total}/${transient}` : String(total)
 }
 
-function validateTransient({ option, rf, span }: LocatedFactor, server: ServerState): readonly KeyspaceError[] {
+function validateTransient({ option, rf, span }: LocatedFactor, server: CqlServerState): readonly KeyspaceError[] {
   if (rf.transient === 0) return []
   const text = formatFactor(rf)
   if (knownValue(server.transientReplication) === false) return [{ kind: 'transient-off', span, text, detail: option }]
@@ -288,7 +291,7 @@ function validateTransient({ option, rf, span }: LocatedFactor, server: ServerSt
     : []
 }
 
-function validateGuardrails({ rf, span }: LocatedFactor, server: ServerState): readonly KeyspaceError[] {
+function validateGuardrails({ rf, span }: LocatedFactor, server: CqlServerState): readonly KeyspaceError[] {
   if (rf.total === 0) return []
   const { series, minRfGuardrail, maxRfGuardrail } = server
   const text = formatFactor(rf)
@@ -304,17 +307,20 @@ function validateGuardrails({ rf, span }: LocatedFactor, server: ServerState): r
 }
 
 function validateStrategyEnabled(
-  { kind, span }: Replication,
-  { series, simpleStrategyEnabled }: ServerState,
+  { kind, span }: CqlReplication,
+  { series, simpleStrategyEnabled }: CqlServerState,
 ): readonly KeyspaceError[] {
   const isDisabled =
     hasReplicationBehavior('simple-strategy-guardrail', series) && knownValue(simpleStrategyEnabled) === false
   return kind === 'simple' && isDisabled ? [{ kind: 'simple-strategy-off', span, text: 'SimpleStrategy' }] : []
 }
 
-function validateSystemAuth(replication: Replication, { series, datacenters }: ServerState): readonly KeyspaceError[] {
+function validateSystemAuth(
+  replication: CqlReplication,
+  { series, datacenters }: CqlServerState,
+): readonly KeyspaceError[] {
   if (!datacenters || !hasReplicationBehavior('system-auth-names-every-datacenter', series)) return []
-  const factors = getEffectiveFactors(replication, datacenters.keys(), series)
+  const factors = getEffectiveReplicationFactors(replication, datacenters.keys(), series)
   if (!factors) return []
   return [...datacenters].flatMap(([name, nodes]): readonly KeyspaceError[] =>
     nodes > 0 && !factors.has(name)
@@ -324,7 +330,7 @@ function validateSystemAuth(replication: Replication, { series, datacenters }: S
 }
 
 function countFullReplicas(
-  replication: Replication,
+  replication: CqlReplication,
   datacenters: ReadonlyMap<string, number>,
   series: VersionSeries,
 ): number | undefined {
@@ -332,14 +338,14 @@ function countFullReplicas(
     const rf = knownValue(replication.rf)
     return rf && rf.total - rf.transient
   }
-  const factors = getEffectiveFactors(replication, datacenters.keys(), series)
+  const factors = getEffectiveReplicationFactors(replication, datacenters.keys(), series)
   return factors && [...factors.values()].reduce((sum, { total, transient }) => sum + total - transient, 0)
 }
 
 function collectWarnings(
   statement: CqlKeyspaceStatement,
-  replication: Replication,
-  server: ServerState,
+  replication: CqlReplication,
+  server: CqlServerState,
 ): readonly KeyspaceWarning[] {
   const { series, datacenters, previous } = server
   if (!datacenters) return []
@@ -359,7 +365,7 @@ function collectWarnings(
 }
 
 function* findExcessiveFactors(
-  replication: Replication,
+  replication: CqlReplication,
   datacenters: ReadonlyMap<string, number>,
   series: VersionSeries,
 ): Iterable<KeyspaceWarning> {
@@ -368,7 +374,7 @@ function* findExcessiveFactors(
     const nodes = [...datacenters.values()].reduce((sum, count) => sum + count, 0)
     if (rf > nodes) yield { kind: 'factor-exceeds-nodes', datacenter: undefined, rf, nodes }
   }
-  for (const [name, { total }] of getEffectiveFactors(replication, datacenters.keys(), series) ?? []) {
+  for (const [name, { total }] of getEffectiveReplicationFactors(replication, datacenters.keys(), series) ?? []) {
     const nodes = datacenters.get(name) ?? 0
     if (nodes > 0 && total > nodes) yield { kind: 'factor-exceeds-nodes', datacenter: name, rf: total, nodes }
   }

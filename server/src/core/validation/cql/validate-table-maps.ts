@@ -4,6 +4,7 @@
 
 import { isSince } from '../../catalog/cassandra-version.ts'
 import {
+  type CqlMapOptionType,
   compressorPackage,
   defaultChunkLengthKb,
   defaultTargetSstableBytes,
@@ -13,13 +14,12 @@ import {
   getCompactionOptions,
   getCompressionOptions,
   getFastPathOptions,
-  getLevelCheckSstableSize,
+  getLcsCheckDefaultSstableSize,
+  lcsLevelSizeCheckSince,
   legacyCompressionNames,
-  levelSizeCheckSince,
   listCompressors,
-  type MapOptionType,
   maxCompactionLevel,
-  optionlessFastPaths,
+  optionlessFastPathKinds,
   sizeTieredDefaults,
 } from '../../catalog/cql-table-map-options.ts'
 import { compactionPackage, listCompactionStrategies } from '../../catalog/cql-table-options.ts'
@@ -27,14 +27,14 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Span } from '../../source/span.ts'
 import { parseJavaDouble, parseJavaInteger } from '../../strings/java-number.ts'
 import type { CqlMap, CqlMapEntry } from '../../syntax/cql/syntax-tree.ts'
-import { isValidMapOption, parseCompactionSize } from './map-option-value.ts'
+import { isValidCqlMapOption, parseCompactionSize } from './map-option-value.ts'
 import { findCqlMapValue } from './replication-map.ts'
 
 /** What the server would accept instead of the rejected content of a map. */
-export type ExpectedMapValue =
+export type ExpectedCqlMapValue =
   | { readonly kind: 'map-with'; readonly key: string }
   | { readonly kind: 'compaction-strategy' | 'compressor'; readonly names: readonly string[] }
-  | { readonly kind: 'map-option'; readonly spec: MapOptionType }
+  | { readonly kind: 'map-option'; readonly spec: CqlMapOptionType }
   /** Another option of the same map or table sets a bound, explicitly or by its default. */
   | {
       readonly kind: 'compared'
@@ -47,19 +47,19 @@ export type ExpectedMapValue =
   /** The option cannot be combined with another option. */
   | { readonly kind: 'not-beside'; readonly other: string }
 
-export interface TableMapError {
+export interface CqlTableMapError {
   readonly span: Span
   /** The option within the map. Omitted if the map itself or its class is rejected. */
   readonly key?: string
   readonly keySpan?: Span
   readonly value: string
   /** Omitted if the option does not exist. */
-  readonly expected?: ExpectedMapValue
+  readonly expected?: ExpectedCqlMapValue
   /** For an unknown option, the valid options and the class that defines them. */
-  readonly knownOptions?: KnownMapOptions
+  readonly knownOptions?: KnownCqlMapOptions
 }
 
-export function validateTableMap(option: string, map: CqlMap, series: VersionSeries): readonly TableMapError[] {
+export function validateCqlTableMap(option: string, map: CqlMap, series: VersionSeries): readonly CqlTableMapError[] {
   switch (option) {
     case 'compaction':
       return validateCompaction(map, series)
@@ -82,21 +82,21 @@ export function validateTableMap(option: string, map: CqlMap, series: VersionSer
   }
 }
 
-export interface KnownMapOptions {
-  readonly options: ReadonlyMap<string, MapOptionType>
+export interface KnownCqlMapOptions {
+  readonly options: ReadonlyMap<string, CqlMapOptionType>
   /** The class that defines the options. */
   readonly owner?: string
 }
 
 /** Reports unknown options and invalid values. `class` is validated elsewhere. */
-function validateEntries({ entries }: CqlMap, knownOptions: KnownMapOptions): readonly TableMapError[] {
-  const errors: TableMapError[] = []
+function validateEntries({ entries }: CqlMap, knownOptions: KnownCqlMapOptions): readonly CqlTableMapError[] {
+  const errors: CqlTableMapError[] = []
   for (const entry of entries) {
     const { key, value, span } = entry
     if (key.placeholder || (key.text === 'class' && knownOptions.owner !== undefined)) continue
     const spec = knownOptions.options.get(key.text)
     if (!spec) errors.push({ span, key: key.text, keySpan: key.span, value: value?.text ?? '', knownOptions })
-    else if (value && !value.placeholder && !isValidMapOption(value.text, spec))
+    else if (value && !value.placeholder && !isValidCqlMapOption(value.text, spec))
       errors.push(createEntryError(entry, { kind: 'map-option', spec }))
   }
   return errors
@@ -116,10 +116,10 @@ function toBundledClassName(text: string, bundledPackage: string): string | unde
   return name.includes('.') ? undefined : name
 }
 
-const reportMissingKey = (map: CqlMap, key: string): readonly TableMapError[] =>
+const reportMissingKey = (map: CqlMap, key: string): readonly CqlTableMapError[] =>
   hasPlaceholderKey(map) ? [] : [{ span: map.span, value: '{…}', expected: { kind: 'map-with', key } }]
 
-function validateCompaction(map: CqlMap, series: VersionSeries): readonly TableMapError[] {
+function validateCompaction(map: CqlMap, series: VersionSeries): readonly CqlTableMapError[] {
   const classValue = findCqlMapValue(map, 'class')
   if (!classValue) return findEntry(map, 'class') ? [] : reportMissingKey(map, 'class')
   const strategy = classValue.placeholder ? undefined : toBundledClassName(classValue.text, compactionPackage)
@@ -136,7 +136,7 @@ function validateCompaction(map: CqlMap, series: VersionSeries): readonly TableM
 }
 
 /** Validates the bounds that compaction options set for each other. Each option is already valid by itself. */
-function validateCompactionBounds(map: CqlMap, strategy: string): readonly TableMapError[] {
+function validateCompactionBounds(map: CqlMap, strategy: string): readonly CqlTableMapError[] {
   if (strategy === 'UnifiedCompactionStrategy') return validateUnifiedSizes(map)
   const { bucketLow, bucketHigh, minThreshold, maxThreshold } = sizeTieredDefaults
   const low = readNumber(map, 'bucket_low', bucketLow)
@@ -160,7 +160,7 @@ function validateCompactionBounds(map: CqlMap, strategy: string): readonly Table
 type Comparison = readonly [option: string, relation: 'from' | 'to' | 'above' | 'below', other: string, value: number]
 
 /** Reports the first of two conflicting options that the map sets. */
-function reportConflict(map: CqlMap, ...pair: readonly Comparison[]): readonly TableMapError[] {
+function reportConflict(map: CqlMap, ...pair: readonly Comparison[]): readonly CqlTableMapError[] {
   for (const [option, relation, otherOption, value] of pair) {
     const entry = findEntry(map, option)
     if (entry) return [createEntryError(entry, { kind: 'compared', relation, option: otherOption, value })]
@@ -168,7 +168,7 @@ function reportConflict(map: CqlMap, ...pair: readonly Comparison[]): readonly T
   return []
 }
 
-const createEntryError = ({ span, key, value }: CqlMapEntry, expected: ExpectedMapValue): TableMapError => ({
+const createEntryError = ({ span, key, value }: CqlMapEntry, expected: ExpectedCqlMapValue): CqlTableMapError => ({
   span,
   key: key.text,
   keySpan: key.span,
@@ -185,7 +185,7 @@ function readNumber(map: CqlMap, name: string, fallback: number): number | undef
   return entry.value && !entry.value.placeholder ? parseJavaDouble(entry.value.text) : undefined
 }
 
-function validateUnifiedSizes(map: CqlMap): readonly TableMapError[] {
+function validateUnifiedSizes(map: CqlMap): readonly CqlTableMapError[] {
   const minSize = findEntry(map, 'min_sstable_size')
   const target = findEntry(map, 'target_sstable_size')?.value
   if (!minSize?.value || minSize.value.placeholder || target?.placeholder) return []
@@ -197,10 +197,10 @@ function validateUnifiedSizes(map: CqlMap): readonly TableMapError[] {
 }
 
 /** Checks that the size of the last level in bytes fits in a long. */
-function validateLastLevelSize(map: CqlMap, series: VersionSeries): readonly TableMapError[] {
-  if (!isSince(series, levelSizeCheckSince)) return []
+function validateLastLevelSize(map: CqlMap, series: VersionSeries): readonly CqlTableMapError[] {
+  if (!isSince(series, lcsLevelSizeCheckSince)) return []
   const fanout = readNumber(map, 'fanout_size', 10)
-  const size = readNumber(map, 'sstable_size_in_mb', getLevelCheckSstableSize(series))
+  const size = readNumber(map, 'sstable_size_in_mb', getLcsCheckDefaultSstableSize(series))
   if (fanout === undefined || size === undefined) return []
   const maxMebibytes = 2 ** 63 / 1_048_576
   if (size * fanout ** maxCompactionLevel < maxMebibytes) return []
@@ -210,7 +210,7 @@ function validateLastLevelSize(map: CqlMap, series: VersionSeries): readonly Tab
   return [createEntryError(entry, { kind: 'map-option', spec: { kind: 'integer', min: 1, max: Math.floor(max) } })]
 }
 
-function validateCompression(map: CqlMap, series: VersionSeries): readonly TableMapError[] {
+function validateCompression(map: CqlMap, series: VersionSeries): readonly CqlTableMapError[] {
   if (map.entries.length === 0) return []
   const enabled = findEntry(map, 'enabled')
   if (enabled && (!enabled.value || enabled.value.placeholder)) return []
@@ -236,7 +236,7 @@ function validateCompression(map: CqlMap, series: VersionSeries): readonly Table
     : validateCompressor(map, classEntry, series)
 }
 
-function validateCompressor(map: CqlMap, { value }: CqlMapEntry, series: VersionSeries): readonly TableMapError[] {
+function validateCompressor(map: CqlMap, { value }: CqlMapEntry, series: VersionSeries): readonly CqlTableMapError[] {
   const compressor = !value || value.placeholder ? undefined : toBundledClassName(value.text, compressorPackage)
   if (compressor === undefined) return []
   const names = listCompressors(series)
@@ -250,14 +250,17 @@ function validateCompressor(map: CqlMap, { value }: CqlMapEntry, series: Version
  * Validates a map in which an empty `sstable_compression` disables compression. The options common to all compressors
  * are still allowed, except `crc_check_chance`.
  */
-function validateUncompressed(map: CqlMap, knownOptions: ReadonlyMap<string, MapOptionType>): readonly TableMapError[] {
+function validateUncompressed(
+  map: CqlMap,
+  knownOptions: ReadonlyMap<string, CqlMapOptionType>,
+): readonly CqlTableMapError[] {
   const options = new Map(knownOptions)
   options.delete('crc_check_chance')
   return validateEntries(map, { options })
 }
 
 /** Checks that `min_compress_ratio` is 0, or does not allow a compressed chunk to be larger than the original. */
-function validateCompressRatio(map: CqlMap): readonly TableMapError[] {
+function validateCompressRatio(map: CqlMap): readonly CqlTableMapError[] {
   const entry = findEntry(map, 'min_compress_ratio')
   if (!entry?.value || entry.value.placeholder) return []
   const chunkBytes =
@@ -268,10 +271,10 @@ function validateCompressRatio(map: CqlMap): readonly TableMapError[] {
 }
 
 /** Validates the `fast_path` option of Accord, which exists from 6.0. */
-function validateFastPath(map: CqlMap, series: VersionSeries): readonly TableMapError[] {
+function validateFastPath(map: CqlMap, series: VersionSeries): readonly CqlTableMapError[] {
   const kind = findEntry(map, 'kind')
   const kindName = kind?.value?.text.toLowerCase() ?? ''
-  if (kind && (!kind.value || kind.value.placeholder || optionlessFastPaths.has(kindName))) return []
+  if (kind && (!kind.value || kind.value.placeholder || optionlessFastPathKinds.has(kindName))) return []
   if (map.entries.length === (kind ? 1 : 0) && kindName !== 'parameterized') return []
   return findEntry(map, 'size')
     ? validateEntries(map, { options: getFastPathOptions(series) })

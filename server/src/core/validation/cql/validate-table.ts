@@ -18,7 +18,7 @@ import { parseJavaDouble, parseJavaInteger } from '../../strings/java-number.ts'
 import type { CqlConstant, CqlMap, CqlProperty, CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty } from './replication-map.ts'
 import { isValidSpeculativeRetry } from './speculative-retry.ts'
-import { type ExpectedMapValue, type KnownMapOptions, validateTableMap } from './validate-table-maps.ts'
+import { type ExpectedCqlMapValue, type KnownCqlMapOptions, validateCqlTableMap } from './validate-table-maps.ts'
 
 /** Finds the deprecated options that are not 0, which 3.11 accepts with a warning. */
 export function findDeprecatedTableOptions(
@@ -31,7 +31,7 @@ export function findDeprecatedTableOptions(
   })
 }
 
-export type TableErrorKind =
+export type CqlTableErrorKind =
   | 'unknown-option'
   | 'removed-option'
   | 'option-from-another-release'
@@ -44,17 +44,17 @@ export type TableErrorKind =
   | 'long-name'
 
 /** The values that an option would accept instead of the rejected one. */
-export type ExpectedOptionValue =
+export type ExpectedTableOptionValue =
   | { readonly kind: 'map' | 'single-value' | 'boolean' }
   | { readonly kind: 'integer'; readonly min: number; readonly max: number }
   /** If `above` is true, the minimum is exclusive. */
   | { readonly kind: 'number'; readonly min: number; readonly max: number; readonly above: boolean }
   | { readonly kind: 'words'; readonly words: readonly string[] }
   | { readonly kind: 'speculation'; readonly series: VersionSeries }
-  | ExpectedMapValue
+  | ExpectedCqlMapValue
 
-export interface TableError {
-  readonly kind: TableErrorKind
+export interface CqlTableError {
+  readonly kind: CqlTableErrorKind
   readonly span: Span
   /** The option or name that the error is about. */
   readonly option: string
@@ -64,16 +64,16 @@ export interface TableError {
   /** The rejected value. */
   readonly value?: string
   /** For an invalid value, what would be accepted. */
-  readonly expected?: ExpectedOptionValue
+  readonly expected?: ExpectedTableOptionValue
   /** The name to use instead: the successor of a removed option, or the expected clustering column. */
   readonly replacement?: string
   readonly property?: CqlProperty
   /** For an unknown key of a map, the valid keys. */
-  readonly knownOptions?: KnownMapOptions
+  readonly knownOptions?: KnownCqlMapOptions
 }
 
 /** Returns the errors that the version raises for a table statement, as far as the statement alone proves them. */
-export function validateTableStatement(statement: CqlTableStatement, series: VersionSeries): readonly TableError[] {
+export function validateTableStatement(statement: CqlTableStatement, series: VersionSeries): readonly CqlTableError[] {
   return [
     ...validateNameAndKey(statement, series),
     ...validateKeyColumns(statement),
@@ -82,10 +82,10 @@ export function validateTableStatement(statement: CqlTableStatement, series: Ver
   ]
 }
 
-function validateNameAndKey(statement: CqlTableStatement, series: VersionSeries): readonly TableError[] {
+function validateNameAndKey(statement: CqlTableStatement, series: VersionSeries): readonly CqlTableError[] {
   const { kind, name, placeholder, columns, partitionKey } = statement
   if (kind !== 'create-table' || !name || name.placeholder) return []
-  const errors: TableError[] = []
+  const errors: CqlTableError[] = []
   if (!placeholder && columns.length > 0 && partitionKey.length === 0)
     errors.push({ kind: 'no-primary-key', span: name.span, option: name.text })
   if (name.text.length > maxKeyspaceNameLength && !isSince(series, longTableNamesSince))
@@ -97,7 +97,7 @@ function validateOption(
   property: CqlProperty,
   { properties }: CqlTableStatement,
   series: VersionSeries,
-): readonly TableError[] {
+): readonly CqlTableError[] {
   const { name, value } = property
   const option = name.value
   if (!acceptsTableOption(option, series)) {
@@ -108,7 +108,7 @@ function validateOption(
   const spec = findTableOption(option)!.value
   if (!value || spec.kind === 'any') return []
   if (value.kind === 'map' && acceptsMap(spec))
-    return validateTableMap(option, value, series)
+    return validateCqlTableMap(option, value, series)
       .filter(({ key, value, knownOptions }) => knownOptions || !isOverriddenCrcChance(key, value, properties))
       .map(error => ({ kind: error.knownOptions ? 'unknown-map-option' : 'bad-value', option, property, ...error }))
   const expected = validateValue(value, spec, series)
@@ -127,7 +127,7 @@ function isOverriddenCrcChance(key: string | undefined, value: string, propertie
   )
 }
 
-function classifyUnsupportedOption(option: string, series: VersionSeries): TableErrorKind {
+function classifyUnsupportedOption(option: string, series: VersionSeries): CqlTableErrorKind {
   const definition = findTableOption(option)
   if (!definition) return 'unknown-option'
   return definition.until !== undefined && isSince(series, definition.until)
@@ -136,7 +136,7 @@ function classifyUnsupportedOption(option: string, series: VersionSeries): Table
 }
 
 /** Checks that the index intervals are in order. This also applies to ALTER, with the defaults for omitted options. */
-function validateIndexIntervals({ properties }: CqlTableStatement): readonly TableError[] {
+function validateIndexIntervals({ properties }: CqlTableStatement): readonly CqlTableError[] {
   const [minProperty, maxProperty] = ['min_index_interval', 'max_index_interval'].map(name =>
     findCqlProperty(properties, name),
   )
@@ -160,10 +160,10 @@ function validateIndexIntervals({ properties }: CqlTableStatement): readonly Tab
 /**
  * Validates the columns named by the primary key and CLUSTERING ORDER BY. These checks are the same in every version.
  */
-function validateKeyColumns(statement: CqlTableStatement): readonly TableError[] {
+function validateKeyColumns(statement: CqlTableStatement): readonly CqlTableError[] {
   const { kind, columns, partitionKey, clusteringKey, placeholder } = statement
   if (kind !== 'create-table' || placeholder || columns.length === 0 || partitionKey.length === 0) return []
-  const errors: TableError[] = []
+  const errors: CqlTableError[] = []
   const columnNames = new Set(columns.map(({ name }) => name.text))
   for (const { text, span } of [...partitionKey, ...clusteringKey])
     if (!columnNames.has(text)) errors.push({ kind: 'unknown-key-column', span, option: text })
@@ -188,13 +188,17 @@ function validateValue(
   value: CqlConstant | CqlMap,
   spec: TableOptionType,
   series: VersionSeries,
-): ExpectedOptionValue | undefined {
+): ExpectedTableOptionValue | undefined {
   if (value.kind === 'map') return { kind: 'single-value' }
   if (value.placeholder) return undefined
   return spec.kind === 'map' ? { kind: 'map' } : validateConstant(value.text, spec, series)
 }
 
-function validateConstant(text: string, spec: TableOptionType, series: VersionSeries): ExpectedOptionValue | undefined {
+function validateConstant(
+  text: string,
+  spec: TableOptionType,
+  series: VersionSeries,
+): ExpectedTableOptionValue | undefined {
   switch (spec.kind) {
     case 'integer':
       return validateInteger(text, spec.min ?? -2_147_483_648, spec.max ?? 2_147_483_647)
@@ -215,7 +219,7 @@ function validateConstant(text: string, spec: TableOptionType, series: VersionSe
   }
 }
 
-function validateInteger(text: string, min: number, max: number): ExpectedOptionValue | undefined {
+function validateInteger(text: string, min: number, max: number): ExpectedTableOptionValue | undefined {
   const number = parseJavaInteger(text, 32)
   return number !== undefined && number >= min && number <= max ? undefined : { kind: 'integer', min, max }
 }
@@ -225,7 +229,7 @@ function validateNumber(
   text: string,
   { min, max, exclusiveMin = false, unset }: TableOptionType & { readonly kind: 'number' },
   series: VersionSeries,
-): ExpectedOptionValue | undefined {
+): ExpectedTableOptionValue | undefined {
   const number = parseJavaDouble(text)
   if (unset && number === unset[0] && isSince(series, unset[1])) return undefined
   const isOutOfRange = number === undefined || number > max || (exclusiveMin ? number <= min : number < min)

@@ -15,7 +15,7 @@ import {
 } from '../../catalog/java-flags.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
-import { type LauncherOptionError, validateLauncherOption } from './launcher-option.ts'
+import { type JavaLauncherOptionError, validateLauncherOption } from './launcher-option.ts'
 
 export type JavaOptionError =
   /** No Java version has the option, but one has a similar name. */
@@ -32,7 +32,7 @@ export type JavaOptionError =
   | ({ readonly kind: 'out-of-range'; readonly name: string; readonly value: string } & Pick<JavaFlag, 'min' | 'max'>)
   | { readonly kind: 'malformed-size'; readonly name: string; readonly value: string }
   | { readonly kind: 'too-small'; readonly name: string; readonly value: string; readonly min: string }
-  | LauncherOptionError
+  | JavaLauncherOptionError
 
 /** The effect of the options that come earlier on the same command line. */
 export interface PrecedingJavaOptions {
@@ -183,7 +183,7 @@ function validateSize(name: string, value: string): JavaOptionError | undefined 
 }
 
 /** Checks whether `java` treats the next argument as the value of this option. */
-export function takesSeparateArgument(option: string): boolean {
+export function javaOptionTakesArgument(option: string): boolean {
   return /^-(?:cp|classpath|p|m|jar)$|^--(?:add-|limit-|patch-|upgrade-|module|class-path|enable-native|source)[\w-]*$/.test(
     option,
   )

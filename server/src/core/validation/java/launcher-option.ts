@@ -4,7 +4,7 @@
  */
 import { findInvalidXlogPart } from './log-option.ts'
 
-export type LauncherOptionError =
+export type JavaLauncherOptionError =
   | { readonly kind: 'unknown-option'; readonly name: string }
   /** `words` lists the valid values, and is empty if there are too many to list. */
   | { readonly kind: 'unknown-word'; readonly name: string; readonly value: string; readonly words: readonly string[] }
@@ -42,7 +42,7 @@ const valuesByOption: { readonly [option: string]: readonly string[] } = {
 
 const moduleOptionPattern = /^--(?:add-(?:exports|modules|opens|reads)|limit-modules|patch-module)(?:=|$)/
 
-export function validateLauncherOption(text: string): LauncherOptionError | undefined {
+export function validateLauncherOption(text: string): JavaLauncherOptionError | undefined {
   const [name = '', value] = splitNameAndValue(text)
   if (moduleOptionPattern.test(text) && !value) return { kind: 'without-modules', name }
   if (name === '-Xlog') {

@@ -4,16 +4,16 @@
  */
 
 import { getSpanText, type Span } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardError, WireGuardKey } from '../../syntax/wireguard/syntax-tree.ts'
+import type { ParsedWireGuard, WireGuardError, WireGuardSettingName } from '../../syntax/wireguard/syntax-tree.ts'
 
-export interface UnfilledValue {
+export interface UnfilledWireGuardValue {
   readonly key: string
   readonly span: Span
   readonly empty: boolean
 }
 
 /** Keys that users fill in after copying an example. An empty value for any other key is an ordinary mistake. */
-const userSuppliedKeys: ReadonlySet<string> = new Set<WireGuardKey>([
+const userSuppliedKeys: ReadonlySet<string> = new Set<WireGuardSettingName>([
   'PrivateKey',
   'PublicKey',
   'PresharedKey',
@@ -29,9 +29,9 @@ const genericNamePattern = /^(?:your|my|the)[\w.-]*$|^(?:ip|port|host|hostname|a
  * Finds the unfilled values, in file order. Only rejected values are considered, because a value that wg accepts is
  * never unfilled.
  */
-export function findUnfilledValues(parsed: ParsedWireGuard): readonly UnfilledValue[] {
+export function findUnfilledWireGuardValues(parsed: ParsedWireGuard): readonly UnfilledWireGuardValue[] {
   const rejected = parsed.errors
-    .filter(isUnfilledValue)
+    .filter(isUnfilledWireGuardValue)
     .map(({ word, span, kind }) => ({ key: word, span, empty: kind === 'empty-value' }))
   const addresses = parsed.interface.invalidAddresses
     .filter(({ text }) => isUnfilledAddress(text))
@@ -40,7 +40,7 @@ export function findUnfilledValues(parsed: ParsedWireGuard): readonly UnfilledVa
 }
 
 /** Checks whether wg rejects a line only because its value has not been filled in. */
-export function isUnfilledValue({ kind, word, span }: WireGuardError): boolean {
+export function isUnfilledWireGuardValue({ kind, word, span }: WireGuardError): boolean {
   switch (kind) {
     case 'empty-value':
       return userSuppliedKeys.has(word)

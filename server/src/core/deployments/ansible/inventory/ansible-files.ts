@@ -53,7 +53,7 @@ function getVariablesKey(path: string): string | undefined {
 }
 
 /** Checks whether a template's name shows that it renders a configuration file of a node. */
-export function isNodeTemplate({ path }: SourceFile): boolean {
+export function isNodeConfigTemplate({ path }: SourceFile): boolean {
   const name = baseName(stripTemplateSuffix(path))
   if (/\.ya?ml$/.test(name)) return name.includes('cassandra')
   if (/\.conf$/.test(name)) return name.startsWith('wg') || name.includes('wireguard')
@@ -92,7 +92,7 @@ function excludeHiddenFiles(files: readonly SourceFile[]): readonly SourceFile[]
 
 export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'>): AnsibleFiles | undefined {
   const templates = [...byPath.values()].filter(({ path }) => isTemplatePath(path))
-  if (!templates.some(isNodeTemplate)) return undefined
+  if (!templates.some(isNodeConfigTemplate)) return undefined
   const [variables, roles] = [new Map<string, SourceFile[]>(), new Map<string, SourceFile[]>()]
   const [inventories, playbooks, all]: SourceFile[][] = [[], [], []]
   for (const file of excludeHiddenFiles([...byPath.values()])) {
@@ -104,7 +104,7 @@ export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'
     else if (category.kind === 'inventory') inventories!.push(file)
     else if (category.kind === 'playbook') playbooks!.push(file)
   }
-  for (const folder of new Set(templates.map(({ path }) => getTemplateRoot(path)))) {
+  for (const folder of new Set(templates.map(({ path }) => getAnsibleTemplateRoot(path)))) {
     const files = listRoleMainFiles(folder, byPath)
     if (files.length > 0 && !roles.has(folder)) roles.set(folder, files)
   }
@@ -120,7 +120,7 @@ export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'
 }
 
 /** Returns the folder that contains a template's `templates` folder, or else the template's own folder. */
-export const getTemplateRoot = (path: string): string =>
+export const getAnsibleTemplateRoot = (path: string): string =>
   /^(?:(.*)\/)?templates\//.exec(path)?.[1] ?? (/^templates\//.test(path) ? '' : dirName(path))
 
 /** Lists the `main.yml` files of a role in any folder, because a repository may itself be a role. */

@@ -4,7 +4,7 @@
  */
 
 import { matchesWildcards } from '../../../strings/wildcards.ts'
-import { compilePythonRegex, matchesRegex } from '../python-regex.ts'
+import { compilePythonRegex, matchesCompiledRegex } from '../python-regex.ts'
 import type { Inventory, InventoryHost } from './inventory.ts'
 
 export function matchHostPattern(pattern: string, inventory: Inventory): readonly InventoryHost[] {
@@ -67,5 +67,5 @@ function createNameMatcher(pattern: string): (name: string) => boolean {
     return name =>
       matchesWildcards(pattern, name, (index, char) => (pattern[index] === '?' || pattern[index] === char ? 1 : 0))
   const regex = compilePythonRegex(pattern.slice(1))
-  return name => regex !== undefined && matchesRegex(regex, name, 'match')
+  return name => regex !== undefined && matchesCompiledRegex(regex, name, 'match')
 }

@@ -1,6 +1,6 @@
 /** Parser for host entries of an inventory, which may have ranges and a port: `db[01:10].example:2222`. */
 
-export interface HostRange {
+export interface InventoryHostRange {
   readonly names: readonly string[]
   readonly port: number | undefined
 }
@@ -10,7 +10,7 @@ export const maxInventoryHosts = 5000
 
 const bracketedHostPortPattern = /^\[(.+)\]:(\d+)$/
 
-export function parseHostRange(text: string): HostRange {
+export function parseHostRange(text: string): InventoryHostRange {
   const [, name = text, port] = bracketedHostPortPattern.exec(text) ?? splitPort(text) ?? []
   return { names: expandHostRanges(name), port: port === undefined ? undefined : Number(port) }
 }

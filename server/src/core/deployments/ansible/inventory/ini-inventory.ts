@@ -8,10 +8,10 @@ import { memoize } from '../../../cache/memoize.ts'
 import { createExcerptFactory, getExcerptSpan } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
-import { integerValue, type JinjaValue } from '../jinja/value.ts'
+import { createJinjaInteger, type JinjaValue } from '../jinja/value.ts'
 import { parseHostRange } from './host-range.ts'
-import type { HostEntry, InventoryEntry } from './inventory-entries.ts'
-import { parseIniValue } from './python-literal.ts'
+import type { InventoryEntry, InventoryHostEntry } from './inventory-entries.ts'
+import { parseAnsibleIniValue } from './python-literal.ts'
 
 const sectionPattern = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/
 const groupNamePattern = /^([^:\]\s]+)\s*(?:#|$)/
@@ -78,14 +78,14 @@ const parseVariableLine = memoize((line: SourceFile): ReadonlyMap<string, JinjaV
   const value = line.text.slice(equalsIndex + 1).trim()
   const start = line.text.length - value.length
   return new Map([
-    [line.text.slice(0, equalsIndex).trim(), parseIniValue(value, createSpan(line, start, line.text.length))],
+    [line.text.slice(0, equalsIndex).trim(), parseAnsibleIniValue(value, createSpan(line, start, line.text.length))],
   ])
 })
 
 /**
  * Parses a host line. Each word is also an excerpt, so changing a host's rack preserves the identity of its address.
  */
-function parseHostLine(line: SourceFile, cache: GenerationalCache): Omit<HostEntry, 'group'> | undefined {
+function parseHostLine(line: SourceFile, cache: GenerationalCache): Omit<InventoryHostEntry, 'group'> | undefined {
   return cache.getOrCompute(`host of ${line.path}\n${line.text}`, [line], () => {
     const [first, ...assignments] = splitShellWords(line)
     if (!first) return undefined
@@ -93,7 +93,7 @@ function parseHostLine(line: SourceFile, cache: GenerationalCache): Omit<HostEnt
     const { names, port } = parseHostRange(first.text)
     const span = getExcerptSpan(excerpt(first.start, first.end))
     const variables = new Map<string, JinjaValue>(
-      port === undefined ? [] : [['ansible_port', integerValue(port, span)]],
+      port === undefined ? [] : [['ansible_port', createJinjaInteger(port, span)]],
     )
     for (const word of assignments) {
       const equalsIndex = word.text.indexOf('=')
@@ -101,13 +101,13 @@ function parseHostLine(line: SourceFile, cache: GenerationalCache): Omit<HostEnt
         variables.set(word.text.slice(0, equalsIndex), parseAssignedValue(excerpt(word.start, word.end)))
     }
     return { names, variables, span }
-  }) as Omit<HostEntry, 'group'> | undefined
+  }) as Omit<InventoryHostEntry, 'group'> | undefined
 }
 
 const parseAssignedValue = memoize((excerpt: SourceFile): JinjaValue => {
   const word = readShellWord(excerpt, 0)
   const valueStart = word.text.indexOf('=') + 1
-  return parseIniValue(word.text.slice(valueStart), word.getSpanFrom(valueStart))
+  return parseAnsibleIniValue(word.text.slice(valueStart), word.getSpanFrom(valueStart))
 })
 
 interface ShellWord {

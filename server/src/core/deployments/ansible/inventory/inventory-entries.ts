@@ -2,7 +2,7 @@
 import type { Span } from '../../../source/span.ts'
 import type { JinjaValue } from '../jinja/value.ts'
 
-export interface HostEntry {
+export interface InventoryHostEntry {
   readonly group: string
   readonly names: readonly string[]
   readonly variables: ReadonlyMap<string, JinjaValue>
@@ -16,4 +16,4 @@ export type InventoryEntry =
   | { readonly kind: 'group'; readonly name: string; readonly span: Span; readonly isVarsOnly?: boolean }
   | { readonly kind: 'child'; readonly group: string; readonly name: string }
   | { readonly kind: 'variables'; readonly group: string; readonly variables: ReadonlyMap<string, JinjaValue> }
-  | ({ readonly kind: 'hosts' } & HostEntry)
+  | ({ readonly kind: 'hosts' } & InventoryHostEntry)

@@ -4,7 +4,7 @@ import { addToGroup } from '../../../collections/group-by.ts'
 import type { Span } from '../../../source/span.ts'
 import type { JinjaValue } from '../jinja/value.ts'
 import { maxInventoryHosts } from './host-range.ts'
-import type { HostEntry, InventoryEntry } from './inventory-entries.ts'
+import type { InventoryEntry, InventoryHostEntry } from './inventory-entries.ts'
 
 export interface InventoryHost {
   readonly name: string
@@ -98,7 +98,7 @@ function addEntry(builder: InventoryBuilder, entry: InventoryEntry): void {
   else addHosts(builder, entry)
 }
 
-function addHosts(builder: InventoryBuilder, { names, group, variables, span }: HostEntry): void {
+function addHosts(builder: InventoryBuilder, { names, group, variables, span }: InventoryHostEntry): void {
   const { hosts } = builder
   for (const name of names) {
     if (hosts.size >= maxInventoryHosts && !hosts.has(name)) return

@@ -3,30 +3,38 @@ import type { Span } from '../../../source/span.ts'
 import { trimChars } from '../../../strings/trim.ts'
 import type { JinjaExpression } from '../jinja/expression-ast.ts'
 import { parseJinjaExpression } from '../jinja/expression-parser.ts'
-import { dictValue, integerValue, type JinjaValue, listValue, noneValue } from '../jinja/value.ts'
-import { toStringOrTemplate } from './variables-file.ts'
+import {
+  createJinjaDict,
+  createJinjaInteger,
+  createJinjaList,
+  type JinjaValue,
+  jinjaNoneValue,
+} from '../jinja/value.ts'
+import { toJinjaStringOrTemplate } from './variables-file.ts'
 
 const integerPattern = /^[-+]?(?:0(?:_?0)*|[1-9](?:_?\d)*)$/
 const floatPattern =
   /^[-+]?(?:\d(?:_?\d)*\.(?:\d(?:_?\d)*)?|\.\d(?:_?\d)*|\d(?:_?\d)*(?=[eE]))(?:[eE][-+]?\d(?:_?\d)*)?$/
 const radixIntegerPattern = /^0(?:[xX](?:_?[0-9a-fA-F])+|[oO](?:_?[0-7])+|[bB](?:_?[01])+)$/
 
-export function parseIniValue(text: string, span: Span): JinjaValue {
+export function parseAnsibleIniValue(text: string, span: Span): JinjaValue {
   // Python strips a trailing comment if the rest is a valid literal.
   const commentStart = text.indexOf('#', Math.max(text.lastIndexOf("'"), text.lastIndexOf('"')) + 1)
   const literal = trimChars(commentStart < 0 ? text : text.slice(0, commentStart), ' \t')
-  if (integerPattern.test(literal)) return integerValue(BigInt(literal.replaceAll('_', '').replace('+', '')), span)
-  if (radixIntegerPattern.test(literal)) return integerValue(BigInt(literal.replaceAll('_', '').toLowerCase()), span)
+  if (integerPattern.test(literal))
+    return createJinjaInteger(BigInt(literal.replaceAll('_', '').replace('+', '')), span)
+  if (radixIntegerPattern.test(literal))
+    return createJinjaInteger(BigInt(literal.replaceAll('_', '').toLowerCase()), span)
   if (floatPattern.test(literal)) return { kind: 'fraction', value: Number(literal.replaceAll('_', '')), span }
   if (literal === 'True' || literal === 'False') return { kind: 'truth', value: literal === 'True', span }
-  if (literal === 'None') return { ...noneValue, span }
+  if (literal === 'None') return { ...jinjaNoneValue, span }
   if (/^['"[{(]/.test(literal)) {
     const source = { text, getSpan: (start: number, end: number) => sliceSpan(text, span, start, end) }
     const expression = parseJinjaExpression(source, 0, text.length)
     const value = expression && evaluateLiteral(expression, source.text)
     if (value) return value
   }
-  return toStringOrTemplate(text, span)
+  return toJinjaStringOrTemplate(text, span)
 }
 
 function sliceSpan(text: string, span: Span, start: number, end: number): Span {
@@ -44,7 +52,7 @@ function evaluateLiteral(expression: JinjaExpression, source: string): JinjaValu
       return evaluateConstant(expression.value, source)
     case 'list': {
       const items = expression.items.map(item => evaluateLiteral(item, source))
-      return items.every(item => item !== undefined) ? listValue(items, expression.span) : undefined
+      return items.every(item => item !== undefined) ? createJinjaList(items, expression.span) : undefined
     }
     case 'dictionary':
       return evaluateDict(expression.entries, expression.span, source)
@@ -55,7 +63,7 @@ function evaluateLiteral(expression: JinjaExpression, source: string): JinjaValu
 
 /** Evaluates a constant. Python only accepts `True`, whereas the Jinja parser also accepts `true`. */
 function evaluateConstant(value: JinjaValue, source: string): JinjaValue | undefined {
-  if (value.kind === 'text' && value.span) return toStringOrTemplate(value.text, value.span)
+  if (value.kind === 'text' && value.span) return toJinjaStringOrTemplate(value.text, value.span)
   const isKeyword = value.kind === 'truth' || value.kind === 'nothing'
   return isKeyword && /\b(?:true|false|none)\b/.test(source) ? undefined : value
 }
@@ -74,5 +82,5 @@ function evaluateDict(
     keys.set(keyText, name)
     entries.set(keyText, value)
   }
-  return dictValue(entries, keys, span)
+  return createJinjaDict(entries, keys, span)
 }

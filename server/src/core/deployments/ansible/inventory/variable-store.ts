@@ -4,11 +4,11 @@
  */
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
-import { dictValue, type JinjaValue, listValue, stringValue } from '../jinja/value.ts'
+import { createJinjaDict, createJinjaList, createJinjaString, type JinjaValue } from '../jinja/value.ts'
 import type { Inventory, InventoryGroup, InventoryHost } from './inventory.ts'
-import { readVariablesFile, type VariableSet } from './variables-file.ts'
+import { type AnsibleVariableSet, readVariablesFile } from './variables-file.ts'
 
-export interface VariableStore {
+export interface AnsibleVariableStore {
   /** The path of the inventory. */
   readonly path: string
   readonly inventory: Inventory
@@ -36,12 +36,12 @@ interface Layer {
  * Creates the variable store of an inventory. In `folders`, the inventory's folder comes first, then the playbook's
  * folder, which takes precedence.
  */
-export function createVariableStore(
+export function createAnsibleVariableStore(
   path: string,
   inventory: Inventory,
   folders: readonly VariableFileLookup[],
   cache: GenerationalCache,
-): VariableStore {
+): AnsibleVariableStore {
   const groupLayers = new Map<string, Layer>()
   const hostLayers = new Map<InventoryHost, readonly [Layer, Layer]>()
   const readFiles = (kind: 'group_vars' | 'host_vars', owner: string) =>
@@ -94,10 +94,13 @@ export function createVariableStore(
   }
 }
 
-const toVariables = (values: ReadonlyMap<string, JinjaValue>): VariableSet => ({ values, hasUnknownVariables: false })
+const toVariables = (values: ReadonlyMap<string, JinjaValue>): AnsibleVariableSet => ({
+  values,
+  hasUnknownVariables: false,
+})
 
 /** Merges layers of variables. A later layer replaces a variable as a whole. */
-function mergeLayers(key: string, cache: GenerationalCache, layers: readonly VariableSet[]): Layer {
+function mergeLayers(key: string, cache: GenerationalCache, layers: readonly AnsibleVariableSet[]): Layer {
   if (layers.length === 1) return layers[0]!
   return cache.getOrCompute(
     `variables of ${key}`,
@@ -116,10 +119,10 @@ function createGroupsValue(path: string, { groups }: Inventory, cache: Generatio
     const { hosts } = groups.get(group)!
     const inputs = hosts.flatMap(host => [host.name, host.span])
     return cache.getOrCompute(`hosts of ${group} of ${path}`, inputs, () =>
-      listValue(hosts.map(host => stringValue(host.name, host.span))),
+      createJinjaList(hosts.map(host => createJinjaString(host.name, host.span))),
     )
   })
   return cache.getOrCompute(`groups of ${path}`, [...names, ...lists], () =>
-    dictValue(new Map(names.map((group, i) => [group, lists[i]!]))),
+    createJinjaDict(new Map(names.map((group, i) => [group, lists[i]!]))),
   )
 }

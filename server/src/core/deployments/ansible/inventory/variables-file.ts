@@ -13,17 +13,17 @@ import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { resolvePyYamlType } from '../jinja/pyyaml-types.ts'
 import {
-  booleanValue,
-  dictValue,
-  integerValue,
+  createJinjaDict,
+  createJinjaInteger,
+  createJinjaList,
+  createJinjaString,
   type JinjaValue,
-  listValue,
-  noneValue,
-  stringValue,
-  unknownValue,
+  jinjaBooleanValue,
+  jinjaNoneValue,
+  jinjaUnknownValue,
 } from '../jinja/value.ts'
 
-export interface VariableSet {
+export interface AnsibleVariableSet {
   readonly values: ReadonlyMap<string, JinjaValue>
   /** The file is encrypted or is not a mapping, so it may set any variable. */
   readonly hasUnknownVariables: boolean
@@ -31,7 +31,7 @@ export interface VariableSet {
 
 const isEncrypted = (file: SourceFile): boolean => file.text.startsWith('$ANSIBLE_VAULT')
 
-export function readVariablesFile(file: SourceFile, cache: GenerationalCache): VariableSet {
+export function readVariablesFile(file: SourceFile, cache: GenerationalCache): AnsibleVariableSet {
   return cache.getOrCompute(`variables ${file.path}`, [file], () => {
     if (isEncrypted(file)) return { values: new Map(), hasUnknownVariables: true }
     const { root } = parseYamlDocument(file)
@@ -57,31 +57,31 @@ export function readVariableMapping(mapping: YamlMapping, excerpt: ExcerptFactor
 
 const parseExcerptValue = memoize((excerpt: SourceFile): JinjaValue => {
   const { root } = parseYamlDocument(excerpt)
-  return root?.kind === 'mapping' ? toJinjaValue(root.entries[0]?.value) : noneValue
+  return root?.kind === 'mapping' ? toJinjaValue(root.entries[0]?.value) : jinjaNoneValue
 })
 
 /** Converts a YAML node to the value that Ansible loads. */
 export function toJinjaValue(node: YamlNode | undefined): JinjaValue {
-  if (!node) return noneValue
+  if (!node) return jinjaNoneValue
   return node.kind === 'scalar' ? convertScalar(node) : convertCollection(node)
 }
 
 /** Memoized, so that a collection is converted once however many aliases refer to it. */
 const convertCollection = memoize((node: YamlMapping | YamlSequence): JinjaValue => {
-  if (node.kind === 'sequence') return listValue(node.items.map(toJinjaValue), node.span)
+  if (node.kind === 'sequence') return createJinjaList(node.items.map(toJinjaValue), node.span)
   const entries = new Map<string, JinjaValue>()
   const keys = new Map<string, JinjaValue>()
   for (const { key, value } of node.entries) {
     keys.set(key.text, key.style === 'plain' ? convertScalar(key) : convertString(key))
     entries.set(key.text, toJinjaValue(value))
   }
-  return dictValue(entries, keys, node.span)
+  return createJinjaDict(entries, keys, node.span)
 })
 
 function convertScalar(scalar: YamlScalar): JinjaValue {
   const { style, tag, span } = scalar
-  if (tag === '!vault' || tag === '!vault-encrypted') return { ...unknownValue, span }
-  if (tag === '!unsafe') return stringValue(scalar.text, getContentSpan(scalar))
+  if (tag === '!vault' || tag === '!vault-encrypted') return { ...jinjaUnknownValue, span }
+  if (tag === '!unsafe') return createJinjaString(scalar.text, getContentSpan(scalar))
   return style === 'plain' && tag !== '!!str' ? convertPlainScalar(scalar) : convertString(scalar)
 }
 
@@ -91,18 +91,18 @@ function convertPlainScalar(scalar: YamlScalar): JinjaValue {
     case 'float':
       return { kind: 'fraction', value: Number(text.replaceAll('_', '')), span }
     case 'special':
-      return text === '=' ? convertString(scalar) : { ...unknownValue, span }
+      return text === '=' ? convertString(scalar) : { ...jinjaUnknownValue, span }
     case 'bool':
-      return booleanValue(parseYamlBoolean(text) ?? false, span)
+      return jinjaBooleanValue(parseYamlBoolean(text) ?? false, span)
     case 'null':
-      return { ...noneValue, span }
+      return { ...jinjaNoneValue, span }
     case 'int': {
       const number = parseYamlInteger(text)
-      return number === undefined ? { ...unknownValue, span } : integerValue(number, span)
+      return number === undefined ? { ...jinjaUnknownValue, span } : createJinjaInteger(number, span)
     }
     case 'timestamp':
       // A date renders as it was written, but a time does not.
-      return text.length === 10 ? convertString(scalar) : { ...unknownValue, span }
+      return text.length === 10 ? convertString(scalar) : { ...jinjaUnknownValue, span }
     default:
       return convertString(scalar)
   }
@@ -111,13 +111,13 @@ function convertPlainScalar(scalar: YamlScalar): JinjaValue {
 /**
  * Returns a template if the text contains Jinja syntax, which Ansible renders on access, and a plain string otherwise.
  */
-export function toStringOrTemplate(text: string, span: Span): JinjaValue {
-  if (!/\{[{%#]/.test(text)) return stringValue(text, span)
+export function toJinjaStringOrTemplate(text: string, span: Span): JinjaValue {
+  if (!/\{[{%#]/.test(text)) return createJinjaString(text, span)
   const isExact = span.end - span.start === text.length && span.file.text.startsWith(text, span.start)
   return { kind: 'template', text, span, isExact }
 }
 
-const convertString = (scalar: YamlScalar): JinjaValue => toStringOrTemplate(scalar.text, getContentSpan(scalar))
+const convertString = (scalar: YamlScalar): JinjaValue => toJinjaStringOrTemplate(scalar.text, getContentSpan(scalar))
 
 /** Returns the span of a scalar's content if the content appears verbatim, and of the whole scalar otherwise. */
 function getContentSpan({ text, span, style }: YamlScalar): Span {

@@ -6,9 +6,9 @@ import { createExcerptFactory, type ExcerptFactory, getExcerptSpan } from '../..
 import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlEntry, YamlMapping, YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
-import { integerValue, type JinjaValue } from '../jinja/value.ts'
+import { createJinjaInteger, type JinjaValue } from '../jinja/value.ts'
 import { parseHostRange } from './host-range.ts'
-import type { HostEntry, InventoryEntry } from './inventory-entries.ts'
+import type { InventoryEntry, InventoryHostEntry } from './inventory-entries.ts'
 import { readVariableMapping } from './variables-file.ts'
 
 const groupKeys: ReadonlySet<string> = new Set(['hosts', 'children', 'vars'])
@@ -75,16 +75,21 @@ function readGroupSection(reader: Reader, group: string, { name, body, depth }: 
     }
 }
 
-function expandHosts(text: string): Pick<HostEntry, 'names' | 'variables'> {
+function expandHosts(text: string): Pick<InventoryHostEntry, 'names' | 'variables'> {
   const { names, port } = parseHostRange(text)
   return {
     names,
-    variables: port === undefined ? new Map() : new Map<string, JinjaValue>([['ansible_port', integerValue(port)]]),
+    variables:
+      port === undefined ? new Map() : new Map<string, JinjaValue>([['ansible_port', createJinjaInteger(port)]]),
   }
 }
 
 /** Reads a host entry. The host is cached by its text, and each of its variables by the variable's own text. */
-function readHost(entry: YamlEntry, excerpt: ExcerptFactory, cache: GenerationalCache): Omit<HostEntry, 'group'> {
+function readHost(
+  entry: YamlEntry,
+  excerpt: ExcerptFactory,
+  cache: GenerationalCache,
+): Omit<InventoryHostEntry, 'group'> {
   const { file, start, end } = entry.span
   const isSelfContained = entry.key.span.start === start && !/[*&]\w|<<\s*:/.test(file.text.slice(start, end))
   if (!isSelfContained) return createHostEntry(entry, excerpt)
@@ -99,7 +104,7 @@ function readHost(entry: YamlEntry, excerpt: ExcerptFactory, cache: Generational
   })
 }
 
-function createHostEntry({ key, value }: YamlEntry, excerpt: ExcerptFactory): Omit<HostEntry, 'group'> {
+function createHostEntry({ key, value }: YamlEntry, excerpt: ExcerptFactory): Omit<InventoryHostEntry, 'group'> {
   const { names, variables } = expandHosts(key.text)
   const inlineVariables =
     value?.kind === 'mapping' ? readVariableMapping(value, excerpt) : new Map<string, JinjaValue>()

@@ -1,44 +1,46 @@
 /** Jinja filters for dictionaries, and filters that serialize values as YAML or JSON. */
 
-import { defineFilter, getArgument, type JinjaFilter } from './evaluation-context.ts'
-import { getAttribute } from './member-access.ts'
-import { compareValues } from './operators.ts'
+import { defineJinjaFilter, getJinjaArgument, type JinjaFilter } from './evaluation-context.ts'
+import { evaluateJinjaAttribute } from './member-access.ts'
+import { compareJinjaValues } from './operators.ts'
 import {
-  containsUnknown,
-  type DictValue,
-  dictValue,
-  isIndeterminate,
-  isTruthy,
+  containsUnknownJinjaValue,
+  createJinjaDict,
+  createJinjaList,
+  createJinjaString,
+  isIndeterminateJinjaValue,
+  isJinjaTruthy,
+  type JinjaDictValue,
   type JinjaValue,
-  listValue,
-  stringValue,
-  unknownValue,
+  jinjaUnknownValue,
 } from './value.ts'
-import { dumpYaml } from './yaml-writer.ts'
+import { dumpJinjaValueAsYaml } from './yaml-writer.ts'
 
-const defineDictFilter = (filter: (value: DictValue, args: Parameters<JinjaFilter>[1]) => JinjaValue): JinjaFilter =>
-  defineFilter((value, args) => (value.kind === 'dictionary' ? filter(value, args) : unknownValue))
+const defineDictFilter = (
+  filter: (value: JinjaDictValue, args: Parameters<JinjaFilter>[1]) => JinjaValue,
+): JinjaFilter =>
+  defineJinjaFilter((value, args) => (value.kind === 'dictionary' ? filter(value, args) : jinjaUnknownValue))
 
 const fromPairs = (entries: readonly (readonly [JinjaValue, JinjaValue])[]): JinjaValue => {
   const values = new Map<string, JinjaValue>()
   const keys = new Map<string, JinjaValue>()
   for (const [key, value] of entries) {
-    if (isIndeterminate(key) || (key.kind !== 'text' && key.kind !== 'whole')) return unknownValue
+    if (isIndeterminateJinjaValue(key) || (key.kind !== 'text' && key.kind !== 'whole')) return jinjaUnknownValue
     const name = key.kind === 'text' ? key.text : String(key.value)
     keys.set(name, key)
     values.set(name, value)
   }
-  return dictValue(values, keys)
+  return createJinjaDict(values, keys)
 }
 
-const toPairs = ({ entries, keys }: DictValue): readonly (readonly [JinjaValue, JinjaValue])[] =>
-  [...entries].map(([key, value]) => [keys?.get(key) ?? stringValue(key), value])
+const toPairs = ({ entries, keys }: JinjaDictValue): readonly (readonly [JinjaValue, JinjaValue])[] =>
+  [...entries].map(([key, value]) => [keys?.get(key) ?? createJinjaString(key), value])
 
 /** Merges dictionaries, with later ones taking precedence. The merge is deep with `recursive=true`. */
 function combineDicts(dictionaries: readonly JinjaValue[], isDeep: boolean): JinjaValue {
   const entries = new Map<string, readonly [JinjaValue, JinjaValue]>()
   for (const dict of dictionaries) {
-    if (dict.kind !== 'dictionary') return unknownValue
+    if (dict.kind !== 'dictionary') return jinjaUnknownValue
     for (const [key, value] of toPairs(dict)) {
       const name = key.kind === 'text' ? key.text : String((key as { value?: unknown }).value)
       const previous = entries.get(name)
@@ -49,24 +51,26 @@ function combineDicts(dictionaries: readonly JinjaValue[], isDeep: boolean): Jin
   return fromPairs([...entries.values()])
 }
 
-const sortPairs = (value: DictValue): JinjaValue | undefined => {
+const sortPairs = (value: JinjaDictValue): JinjaValue | undefined => {
   const pairs = toPairs(value)
   if (pairs.some(([key]) => key.kind !== 'text')) return undefined
   const lower = (key: JinjaValue) => (key.kind === 'text' ? { ...key, text: key.text.toLowerCase() } : key)
-  return listValue(pairs.toSorted(([a], [b]) => compareValues(lower(a), lower(b)) ?? 0).map(pair => listValue(pair)))
+  return createJinjaList(
+    pairs.toSorted(([a], [b]) => compareJinjaValues(lower(a), lower(b)) ?? 0).map(pair => createJinjaList(pair)),
+  )
 }
 
 const createYamlFilter =
   (defaultIndent: number): JinjaFilter =>
   (value, { positional, named }) => {
-    if (isIndeterminate(value)) return unknownValue
+    if (isIndeterminateJinjaValue(value)) return jinjaUnknownValue
     const indent = positional[0] ?? named.get('indent')
-    const sortKeys = isTruthy(named.get('sort_keys') ?? { kind: 'truth', value: true })
+    const sortKeys = isJinjaTruthy(named.get('sort_keys') ?? { kind: 'truth', value: true })
     const width = named.get('width')
     const unsupported = [...named.keys()].filter(name => !['indent', 'sort_keys', 'width'].includes(name))
-    if (unsupported.length > 0 || sortKeys === undefined || (width && width.kind !== 'whole')) return unknownValue
-    if (indent && (indent.kind !== 'whole' || indent.value < 2n || indent.value > 9n)) return unknownValue
-    return dumpYaml(value, {
+    if (unsupported.length > 0 || sortKeys === undefined || (width && width.kind !== 'whole')) return jinjaUnknownValue
+    if (indent && (indent.kind !== 'whole' || indent.value < 2n || indent.value > 9n)) return jinjaUnknownValue
+    return dumpJinjaValueAsYaml(value, {
       indent: indent ? Number(indent.value) : defaultIndent,
       width: width ? Number(width.value) : 80,
       sortKeys,
@@ -75,16 +79,16 @@ const createYamlFilter =
 
 const toYamlFilter: JinjaFilter = (value, { positional, named }, context) => {
   const flow = named.get('default_flow_style')
-  if (flow?.kind !== 'truth' || flow.value) return unknownValue
+  if (flow?.kind !== 'truth' || flow.value) return jinjaUnknownValue
   const otherOptions = new Map([...named].filter(([name]) => name !== 'default_flow_style'))
   return createYamlFilter(2)(value, { positional, named: otherOptions }, context)
 }
 
 /** Supports only values that need no special escaping. */
-const toJsonFilter = defineFilter((value, { positional, named }) => {
-  if (named.size > 0 || positional.length > 0 || containsUnknown(value)) return unknownValue
+const toJsonFilter = defineJinjaFilter((value, { positional, named }) => {
+  if (named.size > 0 || positional.length > 0 || containsUnknownJinjaValue(value)) return jinjaUnknownValue
   const json = formatJson(value)
-  return json === undefined ? unknownValue : stringValue(json, value.span)
+  return json === undefined ? jinjaUnknownValue : createJinjaString(json, value.span)
 })
 
 function formatJson(value: JinjaValue): string | undefined {
@@ -119,8 +123,8 @@ function formatJson(value: JinjaValue): string | undefined {
 export const dictFilters: { readonly [name: string]: JinjaFilter } = {
   dict2items: defineDictFilter((value, args) => {
     const getKeyName = (index: number, defaultName: string) =>
-      getArgument(args, index, `${defaultName}_name`) ?? stringValue(defaultName)
-    return listValue(
+      getJinjaArgument(args, index, `${defaultName}_name`) ?? createJinjaString(defaultName)
+    return createJinjaList(
       toPairs(value).map(([key, item]) =>
         fromPairs([
           [getKeyName(0, 'key'), key],
@@ -129,17 +133,19 @@ export const dictFilters: { readonly [name: string]: JinjaFilter } = {
       ),
     )
   }),
-  items: defineDictFilter(value => listValue(toPairs(value).map(pair => listValue(pair)))),
+  items: defineDictFilter(value => createJinjaList(toPairs(value).map(pair => createJinjaList(pair)))),
   dictsort: defineDictFilter((value, { positional, named }) =>
-    positional.length + named.size > 0 ? unknownValue : (sortPairs(value) ?? unknownValue),
+    positional.length + named.size > 0 ? jinjaUnknownValue : (sortPairs(value) ?? jinjaUnknownValue),
   ),
-  items2dict: defineFilter((value, { positional, named }) => {
-    if (value.kind !== 'list' || positional.length + named.size > 0) return unknownValue
-    return fromPairs(value.items.map(item => [getAttribute(item, 'key'), getAttribute(item, 'value')]))
+  items2dict: defineJinjaFilter((value, { positional, named }) => {
+    if (value.kind !== 'list' || positional.length + named.size > 0) return jinjaUnknownValue
+    return fromPairs(
+      value.items.map(item => [evaluateJinjaAttribute(item, 'key'), evaluateJinjaAttribute(item, 'value')]),
+    )
   }),
-  combine: defineFilter((value, { positional, named }) => {
-    const isDeep = isTruthy(named.get('recursive') ?? { kind: 'truth', value: false })
-    if (isDeep === undefined || named.has('list_merge')) return unknownValue
+  combine: defineJinjaFilter((value, { positional, named }) => {
+    const isDeep = isJinjaTruthy(named.get('recursive') ?? { kind: 'truth', value: false })
+    if (isDeep === undefined || named.has('list_merge')) return jinjaUnknownValue
     return combineDicts([value, ...positional.flatMap(arg => (arg.kind === 'list' ? arg.items : [arg]))], isDeep)
   }),
   to_nice_yaml: createYamlFilter(4),

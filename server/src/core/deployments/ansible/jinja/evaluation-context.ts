@@ -1,42 +1,48 @@
 /** The context in which Jinja expressions are evaluated, and the building blocks for filters. */
-import { type CallArguments, isIndeterminate, type JinjaValue, maxStringLength, unknownValue } from './value.ts'
+import {
+  isIndeterminateJinjaValue,
+  type JinjaCallArguments,
+  type JinjaValue,
+  jinjaUnknownValue,
+  maxJinjaStringLength,
+} from './value.ts'
 
 /** The variables and the budget that an expression is evaluated with. */
-export interface EvaluationContext {
-  /** Returns the rendered value of a variable. A variable that is not set is `undefinedValue`. */
+export interface JinjaEvaluationContext {
+  /** Returns the rendered value of a variable. A variable that is not set is `jinjaUndefinedValue`. */
   readonly lookup: (name: string) => JinjaValue
   /** The remaining steps, shared by all templates of one host. */
-  readonly budget: EvaluationBudget
+  readonly budget: JinjaEvaluationBudget
 }
 
-export interface EvaluationBudget {
+export interface JinjaEvaluationBudget {
   steps: number
   /** The current nesting depth of evaluation. */
   depth: number
 }
 
-export type JinjaFilter = (value: JinjaValue, args: CallArguments, context: EvaluationContext) => JinjaValue
+export type JinjaFilter = (value: JinjaValue, args: JinjaCallArguments, context: JinjaEvaluationContext) => JinjaValue
 
 /** Returns an argument by position or by name. */
-export const getArgument = (
-  { positional, named }: CallArguments,
+export const getJinjaArgument = (
+  { positional, named }: JinjaCallArguments,
   index: number,
   name: string,
 ): JinjaValue | undefined => positional[index] ?? named.get(name)
 
 /** Wraps a filter so that it only runs on known values and returns unknown for any other. */
-export const defineFilter =
+export const defineJinjaFilter =
   (filter: JinjaFilter): JinjaFilter =>
   (value, args, context) =>
-    isIndeterminate(value) ? unknownValue : filter(value, args, context)
+    isIndeterminateJinjaValue(value) ? jinjaUnknownValue : filter(value, args, context)
 
 /**
  * Charges the budget in proportion to a value's size, because processing the value takes that long. Returns the value,
  * or unknown for a string that is too long.
  */
-export function chargeForSize(value: JinjaValue, budget: EvaluationBudget): JinjaValue {
+export function chargeForJinjaValueSize(value: JinjaValue, budget: JinjaEvaluationBudget): JinjaValue {
   if (value.kind === 'list' || value.kind === 'dictionary') budget.steps -= value.size >> 6
   if (value.kind !== 'text') return value
   budget.steps -= (value.text.length >> 6) + ((value.parts?.length ?? 0) >> 3)
-  return value.text.length > maxStringLength ? unknownValue : value
+  return value.text.length > maxJinjaStringLength ? jinjaUnknownValue : value
 }

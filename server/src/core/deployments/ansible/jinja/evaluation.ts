@@ -4,75 +4,78 @@
  * throws.
  */
 
-import { chargeForSize, type EvaluationContext } from './evaluation-context.ts'
-import type { ArgumentNode, JinjaExpression } from './expression-ast.ts'
+import { chargeForJinjaValueSize, type JinjaEvaluationContext } from './evaluation-context.ts'
+import type { JinjaArgument, JinjaExpression } from './expression-ast.ts'
 import { jinjaFilters } from './filters.ts'
-import { getAttribute, getItem, toDictKey } from './member-access.ts'
-import { applyArithmetic, applyComparison, containsValue } from './operators.ts'
-import { toStringValue } from './python-format.ts'
+import { evaluateJinjaAttribute, evaluateJinjaSubscript, toJinjaDictKey } from './member-access.ts'
+import { applyJinjaArithmetic, applyJinjaComparison, evaluateJinjaIn } from './operators.ts'
+import { toJinjaString } from './python-format.ts'
 import { jinjaTests } from './tests.ts'
 import {
-  booleanValue,
-  type CallArguments,
-  concatStrings,
-  dictValue,
-  isTruthy,
+  concatJinjaStrings,
+  createJinjaDict,
+  createJinjaList,
+  createJinjaString,
+  isJinjaTruthy,
+  type JinjaCallArguments,
+  type JinjaStringValue,
   type JinjaValue,
-  listValue,
-  noneValue,
-  type StringValue,
-  stringValue,
-  undefinedValue,
-  unknownValue,
+  jinjaBooleanValue,
+  jinjaNoneValue,
+  jinjaUndefinedValue,
+  jinjaUnknownValue,
 } from './value.ts'
 
 /** Expressions that are nested more deeply evaluate to unknown. */
 const maxDepth = 400
 
-export function evaluateExpression(expression: JinjaExpression, context: EvaluationContext): JinjaValue {
-  return chargeForSize(evaluateStep(expression, context), context.budget)
+export function evaluateJinjaExpression(expression: JinjaExpression, context: JinjaEvaluationContext): JinjaValue {
+  return chargeForJinjaValueSize(evaluateStep(expression, context), context.budget)
 }
 
 /**
  * Evaluates the target of a member access. Reading a member of a list or dictionary costs the same regardless of its
  * size.
  */
-function evaluateTarget(expression: JinjaExpression, context: EvaluationContext): JinjaValue {
+function evaluateTarget(expression: JinjaExpression, context: JinjaEvaluationContext): JinjaValue {
   const value = evaluateStep(expression, context)
   const isReference = value.kind !== 'text' && ['name', 'attribute', 'item'].includes(expression.kind)
-  return isReference ? value : chargeForSize(value, context.budget)
+  return isReference ? value : chargeForJinjaValueSize(value, context.budget)
 }
 
-function evaluateStep(expression: JinjaExpression, context: EvaluationContext): JinjaValue {
+function evaluateStep(expression: JinjaExpression, context: JinjaEvaluationContext): JinjaValue {
   const { budget } = context
-  if (--budget.steps < 0 || budget.depth > maxDepth) return unknownValue
+  if (--budget.steps < 0 || budget.depth > maxDepth) return jinjaUnknownValue
   budget.depth++
   const value = computeValue(expression, context)
   budget.depth--
   return value
 }
 
-function computeValue(expression: JinjaExpression, context: EvaluationContext): JinjaValue {
+function computeValue(expression: JinjaExpression, context: JinjaEvaluationContext): JinjaValue {
   switch (expression.kind) {
     case 'constant':
       return expression.value
     case 'name':
       return context.lookup(expression.name)
     case 'list':
-      return listValue(expression.items.map(item => evaluateExpression(item, context)))
+      return createJinjaList(expression.items.map(item => evaluateJinjaExpression(item, context)))
     case 'dictionary':
       return evaluateDict(expression.entries, context)
     case 'attribute':
-      return getAttribute(evaluateTarget(expression.target, context), expression.name)
+      return evaluateJinjaAttribute(evaluateTarget(expression.target, context), expression.name)
     case 'item':
-      return getItem(evaluateTarget(expression.target, context), evaluateExpression(expression.key, context))
+      return evaluateJinjaSubscript(
+        evaluateTarget(expression.target, context),
+        evaluateJinjaExpression(expression.key, context),
+      )
     case 'slice':
       return applySlice(
-        evaluateExpression(expression.target, context),
-        expression.bounds.map(bound => bound && evaluateExpression(bound, context)),
+        evaluateJinjaExpression(expression.target, context),
+        expression.bounds.map(bound => bound && evaluateJinjaExpression(bound, context)),
       )
     case 'call':
-      return evaluateCall(expression.target, evaluateArguments(expression.arguments, context), context)
+      return evaluateCall(expression.target, evaluateJinjaArguments(expression.arguments, context), context)
     case 'filter':
       return applyFilter(expression, context)
     case 'binary':
@@ -80,12 +83,15 @@ function computeValue(expression: JinjaExpression, context: EvaluationContext): 
     case 'condition':
       return evaluateConditional(expression, context)
     default:
-      return toBooleanOrUnknown(evaluateCondition(expression, context))
+      return toBooleanOrUnknown(evaluateJinjaCondition(expression, context))
   }
 }
 
 /** Evaluates an expression as a condition. Returns undefined if the files do not determine the result. */
-export function evaluateCondition(expression: JinjaExpression, context: EvaluationContext): boolean | undefined {
+export function evaluateJinjaCondition(
+  expression: JinjaExpression,
+  context: JinjaEvaluationContext,
+): boolean | undefined {
   const { budget } = context
   if (--budget.steps < 0 || budget.depth > maxDepth) return undefined
   budget.depth++
@@ -94,20 +100,20 @@ export function evaluateCondition(expression: JinjaExpression, context: Evaluati
   return result
 }
 
-function computeTruth(expression: JinjaExpression, context: EvaluationContext): boolean | undefined {
+function computeTruth(expression: JinjaExpression, context: JinjaEvaluationContext): boolean | undefined {
   switch (expression.kind) {
     case 'unary': {
       if (expression.operator !== 'not') break
-      const inner = evaluateCondition(expression.target, context)
+      const inner = evaluateJinjaCondition(expression.target, context)
       return inner === undefined ? undefined : !inner
     }
     case 'binary': {
       const { operator } = expression
       if (operator !== 'and' && operator !== 'or') break
-      const left = evaluateCondition(expression.left, context)
+      const left = evaluateJinjaCondition(expression.left, context)
       // Short-circuit, so that `x is defined and x.y` does not evaluate `x.y` when `x` is undefined.
       if (left === (operator === 'or')) return left
-      const right = evaluateCondition(expression.right, context)
+      const right = evaluateJinjaCondition(expression.right, context)
       if (left !== undefined) return right
       return right === (operator === 'or') && !isUndefined(expression.left, context) ? right : undefined
     }
@@ -116,48 +122,52 @@ function computeTruth(expression: JinjaExpression, context: EvaluationContext): 
     case 'comparison':
       return evaluateComparison(expression, context)
   }
-  if (expression.kind === 'unary') return isTruthy(evaluateSign(expression, context))
-  return isTruthy(evaluateExpression(expression, context))
+  if (expression.kind === 'unary') return isJinjaTruthy(evaluateSign(expression, context))
+  return isJinjaTruthy(evaluateJinjaExpression(expression, context))
 }
 
 /** An undefined variable aborts the whole template, whatever the right operand is. */
-const isUndefined = (expression: JinjaExpression, context: EvaluationContext): boolean =>
+const isUndefined = (expression: JinjaExpression, context: JinjaEvaluationContext): boolean =>
   ['name', 'attribute', 'item'].includes(expression.kind) &&
-  evaluateExpression(expression, context).kind === 'undefined'
+  evaluateJinjaExpression(expression, context).kind === 'undefined'
 
 const toBooleanOrUnknown = (value: boolean | undefined): JinjaValue =>
-  value === undefined ? unknownValue : booleanValue(value)
+  value === undefined ? jinjaUnknownValue : jinjaBooleanValue(value)
 
 function evaluateSign(
   expression: JinjaExpression & { readonly kind: 'unary' },
-  context: EvaluationContext,
+  context: JinjaEvaluationContext,
 ): JinjaValue {
   const zero: JinjaValue = { kind: 'whole', value: 0n }
-  return applyArithmetic(expression.operator === '-' ? '-' : '+', zero, evaluateExpression(expression.target, context))
+  return applyJinjaArithmetic(
+    expression.operator === '-' ? '-' : '+',
+    zero,
+    evaluateJinjaExpression(expression.target, context),
+  )
 }
 
 function evaluateDict(
   entries: readonly (readonly [JinjaExpression, JinjaExpression])[],
-  context: EvaluationContext,
+  context: JinjaEvaluationContext,
 ): JinjaValue {
   const values = new Map<string, JinjaValue>()
   const keys = new Map<string, JinjaValue>()
   for (const [key, value] of entries) {
-    const name = evaluateExpression(key, context)
-    const keyText = toDictKey(name)
-    if (keyText === undefined) return unknownValue
+    const name = evaluateJinjaExpression(key, context)
+    const keyText = toJinjaDictKey(name)
+    if (keyText === undefined) return jinjaUnknownValue
     keys.set(keyText, name)
-    values.set(keyText, evaluateExpression(value, context))
+    values.set(keyText, evaluateJinjaExpression(value, context))
   }
-  return dictValue(values, keys)
+  return createJinjaDict(values, keys)
 }
 
 function applySlice(value: JinjaValue, bounds: readonly (JinjaValue | undefined)[]): JinjaValue {
-  if (value.kind !== 'list' && value.kind !== 'text') return unknownValue
+  if (value.kind !== 'list' && value.kind !== 'text') return jinjaUnknownValue
   const numbers = bounds.map(bound => (bound?.kind === 'whole' ? Number(bound.value) : undefined))
-  if (bounds.some((bound, i) => bound && bound.kind !== 'nothing' && numbers[i] === undefined)) return unknownValue
+  if (bounds.some((bound, i) => bound && bound.kind !== 'nothing' && numbers[i] === undefined)) return jinjaUnknownValue
   const [from, to, step = 1] = numbers
-  if (step === 0) return undefinedValue
+  if (step === 0) return jinjaUndefinedValue
   const pick = <T>(items: readonly T[]): readonly T[] => {
     if (step === 1) return items.slice(from, to)
     if (step > 0) return items.slice(from, to).filter((_, i) => i % step === 0)
@@ -169,23 +179,28 @@ function applySlice(value: JinjaValue, bounds: readonly (JinjaValue | undefined)
     for (let i = clamp(from, items.length - 1); i > clamp(to, -1); i += step) picked.push(items[i]!)
     return picked
   }
-  return value.kind === 'list' ? listValue(pick(value.items)) : stringValue(pick([...value.text]).join(''), value.span)
+  return value.kind === 'list'
+    ? createJinjaList(pick(value.items))
+    : createJinjaString(pick([...value.text]).join(''), value.span)
 }
 
-export function evaluateArguments(args: readonly ArgumentNode[], context: EvaluationContext): CallArguments {
+export function evaluateJinjaArguments(
+  args: readonly JinjaArgument[],
+  context: JinjaEvaluationContext,
+): JinjaCallArguments {
   const named = new Map<string, JinjaValue>()
   const positional: JinjaValue[] = []
   for (const { name, value } of args) {
-    const evaluated = evaluateExpression(value, context)
+    const evaluated = evaluateJinjaExpression(value, context)
     if (name === undefined) positional.push(evaluated)
     else named.set(name, evaluated)
   }
   return { positional, named }
 }
 
-function evaluateCall(callee: JinjaExpression, args: CallArguments, context: EvaluationContext): JinjaValue {
-  const fn = evaluateExpression(callee, context)
-  return fn.kind === 'routine' ? fn.call(args) : unknownValue
+function evaluateCall(callee: JinjaExpression, args: JinjaCallArguments, context: JinjaEvaluationContext): JinjaValue {
+  const fn = evaluateJinjaExpression(callee, context)
+  return fn.kind === 'routine' ? fn.call(args) : jinjaUnknownValue
 }
 
 /** Strips the prefix of a fully qualified name, which Ansible's built-in filters and tests may be called by. */
@@ -193,34 +208,39 @@ const stripBuiltinPrefix = (name: string): string => name.replace(/^ansible\.bui
 
 function applyFilter(
   expression: JinjaExpression & { readonly kind: 'filter' },
-  context: EvaluationContext,
+  context: JinjaEvaluationContext,
 ): JinjaValue {
   const name = stripBuiltinPrefix(expression.name)
   const filter = Object.hasOwn(jinjaFilters, name) ? jinjaFilters[name] : undefined
-  const value = evaluateExpression(expression.target, context)
-  if (!filter) return unknownValue
-  return filter(value, evaluateArguments(expression.arguments, context), context)
+  const value = evaluateJinjaExpression(expression.target, context)
+  if (!filter) return jinjaUnknownValue
+  return filter(value, evaluateJinjaArguments(expression.arguments, context), context)
 }
 
 function applyTest(
   expression: JinjaExpression & { readonly kind: 'test' },
-  context: EvaluationContext,
+  context: JinjaEvaluationContext,
 ): boolean | undefined {
   const name = stripBuiltinPrefix(expression.name)
   const test = Object.hasOwn(jinjaTests, name) ? jinjaTests[name] : undefined
-  return test?.(evaluateExpression(expression.target, context), evaluateArguments(expression.arguments, context))
+  return test?.(
+    evaluateJinjaExpression(expression.target, context),
+    evaluateJinjaArguments(expression.arguments, context),
+  )
 }
 
 function evaluateComparison(
   { first, rest }: JinjaExpression & { readonly kind: 'comparison' },
-  context: EvaluationContext,
+  context: JinjaEvaluationContext,
 ): boolean | undefined {
-  let left = evaluateExpression(first, context)
+  let left = evaluateJinjaExpression(first, context)
   let chainResult: boolean | undefined = true
   for (const [operator, expression] of rest) {
-    const right = evaluateExpression(expression, context)
+    const right = evaluateJinjaExpression(expression, context)
     const matches =
-      operator === 'in' || operator === 'not in' ? containsValue(right, left) : applyComparison(operator, left, right)
+      operator === 'in' || operator === 'not in'
+        ? evaluateJinjaIn(right, left)
+        : applyJinjaComparison(operator, left, right)
     const result = operator === 'not in' && matches !== undefined ? !matches : matches
     if (result === false) return false
     if (result === undefined) chainResult = undefined
@@ -231,32 +251,32 @@ function evaluateComparison(
 
 function evaluateBinary(
   expression: JinjaExpression & { readonly kind: 'binary' },
-  context: EvaluationContext,
+  context: JinjaEvaluationContext,
 ): JinjaValue {
   const { operator } = expression
-  const left = evaluateExpression(expression.left, context)
+  const left = evaluateJinjaExpression(expression.left, context)
   if (operator === 'and' || operator === 'or') {
-    const isLeftTruthy = isTruthy(left)
-    if (isLeftTruthy === undefined) return unknownValue
-    return isLeftTruthy === (operator === 'or') ? left : evaluateExpression(expression.right, context)
+    const isLeftTruthy = isJinjaTruthy(left)
+    if (isLeftTruthy === undefined) return jinjaUnknownValue
+    return isLeftTruthy === (operator === 'or') ? left : evaluateJinjaExpression(expression.right, context)
   }
-  const right = evaluateExpression(expression.right, context)
-  if (operator !== '~') return applyArithmetic(operator, left, right)
-  const parts = [toStringValue(left), toStringValue(right)]
-  return parts.every(part => part !== undefined) ? concatStrings(parts) : unknownValue
+  const right = evaluateJinjaExpression(expression.right, context)
+  if (operator !== '~') return applyJinjaArithmetic(operator, left, right)
+  const parts = [toJinjaString(left), toJinjaString(right)]
+  return parts.every(part => part !== undefined) ? concatJinjaStrings(parts) : jinjaUnknownValue
 }
 
 function evaluateConditional(
   expression: JinjaExpression & { readonly kind: 'condition' },
-  context: EvaluationContext,
+  context: JinjaEvaluationContext,
 ): JinjaValue {
-  const result = evaluateCondition(expression.test, context)
-  if (result === undefined) return unknownValue
-  if (result) return evaluateExpression(expression.then, context)
-  return expression.otherwise ? evaluateExpression(expression.otherwise, context) : noneValue
+  const result = evaluateJinjaCondition(expression.test, context)
+  if (result === undefined) return jinjaUnknownValue
+  if (result) return evaluateJinjaExpression(expression.then, context)
+  return expression.otherwise ? evaluateJinjaExpression(expression.otherwise, context) : jinjaNoneValue
 }
 
 /** Converts a value to the text that a template outputs: Python's `str()`, except that None is empty. */
-export function toOutputString(value: JinjaValue): StringValue | undefined {
-  return value.kind === 'nothing' ? stringValue('', value.span) : toStringValue(value)
+export function toJinjaOutputString(value: JinjaValue): JinjaStringValue | undefined {
+  return value.kind === 'nothing' ? createJinjaString('', value.span) : toJinjaString(value)
 }

@@ -2,15 +2,15 @@
 import type { Span } from '../../../source/span.ts'
 import type { JinjaValue } from './value.ts'
 
-export interface ArgumentNode {
+export interface JinjaArgument {
   /** Undefined for a positional argument. */
   readonly name?: string
   readonly value: JinjaExpression
 }
 
-export type UnaryOperator = 'not' | '-' | '+'
-export type BinaryOperator = 'and' | 'or' | '+' | '-' | '*' | '/' | '//' | '%' | '**' | '~'
-export type ComparisonOperator = '==' | '!=' | '<' | '<=' | '>' | '>=' | 'in' | 'not in'
+export type JinjaUnaryOperator = 'not' | '-' | '+'
+export type JinjaBinaryOperator = 'and' | 'or' | '+' | '-' | '*' | '/' | '//' | '%' | '**' | '~'
+export type JinjaComparisonOperator = '==' | '!=' | '<' | '<=' | '>' | '>=' | 'in' | 'not in'
 
 export type JinjaExpression = (
   | { readonly kind: 'constant'; readonly value: JinjaValue }
@@ -25,30 +25,30 @@ export type JinjaExpression = (
       /** Start, stop and step. */
       readonly bounds: readonly (JinjaExpression | undefined)[]
     }
-  | { readonly kind: 'call'; readonly target: JinjaExpression; readonly arguments: readonly ArgumentNode[] }
+  | { readonly kind: 'call'; readonly target: JinjaExpression; readonly arguments: readonly JinjaArgument[] }
   | {
       readonly kind: 'filter'
       readonly target: JinjaExpression
       readonly name: string
-      readonly arguments: readonly ArgumentNode[]
+      readonly arguments: readonly JinjaArgument[]
     }
   | {
       readonly kind: 'test'
       readonly target: JinjaExpression
       readonly name: string
-      readonly arguments: readonly ArgumentNode[]
+      readonly arguments: readonly JinjaArgument[]
     }
-  | { readonly kind: 'unary'; readonly operator: UnaryOperator; readonly target: JinjaExpression }
+  | { readonly kind: 'unary'; readonly operator: JinjaUnaryOperator; readonly target: JinjaExpression }
   | {
       readonly kind: 'binary'
-      readonly operator: BinaryOperator
+      readonly operator: JinjaBinaryOperator
       readonly left: JinjaExpression
       readonly right: JinjaExpression
     }
   | {
       readonly kind: 'comparison'
       readonly first: JinjaExpression
-      readonly rest: readonly (readonly [ComparisonOperator, JinjaExpression])[]
+      readonly rest: readonly (readonly [JinjaComparisonOperator, JinjaExpression])[]
     }
   | {
       readonly kind: 'condition'

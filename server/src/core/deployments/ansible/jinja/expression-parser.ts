@@ -3,9 +3,9 @@
  * reject, or that is nested too deeply, produces no tree.
  */
 import { createSpan, type Span } from '../../../source/span.ts'
-import type { ArgumentNode, BinaryOperator, ComparisonOperator, JinjaExpression } from './expression-ast.ts'
+import type { JinjaArgument, JinjaBinaryOperator, JinjaComparisonOperator, JinjaExpression } from './expression-ast.ts'
 import { type JinjaSource, type JinjaToken, tokenizeJinjaExpression } from './expression-lexer.ts'
-import { booleanValue, integerValue, type JinjaValue, noneValue, stringValue } from './value.ts'
+import { createJinjaInteger, createJinjaString, type JinjaValue, jinjaBooleanValue, jinjaNoneValue } from './value.ts'
 
 /** An expression node without its span. */
 type NodeWithoutSpan = JinjaExpression extends infer Variant
@@ -14,7 +14,7 @@ type NodeWithoutSpan = JinjaExpression extends infer Variant
     : never
   : never
 
-export interface TokenStream {
+export interface JinjaTokenStream {
   readonly source: JinjaSource
   readonly tokens: readonly JinjaToken[]
   index: number
@@ -26,19 +26,19 @@ export class JinjaSyntaxError extends Error {}
 
 const maxDepth = 60
 
-export function createTokenStream(source: JinjaSource, from: number, to: number): TokenStream | undefined {
+export function createJinjaTokenStream(source: JinjaSource, from: number, to: number): JinjaTokenStream | undefined {
   const tokens = tokenizeJinjaExpression(source.text, from, to)
   return tokens && { source, tokens, index: 0, depth: 0 }
 }
 
 /** Parses a range of the source as an expression. Returns undefined if the range is not a valid expression. */
 export function parseJinjaExpression(source: JinjaSource, from: number, to: number): JinjaExpression | undefined {
-  const stream = createTokenStream(source, from, to)
-  return stream && tryParse(() => expectEnd(stream, parseTuple(stream)))
+  const stream = createJinjaTokenStream(source, from, to)
+  return stream && tryParseJinja(() => expectJinjaEnd(stream, parseJinjaTuple(stream)))
 }
 
 /** Runs a parse function and returns its result, or undefined on a syntax error. */
-export function tryParse<T>(parse: () => T): T | undefined {
+export function tryParseJinja<T>(parse: () => T): T | undefined {
   try {
     return parse()
   } catch (error) {
@@ -47,62 +47,62 @@ export function tryParse<T>(parse: () => T): T | undefined {
   }
 }
 
-export function expectEnd<T>(stream: TokenStream, value: T): T {
-  if (peekToken(stream).kind !== 'end') throw new JinjaSyntaxError()
+export function expectJinjaEnd<T>(stream: JinjaTokenStream, value: T): T {
+  if (peekJinjaToken(stream).kind !== 'end') throw new JinjaSyntaxError()
   return value
 }
 
-export const peekToken = (stream: TokenStream, ahead = 0): JinjaToken =>
+export const peekJinjaToken = (stream: JinjaTokenStream, ahead = 0): JinjaToken =>
   stream.tokens[stream.index + ahead] ?? stream.tokens.at(-1)!
 
-export function takeToken(stream: TokenStream): JinjaToken {
-  const token = peekToken(stream)
+export function takeJinjaToken(stream: JinjaTokenStream): JinjaToken {
+  const token = peekJinjaToken(stream)
   if (token.kind === 'end') throw new JinjaSyntaxError()
   stream.index++
   return token
 }
 
 /** Checks whether the next token is one of the given operators or keywords. */
-export function isNextToken(stream: TokenStream, ...texts: readonly string[]): boolean {
-  const { kind, text } = peekToken(stream)
+export function isNextJinjaToken(stream: JinjaTokenStream, ...texts: readonly string[]): boolean {
+  const { kind, text } = peekJinjaToken(stream)
   return (kind === 'operator' || kind === 'name') && texts.includes(text)
 }
 
-export function acceptToken(stream: TokenStream, text: string): boolean {
-  if (!isNextToken(stream, text)) return false
+export function acceptJinjaToken(stream: JinjaTokenStream, text: string): boolean {
+  if (!isNextJinjaToken(stream, text)) return false
   stream.index++
   return true
 }
 
-export function expectToken(stream: TokenStream, text: string): void {
-  if (!acceptToken(stream, text)) throw new JinjaSyntaxError()
+export function expectJinjaToken(stream: JinjaTokenStream, text: string): void {
+  if (!acceptJinjaToken(stream, text)) throw new JinjaSyntaxError()
 }
 
-function finishNode(stream: TokenStream, start: number, node: NodeWithoutSpan): JinjaExpression {
+function finishNode(stream: JinjaTokenStream, start: number, node: NodeWithoutSpan): JinjaExpression {
   const end = stream.tokens[Math.max(0, stream.index - 1)]!.end
   return { ...node, span: stream.source.getSpan(start, Math.max(start, end)) } as JinjaExpression
 }
 
 /** Parses one expression, or several comma-separated expressions as a list. */
-export function parseTuple(stream: TokenStream, isEnd: () => boolean = () => false): JinjaExpression {
-  const { start } = peekToken(stream)
-  const first = parseConditional(stream)
-  if (!isNextToken(stream, ',')) return first
+export function parseJinjaTuple(stream: JinjaTokenStream, isEnd: () => boolean = () => false): JinjaExpression {
+  const { start } = peekJinjaToken(stream)
+  const first = parseJinjaConditional(stream)
+  if (!isNextJinjaToken(stream, ',')) return first
   const items = [first]
-  while (acceptToken(stream, ',')) {
-    if (peekToken(stream).kind === 'end' || isNextToken(stream, ')') || isEnd()) break
-    items.push(parseConditional(stream))
+  while (acceptJinjaToken(stream, ',')) {
+    if (peekJinjaToken(stream).kind === 'end' || isNextJinjaToken(stream, ')') || isEnd()) break
+    items.push(parseJinjaConditional(stream))
   }
   return finishNode(stream, start, { kind: 'list', items })
 }
 
-export function parseConditional(stream: TokenStream): JinjaExpression {
+export function parseJinjaConditional(stream: JinjaTokenStream): JinjaExpression {
   if (++stream.depth > maxDepth) throw new JinjaSyntaxError()
-  const { start } = peekToken(stream)
+  const { start } = peekJinjaToken(stream)
   let then = parseOr(stream)
-  while (acceptToken(stream, 'if')) {
+  while (acceptJinjaToken(stream, 'if')) {
     const test = parseOr(stream)
-    const otherwise = acceptToken(stream, 'else') ? parseConditional(stream) : undefined
+    const otherwise = acceptJinjaToken(stream, 'else') ? parseJinjaConditional(stream) : undefined
     then = finishNode(stream, start, { kind: 'condition', test, then, otherwise })
   }
   stream.depth--
@@ -121,23 +121,23 @@ const parseProduct = createBinaryParser(['*', '/', '//', '%'], stream => parsePo
 const parsePower = createBinaryParser(['**'], stream => parseUnary(stream, true))
 
 function createBinaryParser(
-  operators: readonly BinaryOperator[],
-  parseOperand: (stream: TokenStream) => JinjaExpression,
+  operators: readonly JinjaBinaryOperator[],
+  parseOperand: (stream: JinjaTokenStream) => JinjaExpression,
 ) {
-  return (stream: TokenStream): JinjaExpression => {
-    const { start } = peekToken(stream)
+  return (stream: JinjaTokenStream): JinjaExpression => {
+    const { start } = peekJinjaToken(stream)
     let left = parseOperand(stream)
-    while (isNextToken(stream, ...operators)) {
-      const operator = takeToken(stream).text as BinaryOperator
+    while (isNextJinjaToken(stream, ...operators)) {
+      const operator = takeJinjaToken(stream).text as JinjaBinaryOperator
       left = finishNode(stream, start, { kind: 'binary', operator, left, right: parseOperand(stream) })
     }
     return left
   }
 }
 
-function parseNot(stream: TokenStream): JinjaExpression {
-  const { start } = peekToken(stream)
-  if (!acceptToken(stream, 'not')) return parseComparison(stream)
+function parseNot(stream: JinjaTokenStream): JinjaExpression {
+  const { start } = peekJinjaToken(stream)
+  if (!acceptJinjaToken(stream, 'not')) return parseComparison(stream)
   if (++stream.depth > maxDepth) throw new JinjaSyntaxError()
   const target = parseNot(stream)
   stream.depth--
@@ -146,15 +146,15 @@ function parseNot(stream: TokenStream): JinjaExpression {
 
 const comparisonOperators: readonly string[] = ['==', '!=', '<', '<=', '>', '>=', 'in']
 
-function parseComparison(stream: TokenStream): JinjaExpression {
-  const { start } = peekToken(stream)
+function parseComparison(stream: JinjaTokenStream): JinjaExpression {
+  const { start } = peekJinjaToken(stream)
   const first = parseSum(stream)
-  const rest: [ComparisonOperator, JinjaExpression][] = []
+  const rest: [JinjaComparisonOperator, JinjaExpression][] = []
   for (;;) {
-    if (isNextToken(stream, ...comparisonOperators)) {
-      const operator = takeToken(stream).text as ComparisonOperator
+    if (isNextJinjaToken(stream, ...comparisonOperators)) {
+      const operator = takeJinjaToken(stream).text as JinjaComparisonOperator
       rest.push([operator, parseSum(stream)])
-    } else if (isNextToken(stream, 'not') && peekToken(stream, 1).text === 'in') {
+    } else if (isNextJinjaToken(stream, 'not') && peekJinjaToken(stream, 1).text === 'in') {
       stream.index += 2
       rest.push(['not in', parseSum(stream)])
     } else break
@@ -162,30 +162,30 @@ function parseComparison(stream: TokenStream): JinjaExpression {
   return rest.length === 0 ? first : finishNode(stream, start, { kind: 'comparison', first, rest })
 }
 
-function parseUnary(stream: TokenStream, allowsFilters: boolean): JinjaExpression {
+function parseUnary(stream: JinjaTokenStream, allowsFilters: boolean): JinjaExpression {
   if (++stream.depth > maxDepth) throw new JinjaSyntaxError()
-  const { start } = peekToken(stream)
-  const isSigned = isNextToken(stream, '-', '+')
-  const operator = isSigned && (takeToken(stream).text as '-' | '+')
+  const { start } = peekJinjaToken(stream)
+  const isSigned = isNextJinjaToken(stream, '-', '+')
+  const operator = isSigned && (takeJinjaToken(stream).text as '-' | '+')
   const operand = operator
     ? finishNode(stream, start, { kind: 'unary', operator, target: parseUnary(stream, false) })
     : parsePrimary(stream)
   const expression = parsePostfix(stream, operand, start)
   stream.depth--
-  return allowsFilters ? parseFilters(stream, expression, start) : expression
+  return allowsFilters ? parseJinjaFilters(stream, expression, start) : expression
 }
 
 const constants: { readonly [name: string]: (span: Span) => JinjaValue } = {
-  true: span => booleanValue(true, span),
-  True: span => booleanValue(true, span),
-  false: span => booleanValue(false, span),
-  False: span => booleanValue(false, span),
-  none: () => noneValue,
-  None: () => noneValue,
+  true: span => jinjaBooleanValue(true, span),
+  True: span => jinjaBooleanValue(true, span),
+  false: span => jinjaBooleanValue(false, span),
+  False: span => jinjaBooleanValue(false, span),
+  none: () => jinjaNoneValue,
+  None: () => jinjaNoneValue,
 }
 
-function parsePrimary(stream: TokenStream): JinjaExpression {
-  const token = takeToken(stream)
+function parsePrimary(stream: JinjaTokenStream): JinjaExpression {
+  const token = takeJinjaToken(stream)
   const { start, end } = token
   const span = stream.source.getSpan(start, end)
   const constant = (value: JinjaValue) => finishNode(stream, start, { kind: 'constant', value })
@@ -199,37 +199,37 @@ function parsePrimary(stream: TokenStream): JinjaExpression {
     case 'text':
       return constant(parseString(stream, token))
     case 'whole':
-      return constant(integerValue(BigInt(token.text.replaceAll('_', '').toLowerCase()), span))
+      return constant(createJinjaInteger(BigInt(token.text.replaceAll('_', '').toLowerCase()), span))
     case 'fraction':
       return constant({ kind: 'fraction', value: Number(token.text.replaceAll('_', '')), span })
   }
   if (token.text === '(') {
-    if (acceptToken(stream, ')')) return finishNode(stream, start, { kind: 'list', items: [] })
-    const inner = parseTuple(stream)
-    expectToken(stream, ')')
+    if (acceptJinjaToken(stream, ')')) return finishNode(stream, start, { kind: 'list', items: [] })
+    const inner = parseJinjaTuple(stream)
+    expectJinjaToken(stream, ')')
     return inner
   }
   if (token.text === '[')
-    return finishNode(stream, start, { kind: 'list', items: parseItems(stream, ']', parseConditional) })
+    return finishNode(stream, start, { kind: 'list', items: parseItems(stream, ']', parseJinjaConditional) })
   if (token.text !== '{') throw new JinjaSyntaxError()
   const entries = parseItems(stream, '}', stream => {
-    const key = parseConditional(stream)
-    expectToken(stream, ':')
-    return [key, parseConditional(stream)] as const
+    const key = parseJinjaConditional(stream)
+    expectJinjaToken(stream, ':')
+    return [key, parseJinjaConditional(stream)] as const
   })
   return finishNode(stream, start, { kind: 'dictionary', entries })
 }
 
 /** Parses a string literal. Adjacent literals are concatenated. */
-function parseString(stream: TokenStream, first: JinjaToken): JinjaValue {
+function parseString(stream: JinjaTokenStream, first: JinjaToken): JinjaValue {
   const parts = [first]
-  while (peekToken(stream).kind === 'text') parts.push(takeToken(stream))
+  while (peekJinjaToken(stream).kind === 'text') parts.push(takeJinjaToken(stream))
   const last = parts.at(-1)!
   const span =
     parts.length === 1
       ? stream.source.getSpan(first.start + 1, first.end - 1)
       : stream.source.getSpan(first.start, last.end)
-  return stringValue(parts.map(part => unescapeString(part.text.slice(1, -1))).join(''), span)
+  return createJinjaString(parts.map(part => unescapeString(part.text.slice(1, -1))).join(''), span)
 }
 
 const escapes: { readonly [letter: string]: string } = {
@@ -252,46 +252,49 @@ function unescapeString(text: string): string {
   })
 }
 
-function parseItems<T>(stream: TokenStream, close: string, parse: (stream: TokenStream) => T): readonly T[] {
+function parseItems<T>(stream: JinjaTokenStream, close: string, parse: (stream: JinjaTokenStream) => T): readonly T[] {
   const items: T[] = []
-  while (!acceptToken(stream, close)) {
-    if (items.length > 0) expectToken(stream, ',')
-    if (acceptToken(stream, close)) break
+  while (!acceptJinjaToken(stream, close)) {
+    if (items.length > 0) expectJinjaToken(stream, ',')
+    if (acceptJinjaToken(stream, close)) break
     items.push(parse(stream))
   }
   return items
 }
 
 /** Parses `.name`, `[key]` and `(…)` after an expression. */
-function parsePostfix(stream: TokenStream, first: JinjaExpression, start: number): JinjaExpression {
+function parsePostfix(stream: JinjaTokenStream, first: JinjaExpression, start: number): JinjaExpression {
   let target = first
   for (;;) {
-    if (acceptToken(stream, '.')) {
-      const token = takeToken(stream)
+    if (acceptJinjaToken(stream, '.')) {
+      const token = takeJinjaToken(stream)
       if (token.kind === 'name') target = finishNode(stream, start, { kind: 'attribute', target, name: token.text })
       else if (token.kind === 'whole') {
         const span = stream.source.getSpan(token.start, token.end)
-        const key = finishNode(stream, token.start, { kind: 'constant', value: integerValue(BigInt(token.text), span) })
+        const key = finishNode(stream, token.start, {
+          kind: 'constant',
+          value: createJinjaInteger(BigInt(token.text), span),
+        })
         target = finishNode(stream, start, { kind: 'item', target, key })
       } else throw new JinjaSyntaxError()
-    } else if (acceptToken(stream, '[')) target = parseSubscript(stream, target, start)
-    else if (acceptToken(stream, '('))
+    } else if (acceptJinjaToken(stream, '[')) target = parseSubscript(stream, target, start)
+    else if (acceptJinjaToken(stream, '('))
       target = finishNode(stream, start, { kind: 'call', target, arguments: parseItems(stream, ')', parseArgument) })
     else return target
   }
 }
 
-function parseSubscript(stream: TokenStream, target: JinjaExpression, start: number): JinjaExpression {
+function parseSubscript(stream: JinjaTokenStream, target: JinjaExpression, start: number): JinjaExpression {
   const bounds: (JinjaExpression | undefined)[] = []
   let colons = 0
   let bound: JinjaExpression | undefined
-  while (!acceptToken(stream, ']')) {
-    if (acceptToken(stream, ':')) {
+  while (!acceptJinjaToken(stream, ']')) {
+    if (acceptJinjaToken(stream, ':')) {
       colons++
       bounds.push(bound)
       bound = undefined
     } else if (bound) throw new JinjaSyntaxError()
-    else bound = parseConditional(stream)
+    else bound = parseJinjaConditional(stream)
   }
   if (colons === 0) {
     if (!bound) throw new JinjaSyntaxError()
@@ -300,58 +303,58 @@ function parseSubscript(stream: TokenStream, target: JinjaExpression, start: num
   return finishNode(stream, start, { kind: 'slice', target, bounds: [...bounds, bound] })
 }
 
-function parseArgument(stream: TokenStream): ArgumentNode {
+function parseArgument(stream: JinjaTokenStream): JinjaArgument {
   // Unpacking with `*list` and `**dictionary` is not supported.
-  if (isNextToken(stream, '*', '**')) throw new JinjaSyntaxError()
+  if (isNextJinjaToken(stream, '*', '**')) throw new JinjaSyntaxError()
   if (
-    peekToken(stream).kind === 'name' &&
-    peekToken(stream, 1).text === '=' &&
-    peekToken(stream, 1).kind === 'operator'
+    peekJinjaToken(stream).kind === 'name' &&
+    peekJinjaToken(stream, 1).text === '=' &&
+    peekJinjaToken(stream, 1).kind === 'operator'
   ) {
-    const name = takeToken(stream).text
+    const name = takeJinjaToken(stream).text
     stream.index++
-    return { name, value: parseConditional(stream) }
+    return { name, value: parseJinjaConditional(stream) }
   }
-  return { value: parseConditional(stream) }
+  return { value: parseJinjaConditional(stream) }
 }
 
 /** Parses `| filter`, `is test` and calls after an expression. */
-export function parseFilters(stream: TokenStream, first: JinjaExpression, start: number): JinjaExpression {
+export function parseJinjaFilters(stream: JinjaTokenStream, first: JinjaExpression, start: number): JinjaExpression {
   let target = first
   for (;;) {
-    if (acceptToken(stream, '|')) {
+    if (acceptJinjaToken(stream, '|')) {
       const name = parseDottedName(stream)
-      const args = acceptToken(stream, '(') ? parseItems(stream, ')', parseArgument) : []
+      const args = acceptJinjaToken(stream, '(') ? parseItems(stream, ')', parseArgument) : []
       target = finishNode(stream, start, { kind: 'filter', target, name, arguments: args })
-    } else if (acceptToken(stream, 'is')) target = parseTest(stream, target, start)
-    else if (acceptToken(stream, '('))
+    } else if (acceptJinjaToken(stream, 'is')) target = parseTest(stream, target, start)
+    else if (acceptJinjaToken(stream, '('))
       target = finishNode(stream, start, { kind: 'call', target, arguments: parseItems(stream, ')', parseArgument) })
     else return target
   }
 }
 
-function parseDottedName(stream: TokenStream): string {
-  const first = takeToken(stream)
+function parseDottedName(stream: JinjaTokenStream): string {
+  const first = takeJinjaToken(stream)
   if (first.kind !== 'name') throw new JinjaSyntaxError()
   let name = first.text
-  while (acceptToken(stream, '.')) name += `.${takeToken(stream).text}`
+  while (acceptJinjaToken(stream, '.')) name += `.${takeJinjaToken(stream).text}`
   return name
 }
 
-function parseTest(stream: TokenStream, target: JinjaExpression, start: number): JinjaExpression {
-  const isNegated = acceptToken(stream, 'not')
+function parseTest(stream: JinjaTokenStream, target: JinjaExpression, start: number): JinjaExpression {
+  const isNegated = acceptJinjaToken(stream, 'not')
   const name = parseDottedName(stream)
   const test = finishNode(stream, start, { kind: 'test', target, name, arguments: parseTestArguments(stream) })
   return isNegated ? finishNode(stream, start, { kind: 'unary', operator: 'not', target: test }) : test
 }
 
 /** A single argument needs no parentheses. */
-function parseTestArguments(stream: TokenStream): readonly ArgumentNode[] {
-  if (acceptToken(stream, '(')) return parseItems(stream, ')', parseArgument)
-  const { kind } = peekToken(stream)
-  const startsArgument = kind === 'operator' ? isNextToken(stream, '[', '{') : kind !== 'end'
-  if (!startsArgument || isNextToken(stream, 'else', 'or', 'and', 'is', 'if', 'in', 'not')) return []
-  const { start } = peekToken(stream)
+function parseTestArguments(stream: JinjaTokenStream): readonly JinjaArgument[] {
+  if (acceptJinjaToken(stream, '(')) return parseItems(stream, ')', parseArgument)
+  const { kind } = peekJinjaToken(stream)
+  const startsArgument = kind === 'operator' ? isNextJinjaToken(stream, '[', '{') : kind !== 'end'
+  if (!startsArgument || isNextJinjaToken(stream, 'else', 'or', 'and', 'is', 'if', 'in', 'not')) return []
+  const { start } = peekJinjaToken(stream)
   return [{ value: parsePostfix(stream, parsePrimary(stream), start) }]
 }
 

@@ -1,68 +1,76 @@
 /** The Jinja and Ansible filters that Cassandra and WireGuard templates use. Any other filter evaluates to unknown. */
 
 import { dictFilters } from './dict-filters.ts'
-import { chargeForSize, defineFilter, getArgument, type JinjaFilter } from './evaluation-context.ts'
-import { defineListFilter, dropArguments, type ListFilter, listFilters, resolveAttributePath } from './list-filters.ts'
-import { toStringValue } from './python-format.ts'
-import { stringFilters } from './string-filters.ts'
+import { chargeForJinjaValueSize, defineJinjaFilter, getJinjaArgument, type JinjaFilter } from './evaluation-context.ts'
 import {
-  booleanValue,
-  integerValue,
-  isIndeterminate,
-  isTruthy,
-  listValue,
-  stringValue,
+  defineJinjaListFilter,
+  dropJinjaArguments,
+  type JinjaListFilter,
+  jinjaListFilters,
+  resolveJinjaAttributePath,
+} from './list-filters.ts'
+import { toJinjaString } from './python-format.ts'
+import { jinjaStringFilters } from './string-filters.ts'
+import {
+  createJinjaInteger,
+  createJinjaList,
+  createJinjaString,
+  isIndeterminateJinjaValue,
+  isJinjaTruthy,
+  jinjaBooleanValue,
+  jinjaUndefinedValue,
+  jinjaUnknownValue,
   toPythonNumber,
-  undefinedValue,
-  unknownValue,
 } from './value.ts'
 
 /** `default(other)` replaces an undefined value; `default(other, true)` also replaces a falsy one. */
 const defaultFilter: JinjaFilter = (value, args) => {
-  const fallback = getArgument(args, 0, 'default_value') ?? stringValue('')
+  const fallback = getJinjaArgument(args, 0, 'default_value') ?? createJinjaString('')
   if (value.kind === 'undefined') return fallback
-  const replacesFalsy = getArgument(args, 1, 'boolean')
-  if (!replacesFalsy || isTruthy(replacesFalsy) === false) return value
-  const truthy = isTruthy(value)
-  if (truthy === undefined || isTruthy(replacesFalsy) === undefined) return unknownValue
+  const replacesFalsy = getJinjaArgument(args, 1, 'boolean')
+  if (!replacesFalsy || isJinjaTruthy(replacesFalsy) === false) return value
+  const truthy = isJinjaTruthy(value)
+  if (truthy === undefined || isJinjaTruthy(replacesFalsy) === undefined) return jinjaUnknownValue
   return truthy ? value : fallback
 }
 
-const boolFilter = defineFilter(value => {
+const boolFilter = defineJinjaFilter(value => {
   if (value.kind === 'truth') return value
   if (value.kind === 'nothing') return value
-  if (value.kind === 'text') return booleanValue(/^(?:yes|on|1|true)$/i.test(value.text), value.span)
+  if (value.kind === 'text') return jinjaBooleanValue(/^(?:yes|on|1|true)$/i.test(value.text), value.span)
   const number = toPythonNumber(value)
-  return number === undefined ? unknownValue : booleanValue(Number(number) === 1, value.span)
+  return number === undefined ? jinjaUnknownValue : jinjaBooleanValue(Number(number) === 1, value.span)
 })
 
-const intFilter = defineFilter((value, args) => {
+const intFilter = defineJinjaFilter((value, args) => {
   const number = toPythonNumber(value)
-  if (number !== undefined) return integerValue(typeof number === 'bigint' ? number : Math.trunc(number), value.span)
-  const base = getArgument(args, 1, 'base')
-  if (base && !(base.kind === 'whole' && base.value === 10n)) return unknownValue
+  if (number !== undefined)
+    return createJinjaInteger(typeof number === 'bigint' ? number : Math.trunc(number), value.span)
+  const base = getJinjaArgument(args, 1, 'base')
+  if (base && !(base.kind === 'whole' && base.value === 10n)) return jinjaUnknownValue
   const text = value.kind === 'text' ? value.text.trim().replace(/(?<=\d)_(?=\d)/g, '') : ''
-  if (/^[-+]?\d+$/.test(text)) return integerValue(BigInt(text.replace('+', '')), value.span)
+  if (/^[-+]?\d+$/.test(text)) return createJinjaInteger(BigInt(text.replace('+', '')), value.span)
   if (/^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(text))
-    return integerValue(Math.trunc(Number(text)), value.span)
-  return getArgument(args, 0, 'default') ?? integerValue(0)
+    return createJinjaInteger(Math.trunc(Number(text)), value.span)
+  return getJinjaArgument(args, 0, 'default') ?? createJinjaInteger(0)
 })
 
-const floatFilter = defineFilter((value, args) => {
+const floatFilter = defineJinjaFilter((value, args) => {
   const number = toPythonNumber(value)
   const text = value.kind === 'text' ? value.text.trim() : ''
   if (number === undefined && !/^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(text))
-    return getArgument(args, 0, 'default') ?? { kind: 'fraction', value: 0 }
+    return getJinjaArgument(args, 0, 'default') ?? { kind: 'fraction', value: 0 }
   return { kind: 'fraction', value: Number(number ?? text), span: value.span }
 })
 
 /** Rounds half to even, as Python does. */
-const roundFilter = defineFilter((value, args) => {
+const roundFilter = defineJinjaFilter((value, args) => {
   const number = toPythonNumber(value)
-  const precision = getArgument(args, 0, 'precision')
-  const method = getArgument(args, 1, 'method')
-  if (number === undefined || (precision && (precision.kind !== 'whole' || precision.value !== 0n))) return unknownValue
-  if (typeof number === 'bigint') return integerValue(number, value.span)
+  const precision = getJinjaArgument(args, 0, 'precision')
+  const method = getJinjaArgument(args, 1, 'method')
+  if (number === undefined || (precision && (precision.kind !== 'whole' || precision.value !== 0n)))
+    return jinjaUnknownValue
+  if (typeof number === 'bigint') return createJinjaInteger(number, value.span)
   const mode = method?.kind === 'text' ? method.text : 'common'
   const floor = Math.floor(number)
   const fraction = number - floor
@@ -71,34 +79,34 @@ const roundFilter = defineFilter((value, args) => {
   return { kind: 'fraction', value: roundsUp ? floor + 1 : floor, span: value.span }
 })
 
-const absFilter = defineFilter(value => {
+const absFilter = defineJinjaFilter(value => {
   const number = toPythonNumber(value)
-  if (number === undefined) return unknownValue
-  if (typeof number === 'bigint') return integerValue(number < 0n ? -number : number, value.span)
+  if (number === undefined) return jinjaUnknownValue
+  if (typeof number === 'bigint') return createJinjaInteger(number < 0n ? -number : number, value.span)
   return { kind: 'fraction', value: Math.abs(number), span: value.span }
 })
 
 /** `condition | ternary(yes, no, none)` */
-const ternary = defineFilter((value, args) => {
-  const none = getArgument(args, 2, 'none_val')
+const ternary = defineJinjaFilter((value, args) => {
+  const none = getJinjaArgument(args, 2, 'none_val')
   if (value.kind === 'nothing' && none && none.kind !== 'nothing') return none
-  const truthy = isTruthy(value)
-  const branch = truthy ? getArgument(args, 0, 'true_val') : getArgument(args, 1, 'false_val')
-  return truthy === undefined ? unknownValue : (branch ?? unknownValue)
+  const truthy = isJinjaTruthy(value)
+  const branch = truthy ? getJinjaArgument(args, 0, 'true_val') : getJinjaArgument(args, 1, 'false_val')
+  return truthy === undefined ? jinjaUnknownValue : (branch ?? jinjaUnknownValue)
 })
 
-const stringFilter = defineFilter(value => toStringValue(value) ?? unknownValue)
+const stringFilter = defineJinjaFilter(value => toJinjaString(value) ?? jinjaUnknownValue)
 
-const length = defineFilter(value => {
-  if (value.kind === 'text') return integerValue([...value.text].length)
-  if (value.kind === 'list') return integerValue(value.items.length)
-  if (value.kind === 'dictionary') return integerValue(value.entries.size)
-  return value.kind === 'thing' ? integerValue(value.names().length) : unknownValue
+const length = defineJinjaFilter(value => {
+  if (value.kind === 'text') return createJinjaInteger([...value.text].length)
+  if (value.kind === 'list') return createJinjaInteger(value.items.length)
+  if (value.kind === 'dictionary') return createJinjaInteger(value.entries.size)
+  return value.kind === 'thing' ? createJinjaInteger(value.names().length) : jinjaUnknownValue
 })
 
 /** Replaces `%s` and `%d` with the filter's arguments. */
-const formatFilter = defineFilter((value, { positional, named }) => {
-  if (value.kind !== 'text' || named.size > 0) return unknownValue
+const formatFilter = defineJinjaFilter((value, { positional, named }) => {
+  if (value.kind !== 'text' || named.size > 0) return jinjaUnknownValue
   let argIndex = 0
   let isSupported = true
   const formatted = value.text.replace(/%(?:(%)|(0?)(\d{0,3})([sd])|)/g, (...match) => {
@@ -106,32 +114,32 @@ const formatFilter = defineFilter((value, { positional, named }) => {
     if (percent) return '%'
     const arg = positional[argIndex++]
     const number = arg && toPythonNumber(arg)
-    const text = kind === 's' ? arg && toStringValue(arg)?.text : number?.toString()
-    if (!arg || isIndeterminate(arg) || text === undefined || typeof number === 'number') isSupported = false
+    const text = kind === 's' ? arg && toJinjaString(arg)?.text : number?.toString()
+    if (!arg || isIndeterminateJinjaValue(arg) || text === undefined || typeof number === 'number') isSupported = false
     return String(text).padStart(Number(width), zero && kind === 'd' ? '0' : ' ')
   })
-  return isSupported && argIndex === positional.length ? stringValue(formatted, value.span) : unknownValue
+  return isSupported && argIndex === positional.length ? createJinjaString(formatted, value.span) : jinjaUnknownValue
 })
 
-const mapFilter: ListFilter = (items, args, context) => {
+const mapFilter: JinjaListFilter = (items, args, context) => {
   const attribute = args.named.get('attribute')
   if (attribute) {
     const fallback = args.named.get('default')
-    return listValue(
+    return createJinjaList(
       items.map(item => {
-        const value = resolveAttributePath(item, attribute)
+        const value = resolveJinjaAttributePath(item, attribute)
         return value.kind === 'undefined' && fallback ? fallback : value
       }),
     )
   }
   const [name] = args.positional
   const filter = name?.kind === 'text' ? findFilter(name.text) : undefined
-  if (!filter) return unknownValue
-  return listValue(
+  if (!filter) return jinjaUnknownValue
+  return createJinjaList(
     items.map(item =>
       --context.budget.steps < 0
-        ? unknownValue
-        : chargeForSize(filter(item, dropArguments(args, 1), context), context.budget),
+        ? jinjaUnknownValue
+        : chargeForJinjaValueSize(filter(item, dropJinjaArguments(args, 1), context), context.budget),
     ),
   )
 }
@@ -144,7 +152,7 @@ function findFilter(name: string): JinjaFilter | undefined {
 const generalFilters: { readonly [name: string]: JinjaFilter } = {
   default: defaultFilter,
   d: defaultFilter,
-  mandatory: value => (value.kind === 'undefined' ? undefinedValue : value),
+  mandatory: value => (value.kind === 'undefined' ? jinjaUndefinedValue : value),
   bool: boolFilter,
   int: intFilter,
   float: floatFilter,
@@ -160,8 +168,8 @@ const generalFilters: { readonly [name: string]: JinjaFilter } = {
 
 export const jinjaFilters: { readonly [name: string]: JinjaFilter } = {
   ...generalFilters,
-  ...stringFilters,
-  ...listFilters,
+  ...jinjaStringFilters,
+  ...jinjaListFilters,
   ...dictFilters,
-  map: defineListFilter(mapFilter),
+  map: defineJinjaListFilter(mapFilter),
 }

@@ -1,59 +1,73 @@
 /** Jinja filters for lists: sorting, selection, set operations and aggregation. */
 
-import { defineFilter, type EvaluationContext, getArgument, type JinjaFilter } from './evaluation-context.ts'
-import { getAttribute, getItem } from './member-access.ts'
-import { joinValues } from './methods.ts'
-import { applyArithmetic, compareValues } from './operators.ts'
+import {
+  defineJinjaFilter,
+  getJinjaArgument,
+  type JinjaEvaluationContext,
+  type JinjaFilter,
+} from './evaluation-context.ts'
+import { evaluateJinjaAttribute, evaluateJinjaSubscript } from './member-access.ts'
+import { joinJinjaValues } from './methods.ts'
+import { applyJinjaArithmetic, compareJinjaValues } from './operators.ts'
 import { jinjaTests } from './tests.ts'
 import {
-  type CallArguments,
-  containsUnknown,
-  integerValue,
-  isIndeterminate,
-  isTruthy,
+  containsUnknownJinjaValue,
+  createJinjaInteger,
+  createJinjaList,
+  createJinjaString,
+  isIndeterminateJinjaValue,
+  isJinjaTruthy,
+  type JinjaCallArguments,
   type JinjaValue,
-  listValue,
-  stringValue,
+  jinjaUndefinedValue,
+  jinjaUnknownValue,
   toPythonNumber,
-  undefinedValue,
-  unknownValue,
 } from './value.ts'
 
-export type ListFilter = (items: readonly JinjaValue[], args: CallArguments, context: EvaluationContext) => JinjaValue
+export type JinjaListFilter = (
+  items: readonly JinjaValue[],
+  args: JinjaCallArguments,
+  context: JinjaEvaluationContext,
+) => JinjaValue
 
 /** Returns the items that Python iterates over. Returns undefined if the value is unknown or not iterable. */
 export function getIterableItems(value: JinjaValue): readonly JinjaValue[] | undefined {
-  if (isIndeterminate(value)) return undefined
+  if (isIndeterminateJinjaValue(value)) return undefined
   if (value.kind === 'list') return value.items
-  if (value.kind === 'text') return [...value.text].map(char => stringValue(char, value.span))
-  if (value.kind === 'dictionary') return [...value.entries.keys()].map(key => value.keys?.get(key) ?? stringValue(key))
-  return value.kind === 'thing' ? value.names().map(name => stringValue(name)) : undefined
+  if (value.kind === 'text') return [...value.text].map(char => createJinjaString(char, value.span))
+  if (value.kind === 'dictionary')
+    return [...value.entries.keys()].map(key => value.keys?.get(key) ?? createJinjaString(key))
+  return value.kind === 'thing' ? value.names().map(name => createJinjaString(name)) : undefined
 }
 
-export const defineListFilter =
-  (filter: ListFilter): JinjaFilter =>
+export const defineJinjaListFilter =
+  (filter: JinjaListFilter): JinjaFilter =>
   (value, args, context) => {
     const items = getIterableItems(value)
-    return items ? filter(items, args, context) : unknownValue
+    return items ? filter(items, args, context) : jinjaUnknownValue
   }
 
 /** Resolves a dotted path, such as `a.b` in `map(attribute='a.b')`. */
-export function resolveAttributePath(value: JinjaValue, path: JinjaValue | undefined): JinjaValue {
-  if (path?.kind === 'whole') return getItem(value, path)
-  if (path?.kind !== 'text') return unknownValue
+export function resolveJinjaAttributePath(value: JinjaValue, path: JinjaValue | undefined): JinjaValue {
+  if (path?.kind === 'whole') return evaluateJinjaSubscript(value, path)
+  if (path?.kind !== 'text') return jinjaUnknownValue
   return path.text
     .split('.')
     .reduce(
       (target: JinjaValue, name) =>
-        /^\d+$/.test(name) ? getItem(target, integerValue(BigInt(name))) : getEntryOrAttribute(target, name),
+        /^\d+$/.test(name)
+          ? evaluateJinjaSubscript(target, createJinjaInteger(BigInt(name)))
+          : getEntryOrAttribute(target, name),
       value,
     )
 }
 
 const getEntryOrAttribute = (target: JinjaValue, name: string): JinjaValue =>
-  target.kind === 'dictionary' ? (target.entries.get(name) ?? undefinedValue) : getAttribute(target, name)
+  target.kind === 'dictionary'
+    ? (target.entries.get(name) ?? jinjaUndefinedValue)
+    : evaluateJinjaAttribute(target, name)
 
-export const dropArguments = (args: CallArguments, count: number): CallArguments => ({
+export const dropJinjaArguments = (args: JinjaCallArguments, count: number): JinjaCallArguments => ({
   ...args,
   positional: args.positional.slice(count),
 })
@@ -62,40 +76,42 @@ export const dropArguments = (args: CallArguments, count: number): CallArguments
  * Creates `select`, `reject`, `selectattr` or `rejectattr`. The result is unknown if the test is unknown for any item.
  */
 const createSelectFilter =
-  (byAttribute: boolean, expected: boolean): ListFilter =>
+  (byAttribute: boolean, expected: boolean): JinjaListFilter =>
   (items, args) => {
     const [attribute, ...afterAttribute] = args.positional
     const [name, ...testArgs] = byAttribute ? afterAttribute : args.positional
     const test = name?.kind === 'text' && Object.hasOwn(jinjaTests, name.text) ? jinjaTests[name.text] : undefined
-    if (name && !test) return unknownValue
+    if (name && !test) return jinjaUnknownValue
     const results = items.map(item => {
-      const value = byAttribute ? resolveAttributePath(item, attribute) : item
-      return test ? test(value, { positional: testArgs, named: args.named }) : isTruthy(value)
+      const value = byAttribute ? resolveJinjaAttributePath(item, attribute) : item
+      return test ? test(value, { positional: testArgs, named: args.named }) : isJinjaTruthy(value)
     })
-    return results.includes(undefined) ? unknownValue : listValue(items.filter((_, i) => results[i] === expected))
+    return results.includes(undefined)
+      ? jinjaUnknownValue
+      : createJinjaList(items.filter((_, i) => results[i] === expected))
   }
 
-const sortItems: ListFilter = (items, args) => {
-  const attribute = getArgument(args, 2, 'attribute')
-  const isReversed = isTruthy(getArgument(args, 0, 'reverse') ?? integerValue(0))
-  const isCaseSensitive = isTruthy(getArgument(args, 1, 'case_sensitive') ?? integerValue(0))
-  if (isReversed === undefined || isCaseSensitive === undefined) return unknownValue
+const sortItems: JinjaListFilter = (items, args) => {
+  const attribute = getJinjaArgument(args, 2, 'attribute')
+  const isReversed = isJinjaTruthy(getJinjaArgument(args, 0, 'reverse') ?? createJinjaInteger(0))
+  const isCaseSensitive = isJinjaTruthy(getJinjaArgument(args, 1, 'case_sensitive') ?? createJinjaInteger(0))
+  if (isReversed === undefined || isCaseSensitive === undefined) return jinjaUnknownValue
   const keyed = items.map(item => {
-    const key = attribute ? resolveAttributePath(item, attribute) : item
+    const key = attribute ? resolveJinjaAttributePath(item, attribute) : item
     return { item, key: key.kind === 'text' && !isCaseSensitive ? { ...key, text: key.text.toLowerCase() } : key }
   })
-  let isKnown = keyed.every(({ key }) => !containsUnknown(key))
+  let isKnown = keyed.every(({ key }) => !containsUnknownJinjaValue(key))
   const ordered = keyed.sort((a, b) => {
-    const order = compareValues(a.key, b.key)
+    const order = compareJinjaValues(a.key, b.key)
     if (order === undefined) isKnown = false
     return (isReversed ? -1 : 1) * (order ?? 0)
   })
-  return isKnown || items.length < 2 ? listValue(ordered.map(({ item }) => item)) : unknownValue
+  return isKnown || items.length < 2 ? createJinjaList(ordered.map(({ item }) => item)) : jinjaUnknownValue
 }
 
 /** Removes duplicates, keeping the first occurrence of each item. */
 function deduplicate(items: readonly JinjaValue[]): readonly JinjaValue[] | undefined {
-  if (items.some(containsUnknown)) return undefined
+  if (items.some(containsUnknownJinjaValue)) return undefined
   const seen = new Set<string>()
   return items.filter(item => seen.size < seen.add(toEqualityKey(item)).size)
 }
@@ -109,13 +125,13 @@ function toEqualityKey(value: JinjaValue): string {
 }
 
 const toListOrUnknown = (items: readonly JinjaValue[] | undefined): JinjaValue =>
-  items ? listValue(items) : unknownValue
+  items ? createJinjaList(items) : jinjaUnknownValue
 
 const createSetFilter =
-  (combine: (items: readonly JinjaValue[], others: readonly JinjaValue[]) => readonly JinjaValue[]): ListFilter =>
+  (combine: (items: readonly JinjaValue[], others: readonly JinjaValue[]) => readonly JinjaValue[]): JinjaListFilter =>
   (items, { positional: [other] }) => {
     const others = other && getIterableItems(other)
-    if (!others || [...items, ...others].some(containsUnknown)) return unknownValue
+    if (!others || [...items, ...others].some(containsUnknownJinjaValue)) return jinjaUnknownValue
     return toListOrUnknown(deduplicate(combine(items, others)))
   }
 
@@ -126,80 +142,80 @@ const createMembershipFilter = (keepsMembers: boolean) =>
   })
 
 const createMinMaxFilter =
-  (sign: 1 | -1): ListFilter =>
+  (sign: 1 | -1): JinjaListFilter =>
   (items, { named, positional }) => {
-    if (named.size > 0 || positional.length > 0) return unknownValue
+    if (named.size > 0 || positional.length > 0) return jinjaUnknownValue
     const sorted = sortItems(
       items,
       { positional: [], named: new Map() },
-      { lookup: () => unknownValue, budget: { steps: 0, depth: 0 } },
+      { lookup: () => jinjaUnknownValue, budget: { steps: 0, depth: 0 } },
     )
-    return sorted.kind === 'list' ? (sorted.items.at(sign === 1 ? -1 : 0) ?? undefinedValue) : unknownValue
+    return sorted.kind === 'list' ? (sorted.items.at(sign === 1 ? -1 : 0) ?? jinjaUndefinedValue) : jinjaUnknownValue
   }
 
 function flatten(items: readonly JinjaValue[], levels: number): readonly JinjaValue[] {
   return items.flatMap(item => (item.kind === 'list' && levels > 0 ? flatten(item.items, levels - 1) : [item]))
 }
 
-export const listFilters: { readonly [name: string]: JinjaFilter } = {
-  list: defineListFilter(items => listValue(items)),
-  join: defineListFilter((items, args) => {
-    const separator = getArgument(args, 0, 'd') ?? stringValue('')
-    const attribute = getArgument(args, 1, 'attribute')
-    if (separator.kind !== 'text') return unknownValue
-    return joinValues(attribute ? items.map(item => resolveAttributePath(item, attribute)) : items, separator)
+export const jinjaListFilters: { readonly [name: string]: JinjaFilter } = {
+  list: defineJinjaListFilter(items => createJinjaList(items)),
+  join: defineJinjaListFilter((items, args) => {
+    const separator = getJinjaArgument(args, 0, 'd') ?? createJinjaString('')
+    const attribute = getJinjaArgument(args, 1, 'attribute')
+    if (separator.kind !== 'text') return jinjaUnknownValue
+    return joinJinjaValues(attribute ? items.map(item => resolveJinjaAttributePath(item, attribute)) : items, separator)
   }),
-  first: defineListFilter(items => items[0] ?? undefinedValue),
-  last: defineListFilter(items => items.at(-1) ?? undefinedValue),
-  reverse: defineFilter(value => {
-    if (value.kind === 'text') return stringValue([...value.text].reverse().join(''), value.span)
+  first: defineJinjaListFilter(items => items[0] ?? jinjaUndefinedValue),
+  last: defineJinjaListFilter(items => items.at(-1) ?? jinjaUndefinedValue),
+  reverse: defineJinjaFilter(value => {
+    if (value.kind === 'text') return createJinjaString([...value.text].reverse().join(''), value.span)
     return toListOrUnknown(getIterableItems(value)?.toReversed())
   }),
-  sort: defineListFilter(sortItems),
-  unique: defineListFilter(items => toListOrUnknown(deduplicate(items))),
-  select: defineListFilter(createSelectFilter(false, true)),
-  reject: defineListFilter(createSelectFilter(false, false)),
-  selectattr: defineListFilter(createSelectFilter(true, true)),
-  rejectattr: defineListFilter(createSelectFilter(true, false)),
+  sort: defineJinjaListFilter(sortItems),
+  unique: defineJinjaListFilter(items => toListOrUnknown(deduplicate(items))),
+  select: defineJinjaListFilter(createSelectFilter(false, true)),
+  reject: defineJinjaListFilter(createSelectFilter(false, false)),
+  selectattr: defineJinjaListFilter(createSelectFilter(true, true)),
+  rejectattr: defineJinjaListFilter(createSelectFilter(true, false)),
   /** `key | extract(container, further keys)` */
-  extract: defineFilter((key, { positional: [container, moreKeys] }) => {
-    if (!container) return unknownValue
-    const value = getItem(container, key)
+  extract: defineJinjaFilter((key, { positional: [container, moreKeys] }) => {
+    if (!container) return jinjaUnknownValue
+    const value = evaluateJinjaSubscript(container, key)
     if (!moreKeys || moreKeys.kind === 'nothing') return value
-    return (moreKeys.kind === 'list' ? moreKeys.items : [moreKeys]).reduce(getItem, value)
+    return (moreKeys.kind === 'list' ? moreKeys.items : [moreKeys]).reduce(evaluateJinjaSubscript, value)
   }),
-  sum: defineListFilter((items, args) => {
-    const attribute = getArgument(args, 0, 'attribute')
-    const values = attribute ? items.map(item => resolveAttributePath(item, attribute)) : items
+  sum: defineJinjaListFilter((items, args) => {
+    const attribute = getJinjaArgument(args, 0, 'attribute')
+    const values = attribute ? items.map(item => resolveJinjaAttributePath(item, attribute)) : items
     return values.reduce(
-      (sum, value) => applyArithmetic('+', sum, value),
-      getArgument(args, 1, 'start') ?? integerValue(0),
+      (sum, value) => applyJinjaArithmetic('+', sum, value),
+      getJinjaArgument(args, 1, 'start') ?? createJinjaInteger(0),
     )
   }),
-  min: defineListFilter(createMinMaxFilter(-1)),
-  max: defineListFilter(createMinMaxFilter(1)),
-  union: defineListFilter(createSetFilter((items, others) => [...items, ...others])),
-  intersect: defineListFilter(createMembershipFilter(true)),
-  difference: defineListFilter(createMembershipFilter(false)),
-  flatten: defineListFilter((items, args) => {
-    const levels = getArgument(args, 0, 'levels')
-    return listValue(
+  min: defineJinjaListFilter(createMinMaxFilter(-1)),
+  max: defineJinjaListFilter(createMinMaxFilter(1)),
+  union: defineJinjaListFilter(createSetFilter((items, others) => [...items, ...others])),
+  intersect: defineJinjaListFilter(createMembershipFilter(true)),
+  difference: defineJinjaListFilter(createMembershipFilter(false)),
+  flatten: defineJinjaListFilter((items, args) => {
+    const levels = getJinjaArgument(args, 0, 'levels')
+    return createJinjaList(
       flatten(items, levels?.kind === 'whole' ? Number(levels.value) : 50).filter(item => item.kind !== 'nothing'),
     )
   }),
-  zip: defineListFilter((items, { positional, named }) => {
+  zip: defineJinjaListFilter((items, { positional, named }) => {
     const others = positional.map(getIterableItems)
-    if (named.size > 0 || others.includes(undefined)) return unknownValue
+    if (named.size > 0 || others.includes(undefined)) return jinjaUnknownValue
     const lists = [items, ...(others as (readonly JinjaValue[])[])]
     const count = Math.min(...lists.map(list => list.length))
-    return listValue(items.slice(0, count).map((_, i) => listValue(lists.map(list => list[i]!))))
+    return createJinjaList(items.slice(0, count).map((_, i) => createJinjaList(lists.map(list => list[i]!))))
   }),
-  batch: defineListFilter((items, { positional: [size, fill] }) => {
-    if (size?.kind !== 'whole' || size.value < 1n || fill) return unknownValue
+  batch: defineJinjaListFilter((items, { positional: [size, fill] }) => {
+    if (size?.kind !== 'whole' || size.value < 1n || fill) return jinjaUnknownValue
     const count = Number(size.value)
-    return listValue(
+    return createJinjaList(
       Array.from({ length: Math.ceil(items.length / count) }, (_, i) =>
-        listValue(items.slice(i * count, (i + 1) * count)),
+        createJinjaList(items.slice(i * count, (i + 1) * count)),
       ),
     )
   }),

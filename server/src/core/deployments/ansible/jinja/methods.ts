@@ -1,43 +1,43 @@
 /** The methods of Python strings, lists and dictionaries that templates call. */
-import { toStringValue } from './python-format.ts'
+import { toJinjaString } from './python-format.ts'
 import {
-  booleanValue,
-  type CallArguments,
-  concatStrings,
-  type DictValue,
-  integerValue,
-  isIndeterminate,
+  concatJinjaStrings,
+  createJinjaInteger,
+  createJinjaList,
+  createJinjaString,
+  isIndeterminateJinjaValue,
+  type JinjaCallArguments,
+  type JinjaDictValue,
+  type JinjaListValue,
+  type JinjaStringValue,
   type JinjaValue,
-  type ListValue,
-  listValue,
-  noneValue,
-  replaceSubstring,
-  type StringValue,
-  stringValue,
-  undefinedValue,
-  unknownValue,
+  jinjaBooleanValue,
+  jinjaNoneValue,
+  jinjaUndefinedValue,
+  jinjaUnknownValue,
+  replaceJinjaSubstring,
 } from './value.ts'
 
-type Method<T> = (value: T, args: CallArguments) => JinjaValue
+type Method<T> = (value: T, args: JinjaCallArguments) => JinjaValue
 
 /** Returns a positional argument if it is a known string, and undefined otherwise. */
-const getStringArgument = (args: CallArguments, index: number): string | undefined => {
+const getStringArgument = (args: JinjaCallArguments, index: number): string | undefined => {
   const value = args.positional[index]
-  return value?.kind === 'text' && !isIndeterminate(value) ? value.text : undefined
+  return value?.kind === 'text' && !isIndeterminateJinjaValue(value) ? value.text : undefined
 }
 
 const createTransformMethod =
-  (transform: (value: string) => string): Method<StringValue> =>
+  (transform: (value: string) => string): Method<JinjaStringValue> =>
   value =>
-    stringValue(transform(value.text), value.span)
+    createJinjaString(transform(value.text), value.span)
 
 const createAffixMethod =
-  (predicate: (value: string, part: string) => boolean): Method<StringValue> =>
+  (predicate: (value: string, part: string) => boolean): Method<JinjaStringValue> =>
   (value, args) => {
     const [part] = args.positional
     const parts = part?.kind === 'list' ? part.items : [part]
-    if (!parts.every(affix => affix?.kind === 'text')) return unknownValue
-    return booleanValue(parts.some(affix => predicate(value.text, (affix as StringValue).text)))
+    if (!parts.every(affix => affix?.kind === 'text')) return jinjaUnknownValue
+    return jinjaBooleanValue(parts.some(affix => predicate(value.text, (affix as JinjaStringValue).text)))
   }
 
 const whitespace = ' \t\n\r\v\f'
@@ -51,28 +51,28 @@ function strip(value: string, characters: string, sides: 'both' | 'left' | 'righ
 }
 
 const createStripMethod =
-  (sides: 'both' | 'left' | 'right'): Method<StringValue> =>
+  (sides: 'both' | 'left' | 'right'): Method<JinjaStringValue> =>
   (value, args) =>
-    stringValue(strip(value.text, getStringArgument(args, 0) ?? whitespace, sides), value.span)
+    createJinjaString(strip(value.text, getStringArgument(args, 0) ?? whitespace, sides), value.span)
 
 /** Implements `split()`: splits at each separator, or at whitespace if no separator is given. */
-export function splitString(value: StringValue, args: CallArguments): JinjaValue {
+export function splitJinjaString(value: JinjaStringValue, args: JinjaCallArguments): JinjaValue {
   const separator = getStringArgument(args, 0)
-  if (args.positional.length > 1 || args.named.size > 0 || separator === '') return unknownValue
-  if (separator === undefined && args.positional.length > 0) return unknownValue
+  if (args.positional.length > 1 || args.named.size > 0 || separator === '') return jinjaUnknownValue
+  if (separator === undefined && args.positional.length > 0) return jinjaUnknownValue
   const parts = separator === undefined ? value.text.split(/\s+/).filter(Boolean) : value.text.split(separator)
-  return listValue(parts.map(part => stringValue(part, value.span)))
+  return createJinjaList(parts.map(part => createJinjaString(part, value.span)))
 }
 
-export function joinValues(values: readonly JinjaValue[], separator: StringValue): JinjaValue {
-  const parts: StringValue[] = []
+export function joinJinjaValues(values: readonly JinjaValue[], separator: JinjaStringValue): JinjaValue {
+  const parts: JinjaStringValue[] = []
   for (const [i, value] of values.entries()) {
-    const part = isIndeterminate(value) ? undefined : toStringValue(value)
-    if (!part) return unknownValue
+    const part = isIndeterminateJinjaValue(value) ? undefined : toJinjaString(value)
+    if (!part) return jinjaUnknownValue
     if (i > 0) parts.push(separator)
     parts.push(part)
   }
-  return concatStrings(parts)
+  return concatJinjaStrings(parts)
 }
 
 export const toTitleCase = (value: string): string =>
@@ -80,7 +80,7 @@ export const toTitleCase = (value: string): string =>
 export const capitalizeString = (value: string): string =>
   value.slice(0, 1).toUpperCase() + value.slice(1).toLowerCase()
 
-const stringMethods: { readonly [name: string]: Method<StringValue> } = {
+const stringMethods: { readonly [name: string]: Method<JinjaStringValue> } = {
   lower: createTransformMethod(value => value.toLowerCase()),
   upper: createTransformMethod(value => value.toUpperCase()),
   title: createTransformMethod(toTitleCase),
@@ -90,61 +90,65 @@ const stringMethods: { readonly [name: string]: Method<StringValue> } = {
   rstrip: createStripMethod('right'),
   startswith: createAffixMethod((value, part) => value.startsWith(part)),
   endswith: createAffixMethod((value, part) => value.endsWith(part)),
-  isdigit: value => booleanValue(/^\d+$/.test(value.text)),
-  isnumeric: value => booleanValue(/^\d+$/.test(value.text)),
-  split: splitString,
+  isdigit: value => jinjaBooleanValue(/^\d+$/.test(value.text)),
+  isnumeric: value => jinjaBooleanValue(/^\d+$/.test(value.text)),
+  split: splitJinjaString,
   splitlines: value =>
-    listValue(
+    createJinjaList(
       value.text
         .replace(/\r?\n$/, '')
         .split(/\r?\n/)
-        .map(line => stringValue(line, value.span)),
+        .map(line => createJinjaString(line, value.span)),
     ),
   replace(value, args) {
     const [old, replacement] = [getStringArgument(args, 0), getStringArgument(args, 1)]
-    if (old === undefined || replacement === undefined || args.positional.length > 2) return unknownValue
-    return replaceSubstring(value, old, replacement)
+    if (old === undefined || replacement === undefined || args.positional.length > 2) return jinjaUnknownValue
+    return replaceJinjaSubstring(value, old, replacement)
   },
   join(value, args) {
     const [values] = args.positional
-    return values?.kind === 'list' ? joinValues(values.items, value) : unknownValue
+    return values?.kind === 'list' ? joinJinjaValues(values.items, value) : jinjaUnknownValue
   },
   find(value, args) {
     const part = getStringArgument(args, 0)
-    return part === undefined || args.positional.length > 1 ? unknownValue : integerValue(value.text.indexOf(part))
+    return part === undefined || args.positional.length > 1
+      ? jinjaUnknownValue
+      : createJinjaInteger(value.text.indexOf(part))
   },
 }
 
-const toPairs = ({ entries, keys }: DictValue): readonly JinjaValue[] =>
-  [...entries].map(([key, value]) => listValue([keys?.get(key) ?? stringValue(key), value]))
+const toPairs = ({ entries, keys }: JinjaDictValue): readonly JinjaValue[] =>
+  [...entries].map(([key, value]) => createJinjaList([keys?.get(key) ?? createJinjaString(key), value]))
 
-const dictMethods: { readonly [name: string]: Method<DictValue> } = {
-  items: value => listValue(toPairs(value)),
-  keys: ({ entries, keys }) => listValue([...entries.keys()].map(key => keys?.get(key) ?? stringValue(key))),
-  values: ({ entries }) => listValue([...entries.values()]),
+const dictMethods: { readonly [name: string]: Method<JinjaDictValue> } = {
+  items: value => createJinjaList(toPairs(value)),
+  keys: ({ entries, keys }) =>
+    createJinjaList([...entries.keys()].map(key => keys?.get(key) ?? createJinjaString(key))),
+  values: ({ entries }) => createJinjaList([...entries.values()]),
   get(value, { positional: [key, fallback] }) {
-    if (!key || isIndeterminate(key)) return unknownValue
-    const keyString = toStringValue(key)
-    if (!keyString) return unknownValue
-    return value.entries.get(keyString.text) ?? fallback ?? noneValue
+    if (!key || isIndeterminateJinjaValue(key)) return jinjaUnknownValue
+    const keyString = toJinjaString(key)
+    if (!keyString) return jinjaUnknownValue
+    return value.entries.get(keyString.text) ?? fallback ?? jinjaNoneValue
   },
 }
 
-const listMethods: { readonly [name: string]: Method<ListValue> } = {
+const listMethods: { readonly [name: string]: Method<JinjaListValue> } = {
   count(value, { positional: [needle] }) {
-    if (needle?.kind !== 'text' || !value.items.every(item => item.kind === 'text')) return unknownValue
-    return integerValue(value.items.filter(item => (item as StringValue).text === needle.text).length)
+    if (needle?.kind !== 'text' || !value.items.every(item => item.kind === 'text')) return jinjaUnknownValue
+    return createJinjaInteger(value.items.filter(item => (item as JinjaStringValue).text === needle.text).length)
   },
   index(value, { positional: [needle] }) {
-    if (needle?.kind !== 'text' || !value.items.every(item => item.kind === 'text')) return unknownValue
-    const index = value.items.findIndex(item => (item as StringValue).text === needle.text)
-    return index < 0 ? undefinedValue : integerValue(index)
+    if (needle?.kind !== 'text' || !value.items.every(item => item.kind === 'text')) return jinjaUnknownValue
+    const index = value.items.findIndex(item => (item as JinjaStringValue).text === needle.text)
+    return index < 0 ? jinjaUndefinedValue : createJinjaInteger(index)
   },
 }
 
 /** Returns a method bound to its value, or undefined if the value has no method of that name. */
-export function findMethod(value: JinjaValue, name: string): JinjaValue | undefined {
-  if (value.kind === 'text') return isIndeterminate(value) ? unknownValue : bindMethod(stringMethods, value, name)
+export function findPythonMethod(value: JinjaValue, name: string): JinjaValue | undefined {
+  if (value.kind === 'text')
+    return isIndeterminateJinjaValue(value) ? jinjaUnknownValue : bindMethod(stringMethods, value, name)
   if (value.kind === 'dictionary') return bindMethod(dictMethods, value, name)
   return value.kind === 'list' ? bindMethod(listMethods, value, name) : undefined
 }
@@ -159,6 +163,6 @@ function bindMethod<T>(
 }
 
 /** The methods that mutate a list or dictionary in place. They are not evaluated here. */
-export const mutatingMethods: ReadonlySet<string> = new Set(
+export const mutatingPythonMethods: ReadonlySet<string> = new Set(
   'append extend insert remove pop clear sort reverse update setdefault popitem'.split(' '),
 )

@@ -1,45 +1,47 @@
 /**
  * Python's operators on Jinja values. The result is unknown if an operand is unknown or Python would raise an error.
  */
-import type { BinaryOperator, ComparisonOperator } from './expression-ast.ts'
+import type { JinjaBinaryOperator, JinjaComparisonOperator } from './expression-ast.ts'
 import {
-  areValuesEqual,
-  concatStrings,
-  integerValue,
-  isIndeterminate,
+  areJinjaValuesEqual,
+  concatJinjaStrings,
+  createJinjaInteger,
+  createJinjaList,
+  createJinjaString,
+  isIndeterminateJinjaValue,
   type JinjaValue,
-  listValue,
-  maxStringLength,
-  stringValue,
+  jinjaUnknownValue,
+  maxJinjaStringLength,
   toPythonNumber,
-  unknownValue,
 } from './value.ts'
 
 /** The size limit for integer operands, in bits. No real setting is larger. */
 const maxIntegerBits = 4000
 
-export function applyArithmetic(operator: BinaryOperator, left: JinjaValue, right: JinjaValue): JinjaValue {
+export function applyJinjaArithmetic(operator: JinjaBinaryOperator, left: JinjaValue, right: JinjaValue): JinjaValue {
   const [a, b] = [toPythonNumber(left), toPythonNumber(right)]
   if (a !== undefined && b !== undefined) return applyToNumbers(operator, a, b)
   if (operator === '+') {
-    if (left.kind === 'text' && right.kind === 'text') return concatStrings([left, right])
-    if (left.kind === 'list' && right.kind === 'list') return listValue([...left.items, ...right.items])
+    if (left.kind === 'text' && right.kind === 'text') return concatJinjaStrings([left, right])
+    if (left.kind === 'list' && right.kind === 'list') return createJinjaList([...left.items, ...right.items])
   }
   if (operator === '*' && left.kind === 'text' && right.kind === 'whole') return repeatString(left.text, right.value)
   if (operator === '*' && left.kind === 'whole' && right.kind === 'text') return repeatString(right.text, left.value)
-  return unknownValue
+  return jinjaUnknownValue
 }
 
 function repeatString(value: string, times: bigint): JinjaValue {
   const count = Number(times)
-  return count * value.length > maxStringLength ? unknownValue : stringValue(value.repeat(Math.max(0, count)))
+  return count * value.length > maxJinjaStringLength
+    ? jinjaUnknownValue
+    : createJinjaString(value.repeat(Math.max(0, count)))
 }
 
 const toFloatOrUnknown = (value: number): JinjaValue =>
-  Number.isFinite(value) ? { kind: 'fraction', value } : unknownValue
+  Number.isFinite(value) ? { kind: 'fraction', value } : jinjaUnknownValue
 
-function applyToNumbers(operator: BinaryOperator, a: bigint | number, b: bigint | number): JinjaValue {
-  if (operator === '/') return Number(b) === 0 ? unknownValue : toFloatOrUnknown(Number(a) / Number(b))
+function applyToNumbers(operator: JinjaBinaryOperator, a: bigint | number, b: bigint | number): JinjaValue {
+  if (operator === '/') return Number(b) === 0 ? jinjaUnknownValue : toFloatOrUnknown(Number(a) / Number(b))
   if (typeof a === 'bigint' && typeof b === 'bigint') return applyToIntegers(operator, a, b)
   const [x, y] = [Number(a), Number(b)]
   switch (operator) {
@@ -56,27 +58,27 @@ function applyToNumbers(operator: BinaryOperator, a: bigint | number, b: bigint 
     case '**':
       return toFloatOrUnknown(x ** y)
     default:
-      return unknownValue
+      return jinjaUnknownValue
   }
 }
 
-function applyToIntegers(operator: BinaryOperator, a: bigint, b: bigint): JinjaValue {
+function applyToIntegers(operator: JinjaBinaryOperator, a: bigint, b: bigint): JinjaValue {
   switch (operator) {
     case '+':
-      return integerValue(a + b)
+      return createJinjaInteger(a + b)
     case '-':
-      return integerValue(a - b)
+      return createJinjaInteger(a - b)
     case '*':
-      return isHuge(a) || isHuge(b) ? unknownValue : integerValue(a * b)
+      return isHuge(a) || isHuge(b) ? jinjaUnknownValue : createJinjaInteger(a * b)
     case '//':
-      return b === 0n ? unknownValue : integerValue((a - floorMod(a, b)) / b)
+      return b === 0n ? jinjaUnknownValue : createJinjaInteger((a - floorMod(a, b)) / b)
     case '%':
-      return b === 0n ? unknownValue : integerValue(floorMod(a, b))
+      return b === 0n ? jinjaUnknownValue : createJinjaInteger(floorMod(a, b))
     case '**':
       if (b < 0n) return toFloatOrUnknown(Number(a) ** Number(b))
-      return a.toString(2).length * Number(b) > 2 * maxIntegerBits ? unknownValue : integerValue(a ** b)
+      return a.toString(2).length * Number(b) > 2 * maxIntegerBits ? jinjaUnknownValue : createJinjaInteger(a ** b)
     default:
-      return unknownValue
+      return jinjaUnknownValue
   }
 }
 
@@ -88,12 +90,16 @@ function floorMod(a: bigint, b: bigint): bigint {
   return remainder !== 0n && remainder < 0n !== b < 0n ? remainder + b : remainder
 }
 
-export function applyComparison(operator: ComparisonOperator, a: JinjaValue, b: JinjaValue): boolean | undefined {
+export function applyJinjaComparison(
+  operator: JinjaComparisonOperator,
+  a: JinjaValue,
+  b: JinjaValue,
+): boolean | undefined {
   if (operator === '==' || operator === '!=') {
-    const equal = areValuesEqual(a, b)
+    const equal = areJinjaValuesEqual(a, b)
     return equal === undefined ? undefined : equal === (operator === '==')
   }
-  const order = compareValues(a, b)
+  const order = compareJinjaValues(a, b)
   if (order === undefined) return undefined
   switch (operator) {
     case '<':
@@ -113,7 +119,7 @@ export function applyComparison(operator: ComparisonOperator, a: JinjaValue, b: 
  * Compares two values for sorting. Returns a negative number if `a` comes first, and undefined if Python cannot compare
  * them.
  */
-export function compareValues(a: JinjaValue, b: JinjaValue): number | undefined {
+export function compareJinjaValues(a: JinjaValue, b: JinjaValue): number | undefined {
   const [x, y] = [toPythonNumber(a), toPythonNumber(b)]
   if (x !== undefined && y !== undefined) return x < y ? -1 : Number(x > y)
   if (a.kind === 'text' && b.kind === 'text') return compareStrings(a.text, b.text)
@@ -121,7 +127,7 @@ export function compareValues(a: JinjaValue, b: JinjaValue): number | undefined 
   for (const [i, item] of a.items.entries()) {
     const other = b.items[i]
     if (!other) return 1
-    const order = compareValues(item, other)
+    const order = compareJinjaValues(item, other)
     if (order !== 0) return order
   }
   return a.items.length - b.items.length
@@ -140,8 +146,8 @@ function compareStrings(a: string, b: string): number {
 }
 
 /** Evaluates `part in container`. */
-export function containsValue(container: JinjaValue, part: JinjaValue): boolean | undefined {
-  if (isIndeterminate(part)) return undefined
+export function evaluateJinjaIn(container: JinjaValue, part: JinjaValue): boolean | undefined {
+  if (isIndeterminateJinjaValue(part)) return undefined
   switch (container.kind) {
     case 'text':
       return part.kind === 'text' ? container.text.includes(part.text) : undefined
@@ -154,7 +160,7 @@ export function containsValue(container: JinjaValue, part: JinjaValue): boolean 
     case 'list': {
       let result: boolean | undefined = false
       for (const item of container.items) {
-        const equal = areValuesEqual(item, part)
+        const equal = areJinjaValuesEqual(item, part)
         if (equal) return true
         if (equal === undefined) result = undefined
       }

@@ -1,5 +1,5 @@
 /** Formats Jinja values like Python's `str()` and `repr()`. */
-import { type JinjaValue, type StringValue, stringValue } from './value.ts'
+import { createJinjaString, type JinjaStringValue, type JinjaValue } from './value.ts'
 
 /** Formats a value like `str()`, which is what a template outputs. Returns undefined if the value is unknown. */
 export function formatPythonStr(value: JinjaValue): string | undefined {
@@ -8,10 +8,10 @@ export function formatPythonStr(value: JinjaValue): string | undefined {
 }
 
 /** Converts a value to a string value like `str()`, keeping its span. */
-export function toStringValue(value: JinjaValue): StringValue | undefined {
+export function toJinjaString(value: JinjaValue): JinjaStringValue | undefined {
   if (value.kind === 'text') return value
   const repr = formatPythonRepr(value)
-  return repr === undefined ? undefined : stringValue(repr, value.span)
+  return repr === undefined ? undefined : createJinjaString(repr, value.span)
 }
 
 /** Formats a value like `repr()`, with strings in quotes. */

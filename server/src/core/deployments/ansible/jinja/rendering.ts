@@ -3,43 +3,43 @@
  * output verbatim, so that parsers of the output know that its content may or may not be present.
  */
 import type { Span } from '../../../source/span.ts'
-import { evaluateCondition, evaluateExpression, toOutputString } from './evaluation.ts'
-import { chargeForSize, type EvaluationContext } from './evaluation-context.ts'
+import { evaluateJinjaCondition, evaluateJinjaExpression, toJinjaOutputString } from './evaluation.ts'
+import { chargeForJinjaValueSize, type JinjaEvaluationContext } from './evaluation-context.ts'
 import type { JinjaExpression } from './expression-ast.ts'
 import type { JinjaSource } from './expression-lexer.ts'
 import { getIterableItems } from './list-filters.ts'
-import { findMutations } from './mutations.ts'
-import type { IfBranch, JinjaStatement, TemplateRange } from './template-ast.ts'
-import { listAssignedNames } from './template-parser.ts'
+import { findJinjaMutations } from './mutations.ts'
+import type { JinjaIfBranch, JinjaStatement, JinjaTemplateRange } from './template-ast.ts'
+import { listJinjaAssignedNames } from './template-parser.ts'
 import {
-  booleanValue,
-  concatStrings,
-  dictValue,
-  integerValue,
+  concatJinjaStrings,
+  createJinjaDict,
+  createJinjaInteger,
+  createJinjaList,
+  createJinjaString,
+  type JinjaStringValue,
   type JinjaValue,
-  listValue,
-  noneValue,
-  type StringValue,
-  stringValue,
-  undefinedValue,
-  unknownValue,
+  jinjaBooleanValue,
+  jinjaNoneValue,
+  jinjaUndefinedValue,
+  jinjaUnknownValue,
 } from './value.ts'
 
 /** Receives the output of a template. */
-export interface TemplateOutput {
+export interface JinjaOutputSink {
   /** Receives literal text of the template. */
-  data(range: TemplateRange): void
+  data(range: JinjaTemplateRange): void
   /** Receives the value of an expression, with the span of that expression. */
-  value(value: StringValue, expressionSpan: Span): void
+  value(value: JinjaStringValue, expressionSpan: Span): void
   /** Receives a part of the template that the files do not determine. */
-  undecided(range: TemplateRange): void
+  undecided(range: JinjaTemplateRange): void
 }
 
 type Scope = Map<string, JinjaValue>
 
-interface RenderContext extends EvaluationContext {
+interface RenderContext extends JinjaEvaluationContext {
   readonly source: JinjaSource
-  readonly output: TemplateOutput
+  readonly output: JinjaOutputSink
   /** The template's local variables, with the innermost scope last. */
   readonly scopes: Scope[]
 }
@@ -50,10 +50,10 @@ export interface JinjaTemplate {
 }
 
 /** Renders a template to `output` with the given variables. */
-export function renderTemplate(
+export function renderJinjaTemplate(
   template: JinjaTemplate,
-  output: TemplateOutput,
-  { lookup, budget }: EvaluationContext,
+  output: JinjaOutputSink,
+  { lookup, budget }: JinjaEvaluationContext,
 ): void {
   const { source, statements } = template
   const scopes: Scope[] = [new Map()]
@@ -99,11 +99,11 @@ function renderStatement(statement: JinjaStatement, context: RenderContext): voi
       assign(
         context,
         statement.names,
-        applyMutations(statement.value, context) ?? evaluateExpression(statement.value, context),
+        applyMutations(statement.value, context) ?? evaluateJinjaExpression(statement.value, context),
       )
       return
     case 'set-attribute':
-      setAttribute(context, statement.iterable, statement.name, evaluateExpression(statement.value, context))
+      setAttribute(context, statement.iterable, statement.name, evaluateJinjaExpression(statement.value, context))
       return
     case 'set-body':
       assign(context, [statement.name], renderToString(statement.body, context))
@@ -114,10 +114,14 @@ function renderStatement(statement: JinjaStatement, context: RenderContext): voi
   }
 }
 
-function renderExpression(expression: JinjaExpression | undefined, range: TemplateRange, context: RenderContext): void {
+function renderExpression(
+  expression: JinjaExpression | undefined,
+  range: JinjaTemplateRange,
+  context: RenderContext,
+): void {
   // A mutating call returns None, so it outputs nothing.
   if (expression && applyMutations(expression, context)) return
-  const value = expression && toOutputString(evaluateExpression(expression, context))
+  const value = expression && toJinjaOutputString(evaluateJinjaExpression(expression, context))
   if (value) context.output.value(value, expression.span)
   else context.output.undecided(range)
 }
@@ -127,25 +131,27 @@ function renderExpression(expression: JinjaExpression | undefined, range: Templa
  * calls.
  */
 function applyMutations(expression: JinjaExpression, context: RenderContext): JinjaValue | undefined {
-  const mutations = findMutations(expression)
+  const mutations = findJinjaMutations(expression)
   for (const { name, appended } of mutations) {
     const { scopes, lookup } = context
     const scope = scopes.findLast(scope => scope.has(name)) ?? scopes[0]!
-    const previous = chargeForSize(lookup(name), context.budget)
+    const previous = chargeForJinjaValueSize(lookup(name), context.budget)
     const isKnown = appended && previous.kind === 'list'
     scope.set(
       name,
-      isKnown ? listValue([...previous.items, evaluateExpression(appended, context)], previous.span) : unknownValue,
+      isKnown
+        ? createJinjaList([...previous.items, evaluateJinjaExpression(appended, context)], previous.span)
+        : jinjaUnknownValue,
     )
   }
-  return mutations.length > 0 ? noneValue : undefined
+  return mutations.length > 0 ? jinjaNoneValue : undefined
 }
 
-function renderIf(branches: readonly IfBranch[], close: TemplateRange, context: RenderContext): void {
-  const candidates: IfBranch[] = []
+function renderIf(branches: readonly JinjaIfBranch[], close: JinjaTemplateRange, context: RenderContext): void {
+  const candidates: JinjaIfBranch[] = []
   for (const branch of branches) {
     if (branch.test && applyMutations(branch.test, context)) continue
-    const result = branch.test ? evaluateCondition(branch.test, context) : true
+    const result = branch.test ? evaluateJinjaCondition(branch.test, context) : true
     if (result === false) continue
     if (result && candidates.length === 0) {
       renderStatements(branch.body, context)
@@ -167,7 +173,7 @@ function renderIf(branches: readonly IfBranch[], close: TemplateRange, context: 
   output.undecided(close)
   markUnknown(
     context,
-    candidates.flatMap(({ body }) => listAssignedNames(body)),
+    candidates.flatMap(({ body }) => listJinjaAssignedNames(body)),
   )
 }
 
@@ -175,7 +181,7 @@ function renderIf(branches: readonly IfBranch[], close: TemplateRange, context: 
 function markUnknown(context: RenderContext, names: readonly string[]): void {
   for (const name of names) {
     const scope = context.scopes.findLast(scope => scope.has(name)) ?? context.scopes.at(-1)!
-    scope.set(name, unknownValue)
+    scope.set(name, jinjaUnknownValue)
   }
 }
 
@@ -186,15 +192,16 @@ function assign({ scopes }: RenderContext, names: readonly string[], value: Jinj
     return
   }
   const items = getIterableItems(value)
-  for (const [i, name] of names.entries()) scope.set(name, items?.length === names.length ? items[i]! : unknownValue)
+  for (const [i, name] of names.entries())
+    scope.set(name, items?.length === names.length ? items[i]! : jinjaUnknownValue)
 }
 
 function renderLoop(loop: JinjaStatement & { readonly kind: 'for' }, context: RenderContext): void {
-  const items = getIterableItems(evaluateExpression(loop.iterable, context))
+  const items = getIterableItems(evaluateJinjaExpression(loop.iterable, context))
   const selected = items && filterLoopItems(loop, items, context)
   if (!selected) {
     context.output.undecided(loop)
-    markUnknown(context, listAssignedNames(loop.body))
+    markUnknown(context, listJinjaAssignedNames(loop.body))
     return
   }
   if (selected.length === 0) renderStatements(loop.otherwise, context)
@@ -220,7 +227,7 @@ function filterLoopItems(
   const results = items.map(item => {
     context.scopes.push(new Map())
     assign(context, names, item)
-    const result = evaluateCondition(filter, context)
+    const result = evaluateJinjaCondition(filter, context)
     context.scopes.pop()
     return result
   })
@@ -229,58 +236,63 @@ function filterLoopItems(
 
 function createLoopObject(i: number, items: readonly JinjaValue[]): JinjaValue {
   const attributes: { readonly [name: string]: () => JinjaValue } = {
-    index: () => integerValue(i + 1),
-    index0: () => integerValue(i),
-    revindex: () => integerValue(items.length - i),
-    revindex0: () => integerValue(items.length - i - 1),
-    first: () => booleanValue(i === 0),
-    last: () => booleanValue(i === items.length - 1),
-    length: () => integerValue(items.length),
-    previtem: () => items[i - 1] ?? undefinedValue,
-    nextitem: () => items[i + 1] ?? undefinedValue,
-    cycle: () => ({ kind: 'routine', call: ({ positional }) => positional[i % positional.length] ?? unknownValue }),
+    index: () => createJinjaInteger(i + 1),
+    index0: () => createJinjaInteger(i),
+    revindex: () => createJinjaInteger(items.length - i),
+    revindex0: () => createJinjaInteger(items.length - i - 1),
+    first: () => jinjaBooleanValue(i === 0),
+    last: () => jinjaBooleanValue(i === items.length - 1),
+    length: () => createJinjaInteger(items.length),
+    previtem: () => items[i - 1] ?? jinjaUndefinedValue,
+    nextitem: () => items[i + 1] ?? jinjaUndefinedValue,
+    cycle: () => ({
+      kind: 'routine',
+      call: ({ positional }) => positional[i % positional.length] ?? jinjaUnknownValue,
+    }),
   }
   return {
     kind: 'thing',
     names: () => Object.keys(attributes),
-    get: name => (Object.hasOwn(attributes, name) ? attributes[name]!() : unknownValue),
+    get: name => (Object.hasOwn(attributes, name) ? attributes[name]!() : jinjaUnknownValue),
   }
 }
 
 /** `namespace(a=1)` creates an object whose attributes persist across loop iterations. */
 const namespaceFunction: JinjaValue = {
   kind: 'routine',
-  call: ({ named }) => dictValue(new Map(named)),
+  call: ({ named }) => createJinjaDict(new Map(named)),
 }
 
 function setAttribute(context: RenderContext, target: string, name: string, value: JinjaValue): void {
   const scope = context.scopes.findLast(scope => scope.has(target))
   const namespace = scope?.get(target)
   if (scope && namespace?.kind === 'dictionary')
-    scope.set(target, dictValue(new Map(namespace.entries).set(name, value), namespace.keys))
+    scope.set(target, createJinjaDict(new Map(namespace.entries).set(name, value), namespace.keys))
   else markUnknown(context, [target])
 }
 
 /** Renders a body to a string. The result is unknown if any part is unknown. */
 function renderToString(body: readonly JinjaStatement[], context: RenderContext): JinjaValue {
   const { text: sourceText, getSpan } = context.source
-  const collector = createStringCollector(({ start, end }) =>
-    stringValue(sourceText.slice(start, end), getSpan(start, end)),
+  const collector = createJinjaStringCollector(({ start, end }) =>
+    createJinjaString(sourceText.slice(start, end), getSpan(start, end)),
   )
   renderStatements(body, { ...context, output: collector.output })
   return collector.getValue()
 }
 
-export interface StringCollector {
-  readonly output: TemplateOutput
+export interface JinjaStringCollector {
+  readonly output: JinjaOutputSink
   readonly getValue: () => JinjaValue
 }
 
 /**
  * Creates an output that collects a string value instead of a file. `getLiteral` returns literal text of the template.
  */
-export function createStringCollector(getLiteral: (range: TemplateRange) => JinjaValue): StringCollector {
-  const parts: StringValue[] = []
+export function createJinjaStringCollector(
+  getLiteral: (range: JinjaTemplateRange) => JinjaValue,
+): JinjaStringCollector {
+  const parts: JinjaStringValue[] = []
   let isKnown = true
   const add = (value: JinjaValue) => {
     if (value.kind === 'text') parts.push(value)
@@ -294,6 +306,6 @@ export function createStringCollector(getLiteral: (range: TemplateRange) => Jinj
         isKnown = false
       },
     },
-    getValue: () => (isKnown ? concatStrings(parts) : unknownValue),
+    getValue: () => (isKnown ? concatJinjaStrings(parts) : jinjaUnknownValue),
   }
 }

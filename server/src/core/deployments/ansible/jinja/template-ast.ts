@@ -2,25 +2,25 @@
 import type { JinjaExpression } from './expression-ast.ts'
 
 /** A range of offsets in the template's text. */
-export interface TemplateRange {
+export interface JinjaTemplateRange {
   readonly start: number
   readonly end: number
 }
 
-export interface IfBranch {
+export interface JinjaIfBranch {
   /** The `{% if … %}` tag, including the newline after it that Ansible removes. */
-  readonly tag: TemplateRange
+  readonly tag: JinjaTemplateRange
   /** Undefined for `else`. */
   readonly test: JinjaExpression | undefined
   readonly body: readonly JinjaStatement[]
 }
 
-export type JinjaStatement = TemplateRange &
+export type JinjaStatement = JinjaTemplateRange &
   (
     | { readonly kind: 'data' }
     /** `{{ … }}`. The expression is undefined if it cannot be parsed. */
     | { readonly kind: 'output'; readonly expression: JinjaExpression | undefined }
-    | { readonly kind: 'if'; readonly branches: readonly IfBranch[]; readonly close: TemplateRange }
+    | { readonly kind: 'if'; readonly branches: readonly JinjaIfBranch[]; readonly close: JinjaTemplateRange }
     | {
         readonly kind: 'for'
         readonly names: readonly string[]

@@ -14,7 +14,7 @@ export function countTrailingNewlines(text: string): number {
   return text.length - end
 }
 
-export const parseTemplateFile = memoize((file: SourceFile): JinjaTemplate => {
+export const parseJinjaFile = memoize((file: SourceFile): JinjaTemplate => {
   const source = { ...toJinjaSource(file), text: stripFinalNewline(file.text) }
   return { source, statements: parseJinjaTemplate(source) }
 })

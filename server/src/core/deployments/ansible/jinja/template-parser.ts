@@ -6,28 +6,28 @@
 import type { JinjaExpression } from './expression-ast.ts'
 import type { JinjaSource } from './expression-lexer.ts'
 import {
-  acceptToken,
-  createTokenStream,
-  expectEnd,
-  expectToken,
-  isNextToken,
+  acceptJinjaToken,
+  createJinjaTokenStream,
+  expectJinjaEnd,
+  expectJinjaToken,
+  isNextJinjaToken,
   JinjaSyntaxError,
-  parseConditional,
-  parseFilters,
+  type JinjaTokenStream,
+  parseJinjaConditional,
   parseJinjaExpression,
-  parseTuple,
-  peekToken,
-  type TokenStream,
-  takeToken,
-  tryParse,
+  parseJinjaFilters,
+  parseJinjaTuple,
+  peekJinjaToken,
+  takeJinjaToken,
+  tryParseJinja,
 } from './expression-parser.ts'
-import { findMutations } from './mutations.ts'
-import type { IfBranch, JinjaStatement, TemplateRange } from './template-ast.ts'
-import { findNextTag, type JinjaTag, parseTemplateOptions, type TemplateOptions } from './template-tags.ts'
+import { findJinjaMutations } from './mutations.ts'
+import type { JinjaIfBranch, JinjaStatement, JinjaTemplateRange } from './template-ast.ts'
+import { findNextJinjaTag, type JinjaTag, type JinjaTemplateOptions, parseJinjaOptionsHeader } from './template-tags.ts'
 
 interface TemplateParser {
   readonly source: JinjaSource
-  readonly options: TemplateOptions
+  readonly options: JinjaTemplateOptions
   offset: number
   depth: number
   /** The tag that ended the last body, for the caller that parses the enclosing statement. */
@@ -38,7 +38,7 @@ const maxDepth = 50
 
 /** Parses a template into its statements, in order. */
 export function parseJinjaTemplate(source: JinjaSource): readonly JinjaStatement[] {
-  const options = parseTemplateOptions(source.text)
+  const options = parseJinjaOptionsHeader(source.text)
   const parser: TemplateParser = { source, options, offset: options.start, depth: 0, closingTag: undefined }
   const statements: JinjaStatement[] = []
   for (;;) {
@@ -57,7 +57,7 @@ function parseBody(parser: TemplateParser): readonly JinjaStatement[] {
   const statements: JinjaStatement[] = []
   parser.closingTag = undefined
   for (;;) {
-    const tag = findNextTag(text, parser.offset, parser.options)
+    const tag = findNextJinjaTag(text, parser.offset, parser.options)
     const dataEnd = tag ? tag.dataEnd : text.length
     if (dataEnd > parser.offset) statements.push({ kind: 'data', start: parser.offset, end: dataEnd })
     if (!tag) {
@@ -97,17 +97,17 @@ const statementParsers: { readonly [keyword: string]: (parser: TemplateParser, t
   set: parseSet,
 }
 
-const tokenizeTag = (parser: TemplateParser, tag: JinjaTag): TokenStream | undefined =>
-  createTokenStream(parser.source, tag.contentStart, tag.contentEnd)
+const tokenizeTag = (parser: TemplateParser, tag: JinjaTag): JinjaTokenStream | undefined =>
+  createJinjaTokenStream(parser.source, tag.contentStart, tag.contentEnd)
 
 /** Returns the range up to and including the closing tag, or up to the end if there is no closing tag. */
-const getBlockRange = (parser: TemplateParser, tag: JinjaTag, close: JinjaTag | undefined): TemplateRange => ({
+const getBlockRange = (parser: TemplateParser, tag: JinjaTag, close: JinjaTag | undefined): JinjaTemplateRange => ({
   start: tag.start,
   end: close ? close.nextStart : parser.offset,
 })
 
 function parseIf(parser: TemplateParser, first: JinjaTag): JinjaStatement {
-  const branches: IfBranch[] = []
+  const branches: JinjaIfBranch[] = []
   let tag: JinjaTag | undefined = first
   while (tag && tag.keyword !== 'endif') {
     const isElse: boolean = tag.keyword === 'else'
@@ -127,7 +127,7 @@ function skipBlock(parser: TemplateParser, first: JinjaTag, current: JinjaTag): 
   const assignedNames: string[] = []
   let close: JinjaTag | undefined = current
   while (close && close.keyword !== endKeyword) {
-    assignedNames.push(...listAssignedNames(parseBody(parser)))
+    assignedNames.push(...listJinjaAssignedNames(parseBody(parser)))
     close = parser.closingTag
   }
   return { kind: 'other', assignedNames, ...getBlockRange(parser, first, close) }
@@ -135,7 +135,7 @@ function skipBlock(parser: TemplateParser, first: JinjaTag, current: JinjaTag): 
 
 function parseFor(parser: TemplateParser, tag: JinjaTag): JinjaStatement {
   const stream = tokenizeTag(parser, tag)
-  const head = stream && tryParse(() => parseLoopHead(stream))
+  const head = stream && tryParseJinja(() => parseLoopHead(stream))
   if (!head) return skipBlock(parser, tag, tag)
   const body = parseBody(parser)
   let close = parser.closingTag
@@ -153,18 +153,18 @@ interface LoopHead {
   readonly filter: JinjaExpression | undefined
 }
 
-function parseLoopHead(stream: TokenStream): LoopHead {
+function parseLoopHead(stream: JinjaTokenStream): LoopHead {
   const names = parseNames(stream)
-  expectToken(stream, 'in')
-  const { start } = peekToken(stream)
+  expectJinjaToken(stream, 'in')
+  const { start } = peekJinjaToken(stream)
   // Parsing a conditional expression here would consume the loop's own `if`.
-  const iterable = parseFilters(stream, parseTupleWithoutIf(stream), start)
-  const filter = acceptToken(stream, 'if') ? parseConditional(stream) : undefined
-  return expectEnd(stream, { names, iterable, filter })
+  const iterable = parseJinjaFilters(stream, parseTupleWithoutIf(stream), start)
+  const filter = acceptJinjaToken(stream, 'if') ? parseJinjaConditional(stream) : undefined
+  return expectJinjaEnd(stream, { names, iterable, filter })
 }
 
 /** Parses the tokens before the loop's `if` as a separate expression. */
-function parseTupleWithoutIf(stream: TokenStream): JinjaExpression {
+function parseTupleWithoutIf(stream: JinjaTokenStream): JinjaExpression {
   let depth = 0
   let end = stream.index
   for (; stream.tokens[end]!.kind !== 'end'; end++) {
@@ -178,33 +178,33 @@ function parseTupleWithoutIf(stream: TokenStream): JinjaExpression {
     ...stream.tokens.slice(stream.index, end),
     { ...last, kind: 'end' as const, text: '', end: last.start },
   ]
-  const inner: TokenStream = { source: stream.source, tokens, index: 0, depth: stream.depth }
-  const tuple = expectEnd(inner, parseTuple(inner))
+  const inner: JinjaTokenStream = { source: stream.source, tokens, index: 0, depth: stream.depth }
+  const tuple = expectJinjaEnd(inner, parseJinjaTuple(inner))
   stream.index = end
   return tuple
 }
 
-function parseNames(stream: TokenStream): readonly string[] {
-  const isParenthesized = acceptToken(stream, '(')
+function parseNames(stream: JinjaTokenStream): readonly string[] {
+  const isParenthesized = acceptJinjaToken(stream, '(')
   const names: string[] = []
   do {
-    if (isNextToken(stream, 'in', ')')) break
-    const token = takeToken(stream)
+    if (isNextJinjaToken(stream, 'in', ')')) break
+    const token = takeJinjaToken(stream)
     if (token.kind !== 'name') throw new JinjaSyntaxError()
     names.push(token.text)
-  } while (acceptToken(stream, ','))
-  if (isParenthesized) expectToken(stream, ')')
+  } while (acceptJinjaToken(stream, ','))
+  if (isParenthesized) expectJinjaToken(stream, ')')
   return names
 }
 
 function parseSet(parser: TemplateParser, tag: JinjaTag): JinjaStatement {
   const { start, nextStart: end } = tag
   const stream = tokenizeTag(parser, tag)
-  const statement = stream && tryParse(() => parseAssignment(stream))
+  const statement = stream && tryParseJinja(() => parseAssignment(stream))
   if (statement && statement.kind !== 'set-body') return { ...statement, start, end }
   const body = parseBody(parser)
   const range = getBlockRange(parser, tag, parser.closingTag)
-  if (!statement) return { kind: 'other', assignedNames: listAssignedNames(body), ...range }
+  if (!statement) return { kind: 'other', assignedNames: listJinjaAssignedNames(body), ...range }
   return { ...statement, body, ...range }
 }
 
@@ -218,18 +218,18 @@ type Assignment =
     }
   | { readonly kind: 'set-body'; readonly name: string }
 
-function parseAssignment(stream: TokenStream): Assignment {
-  if (peekToken(stream, 1).text === '.') {
-    const target = takeToken(stream).text
-    expectToken(stream, '.')
-    const name = takeToken(stream).text
-    expectToken(stream, '=')
-    return expectEnd(stream, { kind: 'set-attribute', iterable: target, name, value: parseTuple(stream) })
+function parseAssignment(stream: JinjaTokenStream): Assignment {
+  if (peekJinjaToken(stream, 1).text === '.') {
+    const target = takeJinjaToken(stream).text
+    expectJinjaToken(stream, '.')
+    const name = takeJinjaToken(stream).text
+    expectJinjaToken(stream, '=')
+    return expectJinjaEnd(stream, { kind: 'set-attribute', iterable: target, name, value: parseJinjaTuple(stream) })
   }
   const names = parseNames(stream)
-  if (peekToken(stream).kind === 'end' && names.length === 1) return { kind: 'set-body', name: names[0]! }
-  expectToken(stream, '=')
-  return expectEnd(stream, { kind: 'set', names, value: parseTuple(stream) })
+  if (peekJinjaToken(stream).kind === 'end' && names.length === 1) return { kind: 'set-body', name: names[0]! }
+  expectJinjaToken(stream, '=')
+  return expectJinjaEnd(stream, { kind: 'set', names, value: parseJinjaTuple(stream) })
 }
 
 /** Parses an unsupported statement. A statement that has a body extends to its end tag. */
@@ -241,10 +241,10 @@ function parseUnsupported(parser: TemplateParser, tag: JinjaTag): JinjaStatement
 }
 
 const listMutatedNames = (expression: JinjaExpression | undefined): readonly string[] =>
-  expression ? findMutations(expression).map(({ name }) => name) : []
+  expression ? findJinjaMutations(expression).map(({ name }) => name) : []
 
 /** Lists the variables that the statements may assign, including namespaces assigned through `namespace.name`. */
-export function listAssignedNames(statements: readonly JinjaStatement[]): readonly string[] {
+export function listJinjaAssignedNames(statements: readonly JinjaStatement[]): readonly string[] {
   return statements.flatMap(statement => {
     switch (statement.kind) {
       case 'set':
@@ -256,10 +256,13 @@ export function listAssignedNames(statements: readonly JinjaStatement[]): readon
       case 'set-body':
         return [statement.name]
       case 'if':
-        return statement.branches.flatMap(({ test, body }) => [...listMutatedNames(test), ...listAssignedNames(body)])
+        return statement.branches.flatMap(({ test, body }) => [
+          ...listMutatedNames(test),
+          ...listJinjaAssignedNames(body),
+        ])
       case 'for':
         // Assignments in a loop are local to it, except for attributes of a namespace.
-        return listAssignedNames([...statement.body, ...statement.otherwise])
+        return listJinjaAssignedNames([...statement.body, ...statement.otherwise])
       case 'other':
         return statement.assignedNames
       default:

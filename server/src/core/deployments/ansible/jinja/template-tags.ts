@@ -15,7 +15,7 @@ export interface JinjaTag {
   readonly contentEnd: number
 }
 
-export interface TemplateOptions {
+export interface JinjaTemplateOptions {
   /** The offset after the line that sets the options. */
   readonly start: number
   readonly trimBlocks: boolean
@@ -26,7 +26,7 @@ export interface TemplateOptions {
  * Parses a first line such as `#jinja2: trim_blocks:False, lstrip_blocks: True`, which configures Ansible and is not
  * part of the output.
  */
-export function parseTemplateOptions(text: string): TemplateOptions {
+export function parseJinjaOptionsHeader(text: string): JinjaTemplateOptions {
   if (!text.startsWith('#jinja2:')) return { start: 0, trimBlocks: true, lstripBlocks: false }
   const end = text.indexOf('\n')
   const line = end < 0 ? text : text.slice(0, end)
@@ -47,7 +47,7 @@ const tagStartPattern = /\{[{%#]/g
 const tagContentPattern = /'(?:[^'\\]|\\[\s\S]?)*'?|"(?:[^"\\]|\\[\s\S]?)*"?|[([{]|[-+]?[%}]\}|[)\]}]/g
 
 /** Finds the first tag at or after an offset. Returns undefined if that tag is never closed. */
-export function findNextTag(text: string, from: number, options: TemplateOptions): JinjaTag | undefined {
+export function findNextJinjaTag(text: string, from: number, options: JinjaTemplateOptions): JinjaTag | undefined {
   tagStartPattern.lastIndex = from
   const match = tagStartPattern.exec(text)
   if (!match) return undefined
@@ -95,7 +95,7 @@ function findTagEnd(text: string, from: number, close: string): number | undefin
   return undefined
 }
 
-function readComment(text: string, from: number, start: number, options: TemplateOptions): JinjaTag | undefined {
+function readComment(text: string, from: number, start: number, options: JinjaTemplateOptions): JinjaTag | undefined {
   const contentEnd = text.indexOf('#}', start + 2)
   if (contentEnd < 0) return undefined
   return {
@@ -112,7 +112,7 @@ function readComment(text: string, from: number, start: number, options: Templat
 
 const endRawPattern = /\{%([-+]?)\s*endraw\s*[-+]?%\}/g
 
-function readRawBlock(text: string, tag: JinjaTag, options: TemplateOptions): JinjaTag | undefined {
+function readRawBlock(text: string, tag: JinjaTag, options: JinjaTemplateOptions): JinjaTag | undefined {
   endRawPattern.lastIndex = tag.end
   const match = endRawPattern.exec(text)
   if (!match) return undefined

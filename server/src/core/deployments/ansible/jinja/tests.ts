@@ -1,25 +1,25 @@
 /**
  * Jinja and Ansible tests, such as `is defined` and `is version(…)`. A test returns undefined if its result is unknown.
  */
-import { applyComparison, containsValue } from './operators.ts'
+import { applyJinjaComparison, evaluateJinjaIn } from './operators.ts'
 import { matchesPythonRegex } from './python-regex.ts'
 import {
-  areValuesEqual,
-  type CallArguments,
-  isIndeterminate,
-  isTruthy,
+  areJinjaValuesEqual,
+  isIndeterminateJinjaValue,
+  isJinjaTruthy,
+  type JinjaCallArguments,
   type JinjaValue,
   toPythonNumber,
 } from './value.ts'
-import { evaluateVersionTest } from './version-comparison.ts'
+import { evaluateJinjaVersionTest } from './version-comparison.ts'
 
-type JinjaTest = (value: JinjaValue, args: CallArguments) => boolean | undefined
+type JinjaTest = (value: JinjaValue, args: JinjaCallArguments) => boolean | undefined
 
 /** Wraps a test so that it only runs on known values. */
 const defineTest =
-  (predicate: (value: JinjaValue, args: CallArguments) => boolean | undefined): JinjaTest =>
+  (predicate: (value: JinjaValue, args: JinjaCallArguments) => boolean | undefined): JinjaTest =>
   (value, args) =>
-    isIndeterminate(value) || value.kind === 'thing' ? undefined : predicate(value, args)
+    isIndeterminateJinjaValue(value) || value.kind === 'thing' ? undefined : predicate(value, args)
 
 const isDefined: JinjaTest = value => {
   if (value.kind === 'unknown') return value.maybeUndefined ? undefined : true
@@ -27,7 +27,7 @@ const isDefined: JinjaTest = value => {
 }
 
 const createComparisonTest = (operator: '==' | '!=' | '<' | '<=' | '>' | '>='): JinjaTest =>
-  defineTest((value, { positional: [other] }) => other && applyComparison(operator, value, other))
+  defineTest((value, { positional: [other] }) => other && applyJinjaComparison(operator, value, other))
 
 const createIntegerTest = (predicate: (value: bigint) => boolean): JinjaTest =>
   defineTest(value => (value.kind === 'whole' ? predicate(value.value) : undefined))
@@ -36,11 +36,11 @@ const createRegexTest = (mode: 'match' | 'search' | 'fullmatch'): JinjaTest =>
   defineTest((value, args) => matchesPythonRegex(value, args, mode))
 
 const version = defineTest((value, { positional: [other, operator], named }) => {
-  if (named.size > 0 || !other || isIndeterminate(other)) return undefined
-  return evaluateVersionTest(value, other, operator?.kind === 'text' ? operator.text : '==')
+  if (named.size > 0 || !other || isIndeterminateJinjaValue(other)) return undefined
+  return evaluateJinjaVersionTest(value, other, operator?.kind === 'text' ? operator.text : '==')
 })
 
-const inTest = defineTest((value, { positional: [container] }) => container && containsValue(container, value))
+const inTest = defineTest((value, { positional: [container] }) => container && evaluateJinjaIn(container, value))
 
 export const jinjaTests: { readonly [name: string]: JinjaTest } = {
   defined: isDefined,
@@ -59,9 +59,9 @@ export const jinjaTests: { readonly [name: string]: JinjaTest } = {
   iterable: defineTest(value => value.kind === 'list' || value.kind === 'text' || value.kind === 'dictionary'),
   true: defineTest(value => value.kind === 'truth' && value.value),
   false: defineTest(value => value.kind === 'truth' && !value.value),
-  truthy: defineTest(isTruthy),
+  truthy: defineTest(isJinjaTruthy),
   falsy: defineTest(value => {
-    const result = isTruthy(value)
+    const result = isJinjaTruthy(value)
     return result === undefined ? undefined : !result
   }),
   odd: createIntegerTest(value => value % 2n !== 0n),
@@ -69,10 +69,10 @@ export const jinjaTests: { readonly [name: string]: JinjaTest } = {
   lower: defineTest(value => (value.kind === 'text' ? value.text === value.text.toLowerCase() : undefined)),
   upper: defineTest(value => (value.kind === 'text' ? value.text === value.text.toUpperCase() : undefined)),
   in: inTest,
-  contains: defineTest((value, { positional: [part] }) => part && containsValue(value, part)),
+  contains: defineTest((value, { positional: [part] }) => part && evaluateJinjaIn(value, part)),
   sameas: defineTest((value, { positional: [other] }) =>
     // Equal strings need not be the same object, and different strings never are.
-    other && areValuesEqual(value, other) === false ? false : isSameConstant(value, other),
+    other && areJinjaValuesEqual(value, other) === false ? false : isSameConstant(value, other),
   ),
   eq: createComparisonTest('=='),
   equalto: createComparisonTest('=='),
@@ -91,8 +91,8 @@ export const jinjaTests: { readonly [name: string]: JinjaTest } = {
 }
 
 function isSameConstant(value: JinjaValue, other: JinjaValue | undefined): boolean | undefined {
-  if (!other || isIndeterminate(other)) return undefined
+  if (!other || isIndeterminateJinjaValue(other)) return undefined
   if (value.kind === 'truth' || value.kind === 'nothing')
-    return areValuesEqual(value, other) && value.kind === other.kind
+    return areJinjaValuesEqual(value, other) && value.kind === other.kind
   return undefined
 }

@@ -1,20 +1,20 @@
 /** Renders the templates inside a variable's value, as Ansible does each time the variable is read. */
 import { memoize } from '../../../cache/memoize.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
-import { evaluateExpression } from './evaluation.ts'
-import type { EvaluationContext } from './evaluation-context.ts'
-import { createStringCollector, type JinjaTemplate, renderTemplate } from './rendering.ts'
+import { evaluateJinjaExpression } from './evaluation.ts'
+import type { JinjaEvaluationContext } from './evaluation-context.ts'
+import { createJinjaStringCollector, type JinjaTemplate, renderJinjaTemplate } from './rendering.ts'
 import { countTrailingNewlines, stripFinalNewline } from './template-file.ts'
 import { parseJinjaTemplate } from './template-parser.ts'
 import {
-  concatStrings,
-  dictValue,
+  concatJinjaStrings,
+  createJinjaDict,
+  createJinjaList,
+  createJinjaString,
+  type JinjaTemplateValue,
   type JinjaValue,
-  listValue,
-  noneValue,
-  stringValue,
-  type TemplateValue,
-  unknownValue,
+  jinjaNoneValue,
+  jinjaUnknownValue,
 } from './value.ts'
 
 /** Checks whether a value contains a template at any depth. */
@@ -24,24 +24,24 @@ const containsTemplate = memoize((value: JinjaValue): boolean => {
   return value.kind === 'template'
 })
 
-export function renderValue(value: JinjaValue, context: EvaluationContext): JinjaValue {
+export function renderJinjaValue(value: JinjaValue, context: JinjaEvaluationContext): JinjaValue {
   if (!containsTemplate(value)) return value
-  if (--context.budget.steps < 0) return unknownValue
+  if (--context.budget.steps < 0) return jinjaUnknownValue
   if (value.kind === 'list')
-    return listValue(
-      value.items.map(item => renderValue(item, context)),
+    return createJinjaList(
+      value.items.map(item => renderJinjaValue(item, context)),
       value.span,
     )
   if (value.kind === 'dictionary')
-    return dictValue(
-      new Map([...value.entries].map(([key, item]) => [key, renderValue(item, context)])),
+    return createJinjaDict(
+      new Map([...value.entries].map(([key, item]) => [key, renderJinjaValue(item, context)])),
       value.keys,
       value.span,
     )
   return value.kind === 'template' ? renderTemplateValue(value, context) : value
 }
 
-const parseTemplateValue = memoize(({ text, span, isExact }: TemplateValue): JinjaTemplate => {
+const parseTemplateValue = memoize(({ text, span, isExact }: JinjaTemplateValue): JinjaTemplate => {
   const getSpan = (start: number, end: number): Span =>
     isExact ? createSpan(span.file, span.start + start, span.start + end) : span
   const source = { text: stripFinalNewline(text), getSpan }
@@ -52,24 +52,26 @@ const parseTemplateValue = memoize(({ text, span, isExact }: TemplateValue): Jin
  * Renders a template string. A template that is a single expression keeps that expression's type, so a list stays a
  * list.
  */
-function renderTemplateValue(template: TemplateValue, context: EvaluationContext): JinjaValue {
+function renderTemplateValue(template: JinjaTemplateValue, context: JinjaEvaluationContext): JinjaValue {
   const { source, statements } = parseTemplateValue(template)
   const [first] = statements
   if (statements.length === 1 && first?.kind === 'output')
     return restoreTrailingNewlines(
-      first.expression ? evaluateExpression(first.expression, context) : unknownValue,
+      first.expression ? evaluateJinjaExpression(first.expression, context) : jinjaUnknownValue,
       template,
     )
-  const { output, getValue } = createStringCollector(({ start, end }) =>
-    stringValue(source.text.slice(start, end), source.getSpan(start, end)),
+  const { output, getValue } = createJinjaStringCollector(({ start, end }) =>
+    createJinjaString(source.text.slice(start, end), source.getSpan(start, end)),
   )
-  renderTemplate({ source, statements }, output, context)
+  renderJinjaTemplate({ source, statements }, output, context)
   const rendered = getValue()
   // Empty output is None, not an empty string.
-  return rendered.kind === 'text' && rendered.text === '' ? noneValue : restoreTrailingNewlines(rendered, template)
+  return rendered.kind === 'text' && rendered.text === '' ? jinjaNoneValue : restoreTrailingNewlines(rendered, template)
 }
 
-function restoreTrailingNewlines(value: JinjaValue, { text }: TemplateValue): JinjaValue {
+function restoreTrailingNewlines(value: JinjaValue, { text }: JinjaTemplateValue): JinjaValue {
   const missing = value.kind === 'text' ? countTrailingNewlines(text) - countTrailingNewlines(value.text) : 0
-  return missing > 0 && value.kind === 'text' ? concatStrings([value, stringValue('\n'.repeat(missing))]) : value
+  return missing > 0 && value.kind === 'text'
+    ? concatJinjaStrings([value, createJinjaString('\n'.repeat(missing))])
+    : value
 }

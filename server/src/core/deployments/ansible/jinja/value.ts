@@ -10,16 +10,16 @@ interface BaseValue {
   readonly span?: Span | undefined
 }
 
-export interface StringValue extends BaseValue {
+export interface JinjaStringValue extends BaseValue {
   readonly kind: 'text'
   readonly text: string
   /** The strings that this one was concatenated from, in order. Each has its own span. */
-  readonly parts?: readonly StringValue[] | undefined
+  readonly parts?: readonly JinjaStringValue[] | undefined
   /** The string contains placeholders for unknown parts. It may be output, but nothing may be concluded from it. */
   readonly isPartial?: boolean | undefined
 }
 /** A string with Jinja syntax, which Ansible renders when its variable is read. */
-export interface TemplateValue extends BaseValue {
+export interface JinjaTemplateValue extends BaseValue {
   readonly kind: 'template'
   readonly text: string
   /**
@@ -29,19 +29,19 @@ export interface TemplateValue extends BaseValue {
   readonly span: Span
   readonly isExact: boolean
 }
-export interface IntegerValue extends BaseValue {
+export interface JinjaIntegerValue extends BaseValue {
   readonly kind: 'whole'
   readonly value: bigint
 }
-export interface FloatValue extends BaseValue {
+export interface JinjaFloatValue extends BaseValue {
   readonly kind: 'fraction'
   readonly value: number
 }
-export interface BooleanValue extends BaseValue {
+export interface JinjaBooleanValue extends BaseValue {
   readonly kind: 'truth'
   readonly value: boolean
 }
-export interface NoneValue extends BaseValue {
+export interface JinjaNoneValue extends BaseValue {
   readonly kind: 'nothing'
 }
 /** The total size and depth of a list or dictionary, which may contain the same value many times. */
@@ -50,66 +50,66 @@ interface CollectionSize {
   readonly depth: number
 }
 
-export interface ListValue extends BaseValue, CollectionSize {
+export interface JinjaListValue extends BaseValue, CollectionSize {
   readonly kind: 'list'
   readonly items: readonly JinjaValue[]
 }
-export interface DictValue extends BaseValue, CollectionSize {
+export interface JinjaDictValue extends BaseValue, CollectionSize {
   readonly kind: 'dictionary'
   readonly entries: ReadonlyMap<string, JinjaValue>
   /** The keys as values, with their spans. */
   readonly keys?: ReadonlyMap<string, JinjaValue> | undefined
 }
 /** An object that has attributes but is not a dictionary: `hostvars`, a host or `loop`. */
-export interface ObjectValue extends BaseValue {
+export interface JinjaObjectValue extends BaseValue {
   readonly kind: 'thing'
   readonly get: (name: string) => JinjaValue
   readonly names: () => readonly string[]
 }
-export interface FunctionValue extends BaseValue {
+export interface JinjaFunctionValue extends BaseValue {
   readonly kind: 'routine'
-  readonly call: (args: CallArguments) => JinjaValue
+  readonly call: (args: JinjaCallArguments) => JinjaValue
 }
-export interface UndefinedValue extends BaseValue {
+export interface JinjaUndefinedValue extends BaseValue {
   readonly kind: 'undefined'
 }
-export interface UnknownValue extends BaseValue {
+export interface JinjaUnknownValue extends BaseValue {
   readonly kind: 'unknown'
   /** Why the value may be undefined: a machine may lack the fact, or an unreadable file may not set the variable. */
   readonly maybeUndefined?: 'fact' | 'file'
 }
 
 export type JinjaValue =
-  | StringValue
-  | TemplateValue
-  | IntegerValue
-  | FloatValue
-  | BooleanValue
-  | NoneValue
-  | ListValue
-  | DictValue
-  | ObjectValue
-  | FunctionValue
-  | UndefinedValue
-  | UnknownValue
+  | JinjaStringValue
+  | JinjaTemplateValue
+  | JinjaIntegerValue
+  | JinjaFloatValue
+  | JinjaBooleanValue
+  | JinjaNoneValue
+  | JinjaListValue
+  | JinjaDictValue
+  | JinjaObjectValue
+  | JinjaFunctionValue
+  | JinjaUndefinedValue
+  | JinjaUnknownValue
 
 /** The arguments of a filter, test or function. */
-export interface CallArguments {
+export interface JinjaCallArguments {
   readonly positional: readonly JinjaValue[]
   readonly named: ReadonlyMap<string, JinjaValue>
 }
 
-export const unknownValue: UnknownValue = { kind: 'unknown' }
-export const undefinedValue: UndefinedValue = { kind: 'undefined' }
-export const noneValue: NoneValue = { kind: 'nothing' }
+export const jinjaUnknownValue: JinjaUnknownValue = { kind: 'unknown' }
+export const jinjaUndefinedValue: JinjaUndefinedValue = { kind: 'undefined' }
+export const jinjaNoneValue: JinjaNoneValue = { kind: 'nothing' }
 
-export const stringValue = (value: string, span?: Span): StringValue => ({ kind: 'text', text: value, span })
-export const integerValue = (value: bigint | number, span?: Span): IntegerValue => ({
+export const createJinjaString = (value: string, span?: Span): JinjaStringValue => ({ kind: 'text', text: value, span })
+export const createJinjaInteger = (value: bigint | number, span?: Span): JinjaIntegerValue => ({
   kind: 'whole',
   value: BigInt(value),
   span,
 })
-export const booleanValue = (value: boolean, span?: Span): BooleanValue => ({ kind: 'truth', value, span })
+export const jinjaBooleanValue = (value: boolean, span?: Span): JinjaBooleanValue => ({ kind: 'truth', value, span })
 
 const limits = { size: 200_000, depth: 60, parts: 50_000 }
 
@@ -124,51 +124,51 @@ function measureCollection(values: Iterable<JinjaValue>): CollectionSize | undef
   return size > limits.size || depth >= limits.depth ? undefined : { size, depth: depth + 1 }
 }
 
-export function listValue(items: readonly JinjaValue[], span?: Span): ListValue | UnknownValue {
+export function createJinjaList(items: readonly JinjaValue[], span?: Span): JinjaListValue | JinjaUnknownValue {
   const measured = measureCollection(items)
-  return measured ? { kind: 'list', items, span, ...measured } : unknownValue
+  return measured ? { kind: 'list', items, span, ...measured } : jinjaUnknownValue
 }
 
-export function dictValue(
+export function createJinjaDict(
   entries: ReadonlyMap<string, JinjaValue>,
   keys?: ReadonlyMap<string, JinjaValue>,
   span?: Span,
-): DictValue | UnknownValue {
+): JinjaDictValue | JinjaUnknownValue {
   const measured = measureCollection(entries.values())
-  return measured ? { kind: 'dictionary', entries, keys, span, ...measured } : unknownValue
+  return measured ? { kind: 'dictionary', entries, keys, span, ...measured } : jinjaUnknownValue
 }
 
 /** The maximum length of a computed string. Only malicious input exceeds it. */
-export const maxStringLength = 1_000_000
+export const maxJinjaStringLength = 1_000_000
 
 /** Concatenates strings, keeping the span of each part. */
-export function concatStrings(parts: readonly StringValue[]): JinjaValue {
-  if (parts.reduce((sum, part) => sum + (part.parts?.length ?? 1), 0) > limits.parts) return unknownValue
+export function concatJinjaStrings(parts: readonly JinjaStringValue[]): JinjaValue {
+  if (parts.reduce((sum, part) => sum + (part.parts?.length ?? 1), 0) > limits.parts) return jinjaUnknownValue
   const flatParts = parts.flatMap(part => part.parts ?? (part.text === '' ? [] : [part]))
-  if (flatParts.length < 2) return flatParts[0] ?? stringValue('')
+  if (flatParts.length < 2) return flatParts[0] ?? createJinjaString('')
   let length = 0
   for (const part of flatParts) length += part.text.length
-  if (length > maxStringLength) return unknownValue
+  if (length > maxJinjaStringLength) return jinjaUnknownValue
   const isPartial = flatParts.some(part => part.isPartial) || undefined
   return { kind: 'text', text: flatParts.map(part => part.text).join(''), parts: flatParts, isPartial }
 }
 
 /** Replaces all occurrences of a substring, like Python's `replace`. */
-export function replaceSubstring(value: StringValue, old: string, replacement: string): JinjaValue {
-  if ((value.text.split(old).length - 1) * replacement.length > maxStringLength) return unknownValue
-  return stringValue(
+export function replaceJinjaSubstring(value: JinjaStringValue, old: string, replacement: string): JinjaValue {
+  if ((value.text.split(old).length - 1) * replacement.length > maxJinjaStringLength) return jinjaUnknownValue
+  return createJinjaString(
     value.text.replaceAll(old, () => replacement),
     value.span,
   )
 }
 
 /** Checks whether a value is unknown, undefined or only partly known, so that nothing may be concluded from it. */
-export function isIndeterminate(value: JinjaValue): boolean {
+export function isIndeterminateJinjaValue(value: JinjaValue): boolean {
   return value.kind === 'unknown' || value.kind === 'undefined' || (value.kind === 'text' && value.isPartial === true)
 }
 
 /** Returns Python's truth value, or undefined if it is unknown. */
-export function isTruthy(value: JinjaValue): boolean | undefined {
+export function isJinjaTruthy(value: JinjaValue): boolean | undefined {
   switch (value.kind) {
     case 'text':
       return value.text !== ''
@@ -193,16 +193,17 @@ export function isTruthy(value: JinjaValue): boolean | undefined {
 }
 
 /** Evaluates Python's `==`. Returns undefined if the result is unknown. */
-export function areValuesEqual(a: JinjaValue, b: JinjaValue): boolean | undefined {
-  if (isIndeterminate(a) || isIndeterminate(b) || a.kind === 'template' || b.kind === 'template') return undefined
+export function areJinjaValuesEqual(a: JinjaValue, b: JinjaValue): boolean | undefined {
+  if (isIndeterminateJinjaValue(a) || isIndeterminateJinjaValue(b) || a.kind === 'template' || b.kind === 'template')
+    return undefined
   const [x, y] = [toPythonNumber(a), toPythonNumber(b)]
   if (x !== undefined && y !== undefined) return typeof x === typeof y ? x === y : Number(x) === Number(y)
   if (a.kind !== b.kind) return false
-  if (a.kind === 'text') return a.text === (b as StringValue).text
+  if (a.kind === 'text') return a.text === (b as JinjaStringValue).text
   if (a.kind === 'nothing') return true
-  if (a.kind === 'list') return areItemsEqual(a.items, (b as ListValue).items)
+  if (a.kind === 'list') return areItemsEqual(a.items, (b as JinjaListValue).items)
   if (a.kind !== 'dictionary') return undefined
-  const otherEntries = (b as DictValue).entries
+  const otherEntries = (b as JinjaDictValue).entries
   if (a.entries.size !== otherEntries.size) return false
   const keys = [...a.entries.keys()]
   if (keys.some(key => !otherEntries.has(key))) return false
@@ -216,7 +217,7 @@ function areItemsEqual(a: readonly JinjaValue[], b: readonly JinjaValue[]): bool
   if (a.length !== b.length) return false
   let result: boolean | undefined = true
   for (const [i, value] of a.entries()) {
-    const equal = areValuesEqual(value, b[i]!)
+    const equal = areJinjaValuesEqual(value, b[i]!)
     if (equal === false) return false
     if (equal === undefined) result = undefined
   }
@@ -230,8 +231,10 @@ export function toPythonNumber(value: JinjaValue): bigint | number | undefined {
 }
 
 /** Checks whether a value contains an unknown part at any depth. */
-export function containsUnknown(value: JinjaValue): boolean {
-  if (value.kind === 'list') return value.items.some(containsUnknown)
-  if (value.kind === 'dictionary') return [...value.entries.values()].some(containsUnknown)
-  return isIndeterminate(value) || value.kind === 'thing' || value.kind === 'routine' || value.kind === 'template'
+export function containsUnknownJinjaValue(value: JinjaValue): boolean {
+  if (value.kind === 'list') return value.items.some(containsUnknownJinjaValue)
+  if (value.kind === 'dictionary') return [...value.entries.values()].some(containsUnknownJinjaValue)
+  return (
+    isIndeterminateJinjaValue(value) || value.kind === 'thing' || value.kind === 'routine' || value.kind === 'template'
+  )
 }

@@ -21,7 +21,7 @@ const operators: { readonly [operator: string]: (order: number) => boolean } = {
   ge: order => order >= 0,
 }
 
-export function evaluateVersionTest(value: JinjaValue, other: JinjaValue, operator: string): boolean | undefined {
+export function evaluateJinjaVersionTest(value: JinjaValue, other: JinjaValue, operator: string): boolean | undefined {
   const [a, b] = [formatPythonStr(value), formatPythonStr(other)]
   const predicate = Object.hasOwn(operators, operator) ? operators[operator] : undefined
   if (!predicate || !a || !b) return undefined

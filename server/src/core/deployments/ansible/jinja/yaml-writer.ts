@@ -5,12 +5,12 @@
 import { formatPythonFloat } from './python-format.ts'
 import { resolvePyYamlType } from './pyyaml-types.ts'
 import {
-  concatStrings,
-  isIndeterminate,
+  concatJinjaStrings,
+  createJinjaString,
+  isIndeterminateJinjaValue,
+  type JinjaStringValue,
   type JinjaValue,
-  type StringValue,
-  stringValue,
-  unknownValue,
+  jinjaUnknownValue,
 } from './value.ts'
 
 export interface YamlDumpOptions {
@@ -21,7 +21,7 @@ export interface YamlDumpOptions {
 }
 
 interface Writer extends YamlDumpOptions {
-  readonly parts: StringValue[]
+  readonly parts: JinjaStringValue[]
   column: number
   isSupported: boolean
 }
@@ -29,12 +29,12 @@ interface Writer extends YamlDumpOptions {
 const maxDepth = 30
 
 /** Serializes a list or dictionary. Returns unknown if PyYAML would use a style that is not supported here. */
-export function dumpYaml(value: JinjaValue, options: YamlDumpOptions): JinjaValue {
+export function dumpJinjaValueAsYaml(value: JinjaValue, options: YamlDumpOptions): JinjaValue {
   const writer: Writer = { ...options, parts: [], column: 0, isSupported: true }
-  if (value.kind !== 'list' && value.kind !== 'dictionary') return unknownValue
-  if (isScalar(value)) return stringValue(`${formatPlainScalar(value)}\n`, value.span)
+  if (value.kind !== 'list' && value.kind !== 'dictionary') return jinjaUnknownValue
+  if (isScalar(value)) return createJinjaString(`${formatPlainScalar(value)}\n`, value.span)
   writeNode(writer, value, 0, 0)
-  return writer.isSupported ? concatStrings(writer.parts) : unknownValue
+  return writer.isSupported ? concatJinjaStrings(writer.parts) : jinjaUnknownValue
 }
 
 const isScalar = (value: JinjaValue): boolean => {
@@ -42,14 +42,14 @@ const isScalar = (value: JinjaValue): boolean => {
   return value.kind === 'dictionary' ? value.entries.size === 0 : true
 }
 
-function write(writer: Writer, part: StringValue): void {
+function write(writer: Writer, part: JinjaStringValue): void {
   writer.parts.push(part)
   const lastNewline = part.text.lastIndexOf('\n')
   writer.column = lastNewline < 0 ? writer.column + part.text.length : part.text.length - lastNewline - 1
 }
 
 const padToColumn = (writer: Writer, column: number): void =>
-  write(writer, stringValue(' '.repeat(Math.max(0, column - writer.column))))
+  write(writer, createJinjaString(' '.repeat(Math.max(0, column - writer.column))))
 
 /** Writes a block at the given column. Its first line may continue the current line. */
 function writeNode(writer: Writer, value: JinjaValue, column: number, depth: number): void {
@@ -57,15 +57,15 @@ function writeNode(writer: Writer, value: JinjaValue, column: number, depth: num
   else if (value.kind === 'list') {
     for (const item of value.items) {
       padToColumn(writer, column)
-      write(writer, stringValue('-'))
+      write(writer, createJinjaString('-'))
       writeItem(writer, item, column, depth)
     }
   } else if (value.kind === 'dictionary') {
     const names = [...value.entries.keys()]
     for (const name of writer.sortKeys ? names.sort() : names) {
       padToColumn(writer, column)
-      writeKey(writer, value.keys?.get(name) ?? stringValue(name))
-      write(writer, stringValue(':'))
+      writeKey(writer, value.keys?.get(name) ?? createJinjaString(name))
+      write(writer, createJinjaString(':'))
       writeEntry(writer, value.entries.get(name)!, column, depth)
     }
   }
@@ -81,15 +81,15 @@ function writeEntry(writer: Writer, value: JinjaValue, column: number, depth: nu
     writeLine(writer, value, column)
     return
   }
-  write(writer, stringValue('\n'))
+  write(writer, createJinjaString('\n'))
   // A list is not indented relative to its key.
   writeNode(writer, value, value.kind === 'list' ? column : column + writer.indent, depth + 1)
 }
 
 function writeLine(writer: Writer, value: JinjaValue, column: number): void {
-  write(writer, stringValue(' '))
+  write(writer, createJinjaString(' '))
   writeScalar(writer, value, column + writer.indent)
-  write(writer, stringValue('\n'))
+  write(writer, createJinjaString('\n'))
 }
 
 function writeKey(writer: Writer, key: JinjaValue): void {
@@ -105,33 +105,33 @@ const placeholder = '{{ unknown }}'
  * `column` is where the continuation lines of a folded string start. It is infinite if the string must not be folded.
  */
 function writeScalar(writer: Writer, value: JinjaValue, column: number): void {
-  if (isIndeterminate(value) || value.kind === 'thing' || value.kind === 'routine') {
+  if (isIndeterminateJinjaValue(value) || value.kind === 'thing' || value.kind === 'routine') {
     write(writer, { kind: 'text', text: placeholder, span: value.span, isPartial: true })
     return
   }
   if (value.kind !== 'text') {
-    write(writer, stringValue(formatPlainScalar(value), value.span))
+    write(writer, createJinjaString(formatPlainScalar(value), value.span))
     return
   }
   const style = chooseScalarStyle(value.text)
   if (!style) writer.isSupported = false
   else if (style === 'plain' && writer.column + value.text.length <= writer.width) write(writer, value)
-  else if (style === 'plain') write(writer, stringValue(fold(writer, value.text, column), value.span))
+  else if (style === 'plain') write(writer, createJinjaString(fold(writer, value.text, column), value.span))
   else {
     const inner = value.text.replaceAll("'", "''")
-    write(writer, stringValue("'"))
+    write(writer, createJinjaString("'"))
     write(
       writer,
       inner === value.text && writer.column + inner.length <= writer.width
         ? value
         : foldQuoted(writer, inner, column, value),
     )
-    write(writer, stringValue("'"))
+    write(writer, createJinjaString("'"))
   }
 }
 
-const foldQuoted = (writer: Writer, inner: string, column: number, value: StringValue): StringValue =>
-  stringValue(fold(writer, inner, column), value.span)
+const foldQuoted = (writer: Writer, inner: string, column: number, value: JinjaStringValue): JinjaStringValue =>
+  createJinjaString(fold(writer, inner, column), value.span)
 
 function formatPlainScalar(value: JinjaValue): string {
   switch (value.kind) {

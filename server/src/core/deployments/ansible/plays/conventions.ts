@@ -6,32 +6,32 @@
 import { addToGroup } from '../../../collections/group-by.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, dirName, type SourceFile } from '../../../source/source-file.ts'
-import { getTemplateRoot } from '../inventory/ansible-files.ts'
+import { getAnsibleTemplateRoot } from '../inventory/ansible-files.ts'
 import type { Inventory, InventoryHost } from '../inventory/inventory.ts'
-import { createFileTasks, type FileTask } from './file-tasks.ts'
-import { type AnsibleRepository, readRole } from './roles.ts'
-import { matchTargetFile } from './target-file.ts'
+import { type AnsibleFileTask, createAnsibleFileTasks } from './file-tasks.ts'
+import { type AnsibleRepository, readAnsibleRole } from './roles.ts'
+import { matchAnsibleTargetFile } from './target-file.ts'
 
 interface InferredTasks {
   readonly templates: readonly SourceFile[]
-  readonly tasks: readonly FileTask[]
+  readonly tasks: readonly AnsibleFileTask[]
   /** The folder where a playbook would be. */
   readonly projectFolder: string
 }
 
-const getTargetKind = ({ path }: SourceFile) => matchTargetFile(baseName(stripTemplateSuffix(path)))?.kind
+const getTargetKind = ({ path }: SourceFile) => matchAnsibleTargetFile(baseName(stripTemplateSuffix(path)))?.kind
 
 /**
  * Infers file tasks from the templates next to the closest cassandra.yaml template, and from WireGuard templates.
  * Returns undefined if several cassandra.yaml templates are equally close.
  */
-export function inferFileTasks(
+export function inferAnsibleFileTasks(
   repository: AnsibleRepository,
   getProximity: (folder: string) => number,
 ): InferredTasks | undefined {
   const templatesByRoot = new Map<string, SourceFile[]>()
   for (const file of repository.templates)
-    if (getTargetKind(file)) addToGroup(templatesByRoot, getTemplateRoot(file.path), file)
+    if (getTargetKind(file)) addToGroup(templatesByRoot, getAnsibleTemplateRoot(file.path), file)
   const cassandraRoots = [...templatesByRoot].filter(([, files]) => files.some(file => getTargetKind(file) === 'yaml'))
   const maxProximity = Math.max(...cassandraRoots.map(([root]) => getProximity(root)))
   const [first, ...ties] = cassandraRoots.filter(([root]) => getProximity(root) === maxProximity)
@@ -53,12 +53,12 @@ function createTasksForRoot(
   root: string,
   files: readonly SourceFile[],
   repository: AnsibleRepository,
-): readonly FileTask[] {
-  const role = repository.roles.has(root) ? readRole(root, repository) : undefined
+): readonly AnsibleFileTask[] {
+  const role = repository.roles.has(root) ? readAnsibleRole(root, repository) : undefined
   const names = files.map(({ path }) => baseName(path))
   // Skip a name that occurs in the folders of several versions, because nothing shows which file is used.
   const unambiguous = files.filter(({ path }) => names.filter(name => name === baseName(path)).length === 1)
-  return createFileTasks(unambiguous, role, repository)
+  return createAnsibleFileTasks(unambiguous, role, repository)
 }
 
 const nodeGroupPattern = /^(?:cassandra|cass|dse)(?:[_-]?(?:nodes?|servers?|cluster|hosts?|db|ring))?$|^(?:db|nodes)$/i
@@ -66,7 +66,10 @@ const relatedGroupPattern = /cassandra|(?:^|_)cass(?:_|$)|(?:^|_)dse(?:_|$)/i
 const nonNodeGroupPattern = /export|client|reaper|backup|monitor|opscenter|stress|seed|agent|web|app|tool/i
 
 /** Returns the hosts of groups that are named like Cassandra nodes, or that the templates refer to. */
-export function guessNodeHosts({ groups }: Inventory, templates: readonly SourceFile[]): readonly InventoryHost[] {
+export function guessCassandraInventoryHosts(
+  { groups }: Inventory,
+  templates: readonly SourceFile[],
+): readonly InventoryHost[] {
   const nonEmptyGroups = [...groups.values()].filter(({ hosts }) => hosts.length > 0)
   const mentioned = new Set(
     templates

@@ -5,14 +5,14 @@
 import { memoize } from '../../../cache/memoize.ts'
 import { dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import type { PlayVariables } from '../inventory/host-variables.ts'
-import { readVariablesFile, type VariableSet } from '../inventory/variables-file.ts'
-import { type JinjaValue, stringValue, unknownValue } from '../jinja/value.ts'
+import { type AnsibleVariableSet, readVariablesFile } from '../inventory/variables-file.ts'
+import { createJinjaString, type JinjaValue, jinjaUnknownValue } from '../jinja/value.ts'
 import type { Play } from './playbooks.ts'
-import { type AnsibleRepository, type AnsibleRole, findRole, listMainFiles } from './roles.ts'
-import { mayBeTargetFile } from './target-file.ts'
-import { type AnsibleTask, emptyTaskContext, parseTaskFile, type TaskContext } from './tasks.ts'
+import { type AnsibleRepository, type AnsibleRole, findAnsibleRole, findRoleMainFiles } from './roles.ts'
+import { mayWriteNodeConfigFile } from './target-file.ts'
+import { type AnsibleTask, type AnsibleTaskContext, emptyAnsibleTaskContext, parseAnsibleTaskFile } from './tasks.ts'
 
-export interface FileTask extends TaskContext {
+export interface AnsibleFileTask extends AnsibleTaskContext {
   readonly kind: 'template' | 'copy'
   readonly src: JinjaValue
   readonly dest: JinjaValue
@@ -34,30 +34,35 @@ interface PlayWalk {
   /** The variables that tasks have set so far. */
   readonly facts: Map<string, JinjaValue>
   hasUnknownVariables: boolean
-  readonly fileTasks: (Omit<FileTask, 'play'> & { readonly role: AnsibleRole | undefined })[]
+  readonly fileTasks: (Omit<AnsibleFileTask, 'play'> & { readonly role: AnsibleRole | undefined })[]
   remainingTasks: number
 }
 
 const maxTasks = 5000
 
-export function collectFileTasks(play: Play, repository: AnsibleRepository): readonly FileTask[] {
+export function collectAnsibleFileTasks(play: Play, repository: AnsibleRepository): readonly AnsibleFileTask[] {
   const walk: PlayWalk = { ...createWalk(repository, dirName(play.playbook.path)), play }
-  for (const name of play.roles) walkRole(walk, name, emptyTaskContext, 0)
-  walkTasks(walk, play.tasks, { role: undefined, folder: walk.playbookFolder, inherited: emptyTaskContext, depth: 0 })
+  for (const name of play.roles) walkRole(walk, name, emptyAnsibleTaskContext, 0)
+  walkTasks(walk, play.tasks, {
+    role: undefined,
+    folder: walk.playbookFolder,
+    inherited: emptyAnsibleTaskContext,
+    depth: 0,
+  })
   return attachVariables(walk)
 }
 
 /** Creates file tasks for the templates of a role or folder that no play refers to. */
-export function createFileTasks(
+export function createAnsibleFileTasks(
   templates: readonly SourceFile[],
   role: AnsibleRole | undefined,
   repository: AnsibleRepository,
-): readonly FileTask[] {
+): readonly AnsibleFileTask[] {
   const walk = createWalk(repository, '')
   if (role) walk.roles.push(role)
   for (const template of templates)
     walk.fileTasks.push({
-      ...emptyTaskContext,
+      ...emptyAnsibleTaskContext,
       ...getSrcAndDest(template),
       kind: 'template',
       items: undefined,
@@ -69,8 +74,8 @@ export function createFileTasks(
 
 /** Memoized, because a cached task is recognized by the identity of these values. */
 const getSrcAndDest = memoize(({ path }: SourceFile) => ({
-  src: stringValue(path),
-  dest: stringValue(path.replace(/\.j2$/, '')),
+  src: createJinjaString(path),
+  dest: createJinjaString(path.replace(/\.j2$/, '')),
 }))
 
 const createWalk = (repository: AnsibleRepository, playbookFolder: string): PlayWalk => ({
@@ -89,28 +94,29 @@ interface TaskScope {
   readonly role: AnsibleRole | undefined
   /** The folder of the task file. */
   readonly folder: string
-  readonly inherited: TaskContext
+  readonly inherited: AnsibleTaskContext
   readonly depth: number
 }
 
 const maxIncludeDepth = 12
 
-function walkRole(walk: PlayWalk, name: string, inherited: TaskContext, depth: number): void {
-  const role = depth < maxIncludeDepth ? findRole(name, walk.playbookFolder, walk.repository) : undefined
+function walkRole(walk: PlayWalk, name: string, inherited: AnsibleTaskContext, depth: number): void {
+  const role = depth < maxIncludeDepth ? findAnsibleRole(name, walk.playbookFolder, walk.repository) : undefined
   // A role runs once per play, as in Ansible.
   if (!role || walk.visitedRoles.has(role.folder)) return
   walk.visitedRoles.add(role.folder)
   for (const dependency of role.dependencies) walkRole(walk, dependency, inherited, depth + 1)
   walk.roles.push(role)
   const scope = { role, folder: `${role.folder}/tasks`, inherited, depth: depth + 1 }
-  for (const file of listMainFiles(role.folder, 'tasks', walk.repository)) walkTasks(walk, parseTaskFile(file), scope)
+  for (const file of findRoleMainFiles(role.folder, 'tasks', walk.repository))
+    walkTasks(walk, parseAnsibleTaskFile(file), scope)
 }
 
 function walkTasks(walk: PlayWalk, tasks: readonly AnsibleTask[], scope: TaskScope): void {
   for (const task of tasks) {
     if (--walk.remainingTasks < 0) return
     const inherited = scope.inherited
-    const context: TaskContext = {
+    const context: AnsibleTaskContext = {
       when: [...inherited.when, ...task.when],
       variables: task.variables.size === 0 ? inherited.variables : new Map([...inherited.variables, ...task.variables]),
     }
@@ -123,7 +129,7 @@ function walkTask(walk: PlayWalk, task: AnsibleTask, scope: TaskScope): void {
   switch (task.kind) {
     case 'facts':
       for (const [name, value] of task.values)
-        walk.facts.set(name, inherited.when.length > 0 || walk.facts.has(name) ? unknownValue : value)
+        walk.facts.set(name, inherited.when.length > 0 || walk.facts.has(name) ? jinjaUnknownValue : value)
       return
     case 'role':
       if (task.name.kind === 'text') walkRole(walk, task.name.text, inherited, depth + 1)
@@ -131,14 +137,14 @@ function walkTask(walk: PlayWalk, task: AnsibleTask, scope: TaskScope): void {
     case 'tasks': {
       const file =
         task.name.kind === 'text' && depth < maxIncludeDepth ? findFile(walk, task.name.text, [folder]) : undefined
-      if (file) walkTasks(walk, parseTaskFile(file), { ...scope, depth: depth + 1 })
+      if (file) walkTasks(walk, parseAnsibleTaskFile(file), { ...scope, depth: depth + 1 })
       return
     }
     case 'variables':
       includeVariables(walk, task.name, scope)
       return
     default: {
-      if (!mayBeTargetFile(task.src, task.dest)) return
+      if (!mayWriteNodeConfigFile(task.src, task.dest)) return
       const roots = role ? [role.folder, walk.playbookFolder] : [walk.playbookFolder]
       const subfolder = task.kind === 'template' ? 'templates' : 'files'
       const folders = [...roots.flatMap(root => [joinPath(root, subfolder), root]), folder]
@@ -182,7 +188,7 @@ function includeVariables(walk: PlayWalk, name: JinjaValue, { role, folder, inhe
   for (const candidate of candidates) {
     if (!file && !/\/vars\/(?!main\.)[^/]+\.ya?ml$/.test(candidate.path)) continue
     for (const variable of readVariablesFile(candidate, walk.repository.cache).values.keys())
-      walk.facts.set(variable, unknownValue)
+      walk.facts.set(variable, jinjaUnknownValue)
   }
 }
 
@@ -190,7 +196,7 @@ function includeVariables(walk: PlayWalk, name: JinjaValue, { role, folder, inhe
  * Attaches variables to each file task. From lowest to highest precedence: the defaults of all roles, with the task's
  * own role last; play variables; `vars_files`; role variables; variables set by tasks.
  */
-function attachVariables(walk: PlayWalk): readonly FileTask[] {
+function attachVariables(walk: PlayWalk): readonly AnsibleFileTask[] {
   const { roles, play } = walk
   const files = (play?.variableFiles ?? []).flatMap(name => readVarsFile(walk, name))
   const byRole = new Map<AnsibleRole | undefined, PlayVariables>()
@@ -216,7 +222,7 @@ function attachVariables(walk: PlayWalk): readonly FileTask[] {
   })
 }
 
-function readVarsFile(walk: PlayWalk, name: JinjaValue): readonly VariableSet[] {
+function readVarsFile(walk: PlayWalk, name: JinjaValue): readonly AnsibleVariableSet[] {
   const names = name.kind === 'list' ? name.items : [name]
   for (const candidate of names) {
     if (candidate.kind !== 'text') return [{ values: new Map(), hasUnknownVariables: true }]

@@ -4,23 +4,23 @@ import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { createRenderedFileBuilder, type RenderedFile } from '../../../source/rendered-file.ts'
 import { baseName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan } from '../../../source/span.ts'
-import { createHostContext, type HostScope } from '../inventory/host-variables.ts'
-import { evaluateCondition } from '../jinja/evaluation.ts'
-import type { EvaluationContext } from '../jinja/evaluation-context.ts'
+import { type AnsibleHostScope, createAnsibleHostContext } from '../inventory/host-variables.ts'
+import { evaluateJinjaCondition } from '../jinja/evaluation.ts'
+import type { JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
 import { parseJinjaExpression } from '../jinja/expression-parser.ts'
-import { isTruthy, type JinjaValue, type StringValue } from '../jinja/value.ts'
-import { renderValue } from '../jinja/value-rendering.ts'
-import type { FileTask } from './file-tasks.ts'
-import { renderTemplateFile } from './rendered-template.ts'
-import { matchTargetFile, renderFileName, type TargetFile } from './target-file.ts'
+import { isJinjaTruthy, type JinjaStringValue, type JinjaValue } from '../jinja/value.ts'
+import { renderJinjaValue } from '../jinja/value-rendering.ts'
+import type { AnsibleFileTask } from './file-tasks.ts'
+import { renderJinjaFile } from './rendered-template.ts'
+import { type AnsibleDestinationFile, matchAnsibleTargetFile, renderJinjaFileName } from './target-file.ts'
 
-export interface HostFile {
-  readonly target: TargetFile
+export interface AnsibleHostFile {
+  readonly target: AnsibleDestinationFile
   /** Undefined if the content cannot be determined. */
   readonly file?: RenderedFile
 }
 
-export interface TemplateSearch {
+export interface AnsibleTemplateSearch {
   readonly byPath: ReadonlyMap<string, SourceFile>
   /** All templates, for resolving a path of which only the file name is known. */
   readonly templates: readonly SourceFile[]
@@ -29,9 +29,13 @@ export interface TemplateSearch {
 }
 
 /** Renders the files of a task: a single file, or one for each loop item. */
-export function renderTaskFiles(task: FileTask, scope: HostScope, search: TemplateSearch): readonly HostFile[] {
-  const context = createHostContext(scope)
-  const items = task.items && renderValue(task.items, context)
+export function renderAnsibleTaskFiles(
+  task: AnsibleFileTask,
+  scope: AnsibleHostScope,
+  search: AnsibleTemplateSearch,
+): readonly AnsibleHostFile[] {
+  const context = createAnsibleHostContext(scope)
+  const items = task.items && renderJinjaValue(task.items, context)
   if (items && items.kind !== 'list') return []
   const loopItems = items?.kind === 'list' ? items.items : [undefined]
   return loopItems
@@ -39,18 +43,18 @@ export function renderTaskFiles(task: FileTask, scope: HostScope, search: Templa
     .flatMap(item => renderTaskFile(task, scope, search, item && withItem(context, item)) ?? [])
 }
 
-const withItem = (context: EvaluationContext, item: JinjaValue): EvaluationContext => ({
+const withItem = (context: JinjaEvaluationContext, item: JinjaValue): JinjaEvaluationContext => ({
   budget: context.budget,
   lookup: name => (name === 'item' ? item : context.lookup(name)),
 })
 
 function renderTaskFile(
-  task: FileTask,
-  scope: HostScope,
-  search: TemplateSearch,
-  itemContext: EvaluationContext | undefined,
-): HostFile | undefined {
-  const context = itemContext ?? createHostContext(scope)
+  task: AnsibleFileTask,
+  scope: AnsibleHostScope,
+  search: AnsibleTemplateSearch,
+  itemContext: JinjaEvaluationContext | undefined,
+): AnsibleHostFile | undefined {
+  const context = itemContext ?? createAnsibleHostContext(scope)
   const conditions = task.when.map(condition => evaluateWhen(condition, context))
   if (conditions.includes(false)) return undefined
   const target = resolveTarget(task, context)
@@ -61,31 +65,38 @@ function renderTaskFile(
   const location = { path: `${store.path}/${host.name}/${target.name}`, declaration: host.span }
   return {
     target,
-    file: task.kind === 'copy' ? copyFile(source, location) : renderTemplateFile(source, context, location),
+    file: task.kind === 'copy' ? copyFile(source, location) : renderJinjaFile(source, context, location),
   }
 }
 
-function resolveTarget({ src, dest }: FileTask, context: EvaluationContext): TargetFile | undefined {
-  const name = renderFileName(dest, context)
-  const target = name === undefined ? undefined : matchTargetFile(name)
+function resolveTarget(
+  { src, dest }: AnsibleFileTask,
+  context: JinjaEvaluationContext,
+): AnsibleDestinationFile | undefined {
+  const name = renderJinjaFileName(dest, context)
+  const target = name === undefined ? undefined : matchAnsibleTargetFile(name)
   if (target) return target
   // Skip a destination that names an unrelated file. For a folder, or a name only known at run time, use the template's
   // own name.
   if (name !== undefined && /\.\w+$/.test(name) && !name.endsWith('.conf')) return undefined
-  const sourceName = renderFileName(src, context)
-  return sourceName === undefined ? undefined : matchTargetFile(stripTemplateSuffix(sourceName))
+  const sourceName = renderJinjaFileName(src, context)
+  return sourceName === undefined ? undefined : matchAnsibleTargetFile(stripTemplateSuffix(sourceName))
 }
 
-function evaluateWhen(condition: JinjaValue, context: EvaluationContext): boolean | undefined {
-  if (condition.kind !== 'text') return isTruthy(renderValue(condition, context))
+function evaluateWhen(condition: JinjaValue, context: JinjaEvaluationContext): boolean | undefined {
+  if (condition.kind !== 'text') return isJinjaTruthy(renderJinjaValue(condition, context))
   const { text, span } = condition
   const source = { text, getSpan: () => span! }
   const expression = parseJinjaExpression(source, 0, text.length)
-  return expression && evaluateCondition(expression, context)
+  return expression && evaluateJinjaCondition(expression, context)
 }
 
-function findSourceFile(task: FileTask, context: EvaluationContext, search: TemplateSearch): SourceFile | undefined {
-  const path = renderValue(task.src, context)
+function findSourceFile(
+  task: AnsibleFileTask,
+  context: JinjaEvaluationContext,
+  search: AnsibleTemplateSearch,
+): SourceFile | undefined {
+  const path = renderJinjaValue(task.src, context)
   if (path.kind === 'text') {
     for (const folder of task.folders) {
       const candidatePath = joinPath(folder, path.text)
@@ -95,7 +106,7 @@ function findSourceFile(task: FileTask, context: EvaluationContext, search: Temp
     }
     return undefined
   }
-  const name = renderFileName(task.src, context)
+  const name = renderJinjaFileName(task.src, context)
   const candidates = search.templates.filter(
     file => baseName(file.path) === name && task.folders.some(folder => file.path.startsWith(`${folder}/`)),
   )
@@ -103,8 +114,8 @@ function findSourceFile(task: FileTask, context: EvaluationContext, search: Temp
 }
 
 /** Chooses among templates with the same name in version folders, such as `4.1.x` and `5.0`. */
-function selectByVersion(candidates: readonly SourceFile[], context: EvaluationContext): SourceFile | undefined {
-  const version = findCassandraVersion(context)
+function selectByVersion(candidates: readonly SourceFile[], context: JinjaEvaluationContext): SourceFile | undefined {
+  const version = findAnsibleCassandraVersion(context)
   if (version === undefined) return undefined
   return candidates.find(({ path }) =>
     path.split('/').some(part => {
@@ -118,7 +129,7 @@ function selectByVersion(candidates: readonly SourceFile[], context: EvaluationC
  * Finds the Cassandra version in the variables that roles commonly use. Accepts both `4.1.3` and the package form
  * `41x`.
  */
-export function findCassandraVersion({ lookup }: EvaluationContext): StringValue | undefined {
+export function findAnsibleCassandraVersion({ lookup }: JinjaEvaluationContext): JinjaStringValue | undefined {
   for (const name of ['cassandra_version', 'cassandra_release']) {
     const value = lookup(name)
     const version = value.kind === 'fraction' ? { ...value, kind: 'text' as const, text: String(value.value) } : value

@@ -5,8 +5,8 @@ import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import { toJinjaValue } from '../inventory/variables-file.ts'
-import { type JinjaValue, unknownValue } from '../jinja/value.ts'
-import { type AnsibleTask, emptyTaskContext, parseTasks } from './tasks.ts'
+import { type JinjaValue, jinjaUnknownValue } from '../jinja/value.ts'
+import { type AnsibleTask, emptyAnsibleTaskContext, parseAnsibleTasks } from './tasks.ts'
 
 export interface Play {
   readonly playbook: SourceFile
@@ -36,12 +36,12 @@ function readPlay(playbook: SourceFile, play: YamlMapping): Play {
   }
   const files = findYamlEntry(play, 'vars_files')?.value
   const tasks = ['pre_tasks', 'tasks', 'post_tasks'].map(key =>
-    parseTasks(findYamlEntry(play, key)?.value, emptyTaskContext, 0),
+    parseAnsibleTasks(findYamlEntry(play, key)?.value, emptyAnsibleTaskContext, 0),
   )
   return {
     playbook,
     hosts: toJinjaValue(findYamlEntry(play, 'hosts')?.value),
-    roles: roleNames(findYamlEntry(play, 'roles')?.value),
+    roles: readAnsibleRoleNames(findYamlEntry(play, 'roles')?.value),
     variables: new Map([...listPromptedVariables(play), ...readMapping('vars')]),
     variableFiles: files?.kind === 'sequence' ? files.items.map(toJinjaValue) : [],
     tasks: tasks.flat(),
@@ -54,12 +54,12 @@ function listPromptedVariables(play: YamlMapping): readonly (readonly [string, J
   if (prompts?.kind !== 'sequence') return []
   return prompts.items.flatMap(item => {
     const name = item?.kind === 'mapping' ? findYamlEntry(item, 'name')?.value : undefined
-    return name?.kind === 'scalar' ? [[name.text, unknownValue] as const] : []
+    return name?.kind === 'scalar' ? [[name.text, jinjaUnknownValue] as const] : []
   })
 }
 
 /** Returns the names in a list of roles, whose entries are strings or maps with `role:` or `name:`. */
-export function roleNames(node: YamlNode | undefined): readonly string[] {
+export function readAnsibleRoleNames(node: YamlNode | undefined): readonly string[] {
   if (node?.kind !== 'sequence') return []
   return node.items.flatMap(item => {
     const name = item?.kind === 'mapping' ? (findYamlEntry(item, 'role') ?? findYamlEntry(item, 'name'))?.value : item

@@ -3,58 +3,62 @@
  * recur are created once and shared.
  */
 import { memoizeWithKey } from '../../../cache/memoize.ts'
-import type { MappedSegment, RenderedFile } from '../../../source/rendered-file.ts'
+import type { RenderedFile, RenderedFileSegment } from '../../../source/rendered-file.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
-import type { EvaluationBudget, EvaluationContext } from '../jinja/evaluation-context.ts'
-import { renderTemplate, type TemplateOutput } from '../jinja/rendering.ts'
-import type { TemplateRange } from '../jinja/template-ast.ts'
-import { countTrailingNewlines, parseTemplateFile } from '../jinja/template-file.ts'
-import { maxStringLength, type StringValue } from '../jinja/value.ts'
+import type { JinjaEvaluationBudget, JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
+import { type JinjaOutputSink, renderJinjaTemplate } from '../jinja/rendering.ts'
+import type { JinjaTemplateRange } from '../jinja/template-ast.ts'
+import { countTrailingNewlines, parseJinjaFile } from '../jinja/template-file.ts'
+import { type JinjaStringValue, maxJinjaStringLength } from '../jinja/value.ts'
 
 interface FileBuilder {
   readonly texts: string[]
-  readonly segments: MappedSegment[]
+  readonly segments: RenderedFileSegment[]
   /** Set to zero when the output gets too long, which leaves the rest of the template undecided. */
-  readonly budget: EvaluationBudget
+  readonly budget: JinjaEvaluationBudget
 }
 
 function append(
   { texts, segments, budget }: FileBuilder,
   text: string,
-  kind: MappedSegment['kind'],
-  origins: MappedSegment['origins'],
+  kind: RenderedFileSegment['kind'],
+  origins: RenderedFileSegment['origins'],
 ): void {
   if (text === '') return
   texts.push(text)
   const end = (segments.at(-1)?.end ?? 0) + text.length
   segments.push({ end, origins, kind })
-  if (end > maxStringLength) budget.steps = 0
+  if (end > maxJinjaStringLength) budget.steps = 0
 }
 
-export function renderTemplateFile(
+export function renderJinjaFile(
   source: SourceFile,
-  context: EvaluationContext,
+  context: JinjaEvaluationContext,
   { path, declaration }: Pick<RenderedFile, 'path' | 'declaration'>,
 ): RenderedFile {
   const builder: FileBuilder = { texts: [], segments: [], budget: context.budget }
-  renderTemplate(parseTemplateFile(source), createFileOutput(source, builder), context)
+  renderJinjaTemplate(parseJinjaFile(source), createFileOutput(source, builder), context)
   const { texts, segments } = builder
   const rendered = texts.join('')
   const missing = texts.length === 0 ? 0 : countTrailingNewlines(source.text) - countTrailingNewlines(rendered)
-  const finalNewlineOrigin: MappedSegment['origins'] = [createSpan(source, source.text.length - 1, source.text.length)]
+  const finalNewlineOrigin: RenderedFileSegment['origins'] = [
+    createSpan(source, source.text.length - 1, source.text.length),
+  ]
   for (let i = 0; i < missing; i++) append(builder, '\n', 'verbatim', finalNewlineOrigin)
   return { path, text: missing > 0 ? texts.join('') : rendered, segments, declaration }
 }
 
 /** Memoized, so that all hosts that render a template share its origins. */
 const originOfLiteral = memoizeWithKey(
-  (source: SourceFile, { start, end }: TemplateRange): MappedSegment['origins'] => [createSpan(source, start, end)],
+  (source: SourceFile, { start, end }: JinjaTemplateRange): RenderedFileSegment['origins'] => [
+    createSpan(source, start, end),
+  ],
   (_source, range) => [range],
 )
 
-function createFileOutput(source: SourceFile, builder: FileBuilder): TemplateOutput {
-  const copy = (range: TemplateRange) => {
+function createFileOutput(source: SourceFile, builder: FileBuilder): JinjaOutputSink {
+  const copy = (range: JinjaTemplateRange) => {
     const text = source.text.slice(range.start, range.end)
     if (text.includes('\r')) {
       copyLines(source, builder, range)
@@ -72,7 +76,7 @@ function createFileOutput(source: SourceFile, builder: FileBuilder): TemplateOut
 }
 
 /** Copies text with its line endings normalized to `\n`. */
-function copyLines(source: SourceFile, builder: FileBuilder, { start, end }: TemplateRange): void {
+function copyLines(source: SourceFile, builder: FileBuilder, { start, end }: JinjaTemplateRange): void {
   for (const { 0: line, index } of source.text.slice(start, end).matchAll(/\r\n?|[^\r]+/g)) {
     const offset = start + index
     if (line[0] !== '\r') append(builder, line, 'verbatim', [createSpan(source, offset, offset + line.length)])
@@ -82,11 +86,11 @@ function copyLines(source: SourceFile, builder: FileBuilder, { start, end }: Tem
 
 /** Cached origin chains from an expression to a value, keyed by the spans of both. */
 const getOriginChain = memoizeWithKey(
-  (expressionSpan: Span, valueSpan: Span): MappedSegment['origins'] => [expressionSpan, valueSpan],
+  (expressionSpan: Span, valueSpan: Span): RenderedFileSegment['origins'] => [expressionSpan, valueSpan],
   (expressionSpan, valueSpan) => [expressionSpan, valueSpan],
 )
 
-function appendValue(builder: FileBuilder, { text, span }: StringValue, expressionSpan: Span): void {
+function appendValue(builder: FileBuilder, { text, span }: JinjaStringValue, expressionSpan: Span): void {
   if (!span) {
     append(builder, text, 'made', [expressionSpan])
     return

@@ -9,14 +9,14 @@ import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import { findYamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import type { AnsibleFiles } from '../inventory/ansible-files.ts'
-import { readVariablesFile, type VariableSet } from '../inventory/variables-file.ts'
-import { roleNames } from './playbooks.ts'
+import { type AnsibleVariableSet, readVariablesFile } from '../inventory/variables-file.ts'
+import { readAnsibleRoleNames } from './playbooks.ts'
 
 export interface AnsibleRole {
   readonly name: string
   readonly folder: string
-  readonly defaults: readonly VariableSet[]
-  readonly variables: readonly VariableSet[]
+  readonly defaults: readonly AnsibleVariableSet[]
+  readonly variables: readonly AnsibleVariableSet[]
   readonly dependencies: readonly string[]
 }
 
@@ -26,18 +26,22 @@ export type AnsibleRepository = AnsibleFiles & Pick<DeploymentSources, 'byPath' 
  * Finds a role by name, preferring one in the `roles` folder of `playbookFolder`. Returns undefined if the repository
  * has no such role.
  */
-export function findRole(name: string, playbookFolder: string, repository: AnsibleRepository): AnsibleRole | undefined {
+export function findAnsibleRole(
+  name: string,
+  playbookFolder: string,
+  repository: AnsibleRepository,
+): AnsibleRole | undefined {
   // A role from a collection is prefixed with the collection's name.
   const shortName = name.slice(name.lastIndexOf('.') + 1)
   const folders = [...repository.roles.keys()].filter(folder => baseName(folder) === shortName).sort()
   const folder = folders.find(candidate => isInFolder(candidate, joinPath(playbookFolder, 'roles'))) ?? folders[0]
-  return folder === undefined ? undefined : readRole(folder, repository)
+  return folder === undefined ? undefined : readAnsibleRole(folder, repository)
 }
 
-export function readRole(folder: string, repository: AnsibleRepository): AnsibleRole {
-  const meta = listMainFiles(folder, 'meta', repository)[0]
+export function readAnsibleRole(folder: string, repository: AnsibleRepository): AnsibleRole {
+  const meta = findRoleMainFiles(folder, 'meta', repository)[0]
   const readVariableSets = (subfolder: string) =>
-    listMainFiles(folder, subfolder, repository).map(file => readVariablesFile(file, repository.cache))
+    findRoleMainFiles(folder, subfolder, repository).map(file => readVariablesFile(file, repository.cache))
   return {
     name: baseName(folder),
     folder,
@@ -48,7 +52,11 @@ export function readRole(folder: string, repository: AnsibleRepository): Ansible
 }
 
 /** Returns `main.yml` in a subfolder of a role, or else every file in its `main` folder. */
-export function listMainFiles(folder: string, subfolder: string, { roles }: AnsibleRepository): readonly SourceFile[] {
+export function findRoleMainFiles(
+  folder: string,
+  subfolder: string,
+  { roles }: AnsibleRepository,
+): readonly SourceFile[] {
   const files = roles.get(folder) ?? []
   for (const extension of ['.yml', '.yaml', '.json', '']) {
     const path = `${folder}/${subfolder}/main${extension}`
@@ -61,5 +69,5 @@ export function listMainFiles(folder: string, subfolder: string, { roles }: Ansi
 
 const readDependencies = memoize((meta: SourceFile): readonly string[] => {
   const { root } = parseYamlDocument(meta)
-  return root?.kind === 'mapping' ? roleNames(findYamlEntry(root, 'dependencies')?.value) : []
+  return root?.kind === 'mapping' ? readAnsibleRoleNames(findYamlEntry(root, 'dependencies')?.value) : []
 })

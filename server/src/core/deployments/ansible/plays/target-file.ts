@@ -1,19 +1,19 @@
 /** Identifies which configuration file of a node a task writes, by the name of its destination. */
 
-import { toStringOrTemplate } from '../inventory/variables-file.ts'
-import type { EvaluationContext } from '../jinja/evaluation-context.ts'
+import { toJinjaStringOrTemplate } from '../inventory/variables-file.ts'
+import type { JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
 import type { JinjaValue } from '../jinja/value.ts'
-import { renderValue } from '../jinja/value-rendering.ts'
+import { renderJinjaValue } from '../jinja/value-rendering.ts'
 
-export type TargetFileKind = 'yaml' | 'rackdc' | 'topology' | 'jvm-options' | 'environment' | 'wireguard'
+export type AnsibleDestinationKind = 'yaml' | 'rackdc' | 'topology' | 'jvm-options' | 'environment' | 'wireguard'
 
-export interface TargetFile {
-  readonly kind: TargetFileKind
+export interface AnsibleDestinationFile {
+  readonly kind: AnsibleDestinationKind
   /** The canonical file name, which parsers recognize. */
   readonly name: string
 }
 
-const targetPatterns: readonly (readonly [RegExp, TargetFileKind, string?])[] = [
+const targetPatterns: readonly (readonly [RegExp, AnsibleDestinationKind, string?])[] = [
   [/^cassandra(?:[_-](?:latest|[\d.x]+))?\.ya?ml$/i, 'yaml', 'cassandra.yaml'],
   [/rackdc/i, 'rackdc', 'cassandra-rackdc.properties'],
   [/topology\.properties$/i, 'topology', 'cassandra-topology.properties'],
@@ -22,20 +22,20 @@ const targetPatterns: readonly (readonly [RegExp, TargetFileKind, string?])[] = 
   [/^(?:wg|wireguard)[\w.-]*\.conf$/i, 'wireguard'],
 ]
 
-export function matchTargetFile(name: string): TargetFile | undefined {
+export function matchAnsibleTargetFile(name: string): AnsibleDestinationFile | undefined {
   const match = targetPatterns.find(([pattern]) => pattern.test(name))
   return match && { kind: match[1], name: match[2] ?? name }
 }
 
 /** Checks whether a task may write a configuration file of a node, without rendering its paths. */
-export function mayBeTargetFile(...names: readonly JinjaValue[]): boolean {
+export function mayWriteNodeConfigFile(...names: readonly JinjaValue[]): boolean {
   return names.some(name => {
     if (name.kind !== 'text' && name.kind !== 'template') return name.kind !== 'nothing'
     const fileName = getLastComponent(name.text)
     return (
       fileName.includes('{{') ||
       /\.conf$/.test(fileName) ||
-      matchTargetFile(fileName.replace(/\.j2$/, '')) !== undefined
+      matchAnsibleTargetFile(fileName.replace(/\.j2$/, '')) !== undefined
     )
   })
 }
@@ -47,10 +47,10 @@ function getLastComponent(path: string): string {
 }
 
 /** Renders the last component of a path. Returns undefined if the files do not determine it. */
-export function renderFileName(path: JinjaValue, context: EvaluationContext): string | undefined {
+export function renderJinjaFileName(path: JinjaValue, context: JinjaEvaluationContext): string | undefined {
   if (path.kind !== 'text' && path.kind !== 'template') return undefined
   const fileName = getLastComponent(path.text)
   if (!fileName.includes('{{')) return fileName
-  const value = renderValue(toStringOrTemplate(fileName, path.span!), context)
+  const value = renderJinjaValue(toJinjaStringOrTemplate(fileName, path.span!), context)
   return value.kind === 'text' ? value.text.slice(value.text.lastIndexOf('/') + 1) : undefined
 }

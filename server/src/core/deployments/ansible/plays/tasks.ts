@@ -7,16 +7,16 @@ import { memoize } from '../../../cache/memoize.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
-import { toJinjaValue, toStringOrTemplate } from '../inventory/variables-file.ts'
-import { type JinjaValue, stringValue, unknownValue } from '../jinja/value.ts'
+import { toJinjaStringOrTemplate, toJinjaValue } from '../inventory/variables-file.ts'
+import { createJinjaString, type JinjaValue, jinjaUnknownValue } from '../jinja/value.ts'
 
-export interface TaskContext {
+export interface AnsibleTaskContext {
   /** Conditions that must all be true. */
   readonly when: readonly JinjaValue[]
   readonly variables: ReadonlyMap<string, JinjaValue>
 }
 
-export type AnsibleTask = TaskContext &
+export type AnsibleTask = AnsibleTaskContext &
   (
     | {
         readonly kind: 'template' | 'copy'
@@ -31,29 +31,33 @@ export type AnsibleTask = TaskContext &
   )
 
 /** Parses the tasks of a file, in order. */
-export const parseTaskFile = memoize((file: SourceFile): readonly AnsibleTask[] => {
+export const parseAnsibleTaskFile = memoize((file: SourceFile): readonly AnsibleTask[] => {
   const { root } = parseYamlDocument(file)
-  return parseTasks(root, emptyTaskContext, 0)
+  return parseAnsibleTasks(root, emptyAnsibleTaskContext, 0)
 })
 
-export const emptyTaskContext: TaskContext = { when: [], variables: new Map() }
+export const emptyAnsibleTaskContext: AnsibleTaskContext = { when: [], variables: new Map() }
 
 const maxBlockDepth = 20
 
-export function parseTasks(node: YamlNode | undefined, context: TaskContext, depth: number): readonly AnsibleTask[] {
+export function parseAnsibleTasks(
+  node: YamlNode | undefined,
+  context: AnsibleTaskContext,
+  depth: number,
+): readonly AnsibleTask[] {
   if (node?.kind !== 'sequence' || depth > maxBlockDepth) return []
   return node.items.flatMap(item => (item?.kind === 'mapping' ? parseTask(item, context, depth) : []))
 }
 
-function parseTask(task: YamlMapping, parent: TaskContext, depth: number): readonly AnsibleTask[] {
+function parseTask(task: YamlMapping, parent: AnsibleTaskContext, depth: number): readonly AnsibleTask[] {
   const context = extendContext(task, parent)
   const blocks = ['block', 'rescue', 'always'].flatMap(key =>
-    parseTasks(findYamlEntry(task, key)?.value, context, depth + 1),
+    parseAnsibleTasks(findYamlEntry(task, key)?.value, context, depth + 1),
   )
   const registered = findYamlEntry(task, 'register')?.value
   const results: AnsibleTask[] =
     registered?.kind === 'scalar'
-      ? [{ ...context, kind: 'facts', values: new Map([[registered.text, unknownValue]]) }]
+      ? [{ ...context, kind: 'facts', values: new Map([[registered.text, jinjaUnknownValue]]) }]
       : []
   for (const { key, value } of task.entries) {
     const name = key.text.replace(/^ansible\.(?:builtin|legacy)\./, '')
@@ -64,7 +68,7 @@ function parseTask(task: YamlMapping, parent: TaskContext, depth: number): reado
   return [...blocks, ...results]
 }
 
-function extendContext(task: YamlMapping, parent: TaskContext): TaskContext {
+function extendContext(task: YamlMapping, parent: AnsibleTaskContext): AnsibleTaskContext {
   const condition = findYamlEntry(task, 'when')?.value
   const vars = findYamlEntry(task, 'vars')?.value
   const conditions = condition?.kind === 'sequence' ? condition.items : [condition].filter(node => node !== undefined)
@@ -84,7 +88,7 @@ function readLoopItems(task: YamlMapping): JinjaValue | undefined {
   const loop = task.entries.find(({ key }) => key.text === 'loop' || key.text.startsWith('with_'))
   if (!loop) return undefined
   const isSupported = ['loop', 'with_items', 'with_list'].includes(loop.key.text)
-  return isSupported ? toJinjaValue(loop.value) : unknownValue
+  return isSupported ? toJinjaValue(loop.value) : jinjaUnknownValue
 }
 
 type ModuleArguments = ReadonlyMap<string, JinjaValue>
@@ -103,14 +107,14 @@ function parseArguments(node: YamlNode | undefined): ModuleArguments {
   if (node?.kind !== 'scalar') return new Map()
   const named = [...node.text.matchAll(inlineArgumentPattern)].map(([, name, value = '']): [string, JinjaValue] => [
     name!,
-    toStringOrTemplate(stripQuotes(value), node.span),
+    toJinjaStringOrTemplate(stripQuotes(value), node.span),
   ])
   return named.length > 0 ? new Map(named) : new Map([['', toJinjaValue(node)]])
 }
 
 type ModuleParser = (
   args: ModuleArguments,
-  context: TaskContext,
+  context: AnsibleTaskContext,
   items: JinjaValue | undefined,
 ) => AnsibleTask | undefined
 
@@ -126,7 +130,7 @@ const createIncludeParser =
   (kind: 'tasks' | 'role' | 'variables'): ModuleParser =>
   (args, context, items) => {
     const name = args.get('name') ?? args.get('file') ?? args.get('')
-    return name ? { ...context, kind, name: items ? unknownValue : name } : undefined
+    return name ? { ...context, kind, name: items ? jinjaUnknownValue : name } : undefined
   }
 
 const moduleParsers: { readonly [name: string]: ModuleParser } = {
@@ -139,7 +143,7 @@ const moduleParsers: { readonly [name: string]: ModuleParser } = {
   import_role: createIncludeParser('role'),
   include_vars: (args, context, items) =>
     createIncludeParser('variables')(
-      new Map([['', args.get('file') ?? args.get('') ?? stringValue('')]]),
+      new Map([['', args.get('file') ?? args.get('') ?? createJinjaString('')]]),
       context,
       items,
     ),
@@ -149,7 +153,7 @@ const moduleParsers: { readonly [name: string]: ModuleParser } = {
     return {
       ...context,
       kind: 'facts',
-      values: new Map(values.map(([name, value]) => [name, isCertain ? value : unknownValue])),
+      values: new Map(values.map(([name, value]) => [name, isCertain ? value : jinjaUnknownValue])),
     }
   },
 }

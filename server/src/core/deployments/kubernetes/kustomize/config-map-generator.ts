@@ -6,7 +6,7 @@ import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import type { KubernetesObject } from '../objects.ts'
-import { readListField, readStringField } from '../resource-fields.ts'
+import { readKubernetesListField, readManifestString } from '../resource-fields.ts'
 import { isKustomization } from './kustomizations.ts'
 
 /** Generates the ConfigMaps as if they were written as manifests. The content of a file keeps its span in that file. */
@@ -14,7 +14,7 @@ export function generateConfigMaps({ byPath, cache }: DeploymentSources): readon
   const maps: KubernetesObject[] = []
   for (const file of byPath.values()) {
     if (!isKustomization(file) || !file.text.includes('configMapGenerator')) continue
-    const paths = readListField(parseYamlDocument(file).root, 'configMapGenerator').flatMap(generator =>
+    const paths = readKubernetesListField(parseYamlDocument(file).root, 'configMapGenerator').flatMap(generator =>
       listSourcePaths(generator, file),
     )
     const generate = () => runGenerators(file, byPath)
@@ -25,20 +25,22 @@ export function generateConfigMaps({ byPath, cache }: DeploymentSources): readon
 }
 
 function runGenerators(file: SourceFile, byPath: DeploymentSources['byPath']): readonly KubernetesObject[] {
-  return readListField(parseYamlDocument(file).root, 'configMapGenerator').flatMap((generator): KubernetesObject[] => {
-    const name = readStringField(generator, 'name')
-    if (!name) return []
-    const entries = [
-      ...readListField(generator, 'literals').flatMap(item => readLiteralEntry(item)),
-      ...readListField(generator, 'files').flatMap(item => readFileEntry(item, file, byPath)),
-    ]
-    const data: YamlMapping = { kind: 'mapping', entries, flow: false, span: generator.span }
-    const root = {
-      ...data,
-      entries: [{ key: createScalar('data', generator.span), value: data, span: generator.span }],
-    }
-    return [{ kind: 'ConfigMap', group: '', name, namespace: undefined, root, file, incompleteKeys: [] }]
-  })
+  return readKubernetesListField(parseYamlDocument(file).root, 'configMapGenerator').flatMap(
+    (generator): KubernetesObject[] => {
+      const name = readManifestString(generator, 'name')
+      if (!name) return []
+      const entries = [
+        ...readKubernetesListField(generator, 'literals').flatMap(item => readLiteralEntry(item)),
+        ...readKubernetesListField(generator, 'files').flatMap(item => readFileEntry(item, file, byPath)),
+      ]
+      const data: YamlMapping = { kind: 'mapping', entries, flow: false, span: generator.span }
+      const root = {
+        ...data,
+        entries: [{ key: createScalar('data', generator.span), value: data, span: generator.span }],
+      }
+      return [{ kind: 'ConfigMap', group: '', name, namespace: undefined, root, file, incompleteKeys: [] }]
+    },
+  )
 }
 
 /** Splits `path` or `key=path` into key and path. */
@@ -49,7 +51,7 @@ function splitSource(item: YamlNode): readonly [string, string] | undefined {
 }
 
 function listSourcePaths(generator: YamlNode, { path }: SourceFile): readonly string[] {
-  return readListField(generator, 'files').flatMap(item => {
+  return readKubernetesListField(generator, 'files').flatMap(item => {
     const parts = splitSource(item)
     return parts ? [joinPath(dirName(path), parts[1])] : []
   })

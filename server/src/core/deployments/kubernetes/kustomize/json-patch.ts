@@ -1,6 +1,6 @@
 /** Applies the `add`, `replace` and `remove` operations of a JSON Patch to a YAML tree. */
 import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { findField, readStringField } from '../resource-fields.ts'
+import { findManifestField, readManifestString } from '../resource-fields.ts'
 
 interface Operation {
   readonly path: readonly string[]
@@ -19,15 +19,15 @@ export function applyJsonPatch(object: YamlMapping, operations: readonly (YamlNo
 }
 
 function parseOperation(node: YamlNode | undefined): readonly Operation[] {
-  const path = findField(node, 'path')
-  const kind = readStringField(node, 'op')?.value
+  const path = findManifestField(node, 'path')
+  const kind = readManifestString(node, 'op')?.value
   if (path?.kind !== 'scalar' || !path.text.startsWith('/') || !kind || !/^(?:add|replace|remove)$/.test(kind))
     return []
   const parts = path.text.slice(1).split('/')
   return [
     {
       path: parts.map(part => part.replaceAll('~1', '/').replaceAll('~0', '~')),
-      value: kind === 'remove' ? undefined : findField(node, 'value'),
+      value: kind === 'remove' ? undefined : findManifestField(node, 'value'),
       isAdd: kind === 'add',
       pathNode: path,
     },

@@ -8,8 +8,8 @@ import { baseName, dirName, joinPath, type SourceFile } from '../../../source/so
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../../deployment.ts'
-import { type KubernetesObject, listManifests, parseManifest } from '../objects.ts'
-import { findField, readListField, readStringField } from '../resource-fields.ts'
+import { type KubernetesObject, listManifests, parseKubernetesManifest } from '../objects.ts'
+import { findManifestField, readKubernetesListField, readManifestString } from '../resource-fields.ts'
 import { applyJsonPatch } from './json-patch.ts'
 import { applyStrategicMerge } from './strategic-merge.ts'
 import { applyKustomizeTransformers } from './transformers.ts'
@@ -78,10 +78,10 @@ export function applyKustomizations(
 
 function listPatchPaths(file: SourceFile): readonly string[] {
   const root = parseRoot(file)
-  const listed = [...readListField(root, 'patches'), ...readListField(root, 'patchesJson6902')].map(item =>
-    findField(item, 'path'),
+  const listed = [...readKubernetesListField(root, 'patches'), ...readKubernetesListField(root, 'patchesJson6902')].map(
+    item => findManifestField(item, 'path'),
   )
-  const paths = [...readListField(root, 'patchesStrategicMerge'), ...listed]
+  const paths = [...readKubernetesListField(root, 'patchesStrategicMerge'), ...listed]
   return paths.flatMap(item => (item?.kind === 'scalar' ? joinPath(dirName(file.path), item.text) : []))
 }
 
@@ -90,20 +90,21 @@ function readKustomization(file: SourceFile, byPath: DeploymentSources['byPath']
   if (root?.kind !== 'mapping') return undefined
   const folder = dirName(file.path)
   const resolvePaths = (key: string) =>
-    readListField(root, key).flatMap(item => (item.kind === 'scalar' ? joinPath(folder, item.text) : []))
+    readKubernetesListField(root, key).flatMap(item => (item.kind === 'scalar' ? joinPath(folder, item.text) : []))
   const loadPatch = (path: string, target?: YamlNode): Patch => {
     const source = byPath.get(path)
     return { path, target, roots: source ? parsePatchFile(source) : [] }
   }
-  const listed = [...readListField(root, 'patches'), ...readListField(root, 'patchesJson6902')].flatMap(
-    (item): Patch[] => {
-      const path = readStringField(item, 'path')?.value
-      const target = findField(item, 'target')
-      if (path !== undefined) return [loadPatch(joinPath(folder, path), target)]
-      const inline = findField(item, 'patch')
-      return inline?.kind === 'scalar' ? [{ path: undefined, target, roots: parseInlinePatch(inline) }] : []
-    },
-  )
+  const listed = [
+    ...readKubernetesListField(root, 'patches'),
+    ...readKubernetesListField(root, 'patchesJson6902'),
+  ].flatMap((item): Patch[] => {
+    const path = readManifestString(item, 'path')?.value
+    const target = findManifestField(item, 'target')
+    if (path !== undefined) return [loadPatch(joinPath(folder, path), target)]
+    const inline = findManifestField(item, 'patch')
+    return inline?.kind === 'scalar' ? [{ path: undefined, target, roots: parseInlinePatch(inline) }] : []
+  })
   return {
     file,
     folder,
@@ -116,7 +117,7 @@ function readKustomization(file: SourceFile, byPath: DeploymentSources['byPath']
 const parseRoot = memoize((file: SourceFile) => parseYamlDocument(file).root)
 
 const parsePatchFile = memoize((file: SourceFile): readonly YamlNode[] => {
-  const objects = listManifests(file).flatMap(parseManifest)
+  const objects = listManifests(file).flatMap(parseKubernetesManifest)
   const root = objects.length > 0 ? undefined : parseRoot(file)
   return root ? [root] : objects.map(object => object.root)
 })
@@ -139,13 +140,13 @@ function transform(object: KubernetesObject, { root, patches, file }: Kustomizat
     return patch.kind === 'mapping' ? applyStrategicMerge(current, patch, isBuiltIn(object)) : current
   }, object.root)
   const rename = (name: string) =>
-    `${readStringField(root, 'namePrefix')?.value ?? ''}${name}${readStringField(root, 'nameSuffix')?.value ?? ''}`
+    `${readManifestString(root, 'namePrefix')?.value ?? ''}${name}${readManifestString(root, 'nameSuffix')?.value ?? ''}`
   return {
     ...object,
     file,
     root: applyKustomizeTransformers(patchedRoot, object, { root, rename }),
     name: { ...object.name, value: rename(object.name.value) },
-    namespace: readStringField(root, 'namespace')?.value ?? object.namespace,
+    namespace: readManifestString(root, 'namespace')?.value ?? object.namespace,
   }
 }
 
@@ -160,8 +161,8 @@ function isBuiltIn({ group }: KubernetesObject): boolean {
  */
 function appliesTo(patch: YamlNode, target: YamlNode | undefined, { kind, name }: KubernetesObject): boolean {
   const [targetKind, targetName] = target
-    ? [readStringField(target, 'kind')?.value, readStringField(target, 'name')?.value]
-    : [readStringField(patch, 'kind')?.value ?? '', readStringField(patch, 'metadata', 'name')?.value ?? '']
+    ? [readManifestString(target, 'kind')?.value, readManifestString(target, 'name')?.value]
+    : [readManifestString(patch, 'kind')?.value ?? '', readManifestString(patch, 'metadata', 'name')?.value ?? '']
   const nameMatches =
     targetName === undefined || targetName === name.value || matchesNamePattern(targetName, name.value)
   return nameMatches && (targetKind === undefined || targetKind === kind)

@@ -3,7 +3,7 @@
  * known.
  */
 import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { isNullNode, readStringField } from '../resource-fields.ts'
+import { isNullYamlNode, readManifestString } from '../resource-fields.ts'
 
 /** The merge key of each list, by the list's field name. */
 const mergeKeys: { readonly [list: string]: string } = {
@@ -18,12 +18,12 @@ const mergeKeys: { readonly [list: string]: string } = {
 /** Applies a patch. `usesMergeKeys` is only set for built-in Kubernetes kinds, because only their lists are merged. */
 export function applyStrategicMerge(object: YamlMapping, patch: YamlMapping, usesMergeKeys: boolean): YamlMapping {
   const patchEntries = new Map(patch.entries.map(entry => [entry.key.text, entry]))
-  if (readStringField(patch, '$patch')?.value === 'replace') return stripDirectives(patch)
+  if (readManifestString(patch, '$patch')?.value === 'replace') return stripDirectives(patch)
   const kept = object.entries.flatMap((entry): YamlEntry[] => {
     const patchEntry = patchEntries.get(entry.key.text)
     patchEntries.delete(entry.key.text)
     if (!patchEntry) return [entry]
-    if (!patchEntry.value || isNullNode(patchEntry.value)) return []
+    if (!patchEntry.value || isNullYamlNode(patchEntry.value)) return []
     return [{ ...patchEntry, value: mergeValue(entry, patchEntry.value, usesMergeKeys) }]
   })
   const added = stripDirectives({ ...patch, entries: [...patchEntries.values()] }).entries
@@ -39,17 +39,17 @@ function mergeValue({ key, value: base }: YamlEntry, override: YamlNode, usesMer
 
 /** Merges two lists by key. As in Kustomize, the items that the patch adds come first. */
 function mergeList(base: YamlSequence, override: YamlSequence, mergeKey: string): YamlSequence {
-  const patches = new Map(override.items.map(item => [readStringField(item, mergeKey)?.value, item]))
+  const patches = new Map(override.items.map(item => [readManifestString(item, mergeKey)?.value, item]))
   const kept = base.items.flatMap(item => {
-    const patch = patches.get(readStringField(item, mergeKey)?.value)
-    patches.delete(readStringField(item, mergeKey)?.value)
+    const patch = patches.get(readManifestString(item, mergeKey)?.value)
+    patches.delete(readManifestString(item, mergeKey)?.value)
     if (patch?.kind !== 'mapping' || item?.kind !== 'mapping') return [item]
-    return readStringField(patch, '$patch')?.value === 'delete' ? [] : [applyStrategicMerge(item, patch, true)]
+    return readManifestString(patch, '$patch')?.value === 'delete' ? [] : [applyStrategicMerge(item, patch, true)]
   })
   return { ...base, flow: false, items: [...patches.values(), ...kept] }
 }
 
 function stripDirectives(mapping: YamlMapping): YamlMapping {
-  const entries = mapping.entries.filter(({ key, value }) => key.text !== '$patch' && value && !isNullNode(value))
+  const entries = mapping.entries.filter(({ key, value }) => key.text !== '$patch' && value && !isNullYamlNode(value))
   return { ...mapping, entries }
 }

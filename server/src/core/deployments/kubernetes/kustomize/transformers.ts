@@ -3,7 +3,7 @@
 import { substringBefore } from '../../../strings/trim.ts'
 import type { YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
 import type { KubernetesObject } from '../objects.ts'
-import { findField, readListField, readStringField } from '../resource-fields.ts'
+import { findManifestField, readKubernetesListField, readManifestString } from '../resource-fields.ts'
 import { applyJsonPatch } from './json-patch.ts'
 
 export function applyKustomizeTransformers(
@@ -11,12 +11,19 @@ export function applyKustomizeTransformers(
   { name, kind }: KubernetesObject,
   { root, rename }: { readonly root: YamlMapping; readonly rename: (name: string) => string },
 ): YamlMapping {
-  const replicas = readListField(root, 'replicas').find(item => readStringField(item, 'name')?.value === name.value)
-  const service = kind === 'StatefulSet' ? findField(object, 'spec', 'serviceName') : undefined
-  const changes: (readonly [string, YamlNode | undefined])[] = [['/spec/replicas', findField(replicas, 'count')]]
+  const replicas = readKubernetesListField(root, 'replicas').find(
+    item => readManifestString(item, 'name')?.value === name.value,
+  )
+  const service = kind === 'StatefulSet' ? findManifestField(object, 'spec', 'serviceName') : undefined
+  const changes: (readonly [string, YamlNode | undefined])[] = [
+    ['/spec/replicas', findManifestField(replicas, 'count')],
+  ]
   if (service?.kind === 'scalar') changes.push(['/spec/serviceName', { ...service, text: rename(service.text) }])
-  readListField(object, 'spec', 'template', 'spec', 'containers').forEach((container, index) => {
-    changes.push([`/spec/template/spec/containers/${index}/image`, transformImage(findField(container, 'image'), root)])
+  readKubernetesListField(object, 'spec', 'template', 'spec', 'containers').forEach((container, index) => {
+    changes.push([
+      `/spec/template/spec/containers/${index}/image`,
+      transformImage(findManifestField(container, 'image'), root),
+    ])
   })
   const operations = changes.flatMap(([path, value]) => (value ? createReplaceOperation(path, value) : []))
   return operations.length === 0 ? object : applyJsonPatch(object, operations)
@@ -28,8 +35,10 @@ function transformImage(image: YamlNode | undefined, root: YamlMapping): YamlSca
   const path = substringBefore(image.text, '@')
   const tag = path.indexOf(':', path.lastIndexOf('/') + 1)
   const name = tag < 0 ? path : path.slice(0, tag)
-  const override = readListField(root, 'images').find(item => readStringField(item, 'name')?.value === name)
-  const [newName, newTag, digest] = ['newName', 'newTag', 'digest'].map(key => readStringField(override, key))
+  const override = readKubernetesListField(root, 'images').find(
+    item => readManifestString(item, 'name')?.value === name,
+  )
+  const [newName, newTag, digest] = ['newName', 'newTag', 'digest'].map(key => readManifestString(override, key))
   const origin = newTag ?? digest ?? newName
   if (!origin) return undefined
   const suffix = newTag ? `:${newTag.value}` : image.text.slice(name.length)

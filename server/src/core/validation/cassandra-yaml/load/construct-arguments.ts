@@ -8,47 +8,61 @@ import { findClassSchema, findEnumConstants } from '../../../catalog/settings-ca
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { parseYamlFloat, resolveImplicitType } from '../../../syntax/yaml/snake-yaml.ts'
 import type { YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { constructFromInteger, constructFromString } from './construct-scalar.ts'
+import { constructJavaFromInteger, constructJavaFromString } from './construct-scalar.ts'
 import {
-  bean,
-  type LoadContext,
-  type LoadResult,
-  type LoadTarget,
-  loadFailed,
-  rejectQuantity,
-  rejectValue,
-  toUntypedMapTarget,
-  withTargetType,
+  createLoadedYamlBean,
+  rejectSettingQuantity,
+  rejectSettingValue,
+  type SettingLoadContext,
+  type SettingLoadResult,
+  type SettingLoadTarget,
+  settingLoadFailed,
+  toUntypedMapLoadTarget,
+  withLoadTargetType,
 } from './load-context.ts'
-import { isLoadedMap, type LoadedMap, type LoadedValue, toLoadedQuantity, unknownValue } from './loaded-value.ts'
+import {
+  isLoadedYamlMap,
+  type LoadedSettingValue,
+  type LoadedYamlMap,
+  toLoadedQuantity,
+  unknownLoadedValue,
+} from './loaded-value.ts'
 
 /** A constructor, identified by its parameter types, and the arguments to call it with. */
 interface ConstructorCall {
   readonly parameters: readonly string[]
-  readonly values: readonly LoadedValue[]
+  readonly values: readonly LoadedSettingValue[]
 }
 
-type Constructor = (node: YamlNode | undefined, target: LoadTarget, context: LoadContext) => LoadResult
+type Constructor = (
+  node: YamlNode | undefined,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+) => SettingLoadResult
 
 /** The load context with the two functions of construct-value.ts that construct an argument, which may be any value. */
-interface ArgumentContext extends LoadContext {
+interface ArgumentContext extends SettingLoadContext {
   readonly construct: Constructor
   readonly natural: Constructor
 }
 
 /** Constructs an instance of the target class, with the items of the sequence as constructor arguments. */
-export function constructFromArguments(node: YamlSequence, target: LoadTarget, context: ArgumentContext): LoadResult {
+export function constructJavaFromArguments(
+  node: YamlSequence,
+  target: SettingLoadTarget,
+  context: ArgumentContext,
+): SettingLoadResult {
   const candidates = listConstructors(target.type, context.series).filter(
     parameters => parameters.length === node.items.length,
   )
   if (candidates.length === 0 || findEnumConstants(context.series, target.type))
-    return rejectValue('wrong-type', node, target, context)
-  if (node.items.some(item => item?.kind === 'scalar' && item.placeholder)) return unknownValue
+    return rejectSettingValue('wrong-type', node, target, context)
+  if (node.items.some(item => item?.kind === 'scalar' && item.placeholder)) return unknownLoadedValue
   const call =
     candidates.length === 1
       ? bindArguments(candidates[0]!, node, target, context)
       : resolveOverload(candidates, node, target, context)
-  return call === loadFailed ? loadFailed : invoke(call, node, target, context)
+  return call === settingLoadFailed ? settingLoadFailed : invoke(call, node, target, context)
 }
 
 /**
@@ -58,22 +72,22 @@ export function constructFromArguments(node: YamlSequence, target: LoadTarget, c
 function bindArguments(
   parameters: readonly string[],
   node: YamlSequence,
-  target: LoadTarget,
+  target: SettingLoadTarget,
   context: ArgumentContext,
-): ConstructorCall | typeof loadFailed {
-  const values: LoadedValue[] = []
+): ConstructorCall | typeof settingLoadFailed {
+  const values: LoadedSettingValue[] = []
   for (const [i, item] of node.items.entries()) {
     const value = context.construct(item, createParameterTarget(parameters[i]!, target), context)
-    if (value === loadFailed) return loadFailed
+    if (value === settingLoadFailed) return settingLoadFailed
     values.push(value)
   }
   return { parameters, values }
 }
 
-function createParameterTarget(parameter: string, target: LoadTarget): LoadTarget {
-  if (parameter === 'Map') return toUntypedMapTarget(target)
-  if (parameter === 'List') return { ...withTargetType('List', target), typeArguments: ['Object'] }
-  return withTargetType(unitTypes.has(parameter) ? 'String' : parameter, target)
+function createParameterTarget(parameter: string, target: SettingLoadTarget): SettingLoadTarget {
+  if (parameter === 'Map') return toUntypedMapLoadTarget(target)
+  if (parameter === 'List') return { ...withLoadTargetType('List', target), typeArguments: ['Object'] }
+  return withLoadTargetType(unitTypes.has(parameter) ? 'String' : parameter, target)
 }
 
 /** Java's unit enums. The catalog has only the enums that settings use directly. */
@@ -83,20 +97,20 @@ const unitTypes = new Set(['TimeUnit', 'DataStorageSpec.DataStorageUnit', 'DataR
 function resolveOverload(
   candidates: readonly (readonly string[])[],
   node: YamlSequence,
-  target: LoadTarget,
+  target: SettingLoadTarget,
   context: ArgumentContext,
-): ConstructorCall | typeof loadFailed {
-  const values: LoadedValue[] = []
+): ConstructorCall | typeof settingLoadFailed {
+  const values: LoadedSettingValue[] = []
   for (const item of node.items) {
     const value = context.natural(item, target, context)
-    if (value === loadFailed) return loadFailed
-    if (value === null) return rejectValue('wrong-type', node, target, context)
+    if (value === settingLoadFailed) return settingLoadFailed
+    if (value === null) return rejectSettingValue('wrong-type', node, target, context)
     values.push(value)
   }
   const parameters = candidates.find(types =>
     types.every((parameter, i) => isAssignable(parameter, values[i]!, node.items[i])),
   )
-  return parameters ? { parameters, values } : rejectValue('wrong-type', node, target, context)
+  return parameters ? { parameters, values } : rejectSettingValue('wrong-type', node, target, context)
 }
 
 /** The constructors of Java's standard classes that a YAML sequence can invoke. */
@@ -115,7 +129,7 @@ function listConstructors(type: string, series: VersionSeries): readonly (readon
 }
 
 /** Checks whether a value that was constructed without a target type can be passed for a parameter. */
-function isAssignable(parameter: string, value: LoadedValue, node: YamlNode | undefined): boolean {
+function isAssignable(parameter: string, value: LoadedSettingValue, node: YamlNode | undefined): boolean {
   switch (parameter) {
     case 'String':
       return typeof value === 'string'
@@ -135,63 +149,74 @@ function isAssignable(parameter: string, value: LoadedValue, node: YamlNode | un
     case 'Collection':
       return Array.isArray(value)
     case 'Map':
-      return isLoadedMap(value)
+      return isLoadedYamlMap(value)
   }
   return false
 }
 /** Checks whether SnakeYAML constructed an integer. `1.0` is not an integer. */
-function isInteger(value: LoadedValue, node: YamlNode | undefined): boolean {
+function isInteger(value: LoadedSettingValue, node: YamlNode | undefined): boolean {
   return typeof value === 'number' && node?.kind === 'scalar' && resolveImplicitType(node.text, 'snake-2') === 'int'
 }
 
 /** Simulates the constructor call. Returns the new object, or rejects the arguments. */
-function invoke(call: ConstructorCall, node: YamlSequence, target: LoadTarget, context: LoadContext): LoadResult {
+function invoke(
+  call: ConstructorCall,
+  node: YamlSequence,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   const { type } = target
   const [first, second] = call.values
   if (type === 'String') return first ?? ''
   if (Object.hasOwn(javaConstructors, type)) {
     const value = typeof first === 'string' ? parseBoxedPrimitive(type, first) : first
-    return value ?? rejectValue('wrong-type', node, target, context)
+    return value ?? rejectSettingValue('wrong-type', node, target, context)
   }
   if (call.values.length === 1) return invokeUnary(call, node, target, context)
   if (findQuantityType(type)) return constructQuantity(call, node, target, context)
   if (type === 'ParameterizedClass' && first !== undefined && second !== undefined)
-    return bean(type, { class_name: first, parameters: second }, context)
-  return bean(type, {}, context)
+    return createLoadedYamlBean(type, { class_name: first, parameters: second }, context)
+  return createLoadedYamlBean(type, {}, context)
 }
 
 /** Simulates `new Integer("5")` and similar constructors. Returns undefined where Java throws. */
-function parseBoxedPrimitive(type: string, text: string): LoadedValue | undefined {
+function parseBoxedPrimitive(type: string, text: string): LoadedSettingValue | undefined {
   if (type === 'Boolean') return text.toLowerCase() === 'true'
   if (type !== 'Integer' && type !== 'Long') return parseYamlFloat(text)
   return /^[+-]?\d+$/.test(text) ? Number(text) : undefined
 }
 
-function invokeUnary(call: ConstructorCall, node: YamlSequence, target: LoadTarget, context: LoadContext): LoadResult {
+function invokeUnary(
+  call: ConstructorCall,
+  node: YamlSequence,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   const [parameter] = call.parameters
   const [value] = call.values
-  if (value === undefined || value === null) return rejectValue('wrong-type', node, target, context)
+  if (value === undefined || value === null) return rejectSettingValue('wrong-type', node, target, context)
   switch (parameter) {
     case 'Map':
       return constructFromClassMap(value, node, target, context)
     case target.type:
       return value
   }
-  if (parameter === 'String' && typeof value === 'string') return constructFromString(value, node, target, context)
+  if (parameter === 'String' && typeof value === 'string') return constructJavaFromString(value, node, target, context)
   if ((parameter === 'int' || parameter === 'long') && typeof value === 'number')
-    return constructFromInteger(BigInt(Math.trunc(value)), node, target, context)
+    return constructJavaFromInteger(BigInt(Math.trunc(value)), node, target, context)
   if ((parameter === 'boolean' && typeof value === 'boolean') || (parameter === 'List' && isStringList(value)))
-    return bean(target.type, {}, context)
-  return rejectValue('wrong-type', node, target, context)
+    return createLoadedYamlBean(target.type, {}, context)
+  return rejectSettingValue('wrong-type', node, target, context)
 }
 
 /**
  * Checks for a list of strings and nulls. SubnetGroups, the only class that takes a list, creates a subnet from each
  * string and also accepts null.
  */
-function isStringList(value: LoadedValue): boolean {
+function isStringList(value: LoadedSettingValue): boolean {
   return (
-    Array.isArray(value) && (value as readonly LoadedValue[]).every(item => typeof item === 'string' || item === null)
+    Array.isArray(value) &&
+    (value as readonly LoadedSettingValue[]).every(item => typeof item === 'string' || item === null)
   )
 }
 
@@ -214,18 +239,19 @@ const unitSymbols: { readonly [K in QuantityKind]: { readonly [constant: string]
 function constructQuantity(
   call: ConstructorCall,
   node: YamlNode,
-  target: LoadTarget,
-  context: LoadContext,
-): LoadResult {
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   const type = findQuantityType(target.type)
   const [amount, constant] = call.values
   const unit =
     type && typeof constant === 'string' && Object.hasOwn(unitSymbols[type.kind], constant)
       ? unitSymbols[type.kind][constant]
       : undefined
-  if (!type || unit === undefined || typeof amount !== 'number') return rejectValue('wrong-type', node, target, context)
+  if (!type || unit === undefined || typeof amount !== 'number')
+    return rejectSettingValue('wrong-type', node, target, context)
   const quantity = createQuantity(BigInt(Math.trunc(amount)), unit, type)
-  return quantity.ok ? toLoadedQuantity(quantity.value) : rejectQuantity(quantity.error, node, target, context)
+  return quantity.ok ? toLoadedQuantity(quantity.value) : rejectSettingQuantity(quantity.error, node, target, context)
 }
 
 /**
@@ -233,30 +259,34 @@ function constructQuantity(
  * a map.
  */
 function constructFromClassMap(
-  value: LoadedValue,
+  value: LoadedSettingValue,
   node: YamlSequence,
-  target: LoadTarget,
-  context: LoadContext,
-): LoadResult {
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   const { type } = target
   if (findClassSchema(context.series, type)?.map) return value
-  if (!isLoadedMap(value)) return rejectValue('wrong-type', node, target, context)
+  if (!isLoadedYamlMap(value)) return rejectSettingValue('wrong-type', node, target, context)
   const name = value.entries.get('class_name')
   const parameters = extractParameters(value)
   // InheritingClass converts any `inherits` value to a string. Its constructor fails if the key is missing.
   const inherits = type === 'InheritingClass' ? value.entries.get('inherits') : null
-  const isValidName = name === undefined || name === unknownValue || typeof name === 'string'
+  const isValidName = name === undefined || name === unknownLoadedValue || typeof name === 'string'
   if (!isValidName || parameters === undefined || inherits === undefined)
-    return rejectValue('wrong-type', node, target, context)
+    return rejectSettingValue('wrong-type', node, target, context)
   const fields = { class_name: name ?? null, parameters }
-  return bean(type, type === 'InheritingClass' ? { ...fields, inherits: String(inherits) } : fields, context)
+  return createLoadedYamlBean(
+    type,
+    type === 'InheritingClass' ? { ...fields, inherits: String(inherits) } : fields,
+    context,
+  )
 }
 
 /** Returns the first item of `parameters`, null if there are no parameters, or undefined if the constructor fails. */
-function extractParameters({ entries }: LoadedMap): LoadedValue | undefined {
+function extractParameters({ entries }: LoadedYamlMap): LoadedSettingValue | undefined {
   if (!entries.has('parameters')) return null
   const list = entries.get('parameters')
-  if (list === unknownValue) return unknownValue
-  const first = Array.isArray(list) ? (list as readonly LoadedValue[])[0] : undefined
-  return first === null || first === unknownValue || isLoadedMap(first) ? first : undefined
+  if (list === unknownLoadedValue) return unknownLoadedValue
+  const first = Array.isArray(list) ? (list as readonly LoadedSettingValue[])[0] : undefined
+  return first === null || first === unknownLoadedValue || isLoadedYamlMap(first) ? first : undefined
 }

@@ -11,19 +11,19 @@ import {
   parseYamlFloat,
   parseYamlInteger,
   resolveImplicitType,
-  type ScalarType,
   type SnakeYamlVersion,
+  type YamlScalarType,
 } from '../../../syntax/yaml/snake-yaml.ts'
 import type { YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
 import {
-  bean,
-  type LoadContext,
-  type LoadResult,
-  type LoadTarget,
-  loadFailed,
-  rejectQuantity,
-  rejectValue,
-  withTargetType,
+  createLoadedYamlBean,
+  rejectSettingQuantity,
+  rejectSettingValue,
+  type SettingLoadContext,
+  type SettingLoadResult,
+  type SettingLoadTarget,
+  settingLoadFailed,
+  withLoadTargetType,
 } from './load-context.ts'
 import { toLoadedQuantity } from './loaded-value.ts'
 import { isRetryStrategy } from './retry-strategy.ts'
@@ -34,12 +34,12 @@ const minLong = -9223372036854775808n
 const maxLong = 9223372036854775807n
 
 /** Scalar types by tag name. Any other tag produces a string. */
-const typeByTag: ReadonlyMap<string, ScalarType> = new Map(
+const typeByTag: ReadonlyMap<string, YamlScalarType> = new Map(
   (['bool', 'int', 'float', 'null', 'merge', 'timestamp'] as const).map(type => [type, type]),
 )
 
 /** Returns the implicit or explicit type of a scalar. The parser has already rejected unknown tags. */
-export function resolveScalarType(node: YamlScalar, snakeYaml: SnakeYamlVersion): ScalarType {
+export function resolveScalarType(node: YamlScalar, snakeYaml: SnakeYamlVersion): YamlScalarType {
   if (node.tag !== undefined) {
     const tag = /^!!(\w+)$|2002:(\w+)>$/.exec(node.tag)
     return (tag && typeByTag.get((tag[1] ?? tag[2])!)) ?? 'str'
@@ -55,16 +55,20 @@ export function isNullNode(node: YamlNode | undefined, snakeYaml: SnakeYamlVersi
 }
 
 /** Constructs a value from a scalar that is neither null nor a placeholder. */
-export function constructScalar(node: YamlScalar, target: LoadTarget, context: LoadContext): LoadResult {
+export function constructJavaScalar(
+  node: YamlScalar,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   const { type } = target
   if (node.tag !== undefined && type !== 'Object') {
     const tagged = constructTagged(node, type, context)
-    if (tagged === loadFailed) return rejectValue('wrong-type', node, target, context)
+    if (tagged === settingLoadFailed) return rejectSettingValue('wrong-type', node, target, context)
     if (tagged !== undefined) return tagged
   }
   switch (type) {
     case 'Object':
-      return constructUntypedScalar(node, target, context)
+      return constructUntypedJavaScalar(node, target, context)
     case 'String':
       return node.text
     case 'boolean':
@@ -79,26 +83,26 @@ export function constructScalar(node: YamlScalar, target: LoadTarget, context: L
     case 'Double':
     case 'float':
     case 'Float':
-      return parseYamlFloat(node.text) ?? rejectValue('wrong-type', node, target, context)
+      return parseYamlFloat(node.text) ?? rejectSettingValue('wrong-type', node, target, context)
   }
   const constants = findEnumConstants(context.series, type)
   if (!constants) return constructWithOneArgument(node, target, context)
-  return constants.includes(node.text) ? node.text : rejectValue('wrong-word', node, target, context)
+  return constants.includes(node.text) ? node.text : rejectSettingValue('wrong-word', node, target, context)
 }
 
 /**
  * Constructs a boolean. Text that is neither true nor false becomes null for `Boolean`, and is rejected for `boolean`.
  */
-function constructBoolean(node: YamlScalar, target: LoadTarget, context: LoadContext): LoadResult {
+function constructBoolean(node: YamlScalar, target: SettingLoadTarget, context: SettingLoadContext): SettingLoadResult {
   const value = parseYamlBoolean(node.text)
-  return value === null && target.type === 'boolean' ? rejectValue('wrong-type', node, target, context) : value
+  return value === null && target.type === 'boolean' ? rejectSettingValue('wrong-type', node, target, context) : value
 }
 
-function constructInteger(node: YamlScalar, target: LoadTarget, context: LoadContext): LoadResult {
+function constructInteger(node: YamlScalar, target: SettingLoadTarget, context: SettingLoadContext): SettingLoadResult {
   const value = parseYamlInteger(node.text)
-  if (value === undefined) return rejectValue('wrong-type', node, target, context)
+  if (value === undefined) return rejectSettingValue('wrong-type', node, target, context)
   const fits = target.type === 'long' || target.type === 'Long' ? isLong(value) : isInt(value)
-  return fits ? Number(value) : rejectValue('too-large', node, target, context)
+  return fits ? Number(value) : rejectSettingValue('too-large', node, target, context)
 }
 
 function isInt(value: bigint): boolean {
@@ -112,16 +116,21 @@ function isLong(value: bigint): boolean {
  * Constructs a class from a scalar with its one-argument constructor, or with the `String` constructor if there are
  * several.
  */
-function constructWithOneArgument(node: YamlScalar, target: LoadTarget, context: LoadContext): LoadResult {
+function constructWithOneArgument(
+  node: YamlScalar,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   const shape = findClassSchema(context.series, target.type)
   const parameter = shape && selectScalarParameter(shape)
-  if (parameter === 'String') return constructFromString(node.text, node, target, context)
+  if (parameter === 'String') return constructJavaFromString(node.text, node, target, context)
   if (parameter === 'int' || parameter === 'long') {
     const value = parseYamlInteger(node.text)
-    if (value !== undefined && isInt(value)) return constructFromInteger(value, node, target, context)
+    if (value !== undefined && isInt(value)) return constructJavaFromInteger(value, node, target, context)
   }
-  if (parameter === 'boolean' && parseYamlBoolean(node.text) !== null) return bean(target.type, {}, context)
-  return rejectValue('wrong-type', node, target, context)
+  if (parameter === 'boolean' && parseYamlBoolean(node.text) !== null)
+    return createLoadedYamlBean(target.type, {}, context)
+  return rejectSettingValue('wrong-type', node, target, context)
 }
 
 const selectScalarParameter = memoize((shape: ClassSchema): string | undefined => {
@@ -132,72 +141,82 @@ const selectScalarParameter = memoize((shape: ClassSchema): string | undefined =
 })
 
 /** Constructs a class from a string, such as a quantity, a class name or a subnet. */
-export function constructFromString(
+export function constructJavaFromString(
   text: string,
   node: YamlNode,
-  target: LoadTarget,
-  context: LoadContext,
-): LoadResult {
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   const quantity = findQuantityType(target.type)
   if (quantity) {
     const value = parseQuantity(text, quantity)
-    return value.ok ? toLoadedQuantity(value.value) : rejectQuantity(value.error, node, target, context)
+    return value.ok ? toLoadedQuantity(value.value) : rejectSettingQuantity(value.error, node, target, context)
   }
   if (target.type === 'ParameterizedClass')
-    return bean(target.type, { class_name: text, parameters: { kind: 'map', entries: new Map() } }, context)
+    return createLoadedYamlBean(
+      target.type,
+      { class_name: text, parameters: { kind: 'map', entries: new Map() } },
+      context,
+    )
   if (target.type === 'StringRetryStrategy' && !isRetryStrategy(text))
-    return rejectValue('wrong-type', node, target, context)
+    return rejectSettingValue('wrong-type', node, target, context)
   return text
 }
 
 /** Constructs a class from an integer. */
-export function constructFromInteger(
+export function constructJavaFromInteger(
   value: bigint,
   node: YamlNode,
-  target: LoadTarget,
-  context: LoadContext,
-): LoadResult {
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   const quantity = findQuantityType(target.type)
   if (quantity) {
     const result = createQuantity(value, quantity.minUnit, quantity)
-    return result.ok ? toLoadedQuantity(result.value) : rejectQuantity(result.error, node, target, context)
+    return result.ok ? toLoadedQuantity(result.value) : rejectSettingQuantity(result.error, node, target, context)
   }
   if (target.type === 'OptionaldPositiveInt' && value !== -1n && value < 1n)
-    return rejectValue('too-large', node, target, context)
+    return rejectSettingValue('too-large', node, target, context)
   return Number(value)
 }
 
 /** Handles a scalar with an explicit tag. Returns undefined if the tag matches the type and can be ignored. */
-function constructTagged(node: YamlScalar, type: string, context: LoadContext): LoadResult | undefined {
+function constructTagged(node: YamlScalar, type: string, context: SettingLoadContext): SettingLoadResult | undefined {
   switch (resolveScalarType(node, context.snakeYaml)) {
     case 'int':
       return constructTaggedInteger(node.text, type)
     case 'float':
       if (type === 'Double' || type === 'Float') return undefined
-      return type === 'double' || type === 'float' ? (parseYamlFloat(node.text) ?? loadFailed) : loadFailed
+      return type === 'double' || type === 'float'
+        ? (parseYamlFloat(node.text) ?? settingLoadFailed)
+        : settingLoadFailed
     case 'bool':
       if (type === 'boolean' || type === 'Boolean') return undefined
       // With this tag, text that is neither true nor false becomes null, which is assignable to every type.
-      return parseYamlBoolean(node.text) === null ? null : loadFailed
+      return parseYamlBoolean(node.text) === null ? null : settingLoadFailed
     case 'str':
-      return type === 'String' ? node.text : loadFailed
+      return type === 'String' ? node.text : settingLoadFailed
   }
-  return loadFailed
+  return settingLoadFailed
 }
 
-function constructTaggedInteger(text: string, type: string): LoadResult | undefined {
+function constructTaggedInteger(text: string, type: string): SettingLoadResult | undefined {
   if (type === 'Integer' || type === 'Long') return undefined
   const value = parseYamlInteger(text)
-  if (value === undefined) return loadFailed
+  if (value === undefined) return settingLoadFailed
   const fits = type === 'int' ? isInt(value) : isLong(value) && assignableFromLong.has(type)
-  return fits ? Number(value) : loadFailed
+  return fits ? Number(value) : settingLoadFailed
 }
 
 /** Primitive types that a long can be assigned to. */
 const assignableFromLong = new Set(['long', 'double', 'float'])
 
 /** Constructs a scalar that has no target type, according to its implicit type or its tag. */
-export function constructUntypedScalar(node: YamlScalar, target: LoadTarget, context: LoadContext): LoadResult {
+export function constructUntypedJavaScalar(
+  node: YamlScalar,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   switch (resolveScalarType(node, context.snakeYaml)) {
     case 'null':
       return null
@@ -217,6 +236,10 @@ export function constructUntypedScalar(node: YamlScalar, target: LoadTarget, con
   return node.text
 }
 
-function rejectUntyped(node: YamlScalar, target: LoadTarget, context: LoadContext): typeof loadFailed {
-  return rejectValue('wrong-type', node, withTargetType('Object', target), context)
+function rejectUntyped(
+  node: YamlScalar,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): typeof settingLoadFailed {
+  return rejectSettingValue('wrong-type', node, withLoadTargetType('Object', target), context)
 }

@@ -6,24 +6,28 @@
  */
 
 import { findQuantityType } from '../../../catalog/quantity.ts'
-import { findClassSchema, findConfigProperty, type ResolvedProperty } from '../../../catalog/settings-catalog.ts'
-import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { getMappingKeys } from '../../../syntax/yaml/yaml-tree.ts'
-import { constructFromArguments } from './construct-arguments.ts'
-import { constructScalar, constructUntypedScalar, isNullNode, resolveScalarType } from './construct-scalar.ts'
-import { convertLegacyValue, hasLegacyDefault } from './legacy-converters.ts'
 import {
-  createLoadError,
+  findClassSchema,
+  findConfigClassProperty,
+  type ResolvedSettingSchema,
+} from '../../../catalog/settings-catalog.ts'
+import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
+import { getYamlKeyIndex } from '../../../syntax/yaml/yaml-tree.ts'
+import { constructJavaFromArguments } from './construct-arguments.ts'
+import { constructJavaScalar, constructUntypedJavaScalar, isNullNode, resolveScalarType } from './construct-scalar.ts'
+import { convertLegacySettingValue, hasLegacyDefault } from './legacy-converters.ts'
+import {
+  createSettingLoadError,
   isJavaPrimitive,
-  type LoadContext,
-  type LoadResult,
-  type LoadTarget,
-  loadFailed,
-  rejectValue,
-  toUntypedMapTarget,
-  withTargetType,
+  rejectSettingValue,
+  type SettingLoadContext,
+  type SettingLoadResult,
+  type SettingLoadTarget,
+  settingLoadFailed,
+  toUntypedMapLoadTarget,
+  withLoadTargetType,
 } from './load-context.ts'
-import { type LoadedField, type LoadedValue, unknownValue } from './loaded-value.ts'
+import { type LoadedSettingField, type LoadedSettingValue, unknownLoadedValue } from './loaded-value.ts'
 
 const listTypes = new Set(['List', 'Collection', 'Iterable', 'ArrayList', 'CopyOnWriteArrayList'])
 const setTypes = new Set(['Set', 'HashSet', 'LinkedHashSet', 'TreeSet', 'SortedSet'])
@@ -37,60 +41,80 @@ const nonNullMapTypes = new Set(['Map', 'ConcurrentMap'])
  * Constructs a value of the target type. Returns null for a null node, and leaves it to the property whether null is
  * allowed.
  */
-export function constructValue(node: YamlNode | undefined, target: LoadTarget, context: LoadContext): LoadResult {
+export function constructJavaValue(
+  node: YamlNode | undefined,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   if (node === undefined) return null
   if (node.kind === 'scalar') {
-    if (node.placeholder) return unknownValue
+    if (node.placeholder) return unknownLoadedValue
     if (resolveScalarType(node, context.snakeYaml) === 'null') return null
-    return constructScalar(node, target, context)
+    return constructJavaScalar(node, target, context)
   }
-  if (target.type === 'Object') return constructUntyped(node, target, context)
+  if (target.type === 'Object') return constructUntypedYamlValue(node, target, context)
   return node.kind === 'sequence' ? constructSequence(node, target, context) : constructMapping(node, target, context)
 }
 
 /** Constructs a value that has no target type, according to its implicit type. */
-export function constructUntyped(node: YamlNode | undefined, target: LoadTarget, context: LoadContext): LoadResult {
+export function constructUntypedYamlValue(
+  node: YamlNode | undefined,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   if (node === undefined) return null
   if (node.kind === 'scalar') {
-    if (node.placeholder) return unknownValue
-    return constructUntypedScalar(node, target, context)
+    if (node.placeholder) return unknownLoadedValue
+    return constructUntypedJavaScalar(node, target, context)
   }
   if (node.kind === 'sequence') {
-    const items: LoadedValue[] = []
+    const items: LoadedSettingValue[] = []
     for (const item of node.items) {
-      const value = constructUntyped(item, target, context)
-      if (value === loadFailed) return loadFailed
+      const value = constructUntypedYamlValue(item, target, context)
+      if (value === settingLoadFailed) return settingLoadFailed
       items.push(value)
     }
     return items
   }
-  return constructMap(node, toUntypedMapTarget(target), context)
+  return constructMap(node, toUntypedMapLoadTarget(target), context)
 }
 
-function constructSequence(node: YamlSequence, target: LoadTarget, context: LoadContext): LoadResult {
+function constructSequence(
+  node: YamlSequence,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   const { type } = target
   const isArray = type.endsWith('[]')
   const isSet = setTypes.has(type)
   if (!isArray && !isSet && !listTypes.has(type))
-    return constructFromArguments(node, target, { ...context, construct: constructValue, natural: constructUntyped })
-  const itemTarget = withTargetType(isArray ? type.slice(0, -2) : (target.typeArguments?.[0] ?? 'Object'), target)
+    return constructJavaFromArguments(node, target, {
+      ...context,
+      construct: constructJavaValue,
+      natural: constructUntypedYamlValue,
+    })
+  const itemTarget = withLoadTargetType(isArray ? type.slice(0, -2) : (target.typeArguments?.[0] ?? 'Object'), target)
   const rejectsNull = isSet || isJavaPrimitive(itemTarget.type)
-  const items: LoadedValue[] = []
+  const items: LoadedSettingValue[] = []
   let failed = false
   for (const item of node.items) {
     const value =
       itemTarget.type === 'Object'
-        ? constructUntyped(item, itemTarget, context)
-        : constructValue(item, itemTarget, context)
-    if (value === loadFailed) failed = true
+        ? constructUntypedYamlValue(item, itemTarget, context)
+        : constructJavaValue(item, itemTarget, context)
+    if (value === settingLoadFailed) failed = true
     else if (value === null && rejectsNull)
-      failed = rejectValue('wrong-type', item ?? node, target, context) === loadFailed
+      failed = rejectSettingValue('wrong-type', item ?? node, target, context) === settingLoadFailed
     else items.push(value)
   }
-  return failed ? loadFailed : items
+  return failed ? settingLoadFailed : items
 }
 
-function constructMapping(node: YamlMapping, target: LoadTarget, context: LoadContext): LoadResult {
+function constructMapping(
+  node: YamlMapping,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): SettingLoadResult {
   const { type } = target
   const shape = findClassSchema(context.series, type)
   if (mapTypes.has(type) || shape?.map) return constructMap(node, target, context)
@@ -98,106 +122,111 @@ function constructMapping(node: YamlMapping, target: LoadTarget, context: LoadCo
   if (type === 'String' && node.entries.length === 0) return ''
   const hasNoArgConstructor = shape?.constructors.some(parameters => parameters.length === 0) ?? false
   if (!shape || shape.abstract || !hasNoArgConstructor || findQuantityType(type))
-    return rejectValue('wrong-type', node, target, context)
-  return constructBean(node, type, target.path, context)
+    return rejectSettingValue('wrong-type', node, target, context)
+  return constructJavaBean(node, type, target.path, context)
 }
 
-function constructSet(node: YamlMapping, target: LoadTarget, context: LoadContext): LoadResult {
-  const itemTarget = withTargetType(target.typeArguments?.[0] ?? 'Object', target)
-  const items: LoadedValue[] = []
-  for (const entry of dedupeEntries(node)) {
-    const value = constructValue(entry.key, itemTarget, context)
-    if (value === loadFailed) return loadFailed
-    if (value === null) return rejectValue('wrong-type', node, target, context)
+function constructSet(node: YamlMapping, target: SettingLoadTarget, context: SettingLoadContext): SettingLoadResult {
+  const itemTarget = withLoadTargetType(target.typeArguments?.[0] ?? 'Object', target)
+  const items: LoadedSettingValue[] = []
+  for (const entry of dedupeYamlEntries(node)) {
+    const value = constructJavaValue(entry.key, itemTarget, context)
+    if (value === settingLoadFailed) return settingLoadFailed
+    if (value === null) return rejectSettingValue('wrong-type', node, target, context)
     items.push(value)
   }
   return items
 }
 
-function constructMap(node: YamlMapping, target: LoadTarget, context: LoadContext): LoadResult {
-  const entries = new Map<string, LoadedValue>()
+function constructMap(node: YamlMapping, target: SettingLoadTarget, context: SettingLoadContext): SettingLoadResult {
+  const entries = new Map<string, LoadedSettingValue>()
   let failed = false
-  for (const entry of dedupeEntries(node)) {
+  for (const entry of dedupeYamlEntries(node)) {
     if (entry.key.placeholder) continue
     const pair = constructMapEntry(entry, target, context)
-    if (pair === loadFailed) failed = true
+    if (pair === settingLoadFailed) failed = true
     else entries.set(pair.key, pair.value)
   }
-  if (failed) return loadFailed
-  return node.entries.some(entry => entry.key.placeholder) ? unknownValue : { kind: 'map', entries }
+  if (failed) return settingLoadFailed
+  return node.entries.some(entry => entry.key.placeholder) ? unknownLoadedValue : { kind: 'map', entries }
 }
 
 function constructMapEntry(
   entry: YamlEntry,
-  target: LoadTarget,
-  context: LoadContext,
-): { readonly key: string; readonly value: LoadedValue } | typeof loadFailed {
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): { readonly key: string; readonly value: LoadedSettingValue } | typeof settingLoadFailed {
   const [path, owner, keySpan] = [`${target.path}.${entry.key.text}`, target.owner, entry.key.span]
-  const keyTarget: LoadTarget = { type: target.typeArguments?.[0] ?? 'Object', path, owner, keySpan }
-  const valueTarget: LoadTarget = { type: target.typeArguments?.[1] ?? 'Object', path, owner, keySpan }
-  const key = constructValue(entry.key, keyTarget, context)
-  const value = constructValue(
+  const keyTarget: SettingLoadTarget = { type: target.typeArguments?.[0] ?? 'Object', path, owner, keySpan }
+  const valueTarget: SettingLoadTarget = { type: target.typeArguments?.[1] ?? 'Object', path, owner, keySpan }
+  const key = constructJavaValue(entry.key, keyTarget, context)
+  const value = constructJavaValue(
     entry.value,
-    valueTarget.type === 'Map' ? toUntypedMapTarget(valueTarget) : valueTarget,
+    valueTarget.type === 'Map' ? toUntypedMapLoadTarget(valueTarget) : valueTarget,
     context,
   )
-  if (key === loadFailed || value === loadFailed) return loadFailed
+  if (key === settingLoadFailed || value === settingLoadFailed) return settingLoadFailed
   if ((key === null || value === null) && nonNullMapTypes.has(target.type))
-    return rejectValue('null-value', entry.value ?? entry.key, valueTarget, context)
-  return { key: key === unknownValue ? entry.key.text : String(key), value }
+    return rejectSettingValue('null-value', entry.value ?? entry.key, valueTarget, context)
+  return { key: key === unknownLoadedValue ? entry.key.text : String(key), value }
 }
 
 /** Returns the entries of a mapping, keeping only the last entry for each duplicate key. */
-export function dedupeEntries({ entries }: Pick<YamlMapping, 'entries'>): readonly YamlEntry[] {
+export function dedupeYamlEntries({ entries }: Pick<YamlMapping, 'entries'>): readonly YamlEntry[] {
   if (entries.length < 2) return entries
-  const { lastIndexByKey } = getMappingKeys(entries)
+  const { lastIndexByKey } = getYamlKeyIndex(entries)
   return lastIndexByKey.size === entries.length
     ? entries
     : entries.filter(({ key }, index) => lastIndexByKey.get(key.text) === index)
 }
 
 /** Constructs a nested class and sets its properties. Errors include the key path. */
-export function constructBean(node: YamlMapping, className: string, path: string, context: LoadContext): LoadResult {
-  const fields = new Map<string, LoadedField>()
+export function constructJavaBean(
+  node: YamlMapping,
+  className: string,
+  path: string,
+  context: SettingLoadContext,
+): SettingLoadResult {
+  const fields = new Map<string, LoadedSettingField>()
   const prefix = path === '' ? '' : `${path}.`
-  for (const entry of dedupeEntries(node)) {
+  for (const entry of dedupeYamlEntries(node)) {
     if (entry.key.placeholder) continue
-    const match = findConfigProperty(context.series, className, entry.key.text)
-    const field = loadProperty(entry, match, { path: prefix + entry.key.text, owner: className }, context)
+    const match = findConfigClassProperty(context.series, className, entry.key.text)
+    const field = loadBeanProperty(entry, match, { path: prefix + entry.key.text, owner: className }, context)
     if (match && field) fields.set(match.name, field)
   }
-  return node.entries.some(entry => entry.key.placeholder) ? unknownValue : { kind: 'bean', className, fields }
+  return node.entries.some(entry => entry.key.placeholder) ? unknownLoadedValue : { kind: 'bean', className, fields }
 }
 
 /** Loads the field that an entry sets. If the entry is rejected, records the error and returns undefined. */
-export function loadProperty(
+export function loadBeanProperty(
   { key, value: node }: YamlEntry,
-  match: ResolvedProperty | undefined,
+  match: ResolvedSettingSchema | undefined,
   { path, owner }: { readonly path: string; readonly owner: string },
-  context: LoadContext,
-): LoadedField | undefined {
+  context: SettingLoadContext,
+): LoadedSettingField | undefined {
   if (!match || match.property.readOnly) {
     context.errors.push({ kind: 'unknown-key', path, owner, span: key.span, keySpan: key.span })
     return undefined
   }
-  const target: LoadTarget = { type: match.type, typeArguments: match.of, path, owner, keySpan: key.span }
-  const value = constructValue(node, target, context)
-  if (value === loadFailed) return undefined
-  const field: LoadedField = node
+  const target: SettingLoadTarget = { type: match.type, typeArguments: match.of, path, owner, keySpan: key.span }
+  const value = constructJavaValue(node, target, context)
+  if (value === settingLoadFailed) return undefined
+  const field: LoadedSettingField = node
     ? { value, key: key.text, keySpan: key.span, node, span: node.span }
     : { value, key: key.text, keySpan: key.span, span: key.span }
   if (value === null) return validateNull(field, match, target, context)
-  if (match.renamed?.converter === undefined || value === unknownValue) return field
+  if (match.renamed?.converter === undefined || value === unknownLoadedValue) return field
   return convertRenamedField(field, match, target, context)
 }
 
 /** Returns the field if the property accepts null. Otherwise records an error. */
 function validateNull(
-  field: LoadedField,
-  { property, renamed }: ResolvedProperty,
-  target: LoadTarget,
-  context: LoadContext,
-): LoadedField | undefined {
+  field: LoadedSettingField,
+  { property, renamed }: ResolvedSettingSchema,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): LoadedSettingField | undefined {
   const hasDefaultValue = renamed?.converter
     ? hasLegacyDefault(renamed.converter, property.default)
     : property.default !== undefined
@@ -220,19 +249,19 @@ function validateNull(
 
 /** Converts a value that is set under an old name to the type of the new setting. */
 function convertRenamedField(
-  field: LoadedField,
-  { property, renamed }: ResolvedProperty,
-  target: LoadTarget,
-  context: LoadContext,
-): LoadedField | undefined {
-  const converted = convertLegacyValue(field.value, renamed?.converter, property.type, context.series)
+  field: LoadedSettingField,
+  { property, renamed }: ResolvedSettingSchema,
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): LoadedSettingField | undefined {
+  const converted = convertLegacySettingValue(field.value, renamed?.converter, property.type, context.series)
   if (converted.ok) return { ...field, value: converted.value }
   if (!field.node) return undefined
   const rawTarget = { ...target, typeArguments: undefined }
-  if (converted.error === 'never-converted') rejectValue('never-converted', field.node, rawTarget, context)
+  if (converted.error === 'never-converted') rejectSettingValue('never-converted', field.node, rawTarget, context)
   else
     context.errors.push({
-      ...createLoadError('too-large', field.node, rawTarget),
+      ...createSettingLoadError('too-large', field.node, rawTarget),
       quantityProblem: converted.error,
     })
   return undefined

@@ -15,14 +15,14 @@ import {
   toBaseAmount,
 } from '../../../catalog/quantity.ts'
 import {
-  findConfigProperty,
+  findConfigClassProperty,
   getSettingsCatalog,
-  type ResolvedProperty,
+  type ResolvedSettingSchema,
   rootConfigClass,
 } from '../../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { err, ok, type Result } from '../../../control-flow/result.ts'
-import { isLoadedQuantity, type LoadedValue, toLoadedQuantity } from './loaded-value.ts'
+import { isLoadedQuantity, type LoadedSettingValue, toLoadedQuantity } from './loaded-value.ts'
 
 interface Converter {
   /** The unit of a number under the old name. */
@@ -69,16 +69,16 @@ const converters: { readonly [name: string]: Converter } = {
   TABLE_COUNT_THRESHOLD_TO_GUARDRAIL: { alwaysFails: true },
 }
 
-export interface LegacyConverter extends Converter {
+export interface LegacySettingConverter extends Converter {
   readonly name: string
 }
 
-export function findLegacyConverter(name: string | undefined): LegacyConverter | undefined {
+export function findLegacyConverter(name: string | undefined): LegacySettingConverter | undefined {
   return name !== undefined && Object.hasOwn(converters, name) ? { name, ...converters[name]! } : undefined
 }
 
 /** The unit that an old setting name implies for a plain number. */
-export interface ImpliedUnit {
+export interface LegacySettingUnit {
   readonly kind: QuantityKind
   /** For example `ms`, `MiB` or `Mbit/s`. */
   readonly unit: string
@@ -90,7 +90,7 @@ export interface ImpliedUnit {
  * Returns the unit that an old name has according to its converter in the same version. Undefined for a name without a
  * unit.
  */
-export function findConverterUnit({ renamed, property }: ResolvedProperty): ImpliedUnit | undefined {
+export function findLegacyConverterUnit({ renamed, property }: ResolvedSettingSchema): LegacySettingUnit | undefined {
   const converter = findLegacyConverter(renamed?.converter)
   const type = findQuantityType(property.type)
   if (!converter?.unit || !type) return undefined
@@ -105,10 +105,10 @@ export function findConverterUnit({ renamed, property }: ResolvedProperty): Impl
 /**
  * Returns the unit of an old name, from its converter in 4.1 or later. Before 4.1, only the name indicates the unit.
  */
-export function findLegacyUnit(name: string): ImpliedUnit | undefined {
+export function findLegacyUnit(name: string): LegacySettingUnit | undefined {
   for (const series of listSeriesSince('4.1')) {
-    const match = findConfigProperty(series, rootConfigClass, name)
-    const unit = match && findConverterUnit(match)
+    const match = findConfigClassProperty(series, rootConfigClass, name)
+    const unit = match && findLegacyConverterUnit(match)
     if (unit) return unit
   }
   return undefined
@@ -119,15 +119,15 @@ export function hasLegacyDefault(converter: string, defaultValue: unknown): bool
   return defaultValue !== undefined || findLegacyConverter(converter)?.reportsNullAsMinusOne === true
 }
 
-export type LegacyConversion = Result<LoadedValue, QuantityError | 'never-converted'>
+export type LegacyConversionResult = Result<LoadedSettingValue, QuantityError | 'never-converted'>
 
 /** Converts the loaded value of an old name to a value of the new setting, whose Java type is `type`. */
-export function convertLegacyValue(
-  value: LoadedValue,
+export function convertLegacySettingValue(
+  value: LoadedSettingValue,
   converterName: string | undefined,
   type: string,
   series: VersionSeries,
-): LegacyConversion {
+): LegacyConversionResult {
   const converter = findLegacyConverter(converterName)
   if (converter?.alwaysFails) return err('never-converted')
   if (converter?.subtractsSystemKeyspaces && typeof value === 'number')
@@ -147,7 +147,7 @@ export function convertLegacyValue(
 const baseUnits: { readonly [K in QuantityKind]: string } = { duration: 'ms', storage: 'B', rate: 'B/s' }
 
 /** Converts a plain number in the unit of the old name. */
-function convertNumber(number: number, converter: Converter, targetType: QuantityType): LegacyConversion {
+function convertNumber(number: number, converter: Converter, targetType: QuantityType): LegacyConversionResult {
   if ((converter.nullWhen === 'minus-one' && number === -1) || (converter.nullWhen === 'negative' && number < 0))
     return ok(null)
   const clamped = Number.isNaN(number) || (converter.negativeIsZero && number < 0) ? 0 : number
@@ -160,7 +160,7 @@ function convertNumber(number: number, converter: Converter, targetType: Quantit
   )
 }
 
-function toConversion(result: Result<Quantity, QuantityError>): LegacyConversion {
+function toConversion(result: Result<Quantity, QuantityError>): LegacyConversionResult {
   return result.ok ? ok(toLoadedQuantity(result.value)) : result
 }
 

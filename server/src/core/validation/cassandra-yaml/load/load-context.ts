@@ -9,20 +9,20 @@ import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import type { Span } from '../../../source/span.ts'
 import type { SnakeYamlVersion } from '../../../syntax/yaml/snake-yaml.ts'
 import type { YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
-import type { LoadError, LoadedField, LoadedValue } from './loaded-value.ts'
+import type { LoadedSettingField, LoadedSettingValue, SettingLoadError } from './loaded-value.ts'
 
 /** Returned in place of a value that could not be constructed. The reason is in the errors of the context. */
-export const loadFailed: unique symbol = Symbol('refused')
-export type LoadResult = LoadedValue | typeof loadFailed
+export const settingLoadFailed: unique symbol = Symbol('refused')
+export type SettingLoadResult = LoadedSettingValue | typeof settingLoadFailed
 
-export interface LoadContext {
+export interface SettingLoadContext {
   readonly series: VersionSeries
   readonly snakeYaml: SnakeYamlVersion
-  readonly errors: LoadError[]
+  readonly errors: SettingLoadError[]
 }
 
 /** The Java type that a value must have, and the property that errors refer to. */
-export interface LoadTarget {
+export interface SettingLoadTarget {
   readonly type: string
   /** Type arguments of a list, set or map. */
   readonly typeArguments?: readonly (string | null)[] | undefined
@@ -44,38 +44,42 @@ export function isJavaPrimitive(type: string): boolean {
 }
 
 /** Returns a target with another type for the same key, such as for a list item or a constructor argument. */
-export function withTargetType(type: string, target: LoadTarget): LoadTarget {
+export function withLoadTargetType(type: string, target: SettingLoadTarget): SettingLoadTarget {
   return { type, path: target.path, owner: target.owner, keySpan: target.keySpan }
 }
 
 /** Returns a target for a map with keys and values of any type. */
-export function toUntypedMapTarget({ path, owner, keySpan }: LoadTarget): LoadTarget {
+export function toUntypedMapLoadTarget({ path, owner, keySpan }: SettingLoadTarget): SettingLoadTarget {
   return { type: 'Map', typeArguments: ['Object', 'Object'], path, owner, keySpan }
 }
 
-/** Records a load error for the node and returns `loadFailed`. */
-export function rejectValue(
-  kind: LoadError['kind'],
+/** Records a load error for the node and returns `settingLoadFailed`. */
+export function rejectSettingValue(
+  kind: SettingLoadError['kind'],
   node: YamlNode,
-  target: LoadTarget,
-  context: LoadContext,
-): typeof loadFailed {
-  context.errors.push(createLoadError(kind, node, target))
-  return loadFailed
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): typeof settingLoadFailed {
+  context.errors.push(createSettingLoadError(kind, node, target))
+  return settingLoadFailed
 }
 
-/** Records that the node is not a valid quantity of the target type, and returns `loadFailed`. */
-export function rejectQuantity(
+/** Records that the node is not a valid quantity of the target type, and returns `settingLoadFailed`. */
+export function rejectSettingQuantity(
   quantityProblem: QuantityError,
   node: YamlNode,
-  target: LoadTarget,
-  context: LoadContext,
-): typeof loadFailed {
-  context.errors.push({ ...createLoadError('wrong-unit', node, target), quantityProblem })
-  return loadFailed
+  target: SettingLoadTarget,
+  context: SettingLoadContext,
+): typeof settingLoadFailed {
+  context.errors.push({ ...createSettingLoadError('wrong-unit', node, target), quantityProblem })
+  return settingLoadFailed
 }
 
-export function createLoadError(kind: LoadError['kind'], node: YamlNode, target: LoadTarget): LoadError {
+export function createSettingLoadError(
+  kind: SettingLoadError['kind'],
+  node: YamlNode,
+  target: SettingLoadTarget,
+): SettingLoadError {
   return {
     kind,
     path: target.path,
@@ -89,14 +93,14 @@ export function createLoadError(kind: LoadError['kind'], node: YamlNode, target:
   }
 }
 
-export function bean(
+export function createLoadedYamlBean(
   className: string,
-  fields: { readonly [name: string]: LoadedValue },
-  context: LoadContext,
-): LoadedValue {
+  fields: { readonly [name: string]: LoadedSettingValue },
+  context: SettingLoadContext,
+): LoadedSettingValue {
   if (className === 'String') return ''
   if (findClassSchema(context.series, className)?.map) return { kind: 'map', entries: new Map() }
-  const loaded = new Map<string, LoadedField>()
+  const loaded = new Map<string, LoadedSettingField>()
   for (const [name, value] of Object.entries(fields)) loaded.set(name, { value })
   return { kind: 'bean', className, fields: loaded }
 }

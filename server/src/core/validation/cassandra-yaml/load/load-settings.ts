@@ -7,58 +7,63 @@ import { lazy, memoizeByKey } from '../../../cache/memoize.ts'
 import { isSince } from '../../../catalog/cassandra-version.ts'
 import {
   findClassSchema,
-  findPropertyPath,
-  type ResolvedProperty,
+  findSettingSchemaPath,
+  type ResolvedSettingSchema,
   rootConfigClass,
 } from '../../../catalog/settings-catalog.ts'
 import { allVersionSeries, type VersionSeries } from '../../../catalog/versions/version-series.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import {
-  createEntrySearch,
+  createYamlEntrySearch,
   findYamlEntry,
-  getEntryTable,
-  type MappingKeys,
-  maxCachedEntries,
+  getYamlEntryTable,
+  maxCachedYamlEntries,
   type YamlEntry,
+  type YamlKeyIndex,
   type YamlMapping,
 } from '../../../syntax/yaml/yaml-tree.ts'
-import { dedupeEntries, loadProperty } from './construct-value.ts'
-import { getSnakeYamlVersion, type LoadContext } from './load-context.ts'
-import { isLoadedBean, type LoadError, type LoadedBean, type LoadedField } from './loaded-value.ts'
+import { dedupeYamlEntries, loadBeanProperty } from './construct-value.ts'
+import { getSnakeYamlVersion, type SettingLoadContext } from './load-context.ts'
+import {
+  isLoadedYamlBean,
+  type LoadedSettingField,
+  type LoadedYamlBean,
+  type SettingLoadError,
+} from './loaded-value.ts'
 
 export interface LoadedSettings {
   readonly series: VersionSeries
   /** The settings that the file sets, by their current name. Nested classes are beans. */
-  readonly fields: ReadonlyMap<string, LoadedField>
-  readonly errors: readonly LoadError[]
+  readonly fields: ReadonlyMap<string, LoadedSettingField>
+  readonly errors: readonly SettingLoadError[]
 }
 
 /** JVM flags that affect what loading rejects. */
-export interface LoadFlags {
+export interface SettingsLoaderFlags {
   /** `-Dcassandra.allow_new_old_config_keys=true` */
   readonly allowNewAndOldKeys: boolean
 }
-export const defaultLoadFlags: LoadFlags = { allowNewAndOldKeys: false }
+export const defaultSettingsLoaderFlags: SettingsLoaderFlags = { allowNewAndOldKeys: false }
 
 /** Returns all errors that a version series raises while it loads the file. Cached per parsed tree. */
-export function findLoadErrors(
+export function findSettingLoadErrors(
   { root }: ParsedCassandraYaml,
   series: VersionSeries,
-  flags: LoadFlags = defaultLoadFlags,
-): readonly LoadError[] {
+  flags: SettingsLoaderFlags = defaultSettingsLoaderFlags,
+): readonly SettingLoadError[] {
   if (!root) return []
   const errors = findEntryErrors(root, series)
   const nameConflicts = !flags.allowNewAndOldKeys && isSince(series, '4.1') ? findNameConflicts(root, series) : []
   return nameConflicts.length === 0 ? errors : [...errors, ...nameConflicts]
 }
 
-const findRejectedEntries = createEntrySearch(
+const findRejectedEntries = createYamlEntrySearch(
   (entry, series: VersionSeries) => loadSettingEntries([entry], series).errors.length > 0,
 )
 
 const findEntryErrors = memoizeByKey((root: YamlMapping, series: VersionSeries) => {
   // In a file with this many entries most are rejected, and filtering first would load them twice.
-  if (getEntryTable(root).sharedEntries.length > maxCachedEntries)
+  if (getYamlEntryTable(root).sharedEntries.length > maxCachedYamlEntries)
     return loadSettingEntries(root.entries, series).errors
   const effectiveEntries = findRejectedEntries(root, series).filter(
     entry => findYamlEntry(root, entry.key.text) === entry,
@@ -68,19 +73,23 @@ const findEntryErrors = memoizeByKey((root: YamlMapping, series: VersionSeries) 
 
 /** Loads the given top-level entries as if the file had no others. */
 export function loadSettingEntries(entries: readonly YamlEntry[], series: VersionSeries): LoadedSettings {
-  const context: LoadContext = { series, snakeYaml: getSnakeYamlVersion(series), errors: [] }
-  const fields = new Map<string, LoadedField>()
-  for (const entry of dedupeEntries({ entries })) {
+  const context: SettingLoadContext = { series, snakeYaml: getSnakeYamlVersion(series), errors: [] }
+  const fields = new Map<string, LoadedSettingField>()
+  for (const entry of dedupeYamlEntries({ entries })) {
     if (entry.key.placeholder) continue
-    const properties = findPropertyPath(series, entry.key.text) ?? []
-    const field = loadProperty(entry, properties.at(-1), { path: entry.key.text, owner: rootConfigClass }, context)
+    const properties = findSettingSchemaPath(series, entry.key.text) ?? []
+    const field = loadBeanProperty(entry, properties.at(-1), { path: entry.key.text, owner: rootConfigClass }, context)
     if (field) setPath(fields, properties, field)
   }
   return { series, fields, errors: context.errors }
 }
 
 /** Sets the field that a dotted key refers to, and creates the enclosing beans that the file does not define. */
-function setPath(fields: Map<string, LoadedField>, properties: readonly ResolvedProperty[], field: LoadedField): void {
+function setPath(
+  fields: Map<string, LoadedSettingField>,
+  properties: readonly ResolvedSettingSchema[],
+  field: LoadedSettingField,
+): void {
   const property = properties[0]
   if (property === undefined) return
   if (properties.length === 1) {
@@ -88,9 +97,9 @@ function setPath(fields: Map<string, LoadedField>, properties: readonly Resolved
     return
   }
   const existing = fields.get(property.name)
-  const innerFields = new Map(isLoadedBean(existing?.value) ? existing.value.fields : [])
+  const innerFields = new Map(isLoadedYamlBean(existing?.value) ? existing.value.fields : [])
   setPath(innerFields, properties.slice(1), field)
-  const bean: LoadedBean = { kind: 'bean', className: property.type, fields: innerFields }
+  const bean: LoadedYamlBean = { kind: 'bean', className: property.type, fields: innerFields }
   fields.set(property.name, { ...(existing ?? field), value: bean })
 }
 
@@ -98,9 +107,9 @@ function setPath(fields: Map<string, LoadedField>, properties: readonly Resolved
  * Reports settings whose old and new names both appear at the top level. Cassandra rejects this even if the old name
  * belongs to a nested class.
  */
-function findNameConflicts(root: YamlMapping, series: VersionSeries): readonly LoadError[] {
+function findNameConflicts(root: YamlMapping, series: VersionSeries): readonly SettingLoadError[] {
   const getKeySpan = (key: string) => findYamlEntry(root, key)!.key.span
-  return findRenamesWithBothKeys(getEntryTable(root).keys, series).map(({ owner, oldName, newName }) => ({
+  return findRenamesWithBothKeys(getYamlEntryTable(root).keys, series).map(({ owner, oldName, newName }) => ({
     kind: 'old-and-new-name',
     path: oldName,
     owner,
@@ -110,7 +119,7 @@ function findNameConflicts(root: YamlMapping, series: VersionSeries): readonly L
   }))
 }
 
-const findRenamesWithBothKeys = memoizeByKey(({ lastIndexByKey }: MappingKeys, series: VersionSeries) =>
+const findRenamesWithBothKeys = memoizeByKey(({ lastIndexByKey }: YamlKeyIndex, series: VersionSeries) =>
   getRenamesBySeries()
     .get(series)!
     .filter(({ oldName, newName }) => lastIndexByKey.has(oldName) && lastIndexByKey.has(newName)),

@@ -7,11 +7,11 @@ import type { Span } from '../../../source/span.ts'
 import type { YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 
 /** The value of a template placeholder. It satisfies every type and range. */
-export const unknownValue = { kind: 'unknown' } as const
-export type UnknownValue = typeof unknownValue
+export const unknownLoadedValue = { kind: 'unknown' } as const
+export type UnknownLoadedValue = typeof unknownLoadedValue
 
-export interface LoadedField {
-  readonly value: LoadedValue
+export interface LoadedSettingField {
+  readonly value: LoadedSettingValue
   /** The key as written in the file. Omitted for defaults. */
   readonly key?: string
   readonly keySpan?: Span
@@ -20,18 +20,18 @@ export interface LoadedField {
   readonly span?: Span
 }
 
-export interface LoadedBean {
+export interface LoadedYamlBean {
   readonly kind: 'bean'
   readonly className: string
-  readonly fields: ReadonlyMap<string, LoadedField>
+  readonly fields: ReadonlyMap<string, LoadedSettingField>
 }
 
-export interface LoadedMap {
+export interface LoadedYamlMap {
   readonly kind: 'map'
-  readonly entries: ReadonlyMap<string, LoadedValue>
+  readonly entries: ReadonlyMap<string, LoadedSettingValue>
 }
 
-export interface LoadedDate {
+export interface LoadedYamlDate {
   readonly kind: 'date'
   readonly text: string
 }
@@ -41,36 +41,36 @@ export interface LoadedQuantity extends Omit<Quantity, 'kind'> {
   readonly quantityKind: Quantity['kind']
 }
 
-export type LoadedValue =
+export type LoadedSettingValue =
   | null
   | boolean
   | number
   | string
   | LoadedQuantity
-  | LoadedBean
-  | LoadedMap
-  | LoadedDate
-  | readonly LoadedValue[]
-  | UnknownValue
+  | LoadedYamlBean
+  | LoadedYamlMap
+  | LoadedYamlDate
+  | readonly LoadedSettingValue[]
+  | UnknownLoadedValue
 
 export function toLoadedQuantity({ kind, quantity, unit, amount }: Quantity): LoadedQuantity {
   return { kind: 'quantity', quantityKind: kind, quantity, unit, amount }
 }
 
-export function isLoadedQuantity(value: LoadedValue | undefined): value is LoadedQuantity {
+export function isLoadedQuantity(value: LoadedSettingValue | undefined): value is LoadedQuantity {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'quantity'
 }
-export function isLoadedBean(value: LoadedValue | undefined): value is LoadedBean {
+export function isLoadedYamlBean(value: LoadedSettingValue | undefined): value is LoadedYamlBean {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'bean'
 }
-export function isLoadedMap(value: LoadedValue | undefined): value is LoadedMap {
+export function isLoadedYamlMap(value: LoadedSettingValue | undefined): value is LoadedYamlMap {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'map'
 }
-export function isLoadedDate(value: LoadedValue | undefined): value is LoadedDate {
+export function isLoadedYamlDate(value: LoadedSettingValue | undefined): value is LoadedYamlDate {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'date'
 }
 
-export type LoadErrorKind =
+export type SettingLoadErrorKind =
   /** This version series has no such key. */
   | 'unknown-key'
   /** A required value is missing. */
@@ -88,8 +88,8 @@ export type LoadErrorKind =
   /** Both the old and the new name of a setting are present. */
   | 'old-and-new-name'
 
-export interface LoadError {
-  readonly kind: LoadErrorKind
+export interface SettingLoadError {
+  readonly kind: SettingLoadErrorKind
   /** The dotted key path, as written in the file. */
   readonly path: string
   /** The Java class that holds the key (`Config` at the top level). */

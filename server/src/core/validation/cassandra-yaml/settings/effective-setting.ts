@@ -5,19 +5,19 @@
  * Values are plain data. Durations are in milliseconds, sizes in bytes and rates in bytes per second, whichever name
  * and notation the version uses.
  */
-import { isBetween } from '../../../catalog/cassandra-version.ts'
+import { isSeriesBetween } from '../../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { absent, type Fact, known, unknown } from '../../../source/fact.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import {
-  isLoadedBean,
-  isLoadedDate,
-  isLoadedMap,
   isLoadedQuantity,
-  type LoadedValue,
-  unknownValue,
+  isLoadedYamlBean,
+  isLoadedYamlDate,
+  isLoadedYamlMap,
+  type LoadedSettingValue,
+  unknownLoadedValue,
 } from '../load/loaded-value.ts'
-import { existsInSeries, type ResolvedSetting, resolveSetting, resolveUnsetSetting } from './resolve-setting.ts'
+import { type ResolvedSetting, resolveSetting, resolveUnsetSetting, settingExistsInSeries } from './resolve-setting.ts'
 
 export type SettingValue =
   | number
@@ -51,7 +51,7 @@ function toEffectiveValue(setting: ResolvedSetting, series: VersionSeries): Fact
   if (value.kind === 'unknown') return value
   const { name } = setting.settingName
   if (value.kind === 'absent') {
-    const startupDefault = existsInSeries(setting) ? findStartupDefault(series, name) : undefined
+    const startupDefault = settingExistsInSeries(setting) ? findStartupDefault(series, name) : undefined
     return startupDefault === undefined ? absent : known(startupDefault, loaded?.span)
   }
   if (amount.kind === 'known') return amount
@@ -68,30 +68,30 @@ const defaultClasses: { readonly [name: string]: string } = {
 }
 
 /** Returns the class that Cassandra uses when a setting is unset, or undefined if the setting has no default class. */
-export function findDefaultClass(name: string): string | undefined {
+export function findDefaultSettingClass(name: string): string | undefined {
   return Object.hasOwn(defaultClasses, name) ? defaultClasses[name] : undefined
 }
 
 /** Returns the default that startup fills in where the `Config` class has null. */
 function findStartupDefault(series: VersionSeries, name: string): SettingValue | undefined {
   if (name === 'num_tokens') return 1
-  if (name === 'storage_compatibility_mode') return isBetween(series, '5.0', '6.0') ? 'CASSANDRA_4' : 'NONE'
-  return findDefaultClass(name)
+  if (name === 'storage_compatibility_mode') return isSeriesBetween(series, '5.0', '6.0') ? 'CASSANDRA_4' : 'NONE'
+  return findDefaultSettingClass(name)
 }
 
 /** Converts a loaded value to plain data. Returns undefined for null and for values that depend on a placeholder. */
-function toPlainValue(value: LoadedValue): SettingValue | undefined {
-  if (value === null || value === unknownValue) return undefined
+function toPlainValue(value: LoadedSettingValue): SettingValue | undefined {
+  if (value === null || value === unknownLoadedValue) return undefined
   if (typeof value !== 'object') return value
   if (isLoadedQuantity(value)) return value.amount
-  if (isLoadedBean(value)) return toPlainObject([...value.fields].map(([name, field]) => [name, field.value]))
-  if (isLoadedMap(value)) return toPlainObject(value.entries)
-  if (isLoadedDate(value)) return value.text
-  const items = (value as readonly LoadedValue[]).map(toPlainValue)
+  if (isLoadedYamlBean(value)) return toPlainObject([...value.fields].map(([name, field]) => [name, field.value]))
+  if (isLoadedYamlMap(value)) return toPlainObject(value.entries)
+  if (isLoadedYamlDate(value)) return value.text
+  const items = (value as readonly LoadedSettingValue[]).map(toPlainValue)
   return items.includes(undefined) ? undefined : (items as SettingValue[])
 }
 
-function toPlainObject(entries: Iterable<readonly [string, LoadedValue]>): SettingValue {
+function toPlainObject(entries: Iterable<readonly [string, LoadedSettingValue]>): SettingValue {
   const result: { [key: string]: SettingValue } = {}
   for (const [name, value] of entries) {
     const plain = toPlainValue(value)

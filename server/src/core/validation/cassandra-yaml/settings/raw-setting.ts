@@ -4,7 +4,7 @@
  */
 
 import {
-  findConfigProperty,
+  findConfigClassProperty,
   findSettingNameInSeries,
   getLatestSettingName,
   rootConfigClass,
@@ -54,7 +54,9 @@ export function toSimpleClassName(name: string): string {
 export function findRawDefault(series: VersionSeries, name: string): string | undefined {
   const nameInSeries = findSettingNameInSeries(series, name)
   const value =
-    nameInSeries === undefined ? undefined : findConfigProperty(series, rootConfigClass, nameInSeries)?.property.default
+    nameInSeries === undefined
+      ? undefined
+      : findConfigClassProperty(series, rootConfigClass, nameInSeries)?.property.default
   if (value === undefined || value === null) return undefined
   return typeof value === 'string' ? value : JSON.stringify(value)
 }

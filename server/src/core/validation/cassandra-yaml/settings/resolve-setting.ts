@@ -12,7 +12,7 @@ import { findQuantityType, parseQuantity } from '../../../catalog/quantity.ts'
 import {
   type CatalogValue,
   findClassSchema,
-  findConfigProperty,
+  findConfigClassProperty,
   findSettingNameInSeries,
   rootConfigClass,
 } from '../../../catalog/settings-catalog.ts'
@@ -20,43 +20,43 @@ import { allVersionSeries, type VersionSeries } from '../../../catalog/versions/
 import { absent, type Fact, known, type Unknown, unknown } from '../../../source/fact.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import { findLegacyUnit } from '../load/legacy-converters.ts'
-import { findLoadErrors, loadSettingEntries } from '../load/load-settings.ts'
+import { findSettingLoadErrors, loadSettingEntries } from '../load/load-settings.ts'
 import {
-  isLoadedBean,
-  isLoadedMap,
   isLoadedQuantity,
-  type LoadedField,
-  type LoadedValue,
+  isLoadedYamlBean,
+  isLoadedYamlMap,
+  type LoadedSettingField,
+  type LoadedSettingValue,
   toLoadedQuantity,
-  unknownValue,
+  unknownLoadedValue,
 } from '../load/loaded-value.ts'
 import {
   buildSettingIndex,
   findSettingEntries,
   mayBeSetElsewhere,
   parseSettingName,
+  type ResolvedSettingName,
   type SettingEntries,
   type SettingIndex,
-  type SettingName,
 } from './setting-entries.ts'
 
 export interface ResolvedSetting {
-  readonly settingName: SettingName
+  readonly settingName: ResolvedSettingName
   /** The entries that set the setting. Undefined if the file does not mention it. */
   readonly source: SettingEntries | undefined
   /** The loaded field, under this version's name for it. Undefined if the file does not set it. */
-  readonly loaded: LoadedField | undefined
+  readonly loaded: LoadedSettingField | undefined
   /**
    * The value after loading, including the default from the `Config` class or from the class of a block that the file
    * sets. Absent if the value is null or the version has no such setting.
    */
-  readonly value: Fact<LoadedValue>
+  readonly value: Fact<LoadedSettingValue>
   /** The value in milliseconds, bytes or bytes per second, or as a plain number. */
   readonly amount: Fact<number>
 }
 
 /** Checks whether the version series has the setting. */
-export function existsInSeries({ settingName }: ResolvedSetting): boolean {
+export function settingExistsInSeries({ settingName }: ResolvedSetting): boolean {
   return settingName.field !== undefined
 }
 
@@ -68,7 +68,7 @@ export function resolveSetting(yaml: ParsedCassandraYaml, series: VersionSeries,
 /** The setting index of a file, with a cache of the settings that have been resolved so far. */
 export interface SettingLookup extends SettingIndex {
   readonly resolved: Map<string, ResolvedSetting>
-  readonly loaded: Map<string, LoadedField | undefined>
+  readonly loaded: Map<string, LoadedSettingField | undefined>
 }
 
 /** Bounded, because the resolved settings of a file take more memory than the file. */
@@ -122,7 +122,7 @@ const unsetSettingCache = Object.fromEntries(
   readonly [L in VersionSeries]: Map<string, ResolvedSetting>
 }
 
-function existsInAnySeries({ newest, nested }: SettingName): boolean {
+function existsInAnySeries({ newest, nested }: ResolvedSettingName): boolean {
   return (
     nested.length === 0 && allVersionSeries.findLast(series => findSettingNameInSeries(series, newest)) !== undefined
   )
@@ -135,7 +135,7 @@ const markSetElsewhere = memoize(({ settingName }: ResolvedSetting): ResolvedSet
   return { settingName, source: noEntries, loaded: undefined, value: unknownFact, amount: unknownFact }
 })
 
-function resolveFromEntries(lookup: SettingLookup, settingName: SettingName): ResolvedSetting {
+function resolveFromEntries(lookup: SettingLookup, settingName: ResolvedSettingName): ResolvedSetting {
   const { series } = lookup
   const source = findSettingEntries(lookup, settingName)
   const isSet = source.entries.length > 0 && settingName.field !== undefined
@@ -156,7 +156,7 @@ function loadField({ series, loaded }: SettingLookup, field: string, { entries }
 
 function createResolvedSetting(
   series: VersionSeries,
-  settingName: SettingName,
+  settingName: ResolvedSettingName,
   { field, fallback, type }: PathResult,
   source?: SettingEntries,
 ): ResolvedSetting {
@@ -165,9 +165,9 @@ function createResolvedSetting(
   return { settingName, source, loaded: field, value: fact, amount: toAmount(settingName, fact, type) }
 }
 
-const getNotNumberReason = memoize(({ name }: SettingName) => unknown(`${name} is not a number`).reason)
+const getNotNumberReason = memoize(({ name }: ResolvedSettingName) => unknown(`${name} is not a number`).reason)
 
-function toAmount(settingName: SettingName, fact: Fact<LoadedValue>, type: string): Fact<number> {
+function toAmount(settingName: ResolvedSettingName, fact: Fact<LoadedSettingValue>, type: string): Fact<number> {
   const { nameInSeries, nested } = settingName
   if (fact.kind !== 'known') return fact
   const { value, span } = fact
@@ -181,21 +181,21 @@ function toAmount(settingName: SettingName, fact: Fact<LoadedValue>, type: strin
 
 /** The result of following a property path: the loaded field, the default to fall back to, and the Java type. */
 interface PathResult {
-  readonly field: LoadedField | undefined
+  readonly field: LoadedSettingField | undefined
   readonly fallback: CatalogValue | undefined
   readonly type: string
 }
 
 function followPath(
   series: VersionSeries,
-  { field = '', nested }: SettingName,
-  topField: LoadedField | undefined,
+  { field = '', nested }: ResolvedSettingName,
+  topField: LoadedSettingField | undefined,
 ): PathResult {
-  const property = findConfigProperty(series, rootConfigClass, field)?.property
+  const property = findConfigClassProperty(series, rootConfigClass, field)?.property
   let current: PathResult = { field: topField, fallback: property?.default, type: property?.type ?? '' }
   for (const segment of nested) {
     // A placeholder or null has no nested values.
-    if (current.field?.value === unknownValue || current.field?.value === null) return current
+    if (current.field?.value === unknownLoadedValue || current.field?.value === null) return current
     current = followSegment(series, current, segment)
   }
   return current
@@ -203,7 +203,7 @@ function followPath(
 
 function followSegment(series: VersionSeries, { field, fallback, type }: PathResult, segment: string): PathResult {
   const name = resolveNestedName(series, type, segment)
-  const property = findConfigProperty(series, type, name)?.property
+  const property = findConfigClassProperty(series, type, name)?.property
   // A block that the file sets gets the defaults of its class, even if the block itself has no default.
   const classDefault = field ? property?.default : undefined
   return {
@@ -217,22 +217,22 @@ function followSegment(series: VersionSeries, { field, fallback, type }: PathRes
  * Finds a field of a block. A field without a span of its own, such as a constructor argument, gets the span of the
  * block.
  */
-function findNestedField(field: LoadedField | undefined, name: string): LoadedField | undefined {
-  if (isLoadedBean(field?.value)) {
+function findNestedField(field: LoadedSettingField | undefined, name: string): LoadedSettingField | undefined {
+  if (isLoadedYamlBean(field?.value)) {
     const inner = field.value.fields.get(name)
     return inner && !inner.span && field.span ? { ...inner, span: field.span } : inner
   }
-  const value = isLoadedMap(field?.value) ? field.value.entries.get(name) : undefined
+  const value = isLoadedYamlMap(field?.value) ? field.value.entries.get(name) : undefined
   return field && value !== undefined ? { ...field, value } : undefined
 }
 
 /** Maps the newest name of a nested field to its name in the given version series. */
 function resolveNestedName(series: VersionSeries, className: string, segment: string): string {
-  const match = findConfigProperty(series, className, segment)
+  const match = findConfigClassProperty(series, className, segment)
   if (match) return match.name
   for (const otherSeries of allVersionSeries)
     for (const [oldName, renamed] of Object.entries(findClassSchema(otherSeries, className)?.replaced ?? {}))
-      if (renamed.by === segment && findConfigProperty(series, className, oldName)) return oldName
+      if (renamed.by === segment && findConfigClassProperty(series, className, oldName)) return oldName
   return segment
 }
 
@@ -242,13 +242,16 @@ function resolveNestedName(series: VersionSeries, className: string, segment: st
  */
 function findUnknownReason(
   index: SettingIndex,
-  { name, newest, field }: SettingName,
+  { name, newest, field }: ResolvedSettingName,
   { entries, entry, misnamed, isAmbiguous }: SettingEntries,
-  { topField, leafField }: { readonly topField: LoadedField | undefined; readonly leafField: LoadedField | undefined },
+  {
+    topField,
+    leafField,
+  }: { readonly topField: LoadedSettingField | undefined; readonly leafField: LoadedSettingField | undefined },
 ): Unknown | undefined {
   if (entry && isAmbiguous) return unknown(`${newest} is set in several branches of the template`, entry.key.span)
   if (leafField)
-    return leafField.value === unknownValue ? unknown(`${name} is a placeholder`, leafField.span) : undefined
+    return leafField.value === unknownLoadedValue ? unknown(`${name} is a placeholder`, leafField.span) : undefined
   const lastEntry = entries.at(-1)
   if (!lastEntry && misnamed)
     return unknown(`${misnamed.key.text} is not a setting in Cassandra ${index.series}`, misnamed.key.span)
@@ -256,7 +259,7 @@ function findUnknownReason(
   if (!topField)
     return unknown(`${name} has a value that Cassandra rejects`, lastEntry.value?.span ?? lastEntry.key.span)
   if (index.yaml.keysMayBeElsewhere) return unknown(`${name} may be set by the template`)
-  const isBlockRejected = findLoadErrors(index.yaml, index.series).some(({ path }) =>
+  const isBlockRejected = findSettingLoadErrors(index.yaml, index.series).some(({ path }) =>
     entries.some(({ key }) => path.startsWith(`${key.text}.`)),
   )
   return isBlockRejected
@@ -269,7 +272,7 @@ function isObject(value: CatalogValue | undefined): value is { readonly [key: st
 }
 
 /** Converts a default from the catalog to the value that the loader would produce. */
-function toLoadedDefault(plain: CatalogValue, type: string, series: VersionSeries): LoadedValue {
+function toLoadedDefault(plain: CatalogValue, type: string, series: VersionSeries): LoadedSettingValue {
   const quantity = findQuantityType(type)
   if (quantity && typeof plain === 'string') {
     const parsed = parseQuantity(plain, quantity)
@@ -277,10 +280,10 @@ function toLoadedDefault(plain: CatalogValue, type: string, series: VersionSerie
   }
   if (Array.isArray(plain)) return plain.map(item => toLoadedDefault(item as CatalogValue, '', series))
   if (isObject(plain)) {
-    const entries = new Map<string, LoadedValue>()
+    const entries = new Map<string, LoadedSettingValue>()
     for (const [key, value] of Object.entries(plain))
-      entries.set(key, toLoadedDefault(value, findConfigProperty(series, type, key)?.property.type ?? '', series))
+      entries.set(key, toLoadedDefault(value, findConfigClassProperty(series, type, key)?.property.type ?? '', series))
     return { kind: 'map', entries }
   }
-  return plain === 'NaN' ? Number.NaN : (plain as LoadedValue)
+  return plain === 'NaN' ? Number.NaN : (plain as LoadedSettingValue)
 }

@@ -6,7 +6,7 @@
 import { memoizeByKey } from '../../../cache/memoize.ts'
 import {
   acceptsSetting,
-  findConfigProperty,
+  findConfigClassProperty,
   findSettingNameInSeries,
   getLatestSettingName,
   rootConfigClass,
@@ -14,13 +14,18 @@ import {
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { addToGroup } from '../../../collections/group-by.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
-import { type EntryTable, getEntryTable, type MappingKeys, type YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
+import {
+  getYamlEntryTable,
+  type YamlEntry,
+  type YamlEntryTable,
+  type YamlKeyIndex,
+} from '../../../syntax/yaml/yaml-tree.ts'
 
 /** The entries of a file, indexed by the setting that they belong to in one version series. */
 export interface SettingIndex {
   readonly yaml: ParsedCassandraYaml
   readonly series: VersionSeries
-  readonly table: EntryTable
+  readonly table: YamlEntryTable
   /** Entry indexes, by the field of `Config` that the entries set in whole or in part. */
   readonly byField: ReadonlyMap<string, readonly number[]>
   /** By the newest name of a setting, the index of its last entry with a key that this version does not accept. */
@@ -30,18 +35,18 @@ export interface SettingIndex {
 }
 
 export function buildSettingIndex(yaml: ParsedCassandraYaml, series: VersionSeries): SettingIndex {
-  const table = getEntryTable(yaml.root)
+  const table = getYamlEntryTable(yaml.root)
   const { byField, misnamed } = indexKeys(table.keys, series)
   return { yaml, series, table, byField, misnamed, mayBeIncomplete: isPossiblyIncomplete(yaml) }
 }
 
-const indexKeys = memoizeByKey(({ texts, placeholderIndexes }: MappingKeys, series: VersionSeries) => {
+const indexKeys = memoizeByKey(({ texts, placeholderIndexes }: YamlKeyIndex, series: VersionSeries) => {
   const placeholderKeys = new Set(placeholderIndexes)
   const byField = new Map<string, number[]>()
   const misnamed = new Map<string, number>()
   for (const [index, text] of texts.entries()) {
     if (placeholderKeys.has(index)) continue
-    const field = findConfigProperty(series, rootConfigClass, text.split('.')[0]!)?.name
+    const field = findConfigClassProperty(series, rootConfigClass, text.split('.')[0]!)?.name
     if (field !== undefined) addToGroup(byField, field, index)
     else if (!acceptsSetting(series, text)) misnamed.set(getLatestSettingName(text), index)
   }
@@ -61,7 +66,7 @@ function isPossiblyIncomplete({ root, template, keysMayBeElsewhere, problems }: 
 }
 
 /** The name of a setting, resolved for one version series. */
-export interface SettingName {
+export interface ResolvedSettingName {
   /** The requested name, with dots for nested settings. */
   readonly name: string
   /** The newest name of the top-level setting. */
@@ -75,11 +80,12 @@ export interface SettingName {
   readonly nested: readonly string[]
 }
 
-export function parseSettingName(series: VersionSeries, name: string): SettingName {
+export function parseSettingName(series: VersionSeries, name: string): ResolvedSettingName {
   const [topLevel = '', ...nested] = name.split('.')
   const newest = getLatestSettingName(topLevel)
   const nameInSeries = findSettingNameInSeries(series, newest)
-  const field = nameInSeries === undefined ? undefined : findConfigProperty(series, rootConfigClass, nameInSeries)?.name
+  const field =
+    nameInSeries === undefined ? undefined : findConfigClassProperty(series, rootConfigClass, nameInSeries)?.name
   return { name, newest, nameInSeries, field, nested }
 }
 
@@ -96,7 +102,7 @@ export interface SettingEntries {
 
 export function findSettingEntries(
   { yaml, table, byField, misnamed }: SettingIndex,
-  { newest, field, nested }: SettingName,
+  { newest, field, nested }: ResolvedSettingName,
 ): SettingEntries {
   const entries = (field === undefined ? undefined : byField.get(field))?.map(index => table.getEntry(index)) ?? []
   const misnamedIndex = misnamed.get(newest)

@@ -2,12 +2,17 @@
  * Startup validation of addresses and seeds. Only address literals are checked, because the resolution of a host name
  * depends on the machine.
  */
-import { isBefore, isSince } from '../../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isSince } from '../../../catalog/cassandra-version.ts'
 import { normalizeIpAddress } from '../../../ip/ip-network.ts'
 import { knownValue } from '../../../source/fact.ts'
-import { isLoadedBean, isLoadedMap, type LoadedValue, unknownValue } from '../load/loaded-value.ts'
-import { getConfigSpan, getConfigText, getConfigValue, type StartupConfig } from './startup-config.ts'
-import { createConflictError, createStartupError, type StartupError } from './startup-error.ts'
+import { isLoadedYamlBean, isLoadedYamlMap, type LoadedSettingValue, unknownLoadedValue } from '../load/loaded-value.ts'
+import {
+  getStartupSettingSpan,
+  getStartupSettingText,
+  getStartupSettingValue,
+  type StartupConfig,
+} from './startup-config.ts'
+import { createSettingConflictError, createStartupError, type StartupError } from './startup-error.ts'
 
 /** Checks for `0.0.0.0`, `::`, or a short form that Java reads the same way (`0`, `0.0`). */
 export function isWildcardAddress(text: string): boolean {
@@ -18,22 +23,22 @@ export function isWildcardAddress(text: string): boolean {
   return address === '::' || address === '0.0.0.0'
 }
 
-export function* validateAddresses(config: StartupConfig): Iterable<StartupError> {
+export function* validateAddressSettings(config: StartupConfig): Iterable<StartupError> {
   for (const [addressSetting, interfaceSetting] of [
     ['listen_address', 'listen_interface'],
     ['rpc_address', 'rpc_interface'],
   ] as const)
     if (hasText(config, addressSetting) && hasText(config, interfaceSetting))
-      yield createConflictError(config, 'address-and-interface', [interfaceSetting, addressSetting])
+      yield createSettingConflictError(config, 'address-and-interface', [interfaceSetting, addressSetting])
   for (const name of ['listen_address', 'broadcast_address', 'broadcast_rpc_address']) {
-    const text = knownValue(getConfigText(config, name))
+    const text = knownValue(getStartupSettingText(config, name))
     if (text === undefined || !isWildcardAddress(text)) continue
     if (name === 'listen_address' && hasText(config, 'listen_interface')) continue
     yield createStartupError(config, name, { kind: 'conflict', check: 'wildcard-address', actual: text })
   }
-  const rpcAddress = knownValue(getConfigText(config, 'rpc_address'))
+  const rpcAddress = knownValue(getStartupSettingText(config, 'rpc_address'))
   const isWildcardRpc = rpcAddress !== undefined && isWildcardAddress(rpcAddress) && !hasText(config, 'rpc_interface')
-  if (isWildcardRpc && getConfigValue(config, 'broadcast_rpc_address').kind === 'absent')
+  if (isWildcardRpc && getStartupSettingValue(config, 'broadcast_rpc_address').kind === 'absent')
     yield createStartupError(config, 'rpc_address', {
       kind: 'conflict',
       check: 'wildcard-rpc-address',
@@ -43,21 +48,21 @@ export function* validateAddresses(config: StartupConfig): Iterable<StartupError
 }
 
 function hasText(config: StartupConfig, name: string): boolean {
-  return getConfigText(config, name).kind === 'known'
+  return getStartupSettingText(config, name).kind === 'known'
 }
 
 const simpleSeedProvider = 'org.apache.cassandra.locator.SimpleSeedProvider'
 
 /** Validates the class of the seed provider, and that the seed list has at least one usable entry. */
 export function* validateSeedProvider(config: StartupConfig): Iterable<StartupError> {
-  const provider = getConfigValue(config, 'seed_provider')
+  const provider = getStartupSettingValue(config, 'seed_provider')
   if (provider.kind === 'absent') {
     yield createStartupError(config, 'seed_provider', { kind: 'missing', check: 'seed_provider' })
     return
   }
-  if (provider.kind !== 'known' || !isLoadedBean(provider.value)) return
+  if (provider.kind !== 'known' || !isLoadedYamlBean(provider.value)) return
   const className = provider.value.fields.get('class_name')?.value ?? null
-  const span = getConfigSpan(config, 'seed_provider.class_name', 'seed_provider')
+  const span = getStartupSettingSpan(config, 'seed_provider.class_name', 'seed_provider')
   if (className === simpleSeedProvider) {
     const error = validateSeeds(config, provider.value.fields.get('parameters')?.value ?? null)
     if (error) yield error
@@ -90,12 +95,12 @@ export function isThirdPartyClass(name: string): boolean {
   return /^[A-Za-z_$][\w$]*(?:\.[A-Za-z_$][\w$]*)+$/.test(name)
 }
 
-function validateSeeds(config: StartupConfig, parameters: LoadedValue): StartupError | undefined {
-  if (parameters === unknownValue || config.yaml.keysMayBeElsewhere) return undefined
+function validateSeeds(config: StartupConfig, parameters: LoadedSettingValue): StartupError | undefined {
+  if (parameters === unknownLoadedValue || config.yaml.keysMayBeElsewhere) return undefined
   const name = 'seed_provider.parameters.seeds'
-  const span = getConfigSpan(config, name, 'seed_provider')
-  const seeds = (isLoadedMap(parameters) ? parameters.entries.get('seeds') : undefined) ?? null
-  if (seeds === unknownValue) return undefined
+  const span = getStartupSettingSpan(config, name, 'seed_provider')
+  const seeds = (isLoadedYamlMap(parameters) ? parameters.entries.get('seeds') : undefined) ?? null
+  if (seeds === unknownLoadedValue) return undefined
   if (seeds === null) {
     const isOptional = isSince(config.series, '5.0')
     return isOptional ? undefined : createStartupError(config, name, { kind: 'missing', check: 'seeds', span })
@@ -122,7 +127,7 @@ function validateSeeds(config: StartupConfig, parameters: LoadedValue): StartupE
 
 /** Determines whether an entry of the seed list can be a seed. In 3.11 an empty entry means the local host. */
 function classifySeed({ series }: StartupConfig, entry: string): 'yes' | 'never' | 'bad-port' {
-  const isBefore40 = isBefore(series, '4.0')
+  const isBefore40 = isSeriesBefore(series, '4.0')
   if (entry === '') return isBefore40 ? 'yes' : 'never'
   return isBefore40 ? classifyHost(entry) : classifyHostAndPort(entry)
 }

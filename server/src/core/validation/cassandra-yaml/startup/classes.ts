@@ -3,23 +3,23 @@
  * bundled classes, and what those classes require of other settings.
  */
 
-import { acceptsSimpleClassName, findClassSetting, listBundledClasses } from '../../../catalog/bundled-classes.ts'
-import { isBefore, isSince, listSeriesBefore } from '../../../catalog/cassandra-version.ts'
+import { acceptsSimpleClassName, findClassSettingSpec, listBundledClasses } from '../../../catalog/bundled-classes.ts'
+import { isSeriesBefore, isSince, listSeriesBefore } from '../../../catalog/cassandra-version.ts'
 import { getSettingsCatalog } from '../../../catalog/settings-catalog.ts'
 import { absent, type Fact, known, knownValue, unknown } from '../../../source/fact.ts'
-import { isLoadedBean, isLoadedMap, type LoadedValue, unknownValue } from '../load/loaded-value.ts'
+import { isLoadedYamlBean, isLoadedYamlMap, type LoadedSettingValue, unknownLoadedValue } from '../load/loaded-value.ts'
 import { toSimpleClassName } from '../settings/raw-setting.ts'
 import { isThirdPartyClass } from './addresses.ts'
 import {
-  getConfigAmount,
-  getConfigFlag,
-  getConfigKeyName,
-  getConfigSpan,
-  getConfigText,
-  getConfigValue,
+  getStartupSettingAmount,
+  getStartupSettingFlag,
+  getStartupSettingName,
+  getStartupSettingSpan,
+  getStartupSettingText,
+  getStartupSettingValue,
   type StartupConfig,
 } from './startup-config.ts'
-import { createConflictError, createStartupError, type StartupError } from './startup-error.ts'
+import { createSettingConflictError, createStartupError, type StartupError } from './startup-error.ts'
 
 /** Settings that name a class to instantiate at startup, in the order of instantiation. */
 const classSettings = [
@@ -46,27 +46,27 @@ const snitchReplacements: ReadonlySet<string> = new Set([
 
 /** Returns the class that a setting names, either as a string or as `class_name` in its block. */
 export function getSettingClassName(config: StartupConfig, setting: string): Fact<string> {
-  const fact = getConfigValue(config, setting)
+  const fact = getStartupSettingValue(config, setting)
   if (fact.kind !== 'known' || typeof fact.value === 'string') return fact as Fact<string>
-  const name = isLoadedBean(fact.value) ? fact.value.fields.get('class_name')?.value : unknownValue
+  const name = isLoadedYamlBean(fact.value) ? fact.value.fields.get('class_name')?.value : unknownLoadedValue
   if (name === undefined || name === null) return absent
   return typeof name === 'string' ? known(name, fact.span) : unknown(`${setting} does not name a class`, fact.span)
 }
 
-export function* validateClasses(config: StartupConfig): Iterable<StartupError> {
+export function* validateClassSettings(config: StartupConfig): Iterable<StartupError> {
   for (const setting of classSettings) {
-    if (snitchReplacements.has(setting) && getConfigValue(config, 'endpoint_snitch').kind !== 'absent') continue
+    if (snitchReplacements.has(setting) && getStartupSettingValue(config, 'endpoint_snitch').kind !== 'absent') continue
     const name = knownValue(getSettingClassName(config, setting))
     if (name === undefined || isThirdPartyClass(name)) continue
-    const kind = findClassSetting(setting)!
+    const kind = findClassSettingSpec(setting)!
     const bundled = listBundledClasses(config.series, kind)
     const allowsSimpleName = acceptsSimpleClassName(config.series, kind)
     if (isBundled(bundled, name, kind.package, allowsSimpleName)) continue
     yield createStartupError(config, setting, {
       kind: 'unknown-class',
       check: setting,
-      settings: [getConfigKeyName(config, setting)],
-      span: getConfigSpan(config, `${setting}.class_name`, setting),
+      settings: [getStartupSettingName(config, setting)],
+      span: getStartupSettingSpan(config, `${setting}.class_name`, setting),
       actual: name,
       expected: {
         kind: 'names',
@@ -74,7 +74,7 @@ export function* validateClasses(config: StartupConfig): Iterable<StartupError> 
       },
     })
   }
-  if (isBefore(config.series, '4.0')) {
+  if (isSeriesBefore(config.series, '4.0')) {
     yield* validateBackPressure(config)
     yield* validateRequestScheduler(config)
   }
@@ -89,9 +89,9 @@ const bundledBackPressure = 'org.apache.cassandra.net.RateBasedBackPressure'
 
 function* validateBackPressure(config: StartupConfig): Iterable<StartupError> {
   const setting = 'back_pressure_strategy'
-  const value = knownValue(getConfigValue(config, setting))
+  const value = knownValue(getStartupSettingValue(config, setting))
   const name = getSettingClassName(config, setting)
-  if (name.kind === 'absent' && isLoadedBean(value))
+  if (name.kind === 'absent' && isLoadedYamlBean(value))
     yield createStartupError(config, setting, {
       kind: 'missing',
       check: `${setting}.class_name`,
@@ -107,12 +107,12 @@ function* validateBackPressure(config: StartupConfig): Iterable<StartupError> {
       })
     return
   }
-  const timeout = knownValue(getConfigAmount(config, 'write_request_timeout'))
+  const timeout = knownValue(getStartupSettingAmount(config, 'write_request_timeout'))
   if (timeout !== undefined && timeout < 10)
     yield createStartupError(config, 'write_request_timeout', {
       kind: 'out-of-range',
       check: 'write_request_timeout',
-      settings: [getConfigKeyName(config, 'write_request_timeout')],
+      settings: [getStartupSettingName(config, 'write_request_timeout')],
       actual: String(timeout),
       expected: {
         kind: 'range',
@@ -120,7 +120,7 @@ function* validateBackPressure(config: StartupConfig): Iterable<StartupError> {
       },
       nearest: '10',
     })
-  if (!isLoadedBean(value)) return
+  if (!isLoadedYamlBean(value)) return
   const parameters = value.fields.get('parameters')?.value ?? null
   if (hasPlaceholder(parameters) || isValidBackPressure(parameters)) return
   const expected = { kind: 'form', format: 'back-pressure' } as const
@@ -128,14 +128,15 @@ function* validateBackPressure(config: StartupConfig): Iterable<StartupError> {
 }
 
 /** Checks for a placeholder, which could expand to any valid value. */
-function hasPlaceholder(parameters: LoadedValue): boolean {
+function hasPlaceholder(parameters: LoadedSettingValue): boolean {
   return (
-    parameters === unknownValue || (isLoadedMap(parameters) && [...parameters.entries.values()].includes(unknownValue))
+    parameters === unknownLoadedValue ||
+    (isLoadedYamlMap(parameters) && [...parameters.entries.values()].includes(unknownLoadedValue))
   )
 }
 
-function isValidBackPressure(parameters: LoadedValue): boolean {
-  if (!isLoadedMap(parameters) || parameters.entries.size !== 3) return false
+function isValidBackPressure(parameters: LoadedSettingValue): boolean {
+  if (!isLoadedYamlMap(parameters) || parameters.entries.size !== 3) return false
   const getParameterText = (key: string, fallback: string) =>
     parameters.entries.has(key) ? String(parameters.entries.get(key)) : fallback
   const ratio = Number(getParameterText('high_ratio', 'NaN'))
@@ -150,7 +151,7 @@ const bundledSchedulers = [
 ]
 
 function* validateRequestScheduler(config: StartupConfig): Iterable<StartupError> {
-  const name = knownValue(getConfigText(config, 'request_scheduler'))
+  const name = knownValue(getStartupSettingText(config, 'request_scheduler'))
   if (name === undefined || isThirdPartyClass(name) || bundledSchedulers.includes(name)) return
   yield createStartupError(config, 'request_scheduler', {
     kind: 'unknown-class',
@@ -179,15 +180,15 @@ export function* validateAuthentication(config: StartupConfig): Iterable<Startup
       if (authorizer === undefined || isThirdPartyClass(authorizer)) continue
       const actual = toSimpleClassName(authorizer)
       if (allowAllClasses.has(actual) || !listBundledAuthorizers(config).has(actual)) continue
-      yield createConflictError(config, 'authorizer-without-login', [setting, 'authenticator'], { actual })
+      yield createSettingConflictError(config, 'authorizer-without-login', [setting, 'authenticator'], { actual })
     }
   const roleManager = knownValue(getSettingClassName(config, 'role_manager'))
   const needsRoleManager = /^(?:Password|MutualTlsWithPasswordFallback)Authenticator$/.test(name)
   if (needsRoleManager && roleManager !== undefined && isThirdPartyClass(roleManager))
-    yield createConflictError(config, 'password-without-role-manager', ['role_manager', 'authenticator'], {
+    yield createSettingConflictError(config, 'password-without-role-manager', ['role_manager', 'authenticator'], {
       actual: roleManager,
     })
-  if (isBefore(config.series, '5.0')) return
+  if (isSeriesBefore(config.series, '5.0')) return
   yield* validateMutualTls(config, name)
   const internodeAuthenticator = toSimpleClassName(
     knownValue(getSettingClassName(config, 'internode_authenticator')) ?? '',
@@ -198,10 +199,10 @@ export function* validateAuthentication(config: StartupConfig): Iterable<Startup
 
 /** Checks that a certificate-based authenticator has a validator class, which reads identities from certificates. */
 function* validateCertificateValidator(config: StartupConfig, setting: string): Iterable<StartupError> {
-  const value = knownValue(getConfigValue(config, setting))
-  const parameters = isLoadedBean(value) ? value.fields.get('parameters')?.value : null
-  if (parameters === unknownValue) return
-  const validator = isLoadedMap(parameters) ? parameters.entries.get('validator_class_name') : undefined
+  const value = knownValue(getStartupSettingValue(config, setting))
+  const parameters = isLoadedYamlBean(value) ? value.fields.get('parameters')?.value : null
+  if (parameters === unknownLoadedValue) return
+  const validator = isLoadedYamlMap(parameters) ? parameters.entries.get('validator_class_name') : undefined
   if (validator === undefined || validator === '')
     yield createStartupError(config, setting, {
       kind: 'missing',
@@ -225,11 +226,11 @@ function* validateMutualTls(config: StartupConfig, name: string): Iterable<Start
     yield validatorError
     return
   }
-  const enabled = getConfigFlag(config, 'client_encryption_options.enabled')
-  const required = getConfigValue(config, 'client_encryption_options.require_client_auth')
+  const enabled = getStartupSettingFlag(config, 'client_encryption_options.enabled')
+  const required = getStartupSettingValue(config, 'client_encryption_options.require_client_auth')
   if (enabled.kind === 'unknown' || required.kind === 'unknown') return
   const clientAuth = String(knownValue(required)).toLowerCase()
   const requestsCertificate = clientAuth === 'true' || (isSince(config.series, '6.0') && clientAuth === 'optional')
   if (knownValue(enabled) !== true || !requestsCertificate)
-    yield createConflictError(config, 'mutual-tls-without-tls', ['authenticator', 'client_encryption_options'])
+    yield createSettingConflictError(config, 'mutual-tls-without-tls', ['authenticator', 'client_encryption_options'])
 }

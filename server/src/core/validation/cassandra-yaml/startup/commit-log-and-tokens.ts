@@ -2,25 +2,25 @@
  * Startup validation of required settings, the commit log, directories and tokens. These checks of DatabaseDescriptor
  * involve several settings each.
  */
-import { isBefore, isSince } from '../../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isSince } from '../../../catalog/cassandra-version.ts'
 import { type Fact, knownValue } from '../../../source/fact.ts'
 import { getSettingClassName } from './classes.ts'
 import {
-  findConfigField,
-  getConfigAmount,
-  getConfigFlag,
-  getConfigKeyName,
-  getConfigSpan,
-  getConfigText,
-  getConfigValue,
+  findStartupField,
+  getStartupSettingAmount,
+  getStartupSettingFlag,
+  getStartupSettingName,
+  getStartupSettingSpan,
+  getStartupSettingText,
+  getStartupSettingValue,
   type StartupConfig,
 } from './startup-config.ts'
-import { createConflictError, createStartupError, type StartupError } from './startup-error.ts'
+import { createSettingConflictError, createStartupError, type StartupError } from './startup-error.ts'
 
 export function* validateRequiredSettings(config: StartupConfig): Iterable<StartupError> {
   const required = ['commitlog_sync', 'partitioner', ...(isSince(config.series, '6.0') ? [] : ['endpoint_snitch'])]
   for (const name of required)
-    if (getConfigValue(config, name).kind === 'absent')
+    if (getStartupSettingValue(config, name).kind === 'absent')
       yield createStartupError(config, name, { kind: 'missing', check: name })
   if (isSince(config.series, '6.0')) yield* validateLocator(config)
 }
@@ -28,23 +28,23 @@ export function* validateRequiredSettings(config: StartupConfig): Iterable<Start
 /** Checks that either a snitch or its replacement settings are set, but not both. Applies from 6.0. */
 function* validateLocator(config: StartupConfig): Iterable<StartupError> {
   const names = ['endpoint_snitch', 'initial_location_provider', 'node_proximity']
-  const [snitch, provider, proximity] = names.map(name => getConfigValue(config, name).kind)
+  const [snitch, provider, proximity] = names.map(name => getStartupSettingValue(config, name).kind)
   if (snitch === 'unknown' || provider === 'unknown' || proximity === 'unknown') return
   const hasSnitch = snitch === 'known'
   const hasLocator = provider === 'known' && proximity === 'known'
-  if (hasSnitch && hasLocator) yield createConflictError(config, 'snitch-and-locator', names)
+  if (hasSnitch && hasLocator) yield createSettingConflictError(config, 'snitch-and-locator', names)
   if (!hasSnitch && !hasLocator) {
-    const span = getConfigSpan(config, 'initial_location_provider', 'node_proximity')
+    const span = getStartupSettingSpan(config, 'initial_location_provider', 'node_proximity')
     yield { kind: 'missing', check: 'locator', settings: names, span }
   }
 }
 
-export function* validateCommitLog(config: StartupConfig): Iterable<StartupError> {
-  const sync = knownValue(getConfigText(config, 'commitlog_sync'))
+export function* validateCommitLogSettings(config: StartupConfig): Iterable<StartupError> {
+  const sync = knownValue(getStartupSettingText(config, 'commitlog_sync'))
   const error = sync === undefined ? undefined : syncModeValidators[sync]?.(config)
   if (error) yield error
   if (isMutationTooLarge(config))
-    yield createConflictError(config, 'mutation-larger-than-half-segment', [
+    yield createSettingConflictError(config, 'mutation-larger-than-half-segment', [
       'max_mutation_size',
       'commitlog_segment_size',
     ])
@@ -54,25 +54,25 @@ export function* validateCommitLog(config: StartupConfig): Iterable<StartupError
 /** Validates the settings that each `commitlog_sync` mode requires or forbids. */
 const syncModeValidators: { readonly [sync: string]: (config: StartupConfig) => StartupError | undefined } = {
   periodic: config => {
-    const period = knownValue(getConfigAmount(config, 'commitlog_sync_period'))
+    const period = knownValue(getStartupSettingAmount(config, 'commitlog_sync_period'))
     if (period !== undefined && period <= 0)
       return createSyncConflict(config, 'periodic-without-period', 'commitlog_sync_period')
-    const batchWindow = knownValue(getConfigAmount(config, 'commitlog_sync_batch_window_in_ms'))
+    const batchWindow = knownValue(getStartupSettingAmount(config, 'commitlog_sync_batch_window_in_ms'))
     return batchWindow !== undefined && !Number.isNaN(batchWindow) && !isSince(config.series, '5.0')
-      ? createConflictError(config, 'periodic-with-batch-window', [
+      ? createSettingConflictError(config, 'periodic-with-batch-window', [
           'commitlog_sync_batch_window_in_ms',
           'commitlog_sync',
         ])
       : undefined
   },
   batch: config => {
-    const batchWindow = knownValue(getConfigAmount(config, 'commitlog_sync_batch_window_in_ms'))
-    if (isBefore(config.series, '4.0') && !(batchWindow !== undefined && batchWindow > 0))
+    const batchWindow = knownValue(getStartupSettingAmount(config, 'commitlog_sync_batch_window_in_ms'))
+    if (isSeriesBefore(config.series, '4.0') && !(batchWindow !== undefined && batchWindow > 0))
       return createSyncConflict(config, 'batch-without-window', 'commitlog_sync_batch_window_in_ms')
     return validateNoSyncPeriod(config, 'batch-with-period')
   },
   group: config => {
-    const groupWindow = getConfigAmount(config, 'commitlog_sync_group_window')
+    const groupWindow = getStartupSettingAmount(config, 'commitlog_sync_group_window')
     if (groupWindow.kind === 'absent' || (groupWindow.kind === 'known' && !(groupWindow.value > 0)))
       return createSyncConflict(config, 'group-without-window', 'commitlog_sync_group_window')
     return validateNoSyncPeriod(config, 'group-with-period')
@@ -83,15 +83,15 @@ function createSyncConflict(config: StartupConfig, check: string, name: string):
   return {
     kind: 'conflict',
     check,
-    settings: [getConfigKeyName(config, name)],
-    span: getConfigSpan(config, name, 'commitlog_sync'),
+    settings: [getStartupSettingName(config, name)],
+    span: getStartupSettingSpan(config, name, 'commitlog_sync'),
   }
 }
 
 function validateNoSyncPeriod(config: StartupConfig, check: string): StartupError | undefined {
-  const period = knownValue(getConfigAmount(config, 'commitlog_sync_period'))
+  const period = knownValue(getStartupSettingAmount(config, 'commitlog_sync_period'))
   return period !== undefined && period !== 0
-    ? createConflictError(config, check, ['commitlog_sync_period', 'commitlog_sync'])
+    ? createSettingConflictError(config, check, ['commitlog_sync_period', 'commitlog_sync'])
     : undefined
 }
 
@@ -100,8 +100,8 @@ function validateNoSyncPeriod(config: StartupConfig, check: string): StartupErro
  * overflow.
  */
 function isMutationTooLarge(config: StartupConfig): boolean {
-  const segment = knownValue(getConfigAmount(config, 'commitlog_segment_size'))
-  const mutation = knownValue(getConfigAmount(config, 'max_mutation_size'))
+  const segment = knownValue(getStartupSettingAmount(config, 'commitlog_segment_size'))
+  const mutation = knownValue(getStartupSettingAmount(config, 'max_mutation_size'))
   if (segment === undefined || mutation === undefined) return false
   const limit = isSince(config.series, '4.1')
     ? BigInt(Math.min(2147483647, Math.floor(segment / 1024)))
@@ -110,7 +110,7 @@ function isMutationTooLarge(config: StartupConfig): boolean {
 }
 
 function* validateAccessModes(config: StartupConfig): Iterable<StartupError> {
-  if (knownValue(getConfigText(config, 'disk_access_mode')) === 'direct')
+  if (knownValue(getStartupSettingText(config, 'disk_access_mode')) === 'direct')
     yield createAccessModeError(config, 'disk_access_mode', 'direct', [
       'auto',
       'mmap',
@@ -118,13 +118,13 @@ function* validateAccessModes(config: StartupConfig): Iterable<StartupError> {
       'standard',
       'legacy',
     ])
-  const compression = getConfigValue(config, 'commitlog_compression')
-  const encrypted = getConfigFlag(config, 'transparent_data_encryption_options.enabled')
+  const compression = getStartupSettingValue(config, 'commitlog_compression')
+  const encrypted = getStartupSettingFlag(config, 'transparent_data_encryption_options.enabled')
   if (compression.kind === 'unknown' || encrypted.kind === 'unknown') return
   const isEncoded = compression.kind === 'known' || knownValue(encrypted) === true
-  const mode = knownValue(getConfigText(config, 'commitlog_disk_access_mode'))
+  const mode = knownValue(getStartupSettingText(config, 'commitlog_disk_access_mode'))
   if (mode !== undefined && (isEncoded ? invalidEncodedModes : invalidPlainModes).includes(mode))
-    yield createConflictError(
+    yield createSettingConflictError(
       config,
       isEncoded ? 'commitlog-access-with-compression' : 'commitlog-access-standard',
       ['commitlog_disk_access_mode', 'commitlog_compression'],
@@ -138,14 +138,14 @@ const invalidPlainModes = ['standard', 'mmap_index_only']
 
 /** Validates the disk access modes that were added in 6.0. */
 function* validateAccessModesSince60(config: StartupConfig): Iterable<StartupError> {
-  const readMode = knownValue(getConfigText(config, 'compaction_read_disk_access_mode'))
+  const readMode = knownValue(getStartupSettingText(config, 'compaction_read_disk_access_mode'))
   if (readMode !== undefined && readMode !== 'auto' && readMode !== 'direct')
     yield createAccessModeError(config, 'compaction_read_disk_access_mode', readMode, ['auto', 'direct'])
-  const writeMode = knownValue(getConfigText(config, 'background_write_disk_access_mode'))
+  const writeMode = knownValue(getStartupSettingText(config, 'background_write_disk_access_mode'))
   if (writeMode !== undefined && writeMode !== 'standard' && writeMode !== 'direct')
     yield createAccessModeError(config, 'background_write_disk_access_mode', writeMode, ['standard', 'direct'])
-  if (writeMode === 'direct' && knownValue(getConfigAmount(config, 'direct_write_buffer_size')) === 0)
-    yield createConflictError(config, 'direct-write-buffer', [
+  if (writeMode === 'direct' && knownValue(getStartupSettingAmount(config, 'direct_write_buffer_size')) === 0)
+    yield createSettingConflictError(config, 'direct-write-buffer', [
       'direct_write_buffer_size',
       'background_write_disk_access_mode',
     ])
@@ -165,22 +165,22 @@ function createAccessModeError(
   })
 }
 
-export function* validateDirectories(config: StartupConfig): Iterable<StartupError> {
-  const data = knownValue(getConfigValue(config, 'data_file_directories'))
+export function* validateDirectorySettings(config: StartupConfig): Iterable<StartupError> {
+  const data = knownValue(getStartupSettingValue(config, 'data_file_directories'))
   const dataPaths = Array.isArray(data) ? (data as readonly unknown[]) : []
-  if (findConfigField(config, 'data_file_directories') && dataPaths.includes(null))
+  if (findStartupField(config, 'data_file_directories') && dataPaths.includes(null))
     yield createStartupError(config, 'data_file_directories', { kind: 'bad-value', check: 'empty-data-directory' })
   const paths = listDirectorySettings(config).flatMap(name => {
-    const text = knownValue(getConfigText(config, name))
+    const text = knownValue(getStartupSettingText(config, name))
     return text === undefined ? [] : [{ name, text }]
   })
   for (const { name, text } of paths)
     if (dataPaths.includes(text))
-      yield createConflictError(config, 'same-directory', [name, 'data_file_directories'], { actual: text })
+      yield createSettingConflictError(config, 'same-directory', [name, 'data_file_directories'], { actual: text })
   for (const [i, first] of paths.entries())
     for (const second of paths.slice(i + 1))
       if (first.text === second.text)
-        yield createConflictError(config, 'same-directory', [second.name, first.name], { actual: first.text })
+        yield createSettingConflictError(config, 'same-directory', [second.name, first.name], { actual: first.text })
 }
 
 function listDirectorySettings({ series }: StartupConfig): readonly string[] {
@@ -193,9 +193,9 @@ function listDirectorySettings({ series }: StartupConfig): readonly string[] {
   ]
 }
 
-export function* validateTokens(config: StartupConfig): Iterable<StartupError> {
-  const text = knownValue(getConfigText(config, 'initial_token'))
-  const numTokens = getConfigValue(config, 'num_tokens')
+export function* validateTokenSettings(config: StartupConfig): Iterable<StartupError> {
+  const text = knownValue(getStartupSettingText(config, 'initial_token'))
+  const numTokens = getStartupSettingValue(config, 'num_tokens')
   if (text === undefined || numTokens.kind === 'unknown') return
   const tokens = text
     .split(',')
@@ -209,7 +209,7 @@ export function* validateTokens(config: StartupConfig): Iterable<StartupError> {
   const partitioner = knownValue(getSettingClassName(config, 'partitioner'))
   if (partitioner === undefined) return
   const name = partitioner.slice(partitioner.lastIndexOf('.') + 1)
-  const invalidToken = tokens.find(token => !isValidToken(token, name))
+  const invalidToken = tokens.find(token => !isValidPartitionerToken(token, name))
   if (invalidToken !== undefined)
     yield createStartupError(config, 'initial_token', {
       kind: 'bad-token',
@@ -228,7 +228,7 @@ function validateTokenCount(
   const actual = String(tokenCount)
   if (numTokens.kind === 'known')
     return typeof numTokens.value === 'number' && tokenCount !== numTokens.value
-      ? createConflictError(config, 'token-count-differs', settings, {
+      ? createSettingConflictError(config, 'token-count-differs', settings, {
           actual,
           conflictingValue: String(numTokens.value),
         })
@@ -239,7 +239,7 @@ function validateTokenCount(
 }
 
 /** Checks whether the text is a valid token for a bundled partitioner. Returns true for an unknown partitioner. */
-export function isValidToken(text: string, partitioner: string): boolean {
+export function isValidPartitionerToken(text: string, partitioner: string): boolean {
   if (partitioner === 'Murmur3Partitioner') {
     if (!/^[+-]?\d{1,19}$/.test(text)) return /^[+-]?0*\d{1,19}$/.test(text) && isLong(text)
     return isLong(text)

@@ -1,41 +1,41 @@
 /** Startup validation of client and internode TLS, SSL context factories, and encryption at rest. */
-import { isBefore, isBetween, isSince } from '../../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isSeriesBetween, isSince } from '../../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { absent, type Fact, knownValue } from '../../../source/fact.ts'
-import { isLoadedBean, isLoadedMap } from '../load/loaded-value.ts'
+import { isLoadedYamlBean, isLoadedYamlMap } from '../load/loaded-value.ts'
 import { isThirdPartyClass } from './addresses.ts'
 import {
-  findConfigField,
-  getConfigAmount,
-  getConfigFlag,
-  getConfigSpan,
-  getConfigText,
-  getConfigValue,
-  isSetInFile,
+  findStartupField,
+  getStartupSettingAmount,
+  getStartupSettingFlag,
+  getStartupSettingSpan,
+  getStartupSettingText,
+  getStartupSettingValue,
+  isSettingSetInFile,
   type StartupConfig,
 } from './startup-config.ts'
-import { createConflictError, createStartupError, type StartupError } from './startup-error.ts'
+import { createSettingConflictError, createStartupError, type StartupError } from './startup-error.ts'
 
 const tlsBlocks = ['client_encryption_options', 'server_encryption_options']
 
-export function* validateEncryption(config: StartupConfig): Iterable<StartupError> {
-  const tlsPort = knownValue(getConfigAmount(config, 'native_transport_port_ssl'))
-  const plainPort = knownValue(getConfigAmount(config, 'native_transport_port'))
+export function* validateEncryptionSettings(config: StartupConfig): Iterable<StartupError> {
+  const tlsPort = knownValue(getStartupSettingAmount(config, 'native_transport_port_ssl'))
+  const plainPort = knownValue(getStartupSettingAmount(config, 'native_transport_port'))
   if (
     tlsPort !== undefined &&
     plainPort !== undefined &&
     tlsPort !== plainPort &&
     isUnencrypted(config, 'client_encryption_options')
   )
-    yield createConflictError(config, 'tls-port-without-tls', [
+    yield createSettingConflictError(config, 'tls-port-without-tls', [
       'native_transport_port_ssl',
       'client_encryption_options',
     ])
   const legacyPortEnabled = knownValue(
-    getConfigFlag(config, 'server_encryption_options.legacy_ssl_storage_port_enabled'),
+    getStartupSettingFlag(config, 'server_encryption_options.legacy_ssl_storage_port_enabled'),
   )
   if (isSince(config.series, '4.0') && legacyPortEnabled === true && isUnencrypted(config, 'server_encryption_options'))
-    yield createConflictError(config, 'legacy-tls-port-without-tls', ['server_encryption_options'])
+    yield createSettingConflictError(config, 'legacy-tls-port-without-tls', ['server_encryption_options'])
   if (isSince(config.series, '4.1')) for (const name of tlsBlocks) yield* validateContextFactory(config, name)
   if (isSince(config.series, '4.0')) for (const name of tlsBlocks) yield* validateSslContext(config, name)
   if (isSince(config.series, '6.0')) yield* validateSslContext(config, 'jmx_server_options.jmx_encryption_options')
@@ -51,7 +51,7 @@ function* validateSslContext(config: StartupConfig, block: string): Iterable<Sta
   const enabledBy = findTlsSwitch(config, block)
   if (enabledBy === undefined) return
   if (lacksPassword(config, block))
-    yield createConflictError(config, 'tls-without-keystore-password', [`${block}.keystore_password`, enabledBy])
+    yield createSettingConflictError(config, 'tls-without-keystore-password', [`${block}.keystore_password`, enabledBy])
   else if (tlsBlocks.includes(block)) yield* validateSharedKeystore(config, block, enabledBy)
   yield* validateProtocols(config, block)
 }
@@ -73,7 +73,7 @@ function* validateSharedKeystore(
 ): Iterable<StartupError> {
   const otherBlock = tlsBlocks.find(block => block !== activeBlock)!
   const [path, otherPath] = [activeBlock, otherBlock].map(block =>
-    knownValue(getConfigText(config, `${block}.keystore`)),
+    knownValue(getStartupSettingText(config, `${block}.keystore`)),
   )
   if (path === undefined || path !== otherPath || !isFileBased(config, activeBlock)) return
   if (
@@ -81,7 +81,7 @@ function* validateSharedKeystore(
     getPresence(config, `${otherBlock}.optional`) === 'absent' &&
     lacksPassword(config, otherBlock)
   )
-    yield createConflictError(config, 'shared-keystore-without-password', [
+    yield createSettingConflictError(config, 'shared-keystore-without-password', [
       `${otherBlock}.keystore_password`,
       enabledBy,
     ])
@@ -91,7 +91,7 @@ function* validateSharedKeystore(
  * Returns `absent` for a setting that is unset and has no default, `null` for an empty value, and `other` otherwise.
  */
 function getPresence(config: StartupConfig, name: string): 'absent' | 'null' | 'other' {
-  const fact = getConfigValue(config, name)
+  const fact = getStartupSettingValue(config, name)
   if (fact.kind === 'absent') return 'absent'
   return fact.kind === 'known' && fact.value === null ? 'null' : 'other'
 }
@@ -99,11 +99,12 @@ function getPresence(config: StartupConfig, name: string): 'absent' | 'null' | '
 /** Finds the setting that is known to enable TLS, either for all connections or for those that request it. */
 function findTlsSwitch(config: StartupConfig, block: string): string | undefined {
   const optional = `${block}.optional`
-  if (isSetInFile(config, optional) && knownValue(getConfigFlag(config, optional)) === true) return optional
+  if (isSettingSetInFile(config, optional) && knownValue(getStartupSettingFlag(config, optional)) === true)
+    return optional
   if (block !== 'server_encryption_options')
-    return knownValue(getConfigFlag(config, `${block}.enabled`)) === true ? `${block}.enabled` : undefined
+    return knownValue(getStartupSettingFlag(config, `${block}.enabled`)) === true ? `${block}.enabled` : undefined
   const internode = `${block}.internode_encryption`
-  return /^(?:all|dc|rack)$/.test(knownValue(getConfigText(config, internode)) ?? '') ? internode : undefined
+  return /^(?:all|dc|rack)$/.test(knownValue(getStartupSettingText(config, internode)) ?? '') ? internode : undefined
 }
 
 /**
@@ -112,9 +113,9 @@ function findTlsSwitch(config: StartupConfig, block: string): string | undefined
  */
 function isFileBased(config: StartupConfig, block: string): boolean {
   const name = `${block}.ssl_context_factory`
-  if (!isSetInFile(config, name)) return getConfigValue(config, name).kind !== 'unknown'
-  const factory = findConfigField(config, name)?.value
-  const className = isLoadedBean(factory) ? factory.fields.get('class_name')?.value : undefined
+  if (!isSettingSetInFile(config, name)) return getStartupSettingValue(config, name).kind !== 'unknown'
+  const factory = findStartupField(config, name)?.value
+  const className = isLoadedYamlBean(factory) ? factory.fields.get('class_name')?.value : undefined
   return typeof className === 'string' && /(?:^|\.)DefaultSslContextFactory$/.test(className)
 }
 
@@ -123,8 +124,8 @@ const tlsProtocols = ['TLSv1.3', 'TLSv1.2', 'TLSv1.1', 'TLSv1']
 const sslProtocols = ['SSLv2Hello', 'SSLv2', 'SSLv3']
 
 function* validateProtocols(config: StartupConfig, block: string): Iterable<StartupError> {
-  const accepted = knownValue(getConfigValue(config, `${block}.accepted_protocols`))
-  const protocol = knownValue(getConfigText(config, `${block}.protocol`))
+  const accepted = knownValue(getStartupSettingValue(config, `${block}.accepted_protocols`))
+  const protocol = knownValue(getStartupSettingText(config, `${block}.protocol`))
   const configured = [
     ...(Array.isArray(accepted) ? accepted.map(name => ['accepted_protocols', name] as const) : []),
     // `TLS` selects the default protocols.
@@ -144,8 +145,9 @@ function* validateProtocols(config: StartupConfig, block: string): Iterable<Star
 
 function* validateEncryptionAtRest(config: StartupConfig, name: string): Iterable<StartupError> {
   const isEnabled =
-    isLoadedBean(findConfigField(config, name)?.value) && knownValue(getConfigFlag(config, `${name}.enabled`)) === true
-  if (isEnabled && getConfigValue(config, `${name}.key_provider`).kind === 'absent')
+    isLoadedYamlBean(findStartupField(config, name)?.value) &&
+    knownValue(getStartupSettingFlag(config, `${name}.enabled`)) === true
+  if (isEnabled && getStartupSettingValue(config, `${name}.key_provider`).kind === 'absent')
     yield createStartupError(config, name, {
       kind: 'missing',
       check: 'key_provider',
@@ -158,27 +160,30 @@ function* validateEncryptionAtRest(config: StartupConfig, name: string): Iterabl
  * exists. The default keystore path is assumed not to exist.
  */
 function isUnencrypted(config: StartupConfig, name: string): boolean {
-  if (getConfigValue(config, name).kind !== 'known') return false
-  if (isBefore(config.series, '4.0')) return knownValue(getConfigFlag(config, `${name}.enabled`)) === false
+  if (getStartupSettingValue(config, name).kind !== 'known') return false
+  if (isSeriesBefore(config.series, '4.0'))
+    return knownValue(getStartupSettingFlag(config, `${name}.enabled`)) === false
   if (!isTlsDisabled(config, name)) return false
-  const optional = isBetween(config.series, '4.0', '4.1')
+  const optional = isSeriesBetween(config.series, '4.0', '4.1')
     ? getExplicitOptional(config, name)
-    : getConfigFlag(config, `${name}.optional`)
+    : getStartupSettingFlag(config, `${name}.optional`)
   if (optional.kind !== 'absent') return knownValue(optional) === false
   const keystore = `${name}.keystore`
-  return !isSetInFile(config, keystore) || knownValue(getConfigText(config, keystore)) === 'conf/.keystore'
+  return (
+    !isSettingSetInFile(config, keystore) || knownValue(getStartupSettingText(config, keystore)) === 'conf/.keystore'
+  )
 }
 
 function isTlsDisabled(config: StartupConfig, name: string): boolean {
   if (name === 'server_encryption_options')
-    return knownValue(getConfigText(config, `${name}.internode_encryption`)) === 'none'
-  const enabled = getConfigFlag(config, `${name}.enabled`)
+    return knownValue(getStartupSettingText(config, `${name}.internode_encryption`)) === 'none'
+  const enabled = getStartupSettingFlag(config, `${name}.enabled`)
   return enabled.kind === 'absent' || knownValue(enabled) === false
 }
 
 /** Returns `optional` only if the file sets it, because 4.0 stores it as a plain boolean. */
 function getExplicitOptional(config: StartupConfig, name: string): Fact<boolean> {
-  return isSetInFile(config, `${name}.optional`) ? getConfigFlag(config, `${name}.optional`) : absent
+  return isSettingSetInFile(config, `${name}.optional`) ? getStartupSettingFlag(config, `${name}.optional`) : absent
 }
 
 const clientAuthValues = ['true', 'false', 'optional', 'required', 'not_required']
@@ -186,7 +191,7 @@ const clientAuthValues = ['true', 'false', 'optional', 'required', 'not_required
 /** Validates `require_client_auth`, which is a string from 6.0. */
 function* validateClientAuth(config: StartupConfig, block: string): Iterable<StartupError> {
   const name = `${block}.require_client_auth`
-  const value = knownValue(getConfigText(config, name))
+  const value = knownValue(getStartupSettingText(config, name))
   if (value === undefined || clientAuthValues.includes(value.toLowerCase())) return
   yield createStartupError(config, name, {
     kind: 'bad-value',
@@ -224,7 +229,9 @@ const encryptionKeysSince60 = [
 
 function listReservedKeys(series: VersionSeries): readonly string[] {
   if (isSince(series, '6.0')) return [...encryptionKeys, ...encryptionKeysSince60]
-  return isBetween(series, '4.1', '5.0') ? encryptionKeys.filter(key => !key.startsWith('outbound')) : encryptionKeys
+  return isSeriesBetween(series, '4.1', '5.0')
+    ? encryptionKeys.filter(key => !key.startsWith('outbound'))
+    : encryptionKeys
 }
 
 const bundledFactoryPattern =
@@ -232,11 +239,11 @@ const bundledFactoryPattern =
 
 function* validateContextFactory(config: StartupConfig, block: string): Iterable<StartupError> {
   const name = `${block}.ssl_context_factory`
-  const factory = findConfigField(config, name)?.value
-  if (!isLoadedBean(factory)) return
-  const span = getConfigSpan(config, name)
+  const factory = findStartupField(config, name)?.value
+  if (!isLoadedYamlBean(factory)) return
+  const span = getStartupSettingSpan(config, name)
   const parameters = factory.fields.get('parameters')?.value
-  const keys = isLoadedMap(parameters) ? [...parameters.entries.keys()] : []
+  const keys = isLoadedYamlMap(parameters) ? [...parameters.entries.keys()] : []
   const reservedKey = keys.find(key => listReservedKeys(config.series).includes(key.toLowerCase()))
   if (reservedKey !== undefined) {
     const settings = [`${name}.parameters.${reservedKey}`]

@@ -2,22 +2,27 @@
  * Startup validation of guardrails: the ranges and the warn and fail threshold pairs that GuardrailsOptions checks, and
  * the thresholds that DatabaseDescriptor compares itself.
  */
-import { isBefore, isSince } from '../../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isSince } from '../../../catalog/cassandra-version.ts'
 import { getSettingsCatalog } from '../../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { knownValue } from '../../../source/fact.ts'
-import { isLoadedMap, type LoadedValue, unknownValue } from '../load/loaded-value.ts'
+import { isLoadedYamlMap, type LoadedSettingValue, unknownLoadedValue } from '../load/loaded-value.ts'
 import { isThirdPartyClass } from './addresses.ts'
 import {
-  findConfigField,
-  getConfigAmount,
-  getConfigKeyName,
-  getConfigSpan,
-  isSetInFile,
+  findStartupField,
+  getStartupSettingAmount,
+  getStartupSettingName,
+  getStartupSettingSpan,
+  isSettingSetInFile,
   isSettingSupported,
   type StartupConfig,
 } from './startup-config.ts'
-import { createConflictError, createStartupError, type SettingFormat, type StartupError } from './startup-error.ts'
+import {
+  createSettingConflictError,
+  createStartupError,
+  type ExpectedSettingFormat,
+  type StartupError,
+} from './startup-error.ts'
 
 interface ThresholdPair {
   /** The common prefix: `tables` for `tables_warn_threshold` and `tables_fail_threshold`. */
@@ -62,7 +67,7 @@ const thresholdPairs: readonly ThresholdPair[] = [
 ]
 
 export function* validateGuardrails(config: StartupConfig): Iterable<StartupError> {
-  if (isBefore(config.series, '4.1')) return
+  if (isSeriesBefore(config.series, '4.1')) return
   for (const pair of thresholdPairs) {
     const warn = `${pair.name}_warn_threshold`
     const fail = `${pair.name}_fail_threshold`
@@ -80,7 +85,7 @@ export function* validateGuardrails(config: StartupConfig): Iterable<StartupErro
   yield* validatePolicyClasses(config)
 }
 
-const formatByKind: { readonly [K in ThresholdPair['kind']]: SettingFormat | undefined } = {
+const formatByKind: { readonly [K in ThresholdPair['kind']]: ExpectedSettingFormat | undefined } = {
   count: 'count-guardrail',
   minimum: 'count-guardrail',
   percentage: 'percentage-guardrail',
@@ -92,8 +97,8 @@ const formatByKind: { readonly [K in ThresholdPair['kind']]: SettingFormat | und
 /** Checks that a threshold is −1 or positive. A size must not be 0. */
 function* validateThreshold(config: StartupConfig, name: string, { kind }: ThresholdPair): Iterable<StartupError> {
   const format = formatByKind[kind]
-  const field = findConfigField(config, name)
-  const amount = knownValue(getConfigAmount(config, name))
+  const field = findStartupField(config, name)
+  const amount = knownValue(getStartupSettingAmount(config, name))
   if (format === undefined || !field || amount === undefined) return
   const isSize = kind === 'size'
   const tooLarge = kind === 'percentage' && amount > 100
@@ -101,7 +106,7 @@ function* validateThreshold(config: StartupConfig, name: string, { kind }: Thres
   yield createStartupError(config, name, {
     kind: 'out-of-range',
     check: name,
-    settings: [getConfigKeyName(config, name)],
+    settings: [getStartupSettingName(config, name)],
     expected: { kind: 'form', format },
     ...(field.node?.kind === 'scalar' ? { actual: field.node.text } : {}),
     ...(isSize ? {} : { nearest: tooLarge ? '100' : '-1' }),
@@ -114,21 +119,21 @@ function* validateThresholdOrder(
   fail: string,
   { kind }: ThresholdPair,
 ): Iterable<StartupError> {
-  const warnValue = knownValue(getConfigAmount(config, warn))
-  const failValue = knownValue(getConfigAmount(config, fail))
+  const warnValue = knownValue(getStartupSettingAmount(config, warn))
+  const failValue = knownValue(getStartupSettingAmount(config, fail))
   if (warnValue === undefined || failValue === undefined) return
   const canBeDisabled = kind !== 'size' && kind !== 'read-size'
   if (canBeDisabled && (warnValue === -1 || failValue === -1)) return
   const isMisordered = kind === 'minimum' ? failValue > warnValue : failValue < warnValue
-  if (!isMisordered || (!isSetInFile(config, warn) && !isSetInFile(config, fail))) return
-  const [first, second] = isSetInFile(config, fail) ? [fail, warn] : [warn, fail]
+  if (!isMisordered || (!isSettingSetInFile(config, warn) && !isSettingSetInFile(config, fail))) return
+  const [first, second] = isSettingSetInFile(config, fail) ? [fail, warn] : [warn, fail]
   yield {
     kind: 'conflict',
     check: kind === 'minimum' ? 'guardrail-minimum-order' : 'guardrail-order',
-    settings: [getConfigKeyName(config, fail), getConfigKeyName(config, warn)],
-    span: getConfigSpan(config, first),
-    ...(isSetInFile(config, second)
-      ? { otherSettings: [{ name: getConfigKeyName(config, second), at: getConfigSpan(config, second) }] }
+    settings: [getStartupSettingName(config, fail), getStartupSettingName(config, warn)],
+    span: getStartupSettingSpan(config, first),
+    ...(isSettingSetInFile(config, second)
+      ? { otherSettings: [{ name: getStartupSettingName(config, second), at: getStartupSettingSpan(config, second) }] }
       : {}),
     actual: String(failValue),
     conflictingValue: String(warnValue),
@@ -136,18 +141,18 @@ function* validateThresholdOrder(
 }
 
 function* validateReplicationFactors(config: StartupConfig): Iterable<StartupError> {
-  const defaultRf = knownValue(getConfigAmount(config, 'default_keyspace_rf'))
+  const defaultRf = knownValue(getStartupSettingAmount(config, 'default_keyspace_rf'))
   if (defaultRf === undefined) return
   const [minSetting, maxSetting] = [
     'minimum_replication_factor_fail_threshold',
     'maximum_replication_factor_fail_threshold',
   ]
-  const minRf = knownValue(getConfigAmount(config, minSetting))
+  const minRf = knownValue(getStartupSettingAmount(config, minSetting))
   if (minRf !== undefined && minRf > defaultRf)
-    yield createConflictError(config, 'rf-below-minimum', [minSetting, 'default_keyspace_rf'])
-  const maxRf = knownValue(getConfigAmount(config, maxSetting))
+    yield createSettingConflictError(config, 'rf-below-minimum', [minSetting, 'default_keyspace_rf'])
+  const maxRf = knownValue(getStartupSettingAmount(config, maxSetting))
   if (maxRf !== undefined && maxRf !== -1 && maxRf < defaultRf)
-    yield createConflictError(config, 'rf-above-maximum', [maxSetting, 'default_keyspace_rf'])
+    yield createSettingConflictError(config, 'rf-above-maximum', [maxSetting, 'default_keyspace_rf'])
 }
 
 /** A keyspace cannot be created without these options. */
@@ -157,7 +162,7 @@ function* validatePropertyLists(config: StartupConfig): Iterable<StartupError> {
   for (const objectType of ['table', 'keyspace'] as const)
     for (const kind of ['warned', 'ignored', 'disallowed']) {
       const name = `${objectType}_properties_${kind}`
-      const value = findConfigField(config, name)?.value
+      const value = findStartupField(config, name)?.value
       if (!Array.isArray(value)) continue
       const validNames = listValidProperties(objectType, config.series)
       const invalid = (value as readonly unknown[]).filter(
@@ -167,7 +172,7 @@ function* validatePropertyLists(config: StartupConfig): Iterable<StartupError> {
       yield createStartupError(config, name, {
         kind: 'bad-value',
         check: `${objectType}-properties`,
-        settings: [getConfigKeyName(config, name)],
+        settings: [getStartupSettingName(config, name)],
         actual: invalid.join(', '),
         expected: { kind: 'names', names: validNames },
       })
@@ -183,19 +188,19 @@ function listValidProperties(objectType: 'table' | 'keyspace', series: VersionSe
 
 function* validateMaxDiskSize(config: StartupConfig): Iterable<StartupError> {
   const name = 'data_disk_usage_max_disk_size'
-  if (!isSetInFile(config, name) || knownValue(getConfigAmount(config, name)) !== 0) return
+  if (!isSettingSetInFile(config, name) || knownValue(getStartupSettingAmount(config, name)) !== 0) return
   yield createStartupError(config, name, {
     kind: 'out-of-range',
     check: name,
-    settings: [getConfigKeyName(config, name)],
+    settings: [getStartupSettingName(config, name)],
     expected: { kind: 'form', format: 'size-guardrail' },
     actual: '0',
   })
 }
 
 function* validateWriteThresholds(config: StartupConfig): Iterable<StartupError> {
-  if (isBefore(config.series, '6.0')) return
-  const getAmount = (name: string): number | undefined => knownValue(getConfigAmount(config, name))
+  if (isSeriesBefore(config.series, '6.0')) return
+  const getAmount = (name: string): number | undefined => knownValue(getStartupSettingAmount(config, name))
   const check = 'write-threshold-below-tracked'
   const tombstones = getAmount('write_tombstone_warn_threshold')
   const minTrackedTombstones = getAmount('min_tracked_partition_tombstone_count')
@@ -205,30 +210,30 @@ function* validateWriteThresholds(config: StartupConfig): Iterable<StartupError>
     tombstones >= 0 &&
     tombstones < minTrackedTombstones
   )
-    yield createConflictError(config, check, [
+    yield createSettingConflictError(config, check, [
       'write_tombstone_warn_threshold',
       'min_tracked_partition_tombstone_count',
     ])
   const size = getAmount('write_size_warn_threshold')
   const minTrackedSize = getAmount('min_tracked_partition_size')
   if (size !== undefined && minTrackedSize !== undefined && size < minTrackedSize)
-    yield createConflictError(config, check, ['write_size_warn_threshold', 'min_tracked_partition_size'])
+    yield createSettingConflictError(config, check, ['write_size_warn_threshold', 'min_tracked_partition_size'])
 }
 
 const semverPattern = /^\d+\.\d+\.\d+(?:-[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?(?:\+[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?$/
 
 function* validateDriverVersions(config: StartupConfig): Iterable<StartupError> {
   for (const name of ['minimum_client_driver_versions_warned', 'minimum_client_driver_versions_disallowed']) {
-    const value = findConfigField(config, name)?.value
-    if (!isLoadedMap(value)) continue
+    const value = findStartupField(config, name)?.value
+    if (!isLoadedYamlMap(value)) continue
     const invalid = [...value.entries].filter(
-      ([, text]) => text !== unknownValue && !semverPattern.test(String(text).trim().replace(/^[vV]/, '')),
+      ([, text]) => text !== unknownLoadedValue && !semverPattern.test(String(text).trim().replace(/^[vV]/, '')),
     )
     if (invalid.length === 0) continue
     yield createStartupError(config, name, {
       kind: 'bad-value',
       check: 'driver-version',
-      settings: [getConfigKeyName(config, name)],
+      settings: [getStartupSettingName(config, name)],
       actual: invalid.map(([key]) => key).join(', '),
       expected: { kind: 'form', format: 'version' },
     })
@@ -246,18 +251,18 @@ const policyClasses = {
 } as const
 
 function* validatePolicyClasses(config: StartupConfig): Iterable<StartupError> {
-  if (isBefore(config.series, '6.0')) return
+  if (isSeriesBefore(config.series, '6.0')) return
   for (const policy of ['password_policy', 'role_name_policy'])
     for (const [key, names] of Object.entries(policyClasses)) {
-      const value = findConfigField(config, policy)?.value
-      const classValue = isLoadedMap(value) ? value.entries.get(key) : undefined
+      const value = findStartupField(config, policy)?.value
+      const classValue = isLoadedYamlMap(value) ? value.entries.get(key) : undefined
       if (classValue === undefined || isValidPolicyClass(classValue, names)) continue
       const actual = typeof classValue === 'object' ? undefined : String(classValue)
       yield {
         kind: 'unknown-class',
         check: key,
         settings: [`${policy}.${key}`],
-        span: getConfigSpan(config, `${policy}.${key}`, policy),
+        span: getStartupSettingSpan(config, `${policy}.${key}`, policy),
         ...(actual === undefined ? {} : { actual }),
         expected: { kind: 'names', names },
       }
@@ -267,8 +272,8 @@ function* validatePolicyClasses(config: StartupConfig): Iterable<StartupError> {
 /**
  * Checks the class name of a policy. Cassandra converts any value to a string, and treats an empty string as no class.
  */
-function isValidPolicyClass(classValue: LoadedValue, names: readonly string[]): boolean {
-  if (classValue === null || classValue === '' || classValue === unknownValue) return true
+function isValidPolicyClass(classValue: LoadedSettingValue, names: readonly string[]): boolean {
+  if (classValue === null || classValue === '' || classValue === unknownLoadedValue) return true
   if (typeof classValue === 'object') return false
   const className = String(classValue)
   const simpleName = className.startsWith(policyPackage) ? className.slice(policyPackage.length) : className

@@ -3,26 +3,26 @@
  * formats, and the thresholds of the newest version.
  */
 
-import { isBefore, isBetween, isSince } from '../../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isSeriesBetween, isSince } from '../../../catalog/cassandra-version.ts'
 import { findQuantityType, parseQuantity } from '../../../catalog/quantity.ts'
 import { getSettingsCatalog } from '../../../catalog/settings-catalog.ts'
 import { knownValue } from '../../../source/fact.ts'
-import { isLoadedBean, isLoadedMap, unknownValue } from '../load/loaded-value.ts'
+import { isLoadedYamlBean, isLoadedYamlMap, unknownLoadedValue } from '../load/loaded-value.ts'
 import { isThirdPartyClass } from './addresses.ts'
 import {
-  findConfigField,
-  getConfigAmount,
-  getConfigFlag,
-  getConfigKeyName,
-  getConfigSpan,
-  getConfigText,
-  getConfigValue,
-  isSetInFile,
+  findStartupField,
+  getStartupSettingAmount,
+  getStartupSettingFlag,
+  getStartupSettingName,
+  getStartupSettingSpan,
+  getStartupSettingText,
+  getStartupSettingValue,
+  isSettingSetInFile,
   type StartupConfig,
 } from './startup-config.ts'
-import { createConflictError, createStartupError, type StartupError } from './startup-error.ts'
+import { createSettingConflictError, createStartupError, type StartupError } from './startup-error.ts'
 
-export function* validateLimits(config: StartupConfig): Iterable<StartupError> {
+export function* validateInterdependentLimits(config: StartupConfig): Iterable<StartupError> {
   yield* validateUdfSettings(config)
   yield* validateMessageSizes(config)
   yield* validateBackoff(config)
@@ -31,13 +31,13 @@ export function* validateLimits(config: StartupConfig): Iterable<StartupError> {
   yield* validateSnapshotTtl(config)
   yield* validateAuditCategories(config)
   yield* validateDynamicSnitch(config)
-  if (isBefore(config.series, '4.0')) yield* validateThriftThreads(config)
+  if (isSeriesBefore(config.series, '4.0')) yield* validateThriftThreads(config)
   if (isSince(config.series, '5.0')) yield* validateLimitsSince50(config)
   if (isSince(config.series, '6.0')) yield* validateLimitsSince60(config)
 }
 
 function getKnownAmount(config: StartupConfig, name: string): number | undefined {
-  return knownValue(getConfigAmount(config, name))
+  return knownValue(getStartupSettingAmount(config, name))
 }
 
 function* validateConcurrentValidations(config: StartupConfig): Iterable<StartupError> {
@@ -45,7 +45,7 @@ function* validateConcurrentValidations(config: StartupConfig): Iterable<Startup
   const max = getMaxValidations(config)
   const isUnlimited = config.environment.properties.get('cassandra.allow_unlimited_concurrent_validations') === 'true'
   if (validations !== undefined && max !== undefined && validations >= 1 && validations > max && !isUnlimited)
-    yield createConflictError(
+    yield createSettingConflictError(
       config,
       'validations-above-compactors',
       ['concurrent_validations', 'concurrent_compactors'],
@@ -61,8 +61,8 @@ function* validateConcurrentValidations(config: StartupConfig): Iterable<Startup
  * and 8.
  */
 function getMaxValidations(config: StartupConfig): number | undefined {
-  const compactors = getConfigAmount(config, 'concurrent_compactors')
-  const directories = getConfigValue(config, 'data_file_directories')
+  const compactors = getStartupSettingAmount(config, 'concurrent_compactors')
+  const directories = getStartupSettingValue(config, 'data_file_directories')
   if (compactors.kind !== 'absent') return knownValue(compactors)
   if (directories.kind === 'unknown') return undefined
   const paths = knownValue(directories)
@@ -72,7 +72,11 @@ function getMaxValidations(config: StartupConfig): number | undefined {
 function* validateFlushWriters(config: StartupConfig): Iterable<StartupError> {
   const name = 'memtable_flush_writers'
   const writers = getKnownAmount(config, name)
-  if (writers === undefined || writers <= 99 || getConfigValue(config, 'memtable_cleanup_threshold').kind !== 'absent')
+  if (
+    writers === undefined ||
+    writers <= 99 ||
+    getStartupSettingValue(config, 'memtable_cleanup_threshold').kind !== 'absent'
+  )
     return
   yield createStartupError(config, name, {
     kind: 'out-of-range',
@@ -85,17 +89,17 @@ function* validateFlushWriters(config: StartupConfig): Iterable<StartupError> {
 
 function* validateSnapshotTtl(config: StartupConfig): Iterable<StartupError> {
   const name = 'auto_snapshot_ttl'
-  const ttl = knownValue(getConfigText(config, name))
+  const ttl = knownValue(getStartupSettingText(config, name))
   if (ttl === undefined || parseQuantity(ttl, findQuantityType('DurationSpec.IntSecondsBound')!).ok) return
   const expected = { kind: 'form', format: 'duration-from-seconds' } as const
   yield createStartupError(config, name, { kind: 'bad-value', check: name, actual: ttl, expected })
 }
 
 function* validateThriftThreads(config: StartupConfig): Iterable<StartupError> {
-  const threads = getConfigAmount(config, 'rpc_max_threads')
+  const threads = getStartupSettingAmount(config, 'rpc_max_threads')
   const isUnlimited = threads.kind === 'absent' || knownValue(threads) === 2147483647
-  if (knownValue(getConfigText(config, 'rpc_server_type')) === 'hsha' && isUnlimited)
-    yield createConflictError(config, 'hsha-without-limit', ['rpc_server_type', 'rpc_max_threads'])
+  if (knownValue(getStartupSettingText(config, 'rpc_server_type')) === 'hsha' && isUnlimited)
+    yield createSettingConflictError(config, 'hsha-without-limit', ['rpc_server_type', 'rpc_max_threads'])
 }
 
 function* validateUdfSettings(config: StartupConfig): Iterable<StartupError> {
@@ -103,10 +107,10 @@ function* validateUdfSettings(config: StartupConfig): Iterable<StartupError> {
   const [fail, warn] = [getKnownAmount(config, timeouts[0]), getKnownAmount(config, timeouts[1])]
   const isCompared = isSince(config.series, '4.1') || ((fail ?? -1) >= 0 && (warn ?? -1) >= 0)
   if (fail !== undefined && warn !== undefined && fail < warn && isCompared)
-    yield createConflictError(config, 'function-timeouts', timeouts)
-  const getFlag = (name: string): boolean | undefined => knownValue(getConfigFlag(config, name))
+    yield createSettingConflictError(config, 'function-timeouts', timeouts)
+  const getFlag = (name: string): boolean | undefined => knownValue(getStartupSettingFlag(config, name))
   if (getFlag('allow_insecure_udfs') === false && getFlag('user_defined_functions_threads_enabled') === false)
-    yield createConflictError(config, 'function-threads-off', [
+    yield createSettingConflictError(config, 'function-threads-off', [
       'user_defined_functions_threads_enabled',
       'allow_insecure_udfs',
     ])
@@ -115,7 +119,7 @@ function* validateUdfSettings(config: StartupConfig): Iterable<StartupError> {
     yield createStartupError(config, scripted, {
       kind: 'conflict',
       check: 'scripted-functions',
-      settings: [getConfigKeyName(config, scripted)],
+      settings: [getStartupSettingName(config, scripted)],
     })
 }
 
@@ -134,11 +138,11 @@ function* validateMessageSizes(config: StartupConfig): Iterable<StartupError> {
     name => internode !== undefined && internode > (getKnownAmount(config, name) ?? Infinity),
   )
   if (reserve !== undefined)
-    yield createConflictError(config, 'message-larger-than-reserve', ['internode_max_message_size', reserve])
+    yield createSettingConflictError(config, 'message-larger-than-reserve', ['internode_max_message_size', reserve])
   const native = getKnownAmount(config, 'native_transport_max_message_size')
   const exceeded = inFlightLimits.find(limit => native !== undefined && native > getInFlightLimit(config, limit))
   if (exceeded)
-    yield createConflictError(config, 'message-larger-than-flight', [
+    yield createSettingConflictError(config, 'message-larger-than-flight', [
       'native_transport_max_message_size',
       exceeded.name,
     ])
@@ -151,7 +155,7 @@ const inFlightLimits = [
 ] as const
 
 function getInFlightLimit(config: StartupConfig, { name, heapDivisor }: (typeof inFlightLimits)[number]): number {
-  const limit = getConfigAmount(config, name)
+  const limit = getStartupSettingAmount(config, name)
   if (limit.kind === 'absent')
     return Math.floor((config.environment.maxHeapBytes ?? maxComputedHeapBytes) / heapDivisor)
   return knownValue(limit) ?? Infinity
@@ -164,17 +168,17 @@ function* validateBackoff(config: StartupConfig): Iterable<StartupError> {
   ] as const
   const [min, max] = [getKnownAmount(config, names[0]), getKnownAmount(config, names[1])]
   if (min !== undefined && max !== undefined && min > 0 && Math.floor(min) >= Math.floor(max))
-    yield createConflictError(config, 'backoff-order', names)
+    yield createSettingConflictError(config, 'backoff-order', names)
 }
 
 /**
  * Checks the intervals of the dynamic snitch. They are the delays of two periodic tasks, and Java rejects a delay of 0.
  */
 function* validateDynamicSnitch(config: StartupConfig): Iterable<StartupError> {
-  if (knownValue(getConfigFlag(config, 'dynamic_snitch')) === false) return
+  if (knownValue(getStartupSettingFlag(config, 'dynamic_snitch')) === false) return
   for (const name of ['dynamic_snitch_update_interval', 'dynamic_snitch_reset_interval'])
-    if (isSetInFile(config, name) && getKnownAmount(config, name) === 0)
-      yield createConflictError(config, 'dynamic-snitch-without-delay', [name, 'dynamic_snitch'])
+    if (isSettingSetInFile(config, name) && getKnownAmount(config, name) === 0)
+      yield createSettingConflictError(config, 'dynamic-snitch-without-delay', [name, 'dynamic_snitch'])
 }
 
 /** Validates the statement categories that filter the audit log. */
@@ -182,7 +186,7 @@ function* validateAuditCategories(config: StartupConfig): Iterable<StartupError>
   const names = getSettingsCatalog(config.series).words.auditCategories
   if (!names) return
   for (const name of ['audit_logging_options.included_categories', 'audit_logging_options.excluded_categories']) {
-    const text = isSetInFile(config, name) ? knownValue(getConfigText(config, name)) : undefined
+    const text = isSettingSetInFile(config, name) ? knownValue(getStartupSettingText(config, name)) : undefined
     const invalid = text
       ?.split(',')
       .map(category => category.trim().toUpperCase())
@@ -201,8 +205,8 @@ function* validateAuditCategories(config: StartupConfig): Iterable<StartupError>
 function* validateLimitsSince50(config: StartupConfig): Iterable<StartupError> {
   yield* validateHeapDumpPath(config)
   yield* validateSstableFormats(config)
-  const provider = findConfigField(config, 'crypto_provider')?.value
-  if (isLoadedBean(provider) && (provider.fields.get('class_name')?.value ?? null) === null)
+  const provider = findStartupField(config, 'crypto_provider')?.value
+  if (isLoadedYamlBean(provider) && (provider.fields.get('class_name')?.value ?? null) === null)
     yield createStartupError(config, 'crypto_provider', {
       kind: 'missing',
       check: 'crypto_provider.class_name',
@@ -216,14 +220,14 @@ function* validateLimitsSince50(config: StartupConfig): Iterable<StartupError> {
  * so `true` must be quoted.
  */
 function* validateCryptoParameter(config: StartupConfig): Iterable<StartupError> {
-  const provider = findConfigField(config, 'crypto_provider')?.value
-  if (!isLoadedBean(provider)) return
+  const provider = findStartupField(config, 'crypto_provider')?.value
+  if (!isLoadedYamlBean(provider)) return
   const className = provider.fields.get('class_name')?.value
   const parameters = provider.fields.get('parameters')?.value
   const key = 'fail_on_missing_provider'
-  const value = isLoadedMap(parameters) ? parameters.entries.get(key) : undefined
+  const value = isLoadedYamlMap(parameters) ? parameters.entries.get(key) : undefined
   if (typeof className !== 'string' || isThirdPartyClass(className)) return
-  if (value === undefined || value === null || value === unknownValue || typeof value === 'string') return
+  if (value === undefined || value === null || value === unknownLoadedValue || typeof value === 'string') return
   yield createStartupError(config, 'crypto_provider', {
     kind: 'bad-value',
     check: 'crypto-provider-text',
@@ -234,27 +238,35 @@ function* validateCryptoParameter(config: StartupConfig): Iterable<StartupError>
 
 function* validateHeapDumpPath(config: StartupConfig): Iterable<StartupError> {
   const { allFlagsKnown, hasHeapDumpPath } = config.environment
-  const dumpsHeap = knownValue(getConfigFlag(config, 'dump_heap_on_uncaught_exception')) === true
-  if (dumpsHeap && getConfigValue(config, 'heap_dump_path').kind === 'absent' && allFlagsKnown && !hasHeapDumpPath)
-    yield createConflictError(config, 'heap-dump-without-path', ['dump_heap_on_uncaught_exception', 'heap_dump_path'])
+  const dumpsHeap = knownValue(getStartupSettingFlag(config, 'dump_heap_on_uncaught_exception')) === true
+  if (
+    dumpsHeap &&
+    getStartupSettingValue(config, 'heap_dump_path').kind === 'absent' &&
+    allFlagsKnown &&
+    !hasHeapDumpPath
+  )
+    yield createSettingConflictError(config, 'heap-dump-without-path', [
+      'dump_heap_on_uncaught_exception',
+      'heap_dump_path',
+    ])
 }
 
 const sstableFormats = ['big', 'bti']
 
 function* validateSstableFormats(config: StartupConfig): Iterable<StartupError> {
-  const selected = knownValue(getConfigText(config, 'sstable.selected_format'))
+  const selected = knownValue(getStartupSettingText(config, 'sstable.selected_format'))
   if (selected !== undefined && selected.trim() !== '' && !sstableFormats.includes(selected))
     yield createFormatError(config, 'sstable.selected_format', selected)
   if (selected === 'bti' && isCompatibleWith4(config))
     yield {
-      ...createConflictError(config, 'bti-in-compatibility-mode', [
+      ...createSettingConflictError(config, 'bti-in-compatibility-mode', [
         'sstable.selected_format',
         'storage_compatibility_mode',
       ]),
       isLateCheck: true,
     }
-  const options = knownValue(getConfigValue(config, 'sstable.format'))
-  const unknownKeys = isLoadedMap(options)
+  const options = knownValue(getStartupSettingValue(config, 'sstable.format'))
+  const unknownKeys = isLoadedYamlMap(options)
     ? [...options.entries.keys()].filter(key => !sstableFormats.includes(key))
     : []
   if (unknownKeys.length > 0) yield createFormatError(config, 'sstable.format', unknownKeys.join(', '))
@@ -264,7 +276,7 @@ function createFormatError(config: StartupConfig, name: string, actual: string):
   return createStartupError(config, name, {
     kind: 'bad-value',
     check: 'sstable-format',
-    span: getConfigSpan(config, name, 'sstable'),
+    span: getStartupSettingSpan(config, name, 'sstable'),
     actual,
     expected: { kind: 'words', words: sstableFormats },
     isLateCheck: true,
@@ -273,8 +285,8 @@ function createFormatError(config: StartupConfig, name: string, actual: string):
 
 /** Checks whether `storage_compatibility_mode` is CASSANDRA_4. The default is CASSANDRA_4 in 5.0 and NONE in 6.0. */
 function isCompatibleWith4(config: StartupConfig): boolean {
-  const mode = getConfigText(config, 'storage_compatibility_mode')
-  return mode.kind === 'absent' ? isBetween(config.series, '5.0', '6.0') : knownValue(mode) === 'CASSANDRA_4'
+  const mode = getStartupSettingText(config, 'storage_compatibility_mode')
+  return mode.kind === 'absent' ? isSeriesBetween(config.series, '5.0', '6.0') : knownValue(mode) === 'CASSANDRA_4'
 }
 
 const barrierLevels = ['ALL', 'EACH_QUORUM', 'LOCAL_QUORUM', 'QUORUM', 'ONE', 'NODE_LOCAL']
@@ -282,7 +294,7 @@ const barrierLevels = ['ALL', 'EACH_QUORUM', 'LOCAL_QUORUM', 'QUORUM', 'ONE', 'N
 /** Runs the checks that apply to 6.0 and later. */
 function* validateLimitsSince60(config: StartupConfig): Iterable<StartupError> {
   for (const name of ['progress_barrier_min_consistency_level', 'progress_barrier_default_consistency_level']) {
-    const level = knownValue(getConfigText(config, name))
+    const level = knownValue(getStartupSettingText(config, name))
     if (level !== undefined && !barrierLevels.includes(level))
       yield createStartupError(config, name, {
         kind: 'bad-value',
@@ -292,7 +304,7 @@ function* validateLimitsSince60(config: StartupConfig): Iterable<StartupError> {
       })
   }
   for (const name of ['repair.retries.max_attempts', 'repair.retries.merkle_tree_response.max_attempts']) {
-    const attempts = isSetInFile(config, name) ? getKnownAmount(config, name) : undefined
+    const attempts = isSettingSetInFile(config, name) ? getKnownAmount(config, name) : undefined
     if (attempts !== undefined && attempts < 1)
       yield createStartupError(config, name, {
         kind: 'out-of-range',
@@ -304,30 +316,30 @@ function* validateLimitsSince60(config: StartupConfig): Iterable<StartupError> {
   yield* validateGcThresholds(config)
   yield* validateStartupCheckNames(config)
   if (
-    isSetInFile(config, 'jmx_server_options') &&
+    isSettingSetInFile(config, 'jmx_server_options') &&
     config.environment.properties.has('com.sun.management.jmxremote.port')
   )
-    yield createConflictError(config, 'jmx-twice', ['jmx_server_options'])
+    yield createSettingConflictError(config, 'jmx-twice', ['jmx_server_options'])
 }
 
 function* validateGcThresholds(config: StartupConfig): Iterable<StartupError> {
   const log = getKnownAmount(config, 'gc_log_threshold')
   const warn = getKnownAmount(config, 'gc_warn_threshold')
   if (log !== undefined && warn !== undefined && log > 0 && warn <= log)
-    yield createConflictError(config, 'gc-thresholds', ['gc_warn_threshold', 'gc_log_threshold'])
+    yield createSettingConflictError(config, 'gc-thresholds', ['gc_warn_threshold', 'gc_log_threshold'])
   const phaseLog = getKnownAmount(config, 'gc_concurrent_phase_log_threshold')
   const phaseWarn = getKnownAmount(config, 'gc_concurrent_phase_warn_threshold')
   if (phaseLog !== undefined && phaseWarn !== undefined && phaseLog > 0 && phaseWarn !== 0 && phaseWarn <= phaseLog)
-    yield createConflictError(config, 'gc-thresholds', [
+    yield createSettingConflictError(config, 'gc-thresholds', [
       'gc_concurrent_phase_warn_threshold',
       'gc_concurrent_phase_log_threshold',
     ])
 }
 
 function* validateStartupCheckNames(config: StartupConfig): Iterable<StartupError> {
-  const checks = findConfigField(config, 'startup_checks')?.value
+  const checks = findStartupField(config, 'startup_checks')?.value
   const names = getSettingsCatalog(config.series).words.startupChecks ?? []
-  const unknownKeys = isLoadedMap(checks) ? [...checks.entries.keys()].filter(key => !names.includes(key)) : []
+  const unknownKeys = isLoadedYamlMap(checks) ? [...checks.entries.keys()].filter(key => !names.includes(key)) : []
   if (unknownKeys.length > 0)
     yield createStartupError(config, 'startup_checks', {
       kind: 'bad-value',

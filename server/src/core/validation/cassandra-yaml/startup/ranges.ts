@@ -5,12 +5,17 @@
 
 import { listSeriesBefore, listSeriesBetween, listSeriesSince } from '../../../catalog/cassandra-version.ts'
 import { findQuantityType, formatQuantity, type QuantityType } from '../../../catalog/quantity.ts'
-import { findConfigProperty, findSettingNameInSeries, rootConfigClass } from '../../../catalog/settings-catalog.ts'
+import { findConfigClassProperty, findSettingNameInSeries, rootConfigClass } from '../../../catalog/settings-catalog.ts'
 import { allVersionSeries, type VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { knownValue } from '../../../source/fact.ts'
 import { findLegacyUnit } from '../load/legacy-converters.ts'
 import type { SettingRange } from './setting-range.ts'
-import { findConfigField, getConfigAmount, getConfigKeyName, type StartupConfig } from './startup-config.ts'
+import {
+  findStartupField,
+  getStartupSettingAmount,
+  getStartupSettingName,
+  type StartupConfig,
+} from './startup-config.ts'
 import { createStartupError, type StartupError } from './startup-error.ts'
 
 const KiB = 1024
@@ -138,17 +143,17 @@ export const settingRanges: readonly SettingRange[] = [
   { setting: 'write_tombstone_warn_threshold', series: since60, min: -1 },
 ]
 
-export function* validateRanges(config: StartupConfig): Iterable<StartupError> {
+export function* validateSettingRanges(config: StartupConfig): Iterable<StartupError> {
   for (const range of settingRanges) {
     if (!range.series.includes(config.series)) continue
-    const field = findConfigField(config, range.setting)
-    const amount = field && knownValue(getConfigAmount(config, range.setting))
+    const field = findStartupField(config, range.setting)
+    const amount = field && knownValue(getStartupSettingAmount(config, range.setting))
     if (amount === undefined || isInRange(amount, range)) continue
     const nearest = findNearestBound(amount, range)
     yield createStartupError(config, range.setting, {
       kind: 'out-of-range',
       check: range.setting,
-      settings: [getConfigKeyName(config, range.setting)],
+      settings: [getStartupSettingName(config, range.setting)],
       expected: { kind: 'range', range },
       ...(field?.node?.kind === 'scalar' ? { actual: field.node.text } : {}),
       ...(nearest === undefined ? {} : { nearest: formatBound(nearest, config.series, range.setting, field?.key) }),
@@ -171,7 +176,7 @@ function typeOf(series: VersionSeries, setting: string): QuantityType | undefine
   const nameInSeries = findSettingNameInSeries(series, setting)
   return nameInSeries === undefined || setting.includes('.')
     ? undefined
-    : findQuantityType(findConfigProperty(series, rootConfigClass, nameInSeries)?.property.type ?? '')
+    : findQuantityType(findConfigClassProperty(series, rootConfigClass, nameInSeries)?.property.type ?? '')
 }
 
 /**
@@ -187,7 +192,7 @@ function findNearestBound(amount: number, { min, max }: SettingRange): number | 
 function formatBound(bound: number, series: VersionSeries, setting: string, key: string | undefined): string {
   const type = typeOf(series, setting)
   const isOldName =
-    key !== undefined && findConfigProperty(series, rootConfigClass, key)?.renamed?.converter !== undefined
+    key !== undefined && findConfigClassProperty(series, rootConfigClass, key)?.renamed?.converter !== undefined
   if (type && !isOldName) return formatQuantity(bound, type)
   return String(bound / ((key === undefined ? undefined : findLegacyUnit(key)?.amount) ?? 1))
 }

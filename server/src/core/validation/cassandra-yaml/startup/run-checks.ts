@@ -10,8 +10,8 @@ import { getLatestSettingName } from '../../../catalog/settings-catalog.ts'
 import { allVersionSeries, type VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { isDeepEqual } from '../../../collections/deep-equal.ts'
 import type { YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
-import { maxCachedEntries } from '../../../syntax/yaml/yaml-tree.ts'
-import { getTopLevelKey, type StartupConfig } from './startup-config.ts'
+import { maxCachedYamlEntries } from '../../../syntax/yaml/yaml-tree.ts'
+import { getTopLevelSettingName, type StartupConfig } from './startup-config.ts'
 import type { StartupError } from './startup-error.ts'
 
 /** A startup check. It must read settings only through the accessors in startup-config.ts, which record the reads. */
@@ -54,7 +54,7 @@ export function runStartupChecks(checks: readonly StartupCheck[], config: Startu
       if (errors.length === errorCount) passed.set(check, accessedSettings)
     }
   }
-  if (entries.length <= maxCachedEntries) lastRuns.set(series, { entries, otherInputs, passed })
+  if (entries.length <= maxCachedYamlEntries) lastRuns.set(series, { entries, otherInputs, passed })
   return errors
 }
 
@@ -67,5 +67,5 @@ function findChangedSettings(previous: readonly YamlEntry[], current: readonly Y
     ...previous.filter((entry, index) => entry !== current[index]),
     ...current.filter((entry, index) => entry !== previous[index]),
   ]
-  return changed.map(({ key }) => getLatestSettingName(getTopLevelKey(key.text)))
+  return changed.map(({ key }) => getLatestSettingName(getTopLevelSettingName(key.text)))
 }

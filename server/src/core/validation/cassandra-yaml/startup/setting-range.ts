@@ -2,7 +2,7 @@
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 
 /** The units in which messages show bounds, with their sizes in milliseconds, bytes or bytes per second. */
-export const rangeUnitSizes = {
+export const settingRangeUnitSizes = {
   ms: 1,
   KiB: 1024,
   MiB: 1048576,
@@ -11,7 +11,7 @@ export const rangeUnitSizes = {
   'Mbit/s': 125000,
 } as const
 
-export type RangeUnit = keyof typeof rangeUnitSizes
+export type SettingRangeUnit = keyof typeof settingRangeUnitSizes
 
 export interface SettingRange {
   /** The newest name of the setting. */
@@ -29,5 +29,5 @@ export interface SettingRange {
   /** Cassandra compares the values as single-precision floats. */
   readonly isFloat?: true
   /** The unit in which messages show the bounds. Omitted for plain numbers. */
-  readonly unit?: RangeUnit
+  readonly unit?: SettingRangeUnit
 }

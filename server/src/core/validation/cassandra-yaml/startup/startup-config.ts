@@ -8,10 +8,15 @@ import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { type Fact, type Unknown, unknown } from '../../../source/fact.ts'
 import type { Span } from '../../../source/span.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
-import { findLoadErrors, type LoadFlags } from '../load/load-settings.ts'
-import type { LoadedField, LoadedValue } from '../load/loaded-value.ts'
-import { findLoadedField, getLoadedAmount, getLoadedSetting } from '../settings/loaded-setting.ts'
-import { existsInSeries, getSettingLookup, lookUpSetting, type SettingLookup } from '../settings/resolve-setting.ts'
+import { findSettingLoadErrors, type SettingsLoaderFlags } from '../load/load-settings.ts'
+import type { LoadedSettingField, LoadedSettingValue } from '../load/loaded-value.ts'
+import { findLoadedSettingField, getLoadedSetting, getLoadedSettingAmount } from '../settings/loaded-setting.ts'
+import {
+  getSettingLookup,
+  lookUpSetting,
+  type SettingLookup,
+  settingExistsInSeries,
+} from '../settings/resolve-setting.ts'
 import { getSettingDisplayName } from '../settings/setting-entries.ts'
 
 /** Everything outside cassandra.yaml that affects startup. An undefined value is unknown. */
@@ -46,9 +51,11 @@ export function createStartupConfig(
   yaml: ParsedCassandraYaml,
   series: VersionSeries,
   environment: StartupEnvironment,
-  flags: LoadFlags,
+  flags: SettingsLoaderFlags,
 ): StartupConfig {
-  const rejectedKeys = new Set(findLoadErrors(yaml, series, flags).map(({ path }) => getTopLevelKey(path)))
+  const rejectedKeys = new Set(
+    findSettingLoadErrors(yaml, series, flags).map(({ path }) => getTopLevelSettingName(path)),
+  )
   return {
     series,
     yaml,
@@ -60,7 +67,7 @@ export function createStartupConfig(
 }
 
 /** Returns the top-level key of a dotted name. */
-export function getTopLevelKey(path: string): string {
+export function getTopLevelSettingName(path: string): string {
   return path.split('.')[0]!
 }
 
@@ -71,7 +78,7 @@ const rejectedByLoader = unknown('Cassandra rejects part of this setting when it
  * Returns a setting by its newest name, with dots for nested settings. The fact is absent if the setting is unset and
  * has no default. It is unknown if the version has no such setting, so that no check applies to it.
  */
-export function getConfigValue(config: StartupConfig, name: string): Fact<LoadedValue> {
+export function getStartupSettingValue(config: StartupConfig, name: string): Fact<LoadedSettingValue> {
   return findSkipReason(config, name) ?? getLoadedSetting(config.lookup, name)
 }
 
@@ -81,11 +88,11 @@ export function getConfigValue(config: StartupConfig, name: string): Fact<Loaded
  */
 function findSkipReason({ lookup, rejectedKeys, accessedSettings }: StartupConfig, name: string): Unknown | undefined {
   const setting = lookUpSetting(lookup, name)
-  if (!existsInSeries(setting)) return noSuchSetting
+  if (!settingExistsInSeries(setting)) return noSuchSetting
   accessedSettings?.add(setting.settingName.newest)
   if (rejectedKeys.size === 0 || !setting.source) return undefined
   const { misnamed, entries } = setting.source
-  return misnamed || entries.some(({ key }) => rejectedKeys.has(getTopLevelKey(key.text)))
+  return misnamed || entries.some(({ key }) => rejectedKeys.has(getTopLevelSettingName(key.text)))
     ? rejectedByLoader
     : undefined
 }
@@ -93,18 +100,18 @@ function findSkipReason({ lookup, rejectedKeys, accessedSettings }: StartupConfi
 /**
  * Returns a setting as a number: milliseconds, bytes or bytes per second for a quantity, otherwise the plain number.
  */
-export function getConfigAmount(config: StartupConfig, name: string): Fact<number> {
-  return findSkipReason(config, name) ?? getLoadedAmount(config.lookup, name)
+export function getStartupSettingAmount(config: StartupConfig, name: string): Fact<number> {
+  return findSkipReason(config, name) ?? getLoadedSettingAmount(config.lookup, name)
 }
 
-export function getConfigText(config: StartupConfig, name: string): Fact<string> {
-  const fact = getConfigValue(config, name)
+export function getStartupSettingText(config: StartupConfig, name: string): Fact<string> {
+  const fact = getStartupSettingValue(config, name)
   if (fact.kind !== 'known' || typeof fact.value === 'string') return fact as Fact<string>
   return unknown(`${name} is not a string`, fact.span)
 }
 
-export function getConfigFlag(config: StartupConfig, name: string): Fact<boolean> {
-  const fact = getConfigValue(config, name)
+export function getStartupSettingFlag(config: StartupConfig, name: string): Fact<boolean> {
+  const fact = getStartupSettingValue(config, name)
   if (fact.kind !== 'known' || typeof fact.value === 'boolean') return fact as Fact<boolean>
   return unknown(`${name} is neither true nor false`, fact.span)
 }
@@ -112,22 +119,24 @@ export function getConfigFlag(config: StartupConfig, name: string): Fact<boolean
 /**
  * Returns the field that the file sets, even to null. Returns undefined if the default applies or the value is unknown.
  */
-export function findConfigField(config: StartupConfig, name: string): LoadedField | undefined {
-  return getConfigValue(config, name).kind === 'unknown' ? undefined : findLoadedField(config.lookup, name)
+export function findStartupField(config: StartupConfig, name: string): LoadedSettingField | undefined {
+  return getStartupSettingValue(config, name).kind === 'unknown'
+    ? undefined
+    : findLoadedSettingField(config.lookup, name)
 }
 
 /** Checks whether the file sets the setting under any of its names. */
-export function isSetInFile(config: StartupConfig, name: string): boolean {
-  return findConfigField(config, name) !== undefined
+export function isSettingSetInFile(config: StartupConfig, name: string): boolean {
+  return findStartupField(config, name) !== undefined
 }
 
 /** Checks whether the version series has the setting. */
 export function isSettingSupported(config: StartupConfig, name: string): boolean {
-  return existsInSeries(lookUpSetting(config.lookup, name))
+  return settingExistsInSeries(lookUpSetting(config.lookup, name))
 }
 
 /** Returns the name to use in messages: the key in the file, or else this version's name for the setting. */
-export function getConfigKeyName({ yaml, series }: StartupConfig, name: string): string {
+export function getStartupSettingName({ yaml, series }: StartupConfig, name: string): string {
   return getSettingDisplayName(yaml, series, name)
 }
 
@@ -135,14 +144,14 @@ export function getConfigKeyName({ yaml, series }: StartupConfig, name: string):
  * Returns the span for a finding about the given settings: the value of the first one that is set, or else the span at
  * which missing settings are reported.
  */
-export function getConfigSpan(config: StartupConfig, ...names: readonly string[]): Span {
+export function getStartupSettingSpan(config: StartupConfig, ...names: readonly string[]): Span {
   for (const name of names) {
-    const field = findConfigField(config, name)
+    const field = findStartupField(config, name)
     const span = field?.span ?? field?.keySpan
     if (span) return span
   }
   for (const name of names) {
-    const keySpan = findLoadedField(config.lookup, getTopLevelKey(name))?.keySpan
+    const keySpan = findLoadedSettingField(config.lookup, getTopLevelSettingName(name))?.keySpan
     if (keySpan) return keySpan
   }
   const { yaml } = config

@@ -4,7 +4,12 @@
  */
 import type { Span } from '../../../source/span.ts'
 import type { SettingRange } from './setting-range.ts'
-import { getConfigKeyName, getConfigSpan, isSetInFile, type StartupConfig } from './startup-config.ts'
+import {
+  getStartupSettingName,
+  getStartupSettingSpan,
+  isSettingSetInFile,
+  type StartupConfig,
+} from './startup-config.ts'
 
 export type StartupErrorKind =
   /** A number is outside its valid range. */
@@ -28,9 +33,9 @@ export type ExpectedSettingValue =
   /** One of a few keywords. */
   | { readonly kind: 'words'; readonly words: readonly string[] }
   | { readonly kind: 'token-of'; readonly partitioner: string }
-  | { readonly kind: 'form'; readonly format: SettingFormat }
+  | { readonly kind: 'form'; readonly format: ExpectedSettingFormat }
 
-export type SettingFormat =
+export type ExpectedSettingFormat =
   | 'seed-list'
   | 'seed'
   | 'name-with-package'
@@ -71,28 +76,33 @@ export function createStartupError(
   name: string,
   details: Pick<StartupError, 'kind' | 'check'> & Partial<StartupError>,
 ): StartupError {
-  return { settings: [name], span: getConfigSpan(config, name), ...details }
+  return { settings: [name], span: getStartupSettingSpan(config, name), ...details }
 }
 
 /**
  * Creates an error for conflicting settings, of which at least one is set. The error is reported at the first one that
  * is set.
  */
-export function createConflictError(
+export function createSettingConflictError(
   config: StartupConfig,
   check: string,
   names: readonly string[],
   details: Partial<StartupError> = {},
 ): StartupError {
-  const setNames = names.filter(name => isSetInFile(config, name))
+  const setNames = names.filter(name => isSettingSetInFile(config, name))
   const [first, ...rest] = setNames.length > 0 ? setNames : names
   return {
     kind: 'conflict',
     check,
-    settings: names.map(name => getConfigKeyName(config, name)),
-    span: getConfigSpan(config, first!, ...names),
+    settings: names.map(name => getStartupSettingName(config, name)),
+    span: getStartupSettingSpan(config, first!, ...names),
     ...(rest.length > 0 && setNames.length > 0
-      ? { otherSettings: rest.map(name => ({ name: getConfigKeyName(config, name), at: getConfigSpan(config, name) })) }
+      ? {
+          otherSettings: rest.map(name => ({
+            name: getStartupSettingName(config, name),
+            at: getStartupSettingSpan(config, name),
+          })),
+        }
       : {}),
     ...details,
   }

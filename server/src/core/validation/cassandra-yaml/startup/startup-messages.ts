@@ -2,8 +2,8 @@
  * Message text for the values that Cassandra accepts instead of a rejected one. The checks in this directory return
  * only data.
  */
-import { type RangeUnit, rangeUnitSizes, type SettingRange } from './setting-range.ts'
-import type { ExpectedSettingValue, SettingFormat } from './startup-error.ts'
+import { type SettingRange, type SettingRangeUnit, settingRangeUnitSizes } from './setting-range.ts'
+import type { ExpectedSettingFormat, ExpectedSettingValue } from './startup-error.ts'
 
 /**
  * Describes the expected value, for use after `must be` or `Expected`: `at least 2`, `auto or direct`.
@@ -23,7 +23,7 @@ export function describeExpectedSetting(expected: ExpectedSettingValue): string 
   }
 }
 
-const formatDescriptions: { readonly [F in SettingFormat]: string } = {
+const formatDescriptions: { readonly [F in ExpectedSettingFormat]: string } = {
   'seed-list': 'a single string of comma-separated addresses',
   seed: '`host` or `host:port`, with a port up to 65535',
   'name-with-package': 'the fully qualified class name',
@@ -60,10 +60,10 @@ export function describeSettingRange({ setting, min, max, above, below, alsoVali
   return `${max! % getUnitSize(unit) === 0 ? 'at most' : 'less than'} ${formatInUnit(max!, unit)}`
 }
 
-function formatInUnit(amount: number, unit: RangeUnit | undefined): string {
-  return unit === undefined ? String(amount) : `${Math.ceil(amount / rangeUnitSizes[unit])} ${unit}`
+function formatInUnit(amount: number, unit: SettingRangeUnit | undefined): string {
+  return unit === undefined ? String(amount) : `${Math.ceil(amount / settingRangeUnitSizes[unit])} ${unit}`
 }
 
-function getUnitSize(unit: RangeUnit | undefined): number {
-  return unit === undefined ? 1 : rangeUnitSizes[unit]
+function getUnitSize(unit: SettingRangeUnit | undefined): number {
+  return unit === undefined ? 1 : settingRangeUnitSizes[unit]
 }

@@ -5,19 +5,19 @@
 
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
-import { defaultLoadFlags, type LoadFlags } from '../load/load-settings.ts'
-import { validateAddresses, validateSeedProvider } from './addresses.ts'
-import { validateAuthentication, validateClasses } from './classes.ts'
+import { defaultSettingsLoaderFlags, type SettingsLoaderFlags } from '../load/load-settings.ts'
+import { validateAddressSettings, validateSeedProvider } from './addresses.ts'
+import { validateAuthentication, validateClassSettings } from './classes.ts'
 import {
-  validateCommitLog,
-  validateDirectories,
+  validateCommitLogSettings,
+  validateDirectorySettings,
   validateRequiredSettings,
-  validateTokens,
+  validateTokenSettings,
 } from './commit-log-and-tokens.ts'
-import { validateEncryption } from './encryption.ts'
+import { validateEncryptionSettings } from './encryption.ts'
 import { validateGuardrails } from './guardrails.ts'
-import { validateLimits } from './limits.ts'
-import { validateRanges } from './ranges.ts'
+import { validateInterdependentLimits } from './limits.ts'
+import { validateSettingRanges } from './ranges.ts'
 import { runStartupChecks, type StartupCheck } from './run-checks.ts'
 import {
   createStartupConfig,
@@ -29,15 +29,15 @@ import type { StartupError } from './startup-error.ts'
 
 const startupChecks: readonly StartupCheck[] = [
   validateRequiredSettings,
-  validateRanges,
-  validateCommitLog,
-  validateDirectories,
-  validateLimits,
-  validateClasses,
-  validateAddresses,
-  validateTokens,
+  validateSettingRanges,
+  validateCommitLogSettings,
+  validateDirectorySettings,
+  validateInterdependentLimits,
+  validateClassSettings,
+  validateAddressSettings,
+  validateTokenSettings,
   validateSeedProvider,
-  validateEncryption,
+  validateEncryptionSettings,
   validateGuardrails,
   validateAuthentication,
 ]
@@ -55,7 +55,7 @@ export function validateStartup(
   yaml: ParsedCassandraYaml,
   series: VersionSeries,
   environment: StartupEnvironment = unknownStartupEnvironment,
-  flags: LoadFlags = defaultLoadFlags,
+  flags: SettingsLoaderFlags = defaultSettingsLoaderFlags,
 ): readonly StartupError[] {
   if (yaml.problems.length > 0 && !yaml.root) return []
   return findStartupErrors(createStartupConfig(yaml, series, environment, flags))

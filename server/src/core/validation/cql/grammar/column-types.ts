@@ -2,110 +2,110 @@
 import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
 import { classifyCqlWord, reservedTypeNames } from '../../../catalog/cql-keywords.ts'
 import { marshalTypes } from '../../../catalog/cql-marshal-types.ts'
-import { isSymbol, peek } from '../../../syntax/cql/cursor.ts'
+import { isCqlSymbol, peekCqlToken } from '../../../syntax/cql/cursor.ts'
 import {
-  consumeToken,
-  expectName,
-  expectSymbol,
-  failSyntax,
-  failWithoutResult,
-  type GrammarCursor,
-  parseNested,
+  type CqlGrammarCursor,
+  consumeCqlToken,
+  expectCqlName,
+  expectCqlSymbol,
+  failCqlSyntax,
+  failCqlSyntaxWithoutResult,
+  parseNestedCql,
 } from './parser-primitives.ts'
 
 const collectionArity: Readonly<Record<string, number>> = { map: 2, list: 1, set: 1 }
 
 /** Parses the type of a column. */
-export function parseColumnType(cursor: GrammarCursor): boolean {
+export function parseColumnType(cursor: CqlGrammarCursor): boolean {
   return parseType(cursor) !== undefined
 }
 
 type TypeCategory = 'plain' | 'freezable'
 
-export function parseNativeType(cursor: GrammarCursor): boolean {
-  const token = peek(cursor)
+export function parseCqlNativeType(cursor: CqlGrammarCursor): boolean {
+  const token = peekCqlToken(cursor)
   if (token?.kind === 'word' && classifyCqlWord(token.text, cursor.series) === 'native-type')
-    return consumeToken(cursor)
-  return failSyntax(cursor, 'a CQL type')
+    return consumeCqlToken(cursor)
+  return failCqlSyntax(cursor, 'a CQL type')
 }
 
-function parseType(cursor: GrammarCursor): TypeCategory | undefined {
-  return parseNested<TypeCategory | undefined>(cursor, () => parseTypeBody(cursor), undefined)
+function parseType(cursor: CqlGrammarCursor): TypeCategory | undefined {
+  return parseNestedCql<TypeCategory | undefined>(cursor, () => parseTypeBody(cursor), undefined)
 }
 
-function parseTypeBody(cursor: GrammarCursor): TypeCategory | undefined {
-  const token = peek(cursor)
+function parseTypeBody(cursor: CqlGrammarCursor): TypeCategory | undefined {
+  const token = peekCqlToken(cursor)
   if (token?.kind === 'string') {
     if (!isMarshalType(token.text))
-      return failWithoutResult(cursor, 'a CQL type. A type in quotes must be the name of a Java class')
+      return failCqlSyntaxWithoutResult(cursor, 'a CQL type. A type in quotes must be the name of a Java class')
     cursor.index++
     return 'plain'
   }
   if (token?.kind === 'quoted-name') return parseUserType(cursor)
-  if (token?.kind !== 'word') return failWithoutResult(cursor, 'a type')
-  const hasParameters = isSymbol(peek(cursor, 1), '<')
+  if (token?.kind !== 'word') return failCqlSyntaxWithoutResult(cursor, 'a type')
+  const hasParameters = isCqlSymbol(peekCqlToken(cursor, 1), '<')
   if (hasParameters && Object.hasOwn(collectionArity, token.text))
     return parseTypeParameters(cursor, collectionArity[token.text]!, collectionArity[token.text]!)
   if (hasParameters && token.text === 'tuple') return parseTypeParameters(cursor, 1, 1000)
   if (hasParameters && token.text === 'frozen') return parseFrozen(cursor)
   if (hasParameters && token.text === 'vector' && hasCqlConstruct('vector-type', cursor.series))
     return parseVector(cursor)
-  if (classifyCqlWord(token.text, cursor.series) === 'native-type' && !isSymbol(peek(cursor, 1), '.')) {
+  if (classifyCqlWord(token.text, cursor.series) === 'native-type' && !isCqlSymbol(peekCqlToken(cursor, 1), '.')) {
     cursor.index++
     return 'plain'
   }
   return parseUserType(cursor)
 }
 
-function parseTypeParameters(cursor: GrammarCursor, min: number, max: number): TypeCategory | undefined {
+function parseTypeParameters(cursor: CqlGrammarCursor, min: number, max: number): TypeCategory | undefined {
   cursor.index += 2
   for (let count = 1; ; count++) {
     if (parseType(cursor) === undefined) return undefined
-    if (count < max && (count < min || isSymbol(peek(cursor), ','))) {
-      if (!expectSymbol(cursor, ',')) return undefined
-    } else return expectSymbol(cursor, '>') ? 'freezable' : undefined
+    if (count < max && (count < min || isCqlSymbol(peekCqlToken(cursor), ','))) {
+      if (!expectCqlSymbol(cursor, ',')) return undefined
+    } else return expectCqlSymbol(cursor, '>') ? 'freezable' : undefined
   }
 }
 
-function parseFrozen(cursor: GrammarCursor): TypeCategory | undefined {
+function parseFrozen(cursor: CqlGrammarCursor): TypeCategory | undefined {
   cursor.index += 2
-  const innerToken = peek(cursor)
+  const innerToken = peekCqlToken(cursor)
   const category = parseType(cursor)
-  if (category === undefined || !expectSymbol(cursor, '>')) return undefined
+  if (category === undefined || !expectCqlSymbol(cursor, '>')) return undefined
   return category === 'freezable'
     ? category
-    : failWithoutResult(cursor, 'a collection, a tuple or a user-defined type inside `frozen<>`', innerToken)
+    : failCqlSyntaxWithoutResult(cursor, 'a collection, a tuple or a user-defined type inside `frozen<>`', innerToken)
 }
 
-function parseVector(cursor: GrammarCursor): TypeCategory | undefined {
+function parseVector(cursor: CqlGrammarCursor): TypeCategory | undefined {
   cursor.index += 2
-  if (parseType(cursor) === undefined || !expectSymbol(cursor, ',')) return undefined
-  const size = peek(cursor)
+  if (parseType(cursor) === undefined || !expectCqlSymbol(cursor, ',')) return undefined
+  const size = peekCqlToken(cursor)
   if (size?.kind !== 'integer' || Math.abs(Number(size.text)) > 2_147_483_647)
-    return failWithoutResult(cursor, 'the number of dimensions')
+    return failCqlSyntaxWithoutResult(cursor, 'the number of dimensions')
   cursor.index++
-  return expectSymbol(cursor, '>') ? 'freezable' : undefined
+  return expectCqlSymbol(cursor, '>') ? 'freezable' : undefined
 }
 
 /**
  * Parses `type` or `keyspace.type`. The keywords of native types and a few reserved names cannot name a user-defined
  * type.
  */
-function parseUserType(cursor: GrammarCursor): TypeCategory | undefined {
-  if (isSymbol(peek(cursor, 1), '.')) {
-    if (!expectName(cursor, 'a keyspace')) return undefined
+function parseUserType(cursor: CqlGrammarCursor): TypeCategory | undefined {
+  if (isCqlSymbol(peekCqlToken(cursor, 1), '.')) {
+    if (!expectCqlName(cursor, 'a keyspace')) return undefined
     cursor.index++
   }
-  const token = peek(cursor)
+  const token = peekCqlToken(cursor)
   if (token?.kind === 'quoted-name') {
     cursor.index++
     return 'freezable'
   }
-  if (token?.kind !== 'word') return failWithoutResult(cursor, 'a type')
+  if (token?.kind !== 'word') return failCqlSyntaxWithoutResult(cursor, 'a type')
   const wordClass = classifyCqlWord(token.text, cursor.series)
-  if (wordClass !== 'identifier' && wordClass !== 'unreserved') return failWithoutResult(cursor, 'a type')
+  if (wordClass !== 'identifier' && wordClass !== 'unreserved') return failCqlSyntaxWithoutResult(cursor, 'a type')
   if (wordClass === 'identifier' && reservedTypeNames.has(cursor.text.slice(token.start, token.end)))
-    return failWithoutResult(cursor, 'another type, because this name is reserved')
+    return failCqlSyntaxWithoutResult(cursor, 'another type, because this name is reserved')
   cursor.index++
   return 'freezable'
 }

@@ -4,7 +4,13 @@
  */
 import { canBeCqlIdentifier } from '../../../catalog/cql-keywords.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
-import { type CqlCursor, consumeSymbol, consumeWord, isSymbol, peek } from '../../../syntax/cql/cursor.ts'
+import {
+  type CqlCursor,
+  consumeCqlSymbol,
+  consumeCqlWord,
+  isCqlSymbol,
+  peekCqlToken,
+} from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
 
 export interface CqlSyntaxError {
@@ -15,7 +21,7 @@ export interface CqlSyntaxError {
 }
 
 /** A position in the tokens of a statement that is being validated for one version series. */
-export interface GrammarCursor extends CqlCursor {
+export interface CqlGrammarCursor extends CqlCursor {
   readonly text: string
   readonly series: VersionSeries
   /** The end offset of the statement. */
@@ -30,9 +36,9 @@ export interface GrammarCursor extends CqlCursor {
 const maxNestingDepth = 400
 
 /** Runs `parse` one nesting level deeper. If the nesting is too deep, records an error and returns `failureResult`. */
-export function parseNested<T>(cursor: GrammarCursor, parse: () => T, failureResult: T): T {
+export function parseNestedCql<T>(cursor: CqlGrammarCursor, parse: () => T, failureResult: T): T {
   if (cursor.depth >= maxNestingDepth) {
-    failSyntax(cursor, 'fewer levels of nesting')
+    failCqlSyntax(cursor, 'fewer levels of nesting')
     return failureResult
   }
   cursor.depth++
@@ -42,82 +48,86 @@ export function parseNested<T>(cursor: GrammarCursor, parse: () => T, failureRes
 }
 
 /** Records a syntax error at `errorToken`, or else at the next token. Always returns false. */
-export function failSyntax(
-  cursor: GrammarCursor,
+export function failCqlSyntax(
+  cursor: CqlGrammarCursor,
   expected: string,
   errorToken?: CqlToken,
   reason: CqlSyntaxError['reason'] = 'grammar',
 ): false {
-  const token = errorToken ?? peek(cursor)
+  const token = errorToken ?? peekCqlToken(cursor)
   cursor.error ??= token
     ? { reason, start: token.start, end: token.end, expected }
     : { reason, start: cursor.end, end: cursor.end, expected }
   return false
 }
 
-/** Like `failSyntax`, but returns undefined, for parse functions whose result is not a boolean. */
-export function failWithoutResult(cursor: GrammarCursor, expected: string, errorToken?: CqlToken): undefined {
-  failSyntax(cursor, expected, errorToken)
+/** Like `failCqlSyntax`, but returns undefined, for parse functions whose result is not a boolean. */
+export function failCqlSyntaxWithoutResult(
+  cursor: CqlGrammarCursor,
+  expected: string,
+  errorToken?: CqlToken,
+): undefined {
+  failCqlSyntax(cursor, expected, errorToken)
   return undefined
 }
 
 /** Advances past the current token. Always returns true. */
-export function consumeToken(cursor: GrammarCursor): true {
+export function consumeCqlToken(cursor: CqlGrammarCursor): true {
   cursor.index++
   return true
 }
 
-export function expectSymbol(cursor: GrammarCursor, symbol: string): boolean {
-  return consumeSymbol(cursor, symbol) || failSyntax(cursor, `\`${symbol}\``)
+export function expectCqlSymbol(cursor: CqlGrammarCursor, symbol: string): boolean {
+  return consumeCqlSymbol(cursor, symbol) || failCqlSyntax(cursor, `\`${symbol}\``)
 }
 
-export function expectWord(cursor: GrammarCursor, word: string): boolean {
-  return consumeWord(cursor, word) || failSyntax(cursor, `\`${word.toUpperCase()}\``)
+export function expectCqlWord(cursor: CqlGrammarCursor, word: string): boolean {
+  return consumeCqlWord(cursor, word) || failCqlSyntax(cursor, `\`${word.toUpperCase()}\``)
 }
 
 /** Checks whether a token can be the name of a keyspace, table or column in this version. */
-export function isCqlName(cursor: GrammarCursor, token: CqlToken | undefined): boolean {
+export function isCqlName(cursor: CqlGrammarCursor, token: CqlToken | undefined): boolean {
   return token?.kind === 'quoted-name' || (token?.kind === 'word' && canBeCqlIdentifier(token.text, cursor.series))
 }
 
 /** Consumes the name of a keyspace, table or column: an unreserved word or a name in double quotes. */
-export function expectName(cursor: GrammarCursor, expected: string): boolean {
-  const token = peek(cursor)
-  if (isCqlName(cursor, token)) return consumeToken(cursor)
-  if (isSymbol(token, '?')) return failSyntax(cursor, `${expected}, not a bind variable`)
-  if (token?.kind === 'string') return failSyntax(cursor, `${expected} without quotes, or in double quotes`)
+export function expectCqlName(cursor: CqlGrammarCursor, expected: string): boolean {
+  const token = peekCqlToken(cursor)
+  if (isCqlName(cursor, token)) return consumeCqlToken(cursor)
+  if (isCqlSymbol(token, '?')) return failCqlSyntax(cursor, `${expected}, not a bind variable`)
+  if (token?.kind === 'string') return failCqlSyntax(cursor, `${expected} without quotes, or in double quotes`)
   if (token?.kind === 'word')
-    return failSyntax(cursor, `${expected}. \`${token.text}\` is a reserved word and needs double quotes`)
-  return failSyntax(cursor, expected)
+    return failCqlSyntax(cursor, `${expected}. \`${token.text}\` is a reserved word and needs double quotes`)
+  return failCqlSyntax(cursor, expected)
 }
 
-export function expectColumn(cursor: GrammarCursor): boolean {
-  return expectName(cursor, 'a column')
+export function expectCqlColumnName(cursor: CqlGrammarCursor): boolean {
+  return expectCqlName(cursor, 'a column')
 }
 
 /** Consumes `table` or `keyspace.table`. */
-export function expectTable(cursor: GrammarCursor): boolean {
+export function expectCqlTableName(cursor: CqlGrammarCursor): boolean {
   const expected = 'a table name'
-  if (!expectName(cursor, expected)) return false
-  return !consumeSymbol(cursor, '.') || expectName(cursor, expected)
+  if (!expectCqlName(cursor, expected)) return false
+  return !consumeCqlSymbol(cursor, '.') || expectCqlName(cursor, expected)
 }
 
 /** Parses one or more comma-separated items and the closing bracket. */
-export function parseCommaList(
-  cursor: GrammarCursor,
+export function parseCqlCommaList(
+  cursor: CqlGrammarCursor,
   close: string,
-  parseItem: (cursor: GrammarCursor) => boolean,
+  parseItem: (cursor: CqlGrammarCursor) => boolean,
 ): boolean {
   for (;;) {
     if (!parseItem(cursor)) return false
-    if (!consumeSymbol(cursor, ',')) return expectSymbol(cursor, close)
+    if (!consumeCqlSymbol(cursor, ',')) return expectCqlSymbol(cursor, close)
   }
 }
 
 /** Parses one or more items separated by AND. */
-export function parseAndList(cursor: GrammarCursor, parseItem: (cursor: GrammarCursor) => boolean): boolean {
+export function parseCqlAndList(cursor: CqlGrammarCursor, parseItem: (cursor: CqlGrammarCursor) => boolean): boolean {
   do {
     if (!parseItem(cursor)) return false
-  } while (consumeWord(cursor, 'and'))
+  } while (consumeCqlWord(cursor, 'and'))
   return true
 }

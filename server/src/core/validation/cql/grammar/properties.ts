@@ -1,40 +1,40 @@
 /** Grammar of properties: `WITH name = value AND …`. */
-import { consumeSymbol, isSymbol, isWord, peek } from '../../../syntax/cql/cursor.ts'
+import { consumeCqlSymbol, isCqlSymbol, isCqlWord, peekCqlToken } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
 import {
+  type CqlGrammarCursor,
   type CqlSyntaxError,
-  consumeToken,
-  expectSymbol,
-  failSyntax,
-  type GrammarCursor,
+  consumeCqlToken,
+  expectCqlSymbol,
+  failCqlSyntax,
   isCqlName,
-  parseAndList,
+  parseCqlAndList,
 } from './parser-primitives.ts'
-import { isConstantToken, isUnreservedKeyword, parseTerm } from './terms.ts'
+import { isCqlConstantToken, isUnreservedKeyword, parseCqlTerm } from './terms.ts'
 
-export function parseProperties(cursor: GrammarCursor): boolean {
+export function parseCqlPropertyList(cursor: CqlGrammarCursor): boolean {
   const seen = new Set<string>()
-  return parseAndList(cursor, () => parseProperty(cursor, seen))
+  return parseCqlAndList(cursor, () => parseCqlProperty(cursor, seen))
 }
 
 /** Parses `name = constant`, `name = keyword` or `name = {map}`. Each name may appear only once. */
-export function parseProperty(cursor: GrammarCursor, seen: Set<string>): boolean {
-  const name = peek(cursor)
+export function parseCqlProperty(cursor: CqlGrammarCursor, seen: Set<string>): boolean {
+  const name = peekCqlToken(cursor)
   if (!name || !isCqlName(cursor, name))
-    return failSyntax(cursor, name?.kind === 'string' ? 'a property name without quotes' : 'a property name')
+    return failCqlSyntax(cursor, name?.kind === 'string' ? 'a property name without quotes' : 'a property name')
   cursor.index++
-  if (!expectSymbol(cursor, '=') || !parsePropertyValue(cursor)) return false
-  if (seen.has(name.text)) return failSyntax(cursor, `\`${name.text}\` once`, name, 'duplicate-property')
+  if (!expectCqlSymbol(cursor, '=') || !parsePropertyValue(cursor)) return false
+  if (seen.has(name.text)) return failCqlSyntax(cursor, `\`${name.text}\` once`, name, 'duplicate-property')
   seen.add(name.text)
   return true
 }
 
-function parsePropertyValue(cursor: GrammarCursor): boolean {
-  const token = peek(cursor)
-  if (isSymbol(token, '{')) return parsePropertyMap(cursor)
-  if (isConstantToken(token) || (token?.kind === 'word' && isUnreservedKeyword(cursor, token.text)))
-    return consumeToken(cursor)
-  return failSyntax(cursor, 'a quoted string, a number, a boolean or a map')
+function parsePropertyValue(cursor: CqlGrammarCursor): boolean {
+  const token = peekCqlToken(cursor)
+  if (isCqlSymbol(token, '{')) return parsePropertyMap(cursor)
+  if (isCqlConstantToken(token) || (token?.kind === 'word' && isUnreservedKeyword(cursor, token.text)))
+    return consumeCqlToken(cursor)
+  return failCqlSyntax(cursor, 'a quoted string, a number, a boolean or a map')
 }
 
 /** The state of a property map that is being parsed. */
@@ -50,30 +50,31 @@ interface PropertyMapState {
  * Parses `{'key': value, …}`. The grammar allows any terms, but Cassandra's parser then requires constants and unique
  * keys.
  */
-function parsePropertyMap(cursor: GrammarCursor): boolean {
+function parsePropertyMap(cursor: CqlGrammarCursor): boolean {
   cursor.index++
-  if (consumeSymbol(cursor, '}')) return true
+  if (consumeCqlSymbol(cursor, '}')) return true
   const map: PropertyMapState = { keys: new Set(), deferredError: undefined }
   do {
     if (!parsePropertyMapEntry(cursor, map)) return false
-  } while (consumeSymbol(cursor, ','))
-  if (!consumeSymbol(cursor, '}')) return failSyntax(cursor, '`,` or `}`')
+  } while (consumeCqlSymbol(cursor, ','))
+  if (!consumeCqlSymbol(cursor, '}')) return failCqlSyntax(cursor, '`,` or `}`')
   const { deferredError } = map
   return (
-    deferredError === undefined || failSyntax(cursor, deferredError.expected, deferredError.token, deferredError.reason)
+    deferredError === undefined ||
+    failCqlSyntax(cursor, deferredError.expected, deferredError.token, deferredError.reason)
   )
 }
 
-function parsePropertyMapEntry(cursor: GrammarCursor, map: PropertyMapState): boolean {
-  const key = peek(cursor)
+function parsePropertyMapEntry(cursor: CqlGrammarCursor, map: PropertyMapState): boolean {
+  const key = peekCqlToken(cursor)
   const keyIndex = cursor.index
-  if (!parseTerm(cursor) || !key) return rejectKey(cursor, keyIndex, key)
-  const isConstantKey = isConstantToken(key) && cursor.index === keyIndex + 1
-  if (!consumeSymbol(cursor, ':')) return failSyntax(cursor, '`:` between key and value')
-  const value = peek(cursor)
+  if (!parseCqlTerm(cursor) || !key) return rejectKey(cursor, keyIndex, key)
+  const isConstantKey = isCqlConstantToken(key) && cursor.index === keyIndex + 1
+  if (!consumeCqlSymbol(cursor, ':')) return failCqlSyntax(cursor, '`:` between key and value')
+  const value = peekCqlToken(cursor)
   const valueIndex = cursor.index
-  if (!parseTerm(cursor) || !value) return rejectValue(cursor, valueIndex, value)
-  const isConstantValue = isConstantToken(value) && cursor.index === valueIndex + 1
+  if (!parseCqlTerm(cursor) || !value) return rejectValue(cursor, valueIndex, value)
+  const isConstantValue = isCqlConstantToken(value) && cursor.index === valueIndex + 1
   if (!isConstantKey) map.deferredError ??= { expected: 'a constant as the key', token: key, reason: 'grammar' }
   else if (!isConstantValue)
     map.deferredError ??= { expected: 'a constant as the value', token: value, reason: 'grammar' }
@@ -89,32 +90,32 @@ function parsePropertyMapEntry(cursor: GrammarCursor, map: PropertyMapState): bo
  * Returns the text of a constant as the server's property reader sees it, with canonical spellings for NaN and
  * Infinity.
  */
-function getKeyText(cursor: GrammarCursor, token: CqlToken): string {
+function getKeyText(cursor: CqlGrammarCursor, token: CqlToken): string {
   if (token.kind === 'string') return token.text
-  if (isWord(token, 'nan') || (token.kind === 'negative-constant' && /nan/i.test(token.text))) return 'NaN'
-  if (isWord(token, 'infinity')) return 'Infinity'
+  if (isCqlWord(token, 'nan') || (token.kind === 'negative-constant' && /nan/i.test(token.text))) return 'NaN'
+  if (isCqlWord(token, 'infinity')) return 'Infinity'
   if (token.kind === 'negative-constant') return '-Infinity'
   return cursor.text.slice(token.start, token.end)
 }
 
 /** Returns the source text of a word or quoted name, without the quotes. */
-function getUnquotedText(cursor: GrammarCursor, token: CqlToken): string {
+function getUnquotedText(cursor: CqlGrammarCursor, token: CqlToken): string {
   return cursor.text.slice(token.start, token.end).replace(/^"|"$/g, '')
 }
 
-function rejectKey(cursor: GrammarCursor, index: number, key: CqlToken | undefined): false {
+function rejectKey(cursor: CqlGrammarCursor, index: number, key: CqlToken | undefined): false {
   cursor.error = undefined
-  if (isSymbol(key, '}')) return failSyntax(cursor, 'no comma before `}`', cursor.tokens[index - 1])
+  if (isCqlSymbol(key, '}')) return failCqlSyntax(cursor, 'no comma before `}`', cursor.tokens[index - 1])
   if (key?.kind === 'quoted-name' || key?.kind === 'word')
-    return failSyntax(cursor, `the key in single quotes, '${getUnquotedText(cursor, key)}'`, key)
+    return failCqlSyntax(cursor, `the key in single quotes, '${getUnquotedText(cursor, key)}'`, key)
   cursor.index = index
-  return failSyntax(cursor, 'a key in single quotes')
+  return failCqlSyntax(cursor, 'a key in single quotes')
 }
 
-function rejectValue(cursor: GrammarCursor, index: number, value: CqlToken | undefined): false {
+function rejectValue(cursor: CqlGrammarCursor, index: number, value: CqlToken | undefined): false {
   cursor.error = undefined
   if (value?.kind === 'quoted-name' || value?.kind === 'word')
-    return failSyntax(cursor, `the value in single quotes, '${getUnquotedText(cursor, value)}'`, value)
+    return failCqlSyntax(cursor, `the value in single quotes, '${getUnquotedText(cursor, value)}'`, value)
   cursor.index = index
-  return failSyntax(cursor, 'a string in single quotes or a number')
+  return failCqlSyntax(cursor, 'a string in single quotes or a number')
 }

@@ -1,18 +1,18 @@
 /** Grammar of the CQL terms that the parser accepts in properties, masks and constraints. */
 import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
 import { classifyCqlWord } from '../../../catalog/cql-keywords.ts'
-import { consumeSymbol, isSymbol, isWord, peek } from '../../../syntax/cql/cursor.ts'
+import { consumeCqlSymbol, isCqlSymbol, isCqlWord, peekCqlToken } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken, CqlTokenKind } from '../../../syntax/cql/lexer.ts'
-import { parseColumnType, parseNativeType } from './column-types.ts'
+import { parseColumnType, parseCqlNativeType } from './column-types.ts'
 import {
-  consumeToken,
-  expectSymbol,
-  failSyntax,
-  failWithoutResult,
-  type GrammarCursor,
+  type CqlGrammarCursor,
+  consumeCqlToken,
+  expectCqlSymbol,
+  failCqlSyntax,
+  failCqlSyntaxWithoutResult,
   isCqlName,
-  parseCommaList,
-  parseNested,
+  parseCqlCommaList,
+  parseNestedCql,
 } from './parser-primitives.ts'
 
 const constantKinds: ReadonlySet<CqlTokenKind> = new Set([
@@ -27,7 +27,7 @@ const constantKinds: ReadonlySet<CqlTokenKind> = new Set([
 
 const constantKeywords: ReadonlySet<string> = new Set(['true', 'false', 'nan', 'infinity'])
 
-export function isConstantToken(token: CqlToken | undefined): boolean {
+export function isCqlConstantToken(token: CqlToken | undefined): boolean {
   return (
     token !== undefined &&
     (constantKinds.has(token.kind) || (token.kind === 'word' && constantKeywords.has(token.text)))
@@ -35,63 +35,63 @@ export function isConstantToken(token: CqlToken | undefined): boolean {
 }
 
 /** Checks whether a word is an unreserved keyword in this version. */
-export function isUnreservedKeyword(cursor: GrammarCursor, text: string): boolean {
+export function isUnreservedKeyword(cursor: CqlGrammarCursor, text: string): boolean {
   const wordClass = classifyCqlWord(text, cursor.series)
   return wordClass === 'unreserved' || wordClass === 'unreserved-no-type' || wordClass === 'native-type'
 }
 
 /** Parses any term: a constant, collection, tuple, function call, cast or arithmetic expression. */
-export function parseTerm(cursor: GrammarCursor): boolean {
+export function parseCqlTerm(cursor: CqlGrammarCursor): boolean {
   if (!parseTermGroup(cursor)) return false
   const hasArithmetic = hasCqlConstruct('term-arithmetic', cursor.series)
-  while (hasArithmetic && ['+', '-', '*', '/', '%'].some(operator => consumeSymbol(cursor, operator)))
+  while (hasArithmetic && ['+', '-', '*', '/', '%'].some(operator => consumeCqlSymbol(cursor, operator)))
     if (!parseTermGroup(cursor)) return false
   return true
 }
 
-function parseTermGroup(cursor: GrammarCursor): boolean {
-  if (hasCqlConstruct('term-arithmetic', cursor.series)) consumeSymbol(cursor, '-')
+function parseTermGroup(cursor: CqlGrammarCursor): boolean {
+  if (hasCqlConstruct('term-arithmetic', cursor.series)) consumeCqlSymbol(cursor, '-')
   return parseSimpleTerm(cursor)
 }
 
-function parseSimpleTerm(cursor: GrammarCursor): boolean {
-  return parseNested(cursor, () => parseSimpleTermBody(cursor), false)
+function parseSimpleTerm(cursor: CqlGrammarCursor): boolean {
+  return parseNestedCql(cursor, () => parseSimpleTermBody(cursor), false)
 }
 
-function parseSimpleTermBody(cursor: GrammarCursor): boolean {
-  if (isSymbol(peek(cursor), '(')) return parseTupleOrTypeHint(cursor)
+function parseSimpleTermBody(cursor: CqlGrammarCursor): boolean {
+  if (isCqlSymbol(peekCqlToken(cursor), '(')) return parseTupleOrTypeHint(cursor)
   if (
     hasCqlConstruct('term-arithmetic', cursor.series) &&
-    isWord(peek(cursor), 'cast') &&
-    isSymbol(peek(cursor, 1), '(')
+    isCqlWord(peekCqlToken(cursor), 'cast') &&
+    isCqlSymbol(peekCqlToken(cursor, 1), '(')
   ) {
     cursor.index += 2
-    if (!parseSimpleTerm(cursor) || !isWord(peek(cursor), 'as')) return failSyntax(cursor, '`AS`')
+    if (!parseSimpleTerm(cursor) || !isCqlWord(peekCqlToken(cursor), 'as')) return failCqlSyntax(cursor, '`AS`')
     cursor.index++
-    return parseNativeType(cursor) && expectSymbol(cursor, ')')
+    return parseCqlNativeType(cursor) && expectCqlSymbol(cursor, ')')
   }
-  return startsValue(cursor) ? parseTermValue(cursor) : parseFunctionCall(cursor, 'a value')
+  return startsValue(cursor) ? parseTermValue(cursor) : parseCqlFunctionCall(cursor, 'a value')
 }
 
-function startsValue(cursor: GrammarCursor): boolean {
-  const token = peek(cursor)
+function startsValue(cursor: CqlGrammarCursor): boolean {
+  const token = peekCqlToken(cursor)
   return (
-    isConstantToken(token) ||
-    isWord(token, 'null') ||
-    ['?', ':', '[', '{', '('].some(opening => isSymbol(token, opening))
+    isCqlConstantToken(token) ||
+    isCqlWord(token, 'null') ||
+    ['?', ':', '[', '{', '('].some(opening => isCqlSymbol(token, opening))
   )
 }
 
 /** Parses a constant, collection, user-defined type literal, tuple, NULL or bind variable. */
-export function parseTermValue(cursor: GrammarCursor): boolean {
-  const token = peek(cursor)
-  if (isConstantToken(token) || isWord(token, 'null') || isSymbol(token, '?')) return consumeToken(cursor)
-  if (consumeSymbol(cursor, ':'))
-    return isCqlName(cursor, peek(cursor)) ? consumeToken(cursor) : failSyntax(cursor, 'a name')
-  if (isSymbol(token, '[')) return parseTermList(cursor, ']')
-  if (isSymbol(token, '{')) return parseBraceLiteral(cursor)
-  if (isSymbol(token, '(')) return parseTuple(cursor)
-  return failSyntax(cursor, 'a value')
+export function parseTermValue(cursor: CqlGrammarCursor): boolean {
+  const token = peekCqlToken(cursor)
+  if (isCqlConstantToken(token) || isCqlWord(token, 'null') || isCqlSymbol(token, '?')) return consumeCqlToken(cursor)
+  if (consumeCqlSymbol(cursor, ':'))
+    return isCqlName(cursor, peekCqlToken(cursor)) ? consumeCqlToken(cursor) : failCqlSyntax(cursor, 'a name')
+  if (isCqlSymbol(token, '[')) return parseTermList(cursor, ']')
+  if (isCqlSymbol(token, '{')) return parseBraceLiteral(cursor)
+  if (isCqlSymbol(token, '(')) return parseTuple(cursor)
+  return failCqlSyntax(cursor, 'a value')
 }
 
 const nonFunctionKeywords: ReadonlySet<string> = new Set([
@@ -105,37 +105,37 @@ const nonFunctionKeywords: ReadonlySet<string> = new Set([
 ])
 
 /** Parses `function(…)` or `keyspace.function(…)`. */
-export function parseFunctionCall(cursor: GrammarCursor, expected: string): boolean {
+export function parseCqlFunctionCall(cursor: CqlGrammarCursor, expected: string): boolean {
   const start = cursor.index
-  if (isCqlName(cursor, peek(cursor)) && isSymbol(peek(cursor, 1), '.')) cursor.index += 2
-  const callee = peek(cursor)
+  if (isCqlName(cursor, peekCqlToken(cursor)) && isCqlSymbol(peekCqlToken(cursor, 1), '.')) cursor.index += 2
+  const callee = peekCqlToken(cursor)
   const callable =
     callee?.kind === 'quoted-name' ||
     (callee?.kind === 'word' && (isCqlName(cursor, callee) || callee.text === 'token'))
   const excluded =
     callee?.kind === 'word' && nonFunctionKeywords.has(callee.text) && isUnreservedKeyword(cursor, callee.text)
-  if (!callable || excluded || !isSymbol(peek(cursor, 1), '(')) {
+  if (!callable || excluded || !isCqlSymbol(peekCqlToken(cursor, 1), '(')) {
     cursor.index = start
-    return failSyntax(cursor, expected)
+    return failCqlSyntax(cursor, expected)
   }
   cursor.index++
   return parseTermList(cursor, ')')
 }
 
 /** Parses an opening bracket, zero or more comma-separated terms, and the closing bracket. */
-function parseTermList(cursor: GrammarCursor, close: string): boolean {
+function parseTermList(cursor: CqlGrammarCursor, close: string): boolean {
   cursor.index++
-  return consumeSymbol(cursor, close) || parseCommaList(cursor, close, parseTerm)
+  return consumeCqlSymbol(cursor, close) || parseCqlCommaList(cursor, close, parseCqlTerm)
 }
 
 type BraceKind = 'map' | 'set' | 'type'
 
 /** Parses a map, set or user-defined type literal. The first element determines which one it is. */
-function parseBraceLiteral(cursor: GrammarCursor): boolean {
+function parseBraceLiteral(cursor: CqlGrammarCursor): boolean {
   cursor.index++
-  if (consumeSymbol(cursor, '}')) return true
+  if (consumeCqlSymbol(cursor, '}')) return true
   let kind: BraceKind | undefined
-  return parseCommaList(cursor, '}', () => {
+  return parseCqlCommaList(cursor, '}', () => {
     kind = parseBraceElement(cursor, kind)
     return kind !== undefined
   })
@@ -145,22 +145,26 @@ function parseBraceLiteral(cursor: GrammarCursor): boolean {
  * Parses one element of a literal of the given kind, or of any kind if `kind` is undefined. Returns the kind of the
  * element, or undefined on an error.
  */
-function parseBraceElement(cursor: GrammarCursor, kind: BraceKind | undefined): BraceKind | undefined {
-  if ((kind ?? 'type') === 'type' && isCqlName(cursor, peek(cursor)) && isSymbol(peek(cursor, 1), ':')) {
+function parseBraceElement(cursor: CqlGrammarCursor, kind: BraceKind | undefined): BraceKind | undefined {
+  if (
+    (kind ?? 'type') === 'type' &&
+    isCqlName(cursor, peekCqlToken(cursor)) &&
+    isCqlSymbol(peekCqlToken(cursor, 1), ':')
+  ) {
     cursor.index += 2
-    return parseTerm(cursor) ? 'type' : undefined
+    return parseCqlTerm(cursor) ? 'type' : undefined
   }
-  if (kind === 'type' || !parseTerm(cursor)) return failWithoutResult(cursor, 'a value')
-  const elementKind = isSymbol(peek(cursor), ':') ? 'map' : 'set'
-  if (kind !== undefined && elementKind !== kind) return failWithoutResult(cursor, '`,` or `}`')
-  return consumeSymbol(cursor, ':') && !parseTerm(cursor) ? undefined : elementKind
+  if (kind === 'type' || !parseCqlTerm(cursor)) return failCqlSyntaxWithoutResult(cursor, 'a value')
+  const elementKind = isCqlSymbol(peekCqlToken(cursor), ':') ? 'map' : 'set'
+  if (kind !== undefined && elementKind !== kind) return failCqlSyntaxWithoutResult(cursor, '`,` or `}`')
+  return consumeCqlSymbol(cursor, ':') && !parseCqlTerm(cursor) ? undefined : elementKind
 }
 
-function parseTupleOrTypeHint(cursor: GrammarCursor): boolean {
+function parseTupleOrTypeHint(cursor: CqlGrammarCursor): boolean {
   const start = cursor.index
   cursor.index++
-  if (parseColumnType(cursor) && isSymbol(peek(cursor), ')')) {
-    const afterHint = peek(cursor, 1)
+  if (parseColumnType(cursor) && isCqlSymbol(peekCqlToken(cursor), ')')) {
+    const afterHint = peekCqlToken(cursor, 1)
     const isTuple =
       afterHint === undefined ||
       (afterHint.kind === 'symbol' && !['(', '{', '[', '?', ':', '-'].includes(afterHint.text))
@@ -174,7 +178,7 @@ function parseTupleOrTypeHint(cursor: GrammarCursor): boolean {
   return parseTuple(cursor)
 }
 
-function parseTuple(cursor: GrammarCursor): boolean {
+function parseTuple(cursor: CqlGrammarCursor): boolean {
   cursor.index++
-  return parseCommaList(cursor, ')', parseTerm)
+  return parseCqlCommaList(cursor, ')', parseCqlTerm)
 }

@@ -10,10 +10,17 @@ import { ddlObjectKeywords, hasCqlConstruct } from '../../../catalog/cql-grammar
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { containsPlaceholder } from '../../../source/placeholder.ts'
 import { findClosestName } from '../../../strings/closest-name.ts'
-import { consumeSymbol, consumeWord, consumeWordPair, isSymbol, isWord, peek } from '../../../syntax/cql/cursor.ts'
+import {
+  consumeCqlSymbol,
+  consumeCqlWord,
+  consumeCqlWordPair,
+  isCqlSymbol,
+  isCqlWord,
+  peekCqlToken,
+} from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
 import type { CqlStatement } from '../../../syntax/cql/syntax-tree.ts'
-import { buildTokenTree, type CqlTokenTree } from '../../../syntax/cql/token-tree.ts'
+import { buildCqlTokenTree, type CqlTokenTree } from '../../../syntax/cql/token-tree.ts'
 import { parseColumnType } from './column-types.ts'
 import {
   parseColumnConstraints,
@@ -23,18 +30,18 @@ import {
   type TableDeclarations,
 } from './columns.ts'
 import {
-  consumeToken,
-  expectColumn,
-  expectName,
-  expectSymbol,
-  expectTable,
-  expectWord,
-  failSyntax,
-  type GrammarCursor,
-  parseAndList,
-  parseCommaList,
+  type CqlGrammarCursor,
+  consumeCqlToken,
+  expectCqlColumnName,
+  expectCqlName,
+  expectCqlSymbol,
+  expectCqlTableName,
+  expectCqlWord,
+  failCqlSyntax,
+  parseCqlAndList,
+  parseCqlCommaList,
 } from './parser-primitives.ts'
-import { parseProperties, parseProperty } from './properties.ts'
+import { parseCqlProperty, parseCqlPropertyList } from './properties.ts'
 
 export type CqlSyntaxResult =
   | { readonly accepted: true }
@@ -101,19 +108,19 @@ function validateObjectType(text: string, start: number): CqlSyntaxResult {
 
 /** Validates a text with one statement as the server does, which allows leading comments and trailing `;`. */
 export function validateCqlText(text: string, series: VersionSeries): CqlSyntaxResult {
-  return validateTokens(text, buildTokenTree(text, { from: 0, start: 0, end: text.length }), series)
+  return validateTokens(text, buildCqlTokenTree(text, { from: 0, start: 0, end: text.length }), series)
 }
 
 function validateTokens(text: string, { tokens, end }: CqlTokenTree, series: VersionSeries): CqlSyntaxResult {
   if (tokens.some(token => token.kind === 'placeholder')) return notValidated
   const invalidToken = tokens.find(token => token.kind === 'refused')
   const usableTokens = invalidToken ? tokens.filter(token => token.kind !== 'refused' || token.end >= end) : tokens
-  const cursor: GrammarCursor = { text, tokens: usableTokens, index: 0, series, end, error: undefined, depth: 0 }
+  const cursor: CqlGrammarCursor = { text, tokens: usableTokens, index: 0, series, end, error: undefined, depth: 0 }
   const isValid = parseStatement(cursor)
   if (isValid === undefined) return notValidated
   if (isValid && !cursor.error) {
-    while (consumeSymbol(cursor, ';'));
-    if (peek(cursor)) failSyntax(cursor, 'the end of the statement. A `;` is missing')
+    while (consumeCqlSymbol(cursor, ';'));
+    if (peekCqlToken(cursor)) failCqlSyntax(cursor, 'the end of the statement. A `;` is missing')
   }
   const error = cursor.error
   if (invalidToken && (!error || invalidToken.start <= error.start))
@@ -140,160 +147,165 @@ function describeExpectedToken(token: CqlToken): string {
  * Parses a statement. Returns true if it is valid so far, false if it is rejected, and undefined if its kind is not
  * validated.
  */
-function parseStatement(cursor: GrammarCursor): boolean | undefined {
-  const verb = peek(cursor)
-  const object = peek(cursor, 1)
-  if (consumeWord(cursor, 'use')) return expectKeyspace(cursor)
-  if (!verb || !isWord(verb, 'create', 'alter', 'drop') || object?.kind !== 'word') return undefined
+function parseStatement(cursor: CqlGrammarCursor): boolean | undefined {
+  const verb = peekCqlToken(cursor)
+  const object = peekCqlToken(cursor, 1)
+  if (consumeCqlWord(cursor, 'use')) return expectKeyspace(cursor)
+  if (!verb || !isCqlWord(verb, 'create', 'alter', 'drop') || object?.kind !== 'word') return undefined
   cursor.index++
   switch (object.text) {
     case 'schema':
-      if (!hasCqlConstruct('schema-for-keyspace', cursor.series)) return failSyntax(cursor, '`KEYSPACE`')
-      return consumeToken(cursor) && parseKeyspaceStatement(cursor, verb.text)
+      if (!hasCqlConstruct('schema-for-keyspace', cursor.series)) return failCqlSyntax(cursor, '`KEYSPACE`')
+      return consumeCqlToken(cursor) && parseKeyspaceStatement(cursor, verb.text)
     case 'keyspace':
-      return consumeToken(cursor) && parseKeyspaceStatement(cursor, verb.text)
+      return consumeCqlToken(cursor) && parseKeyspaceStatement(cursor, verb.text)
     case 'table':
     case 'columnfamily':
-      return consumeToken(cursor) && parseTableStatement(cursor, verb.text)
+      return consumeCqlToken(cursor) && parseTableStatement(cursor, verb.text)
     case 'keyspaces':
     case 'schemas':
-      return failSyntax(cursor, '`KEYSPACE`')
+      return failCqlSyntax(cursor, '`KEYSPACE`')
     case 'tables':
     case 'columnfamilies':
-      return failSyntax(cursor, '`TABLE`')
+      return failCqlSyntax(cursor, '`TABLE`')
     default:
       return undefined
   }
 }
 
-function parseKeyspaceStatement(cursor: GrammarCursor, verb: string): boolean {
+function parseKeyspaceStatement(cursor: CqlGrammarCursor, verb: string): boolean {
   if (verb === 'drop') return parseIfExists(cursor, true) && expectKeyspace(cursor)
   const isConditionValid =
     verb === 'create' ? parseIfNotExists(cursor) : parseIfExists(cursor, supportsAlterIfExists(cursor))
-  return isConditionValid && expectKeyspace(cursor) && expectWord(cursor, 'with') && parseProperties(cursor)
+  return isConditionValid && expectKeyspace(cursor) && expectCqlWord(cursor, 'with') && parseCqlPropertyList(cursor)
 }
 
-function parseTableStatement(cursor: GrammarCursor, verb: string): boolean {
+function parseTableStatement(cursor: CqlGrammarCursor, verb: string): boolean {
   if (verb === 'create') return parseCreateTable(cursor)
-  return verb === 'alter' ? parseAlterTable(cursor) : parseIfExists(cursor, true) && expectTable(cursor)
+  return verb === 'alter' ? parseAlterTable(cursor) : parseIfExists(cursor, true) && expectCqlTableName(cursor)
 }
 
-function expectKeyspace(cursor: GrammarCursor): boolean {
-  return expectName(cursor, 'a keyspace name')
+function expectKeyspace(cursor: CqlGrammarCursor): boolean {
+  return expectCqlName(cursor, 'a keyspace name')
 }
 
-function parseIfNotExists(cursor: GrammarCursor): boolean {
-  return !consumeWord(cursor, 'if') || (expectWord(cursor, 'not') && expectWord(cursor, 'exists'))
+function parseIfNotExists(cursor: CqlGrammarCursor): boolean {
+  return !consumeCqlWord(cursor, 'if') || (expectCqlWord(cursor, 'not') && expectCqlWord(cursor, 'exists'))
 }
 
-function parseIfExists(cursor: GrammarCursor, isSupported: boolean): boolean {
-  if (!isWord(peek(cursor), 'if')) return true
-  if (!isSupported) return failSyntax(cursor, 'a name. `IF EXISTS` was added in Cassandra 4.1')
+function parseIfExists(cursor: CqlGrammarCursor, isSupported: boolean): boolean {
+  if (!isCqlWord(peekCqlToken(cursor), 'if')) return true
+  if (!isSupported) return failCqlSyntax(cursor, 'a name. `IF EXISTS` was added in Cassandra 4.1')
   cursor.index++
-  return expectWord(cursor, 'exists')
+  return expectCqlWord(cursor, 'exists')
 }
 
 /** Checks whether this version allows IF EXISTS and IF NOT EXISTS in ALTER and its clauses. */
-function supportsAlterIfExists(cursor: GrammarCursor): boolean {
+function supportsAlterIfExists(cursor: CqlGrammarCursor): boolean {
   return hasCqlConstruct('alter-if-exists', cursor.series)
 }
 
-function parseCreateTable(cursor: GrammarCursor): boolean {
-  if (!parseIfNotExists(cursor) || !expectTable(cursor)) return false
-  if (hasCqlConstruct('create-table-like', cursor.series) && consumeWord(cursor, 'like')) {
-    if (!expectTable(cursor)) return false
-    return !consumeWord(cursor, 'with') || parseLikeProperties(cursor)
+function parseCreateTable(cursor: CqlGrammarCursor): boolean {
+  if (!parseIfNotExists(cursor) || !expectCqlTableName(cursor)) return false
+  if (hasCqlConstruct('create-table-like', cursor.series) && consumeCqlWord(cursor, 'like')) {
+    if (!expectCqlTableName(cursor)) return false
+    return !consumeCqlWord(cursor, 'with') || parseLikeProperties(cursor)
   }
   const declarations: TableDeclarations = { columns: new Set(), orderedColumns: new Set(), hasPrimaryKey: false }
-  if (!expectSymbol(cursor, '(') || !parseColumnDefinitions(cursor, declarations)) return false
-  return !consumeWord(cursor, 'with') || parseTableProperties(cursor, declarations)
+  if (!expectCqlSymbol(cursor, '(') || !parseColumnDefinitions(cursor, declarations)) return false
+  return !consumeCqlWord(cursor, 'with') || parseTableProperties(cursor, declarations)
 }
 
-function parseLikeProperties(cursor: GrammarCursor): boolean {
+function parseLikeProperties(cursor: CqlGrammarCursor): boolean {
   const seen = new Set<string>()
-  return parseAndList(cursor, () => {
-    const isCopyOption = isWord(peek(cursor), 'indexes', 'comments') && !isSymbol(peek(cursor, 1), '=')
-    if (isCopyOption) return consumeToken(cursor)
-    return consumeWordPair(cursor, 'security', 'labels') || parseProperty(cursor, seen)
+  return parseCqlAndList(cursor, () => {
+    const isCopyOption =
+      isCqlWord(peekCqlToken(cursor), 'indexes', 'comments') && !isCqlSymbol(peekCqlToken(cursor, 1), '=')
+    if (isCopyOption) return consumeCqlToken(cursor)
+    return consumeCqlWordPair(cursor, 'security', 'labels') || parseCqlProperty(cursor, seen)
   })
 }
 
-function parseTableProperties(cursor: GrammarCursor, declarations: TableDeclarations): boolean {
+function parseTableProperties(cursor: CqlGrammarCursor, declarations: TableDeclarations): boolean {
   const seen = new Set<string>()
-  return parseAndList(cursor, () => {
-    if (consumeWordPair(cursor, 'compact', 'storage')) return true
-    if (!consumeWordPair(cursor, 'clustering', 'order')) return parseProperty(cursor, seen)
-    return expectWord(cursor, 'by') && expectSymbol(cursor, '(') && parseClusteringOrder(cursor, declarations)
+  return parseCqlAndList(cursor, () => {
+    if (consumeCqlWordPair(cursor, 'compact', 'storage')) return true
+    if (!consumeCqlWordPair(cursor, 'clustering', 'order')) return parseCqlProperty(cursor, seen)
+    return expectCqlWord(cursor, 'by') && expectCqlSymbol(cursor, '(') && parseClusteringOrder(cursor, declarations)
   })
 }
 
 /** Parses the columns of CLUSTERING ORDER BY, starting after the opening parenthesis. */
-function parseClusteringOrder(cursor: GrammarCursor, declarations: TableDeclarations): boolean {
-  return parseCommaList(cursor, ')', () => {
-    const column = peek(cursor)
-    if (!expectColumn(cursor)) return false
-    if (!consumeWord(cursor, 'asc', 'desc')) return failSyntax(cursor, '`ASC` or `DESC`')
+function parseClusteringOrder(cursor: CqlGrammarCursor, declarations: TableDeclarations): boolean {
+  return parseCqlCommaList(cursor, ')', () => {
+    const column = peekCqlToken(cursor)
+    if (!expectCqlColumnName(cursor)) return false
+    if (!consumeCqlWord(cursor, 'asc', 'desc')) return failCqlSyntax(cursor, '`ASC` or `DESC`')
     if (column && hasCqlConstruct('refuses-repeated-columns', cursor.series)) {
-      if (declarations.orderedColumns.has(column.text)) return failSyntax(cursor, `\`${column.text}\` once`, column)
+      if (declarations.orderedColumns.has(column.text)) return failCqlSyntax(cursor, `\`${column.text}\` once`, column)
       declarations.orderedColumns.add(column.text)
     }
     return true
   })
 }
 
-function parseAlterTable(cursor: GrammarCursor): boolean {
-  if (!parseIfExists(cursor, supportsAlterIfExists(cursor)) || !expectTable(cursor)) return false
-  if (consumeWord(cursor, 'with')) return parseProperties(cursor)
-  if (consumeWord(cursor, 'alter')) return parseAlterColumn(cursor)
-  if (consumeWord(cursor, 'add')) return parseAddColumns(cursor)
-  if (consumeWord(cursor, 'drop')) return parseDropColumns(cursor)
-  if (consumeWord(cursor, 'rename')) return parseRenameColumns(cursor)
-  return failSyntax(cursor, '`WITH`, `ADD`, `DROP`, `RENAME` or `ALTER`')
+function parseAlterTable(cursor: CqlGrammarCursor): boolean {
+  if (!parseIfExists(cursor, supportsAlterIfExists(cursor)) || !expectCqlTableName(cursor)) return false
+  if (consumeCqlWord(cursor, 'with')) return parseCqlPropertyList(cursor)
+  if (consumeCqlWord(cursor, 'alter')) return parseAlterColumn(cursor)
+  if (consumeCqlWord(cursor, 'add')) return parseAddColumns(cursor)
+  if (consumeCqlWord(cursor, 'drop')) return parseDropColumns(cursor)
+  if (consumeCqlWord(cursor, 'rename')) return parseRenameColumns(cursor)
+  return failCqlSyntax(cursor, '`WITH`, `ADD`, `DROP`, `RENAME` or `ALTER`')
 }
 
-function expectAlteredColumn(cursor: GrammarCursor): boolean {
-  if (peek(cursor)?.kind === 'empty-quoted-name' && hasCqlConstruct('altering-the-empty-column', cursor.series))
-    return consumeToken(cursor)
-  return expectColumn(cursor)
+function expectAlteredColumn(cursor: CqlGrammarCursor): boolean {
+  if (peekCqlToken(cursor)?.kind === 'empty-quoted-name' && hasCqlConstruct('altering-the-empty-column', cursor.series))
+    return consumeCqlToken(cursor)
+  return expectCqlColumnName(cursor)
 }
 
-function parseAlterColumn(cursor: GrammarCursor): boolean {
+function parseAlterColumn(cursor: CqlGrammarCursor): boolean {
   const hasMasks = hasCqlConstruct('masked-column', cursor.series)
   const hasChecks = hasCqlConstruct('check-constraint', cursor.series)
-  const conditional = hasMasks && consumeWord(cursor, 'if')
-  if (conditional && !expectWord(cursor, 'exists')) return false
-  const column = peek(cursor)
+  const conditional = hasMasks && consumeCqlWord(cursor, 'if')
+  if (conditional && !expectCqlWord(cursor, 'exists')) return false
+  const column = peekCqlToken(cursor)
   if (!expectAlteredColumn(cursor)) return false
-  if (!conditional && consumeWord(cursor, 'type')) return parseColumnType(cursor)
-  if (hasMasks && isWord(peek(cursor), 'masked')) return parseColumnMask(cursor)
-  if (hasMasks && consumeWord(cursor, 'drop'))
-    return (hasChecks && consumeWord(cursor, 'check')) || expectWord(cursor, 'masked')
-  if (hasChecks && isWord(peek(cursor), 'check')) return parseColumnConstraints(cursor, column!.text)
-  return failSyntax(cursor, hasMasks ? '`TYPE`, `MASKED` or `DROP MASKED`' : '`TYPE`')
+  if (!conditional && consumeCqlWord(cursor, 'type')) return parseColumnType(cursor)
+  if (hasMasks && isCqlWord(peekCqlToken(cursor), 'masked')) return parseColumnMask(cursor)
+  if (hasMasks && consumeCqlWord(cursor, 'drop'))
+    return (hasChecks && consumeCqlWord(cursor, 'check')) || expectCqlWord(cursor, 'masked')
+  if (hasChecks && isCqlWord(peekCqlToken(cursor), 'check')) return parseColumnConstraints(cursor, column!.text)
+  return failCqlSyntax(cursor, hasMasks ? '`TYPE`, `MASKED` or `DROP MASKED`' : '`TYPE`')
 }
 
 /** Parses a single item or a parenthesized list such as `(x, y)`. */
-function parseItemOrList(cursor: GrammarCursor, parseItem: (cursor: GrammarCursor) => boolean): boolean {
-  return consumeSymbol(cursor, '(') ? parseCommaList(cursor, ')', parseItem) : parseItem(cursor)
+function parseItemOrList(cursor: CqlGrammarCursor, parseItem: (cursor: CqlGrammarCursor) => boolean): boolean {
+  return consumeCqlSymbol(cursor, '(') ? parseCqlCommaList(cursor, ')', parseItem) : parseItem(cursor)
 }
 
-function parseAddColumns(cursor: GrammarCursor): boolean {
+function parseAddColumns(cursor: CqlGrammarCursor): boolean {
   return (!supportsAlterIfExists(cursor) || parseIfNotExists(cursor)) && parseItemOrList(cursor, parseTypedColumn)
 }
 
-function parseDropColumns(cursor: GrammarCursor): boolean {
-  if (consumeWordPair(cursor, 'compact', 'storage')) return true
-  if (!parseIfExists(cursor, supportsAlterIfExists(cursor)) || !parseItemOrList(cursor, expectColumn)) return false
-  if (!consumeWord(cursor, 'using')) return true
-  if (!expectWord(cursor, 'timestamp')) return false
-  const timestamp = peek(cursor)
-  if (timestamp?.kind !== 'integer') return failSyntax(cursor, 'an integer')
+function parseDropColumns(cursor: CqlGrammarCursor): boolean {
+  if (consumeCqlWordPair(cursor, 'compact', 'storage')) return true
+  if (!parseIfExists(cursor, supportsAlterIfExists(cursor)) || !parseItemOrList(cursor, expectCqlColumnName))
+    return false
+  if (!consumeCqlWord(cursor, 'using')) return true
+  if (!expectCqlWord(cursor, 'timestamp')) return false
+  const timestamp = peekCqlToken(cursor)
+  if (timestamp?.kind !== 'integer') return failCqlSyntax(cursor, 'an integer')
   const value = BigInt(timestamp.text)
-  if (value > 9223372036854775807n || value < -9223372036854775808n) return failSyntax(cursor, 'a 64-bit integer')
-  return consumeToken(cursor)
+  if (value > 9223372036854775807n || value < -9223372036854775808n) return failCqlSyntax(cursor, 'a 64-bit integer')
+  return consumeCqlToken(cursor)
 }
 
-function parseRenameColumns(cursor: GrammarCursor): boolean {
+function parseRenameColumns(cursor: CqlGrammarCursor): boolean {
   if (!parseIfExists(cursor, supportsAlterIfExists(cursor))) return false
-  return parseAndList(cursor, () => expectColumn(cursor) && expectWord(cursor, 'to') && expectColumn(cursor))
+  return parseCqlAndList(
+    cursor,
+    () => expectCqlColumnName(cursor) && expectCqlWord(cursor, 'to') && expectCqlColumnName(cursor),
+  )
 }
