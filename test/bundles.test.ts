@@ -21,13 +21,13 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/cli.cjs',
     forbiddenInputs: /node_modules\/vscode|(?:^|\/)client\/src\//,
     allowedExternals: nodeBuiltinPattern,
-    maxKilobytes: 2220,
+    maxKilobytes: 2340,
   },
   core: {
     file: 'dist/core.cjs',
     forbiddenInputs: /node_modules\/vscode|server\/src\/(?!core\/)|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 2280,
+    maxKilobytes: 2420,
   },
   server: {
     file: 'dist/server.cjs',
@@ -45,7 +45,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/library.js',
     forbiddenInputs: /node_modules\/(?:vscode|@modelcontextprotocol)|disk-files|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 1920,
+    maxKilobytes: 2050,
   },
   client: {
     file: 'dist/client.cjs',

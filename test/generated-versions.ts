@@ -70,7 +70,7 @@ ${generatedNotice}
 ${listedVersions.map(({ series }) => `import ${toImportName(series)} from './${series}.json'`).join('\n')}
 import type { VersionSeries } from './version-series.ts'
 
-export const catalogData: { readonly [L in VersionSeries]: unknown } = {
+export const settingsCatalogData: { readonly [L in VersionSeries]: unknown } = {
 ${listedVersions.map(({ series }) => `  '${series}': ${toImportName(series)},`).join('\n')}
 }
 `

@@ -5,7 +5,7 @@
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
 import { collectSafeFixEdits, getQuickFixes, getSuppressionActions } from '../core/editor/quick-fix.ts'
 import type { Span } from '../core/source/span.ts'
-import type { LspRequestContext } from './session.ts'
+import type { LspRequestContext } from './session-state.ts'
 import { toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'
 
 /** Lists the code actions for a range. `canExplain` says whether the client has the command `foretell.explainRule`. */

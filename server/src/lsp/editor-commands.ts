@@ -15,7 +15,8 @@ import { runToCompletion } from '../core/control-flow/task.ts'
 import { findRuleById, renderRulePage } from '../core/help/rule-page.ts'
 import { parseSimulateParams } from './from-lsp.ts'
 import type { LspRequestRunner } from './request-runner.ts'
-import { getCurrentSnapshot, type LanguageServerSession } from './session.ts'
+import { getCurrentSnapshot } from './session.ts'
+import type { LanguageServerSession } from './session-state.ts'
 import { handleSimulate, renderRestartPlan } from './simulate-handler.ts'
 
 /** The result of a command. It is returned whether or not the editor can show the page. */

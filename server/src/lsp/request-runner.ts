@@ -21,7 +21,8 @@ import type { Span } from '../core/source/span.ts'
 import type { EditorSettings } from './client-settings.ts'
 import { fromLspRange } from './from-lsp.ts'
 import { encodeLspPositions, type LineTextLookup, type PositionEncoding, toUtf16Position } from './position-encoding.ts'
-import { findLspRequestContext, type LanguageServerSession, type LspRequestContext } from './session.ts'
+import { findLspRequestContext } from './session.ts'
+import type { LanguageServerSession, LspRequestContext } from './session-state.ts'
 
 /** The parameters of a request about a document, often with a position or range in it. */
 export interface DocumentParams {

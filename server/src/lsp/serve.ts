@@ -41,12 +41,12 @@ import {
   handleDiskChanges,
   handleDocumentChange,
   handleDocumentClose,
-  type LanguageServerSession,
   setClientSettings,
   setWorkspaceFolders,
   stopLspSession,
 } from './session.ts'
 import type { LspSessionOutput } from './session-output.ts'
+import type { LanguageServerSession } from './session-state.ts'
 import { computeWorkspaceStatus } from './simulate-handler.ts'
 
 export interface LspServeOptions {

@@ -7,26 +7,17 @@
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
-import type { RuleUrlResolver } from '../core/editor/document-links.ts'
-import type { FindingAtOccurrence } from '../core/findings/finding.ts'
-import type { SourceFile } from '../core/source/source-file.ts'
-import type { ParsedFile } from '../core/syntax/parsed-file.ts'
 import { listReferencedPaths } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { createWorkspace, isNonSchemaCandidate, type Workspace } from '../core/workspace/workspace.ts'
-import {
-  type ClientSettingsByFolder,
-  defaultEditorSettings,
-  type EditorSettings,
-  toWorkspaceVersionOptions,
-} from './client-settings.ts'
+import { createWorkspace, isNonSchemaCandidate } from '../core/workspace/workspace.ts'
+import { type ClientSettingsByFolder, defaultEditorSettings, toWorkspaceVersionOptions } from './client-settings.ts'
 import { computeDebounceDelay } from './debounce-delay.ts'
 import { groupDiagnosticsByUri, toDiagnostics } from './diagnostics.ts'
-import { createDiagnosticsPublisher, type DiagnosticsPublisher } from './diagnostics-publisher.ts'
+import { createDiagnosticsPublisher } from './diagnostics-publisher.ts'
 import type { FileText, LanguageServerHost } from './host.ts'
 import type { LspSessionOutput } from './session-output.ts'
-import { createSyncedWorkspace, type SyncedWorkspace, syncWorkspace } from './synced-workspace.ts'
-import type { UriResolver } from './to-lsp.ts'
+import type { LanguageServerSession, LspRequestContext, LspSessionOptions, OpenDocument } from './session-state.ts'
+import { createSyncedWorkspace, syncWorkspace } from './synced-workspace.ts'
 import {
   canonicalizeUri,
   createWorkspaceRoots,
@@ -34,7 +25,6 @@ import {
   pathToUri,
   toStandalonePath,
   uriToPath,
-  type WorkspaceRoot,
 } from './uri-paths.ts'
 import {
   clearDiskFiles,
@@ -43,64 +33,6 @@ import {
   removeFolderFromWorkspace,
   setDiskFile,
 } from './workspace-files.ts'
-
-/** The file that a request is about, in the current snapshot. */
-export interface LspRequestContext {
-  readonly snapshot: Snapshot
-  readonly parsed: ParsedFile
-  readonly file: SourceFile
-  readonly findings: readonly FindingAtOccurrence[]
-  readonly toUri: UriResolver
-  readonly getDocsUrl: RuleUrlResolver
-}
-
-export interface LspSessionOptions {
-  /** The delay between an edit and the full pass in a small workspace, in milliseconds. */
-  readonly debounce: number
-  readonly getDocsUrl: RuleUrlResolver
-}
-
-/** An open document, as the client sent it. */
-interface OpenDocument {
-  readonly uri: string
-  readonly text: string
-  readonly languageId: string
-}
-
-/** The session state. Only the functions in this file modify it. */
-export interface LanguageServerSession extends ClientSettingsByFolder {
-  readonly host: LanguageServerHost
-  readonly output: LspSessionOutput
-  readonly options: LspSessionOptions
-  /** The files under the client's folders, which form one workspace. */
-  readonly main: SyncedWorkspace
-  /** The files outside the client's folders, each checked in isolation. */
-  readonly standalone: SyncedWorkspace
-  readonly publisher: DiagnosticsPublisher
-  /** By canonical URI. */
-  readonly documents: Map<string, OpenDocument>
-  roots: readonly WorkspaceRoot[]
-  /** The paths that foretell.yaml references, whatever their names are. */
-  referencedPaths: ReadonlySet<string>
-  settings: EditorSettings
-  folderSettings: ReadonlyMap<string, EditorSettings>
-  /** The workspaces have not received the current settings or date yet. */
-  areOptionsStale: boolean
-  /** The date that the workspaces last received. Empty before the first check. */
-  lastCheckDate: string
-  /** The number of reads in progress. Nothing is published until all have finished. */
-  pendingReads: number
-  /** Incremented whenever the folders change, so that reads for the previous folders are abandoned. */
-  folderGeneration: number
-  stopped: boolean
-  /** The revision that the folders are compared with. */
-  base: { readonly name: string; readonly workspace: Workspace } | undefined
-  /** The number of nodes in the last full pass. */
-  nodeCount: number
-  /** These cancel the pending full pass and the pending incremental check. */
-  cancelPass: (() => void) | undefined
-  cancelIncrementalCheck: (() => void) | undefined
-}
 
 export function createLanguageServerSession(
   host: LanguageServerHost,

@@ -16,7 +16,7 @@ import { buildResilienceTables, buildRestartDocument } from '../core/reports/res
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'
 import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { FailureTargetItem, SimulateParams, SimulateResponse, WorkspaceStatus } from './custom-requests.ts'
-import type { LanguageServerSession } from './session.ts'
+import type { LanguageServerSession } from './session-state.ts'
 
 export function listFailureTargetItems(snapshot: Snapshot): FailureTargetItem[] {
   return listFailureTargets(snapshot).map(({ span: _, ...target }) => target)

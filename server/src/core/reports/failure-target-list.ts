@@ -99,6 +99,3 @@ export function describeNodeLocation(node: Node): string {
   const address = knownValue(node.addresses.effectiveBroadcast)
   return address === undefined ? location : `${location} · ${address}`
 }
-
-/** An alias of `pluralize`, which two editor modules import. */
-export const formatCount = pluralize
