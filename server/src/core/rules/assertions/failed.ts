@@ -15,8 +15,9 @@ export default defineRule({
   versions: 'all',
   title: 'failed assertion',
   description: joinSentences(
-    'Reports an assertion in foretell.yaml that the cluster does not meet,',
-    'with the smallest failure that disproves it.',
+    'Reports a failed assertion.',
+    'An assertion is a line in foretell.yaml that states what the cluster must survive.',
+    'The finding shows the smallest failure that breaks the assertion.',
   ),
   rationale: joinSentences(
     'An assertion states what the cluster must survive.',

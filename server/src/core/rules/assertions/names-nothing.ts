@@ -25,8 +25,10 @@ export default defineRule({
   description:
     'Reports a name in foretell.yaml that matches no keyspace, datacenter, rack, node, tunnel or gateway in the files.',
   rationale: joinSentences(
-    'An assertion or workload with an unknown name is never checked, so a typo could look like a passing assertion.',
-    'An unknown name is an error in an assertion and a warning elsewhere.',
+    'Foretell cannot check an entry under `assertions` or `workloads` in foretell.yaml if the entry has an unknown',
+    'name.',
+    'A typo could then look like a check that passed.',
+    'An unknown name is an error under `assertions` and a warning elsewhere.',
   ),
   remedy: 'Use the name exactly as it appears in the files. Names are case-sensitive.',
   sources: ['Foretell: names in foretell.yaml must match the names in the files'],

@@ -18,16 +18,17 @@ export default defineRule({
   versions: 'all',
   title: 'assertion that cannot be checked',
   description: joinSentences(
-    'Reports an assertion whose result depends on facts that are missing from the files.',
-    'Also reports a workload at a local consistency level that does not say which datacenter its clients are in.',
+    'Reports an entry under `assertions` in foretell.yaml that cannot be checked because the files lack some facts.',
+    'Also reports an entry under `workloads` that uses a local consistency level but does not name the datacenter of',
+    'its clients.',
   ),
   rationale: joinSentences(
     'The result can depend on tokens, on a node whose files are missing, or on the datacenter of the clients.',
     'Without these facts, Foretell cannot tell whether the assertion passes or fails.',
   ),
   remedy: joinSentences(
-    'Add the missing information: the files of the node, its tokens,',
-    'or the datacenter of the clients in foretell.yaml.',
+    'Add what is missing.',
+    'This can be the files of a node, its tokens, or the datacenter of the clients (`clients` in foretell.yaml).',
   ),
   sources: ['Foretell: unknown facts are never guessed'],
   invalid: `
@@ -105,8 +106,8 @@ function* checkClientDatacenters({ keyspaces, datacenters }: Cluster): Generator
         span: localUse.span ?? config.spans.get('keyspace') ?? config.span,
         message: joinSentences(
           msg`Foretell cannot check which failures keyspace ${code(keyspace)} tolerates at ${level},`,
-          'because the workload does not say which datacenter its clients are in.',
-          msg`Add the datacenter to the workload, for example ${code(`clients: [${datacenters[0]!.name}]`)}.`,
+          'because its entry under `workloads` does not say which datacenter its clients are in.',
+          msg`Add the datacenter to that entry, for example ${code(`clients: [${datacenters[0]!.name}]`)}.`,
         ),
         entities: [keyspace],
         relatedEntities: [workloadEntity(keyspace)],

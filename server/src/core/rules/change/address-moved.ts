@@ -16,8 +16,8 @@ export default defineRule({
   versions: 'all',
   title: 'reference to the old address of a node',
   description:
-    'Reports a node whose address changes while a seed list, cassandra-topology.properties or a WireGuard ' +
-    'AllowedIPs entry still has the old address.',
+    'Reports a node whose address changes while its old address is still in use. Checks seed lists, ' +
+    'cassandra-topology.properties and WireGuard AllowedIPs entries.',
   rationale:
     'A node keeps its data when its address changes, and the other nodes learn the new address through gossip. ' +
     'Files are not updated that way. A seed, route or topology entry with the old address no longer leads to the ' +

@@ -17,8 +17,8 @@ export default defineRule({
   versions: 'all',
   title: 'client encryption switched in one step',
   description:
-    'Reports a node that goes from no client TLS to required client TLS, or the reverse, without a step in which ' +
-    'TLS is optional.',
+    'Reports a node that switches client TLS from off to required, or from required to off. The edit skips the step ' +
+    'in which TLS is optional.',
   rationale:
     'After its restart, a node accepts only clients with TLS, or only clients without TLS. The other clients lose ' +
     'their connections, one node after another.',
@@ -61,8 +61,8 @@ client_encryption_options:
         span: getSettingSpan(after, settingName),
         message: joinSentences(
           `${describeNodeCapitalized(after)} will reject clients ${newMode === 'on' ? 'without' : 'with'} TLS`,
-          'after its restart. First set `enabled: true` and `optional: true`, then switch the clients,',
-          'and only then make this edit.',
+          'after its restart. First set `enabled: true` and `optional: true` in client_encryption_options.',
+          'Then switch the clients, and only then make this edit.',
         ),
         entities: [nodeSettingEntity(after, 'client_encryption_options')],
         relatedEntities: [after],

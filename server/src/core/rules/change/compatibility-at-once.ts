@@ -20,8 +20,8 @@ export default defineRule({
   versions: 'all',
   title: 'storage compatibility mode that skips UPGRADING',
   description:
-    'Reports a node in a multi-node cluster whose storage_compatibility_mode goes directly from a mode such as ' +
-    'CASSANDRA_4 to NONE.',
+    'Reports a storage_compatibility_mode that changes directly from a mode such as CASSANDRA_4 to NONE. Applies ' +
+    'only to clusters with more than one node.',
   rationale:
     'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step in ' +
     'between, in which a node writes the new formats to disk but stays compatible with the other nodes. Once a node ' +
@@ -62,7 +62,8 @@ storage_compatibility_mode: UPGRADING
         message: joinSentences(
           `${describeNodeCapitalized(after)} will restart in mode NONE`,
           `and use features that nodes in mode ${oldMode} do not support.`,
-          'Set `UPGRADING` on every node first. After that, you cannot roll back to the previous version.',
+          'Set storage_compatibility_mode to `UPGRADING` on every node first.',
+          'After that, you cannot roll back to the previous version.',
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],

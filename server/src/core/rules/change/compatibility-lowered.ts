@@ -20,8 +20,8 @@ export default defineRule({
   versions: 'all',
   title: 'storage compatibility mode that cannot read existing SSTables',
   description:
-    'Reports a change of storage_compatibility_mode to a mode with an older SSTable format than the node has been ' +
-    'writing.',
+    'Reports a storage_compatibility_mode that changes to a mode with an older SSTable format. The node has already ' +
+    'been writing SSTables in a newer format.',
   rationale:
     'In mode NONE or UPGRADING, Cassandra 5.0 writes SSTables that it cannot read in mode CASSANDRA_4, so the node ' +
     'will not start in that mode. CASSANDRA_4 is the default in 5.0, so deleting the setting has the same effect in ' +

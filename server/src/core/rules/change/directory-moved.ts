@@ -16,11 +16,11 @@ export default defineRule({
   versions: 'all',
   title: 'changed data, commit log or hints directory',
   description:
-    'Reports a node that stops using a directory that was in its data_file_directories, commitlog_directory or ' +
+    'Reports a node that stops using one of its directories. Checks data_file_directories, commitlog_directory and ' +
     'hints_directory.',
   rationale:
-    'Without its data, a node counts as a new node. It will not start while a peer that knows its address is up, ' +
-    'and otherwise it can start empty. Writes that are only in the old commit log are lost unless the node was shut ' +
+    'Without its data, a node counts as a new node. If a running peer knows its address, the node will not start. ' +
+    'Otherwise, it can start empty. Writes that are only in the old commit log are lost unless the node was shut ' +
     'down cleanly. Hints in the old directory are never delivered.',
   remedy:
     'On one node at a time, run `nodetool drain`, stop the node, move the files to the new directory, and start the ' +

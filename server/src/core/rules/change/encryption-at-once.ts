@@ -22,7 +22,7 @@ export default defineRule({
   versions: 'all',
   title: 'internode encryption switched in one step',
   description:
-    'Reports a change of internode encryption after which restarted nodes and nodes that still run with the old ' +
+    'Reports a change of internode encryption that breaks a rolling restart. Restarted nodes and nodes with the old ' +
     'settings cannot connect to each other.',
   rationale:
     'A node that restarts with encryption connects to its peers with TLS, and peers that still run with the old ' +
@@ -104,7 +104,7 @@ function describeRollout({ initiatesTls }: TlsSupport): string {
   return initiatesTls
     ? joinSentences(
         'Use three rolling restarts. First add the keystores with `internode_encryption: none`,',
-        'then set `all` with `optional: true`, and finally set `optional: false`.',
+        'then set `internode_encryption: all` with `optional: true`, and finally set `optional: false`.',
       )
     : joinSentences(
         'Use three rolling restarts. First set `optional: true`, then `internode_encryption: none`,',

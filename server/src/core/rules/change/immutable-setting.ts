@@ -16,8 +16,8 @@ export default defineRule({
   versions: 'all',
   title: 'changed setting that is fixed once a node has joined',
   description:
-    'Reports a change of the cluster name, partitioner, number of tokens, datacenter or rack of an existing node ' +
-    'that makes the node fail to start, or start without its data.',
+    'Reports a change of the cluster name, partitioner, number of tokens, datacenter or rack of an existing node. ' +
+    'After the change, the node will not start, or will start without its data.',
   rationale:
     'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins, and checks ' +
     'them at every start. It will not start if the configuration differs. With a different partitioner, Cassandra ' +

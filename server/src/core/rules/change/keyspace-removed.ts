@@ -43,7 +43,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         span: keyspace.nameSpan,
         message: joinSentences(
           `Keyspace ${code(keyspace)} is no longer defined in the files.`,
-          'It stays in the cluster until `DROP KEYSPACE` is run, which deletes it with all its data.',
+          'It stays in the cluster until you run `DROP KEYSPACE`. That statement deletes it with all its data.',
         ),
         entities: [after],
         relatedEntities: [keyspace],

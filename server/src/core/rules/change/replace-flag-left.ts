@@ -18,8 +18,8 @@ export default defineRule({
   versions: 'all',
   title: 'replace_address on an existing node',
   description:
-    'Reports an edited node that has already joined the cluster and has `-Dcassandra.replace_address` in its JVM ' +
-    'options.',
+    'Reports `-Dcassandra.replace_address` in the JVM options of a node that has already joined the cluster. Checks ' +
+    'only nodes that the edit changes.',
   rationale:
     'This property is only for the first start of an empty replacement node. A node that has already joined the ' +
     'cluster will not start with it.',

@@ -23,8 +23,9 @@ export default defineRule({
   versions: 'all',
   title: 'new replicas that are empty until a repair',
   description:
-    'Reports a raised replication factor, a changed replication strategy, or a rack change with the startup check ' +
-    'disabled, that assigns token ranges to nodes that do not have their data.',
+    'Reports an edit that assigns token ranges to nodes that do not have their data. The cause is a higher ' +
+    'replication factor, another replication strategy, or a rack change while the startup check of the rack is ' +
+    'disabled.',
   rationale:
     'Such a change immediately affects which nodes are replicas, but it streams no data. Until a full repair, the ' +
     'new replicas answer as if the existing rows had never been written. If there are enough new replicas to form a ' +

@@ -26,8 +26,8 @@ export default defineRule({
     'moment. Packets can take the new route before the host there forwards them. Replies can still arrive by the ' +
     'old route, and are then dropped.',
   remedy:
-    "First configure the new peer to forward traffic to the network and to allow this host's addresses. Then move " +
-    'the prefix on this host, and finally remove the route on the old peer.',
+    "First configure the new peer to forward traffic to the network. The new peer must also allow this host's " +
+    'addresses. Then move the prefix on this host, and finally remove the route on the old peer.',
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],
   supersededBy: [
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },

@@ -21,8 +21,8 @@ export default defineRule({
   versions: 'all',
   title: 'seed list with every seed replaced',
   description:
-    'Reports a node whose new seed list has no node in common with the old one. Before 6.0, the finding is an error ' +
-    'if the list contains neither the node itself nor any other known node.',
+    'Reports a node whose new seed list keeps none of the old seeds. Before Cassandra 6.0, the finding is an error ' +
+    'if the new list contains no known node, not even the node itself.',
   rationale:
     'A node that is not in its own seed list contacts its seeds at every start, even if it already has data. If no ' +
     'seed responds, it tries the peers that it has saved. If no peer responds either, the node will not start.',
@@ -78,8 +78,8 @@ seed_provider:
         message:
           effect === 'refuses'
             ? joinSentences(
-                `${describeNodeCapitalized(pair.after)} will not start unless a peer that it has saved responds,`,
-                'because its seed list contains neither itself nor any other known node.',
+                `${describeNodeCapitalized(pair.after)} will not start unless a peer from its previous run responds.`,
+                'Its seed list contains neither itself nor any other known node.',
                 'Add a running node to the seed list.',
               )
             : joinSentences(

@@ -19,8 +19,8 @@ export default defineRule({
   versions: 'all',
   title: 'failure that is no longer tolerated',
   description:
-    'Reports a replication change after which client requests no longer tolerate the failure of one node, rack, ' +
-    'datacenter, tunnel or gateway.',
+    'Reports a replication change that makes client requests fail during an outage that they survived before. ' +
+    'Checks the outage of one node, rack, datacenter, tunnel or gateway.',
   rationale:
     'Before the edit, these requests succeeded while any one node, rack or datacenter was down. After the edit, ' +
     'they fail for part of the data during such an outage.',
@@ -77,7 +77,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         span: keyspace.statement,
         message: joinSentences(
           `Requests to keyspace ${code(keyspace)} at ${formatList(levels)}`,
-          `will no longer tolerate the failure of ${units.join(' or ')}. They did before this edit.`,
+          `will no longer tolerate the failure of ${units.join(' or ')}.`,
+          'Before this edit, they succeeded during such a failure.',
         ),
         entities: [keyspace],
       }

@@ -18,7 +18,8 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'changed WireGuard listen port',
-  description: "Reports a WireGuard interface whose ListenPort changes, when a peer's Endpoint has the new port.",
+  description:
+    "Reports a WireGuard interface whose ListenPort changes. Applies only if a peer's Endpoint has the new port.",
   rationale:
     'Until both ends have loaded the new files, peers send to a port on which nothing listens. If the changed host ' +
     'sends keepalives (PersistentKeepalive), its peers learn the new port within that interval.',
@@ -73,8 +74,8 @@ PersistentKeepalive = 25
           `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
           'Its tunnels will be down until both ends have loaded the new files,',
           keepalive > 0
-            ? `or until it sends a keepalive, which takes up to ${keepalive} s.`
-            : 'or until it sends a packet.',
+            ? `or until this host sends a keepalive (within ${keepalive} s).`
+            : 'or until this host sends a packet.',
           'Open the new port in the firewall first.',
         ),
         entities: [hostEntity(after)],

@@ -70,7 +70,8 @@ PersistentKeepalive = 25
         message: joinSentences(
           `Host ${name} gets a new WireGuard key.`,
           'Each of its tunnels will be down while only one end has loaded the new files.',
-          `Apply the files within the hint window, at a time when the cluster can tolerate ${name} being down.`,
+          `Apply the files on all hosts within the hint window.`,
+          `Choose a time when the cluster can tolerate ${name} being down.`,
         ),
         entities: [hostEntity(after)],
       }

@@ -17,8 +17,9 @@ export default defineRule({
   versions: 'all',
   title: 'requests that may wait for an analytics datacenter',
   description: joinSentences(
-    'Reports a workload whose consistency level counts replicas in a datacenter that foretell.yaml declares as',
-    'analytics or search, although the clients are elsewhere.',
+    'Reports a consistency level that counts replicas in an analytics or search datacenter, although the clients are',
+    'in another datacenter.',
+    'Uses `workloads` and the `role` of each datacenter from foretell.yaml.',
   ),
   rationale: joinSentences(
     'An analytics or search datacenter is kept separate so that long scans do not slow down the application.',

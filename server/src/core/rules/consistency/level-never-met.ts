@@ -31,8 +31,9 @@ export default defineRule({
   versions: 'all',
   title: 'consistency level that can never be met',
   description: joinSentences(
-    'Reports a workload whose consistency level needs more replicas than exist,',
-    'so that its requests fail even with all nodes up.',
+    'Reports a consistency level that needs more replicas than exist.',
+    'Requests at that level fail even with all nodes up.',
+    'Uses the consistency levels under `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'The number of replicas that a consistency level waits for depends on the configured replication factor,',

@@ -32,8 +32,9 @@ export default defineRule({
   versions: 'all',
   title: 'consistency level that Cassandra rejects',
   description: joinSentences(
-    'Reports a workload whose consistency level is invalid for the operation,',
-    'or is not allowed on the nodes that its clients connect to.',
+    'Reports a consistency level that Cassandra rejects.',
+    'Either the level is invalid for the operation, or the nodes that the clients connect to do not allow it.',
+    'Uses the consistency levels under `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'Some consistency levels are valid only for reads or only for writes.',

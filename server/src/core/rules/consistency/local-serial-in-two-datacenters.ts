@@ -16,7 +16,8 @@ export default defineRule({
   versions: 'all',
   title: 'LOCAL_SERIAL used from several datacenters',
   description:
-    'Reports a keyspace on which clients in two or more datacenters run lightweight transactions at LOCAL_SERIAL.',
+    'Reports clients in two or more datacenters that run lightweight transactions on the same keyspace at ' +
+    'LOCAL_SERIAL.',
   rationale: joinSentences(
     'At LOCAL_SERIAL, only the replicas in one datacenter take part in Paxos.',
     'Transactions on the same row in two datacenters do not see each other.',

@@ -27,8 +27,8 @@ export default defineRule({
   versions: 'all',
   title: 'consistency level that may wait for another datacenter',
   description: joinSentences(
-    'Reports a workload that uses ONE, TWO, THREE, QUORUM,',
-    'ALL or SERIAL on a keyspace with replicas in a remote datacenter.',
+    'Reports requests at ONE, TWO, THREE, QUORUM, ALL or SERIAL to a keyspace with replicas in a remote datacenter.',
+    'Uses the consistency levels under `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'These consistency levels count the replicas in every datacenter.',

@@ -27,13 +27,15 @@ export default defineRule({
   versions: 'all',
   title: 'reads that may miss the latest write',
   description: joinSentences(
-    'Reports a workload whose read and write consistency levels do not guarantee that a read sees the latest write.',
-    'This is an error if the workload has `strong: true`.',
+    'Reports read and write consistency levels with which a read may miss the latest write.',
+    'Uses the consistency levels under `workloads` in foretell.yaml.',
+    'The finding is an error if the entry there has `strong: true`.',
   ),
   rationale: joinSentences(
     'A read is guaranteed to see the latest acknowledged write only if at least one replica takes part in both.',
-    'This requires R + W > RF, where R and W are the numbers of replicas that the read and the write wait for among',
-    'the same set of replicas.',
+    'This requires R + W > RF.',
+    'The read waits for R replicas and the write for W replicas.',
+    'Both must count the same set of replicas.',
   ),
   remedy: joinSentences(
     'Within one datacenter, read and write at LOCAL_QUORUM.',
@@ -78,7 +80,7 @@ workloads:
       const problem = describeFirstStaleRead(keyspace, replication, workload, { read: read.level, write: write.level })
       if (!problem) continue
       const { strong } = workload.config
-      const strongNote = strong ? ' The workload requires strong consistency (`strong: true`).' : ''
+      const strongNote = strong ? ' foretell.yaml requires strong consistency for these requests (`strong: true`).' : ''
       const location = locateConsistencyLevel(workload, read, 'read')
       const writeSpan = locateConsistencyLevel(workload, write, 'write').span
       yield {

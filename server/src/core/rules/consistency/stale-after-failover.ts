@@ -17,8 +17,8 @@ export default defineRule({
   versions: 'all',
   title: 'stale reads after a failover',
   description: joinSentences(
-    'Reports a workload that writes at a local consistency level and can fail over to another',
-    'datacenter with replicas.',
+    'Reports clients that write at a local consistency level and can fail over to another datacenter with replicas.',
+    'Uses `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'Only local replicas acknowledge a write at a LOCAL_* level.',

@@ -42,8 +42,9 @@ export default defineRule({
   versions: 'all',
   title: 'schema that uses a disabled feature',
   description: joinSentences(
-    'Reports a materialized view, user-defined function, SASI index,',
-    'DROP COMPACT STORAGE statement or CDC table when that feature is disabled on every node.',
+    'Reports a schema that uses a feature that is disabled on every node.',
+    'Checks materialized views, user-defined functions, SASI indexes, DROP COMPACT STORAGE and change data capture',
+    '(CDC).',
   ),
   rationale: joinSentences(
     'Cassandra rejects materialized views, user-defined functions,',

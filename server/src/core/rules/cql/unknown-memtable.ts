@@ -14,7 +14,8 @@ export default defineRule({
   versions: listSeriesBetween('4.1', '6.0'),
   title: 'memtable configuration that no node defines',
   description:
-    'Reports a table whose memtable option names a configuration that is not in the cassandra.yaml of any node.',
+    'Reports a table whose memtable option names an unknown configuration. No node defines that configuration in ' +
+    'its cassandra.yaml.',
   rationale: joinSentences(
     'The memtable option of a table refers to a configuration in cassandra.yaml.',
     'If no configuration has that name, Cassandra 4.1 and 5.0 reject the statement, and the table is not created.',

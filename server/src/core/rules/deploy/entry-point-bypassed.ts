@@ -11,8 +11,8 @@ export default defineRule({
   versions: 'all',
   title: 'container command that bypasses the entrypoint',
   description: joinSentences(
-    'Reports a container command that starts Cassandra without the entrypoint script of the image,',
-    'or that calls the script at a path that does not exist.',
+    'Reports a container command that starts Cassandra without the entrypoint script of the image.',
+    'Also reports a command that calls the script at a path that does not exist.',
   ),
   rationale: joinSentences(
     'Only the entrypoint script writes the CASSANDRA_* variables into the configuration files.',

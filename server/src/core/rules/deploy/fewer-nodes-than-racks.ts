@@ -10,8 +10,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'datacenter with more racks than nodes',
-  description:
-    'Reports a Kubernetes operator resource in which the size of a datacenter is smaller than its number of racks.',
+  description: 'Reports a datacenter with fewer nodes (`size`) than racks in a Kubernetes operator resource.',
   rationale:
     'The operator places at least one node in every rack, and rejects a datacenter that has too few nodes for that.',
   remedy: 'Raise size to the number of racks, or list fewer racks.',

@@ -11,7 +11,7 @@ export default defineRule({
   versions: 'all',
   title: 'name that the Kubernetes operator rejects',
   description:
-    'Reports a name in an operator resource that the operator cannot use in the names of Kubernetes objects.',
+    'Reports a name that the Kubernetes operator rejects because it cannot build valid object names from it.',
   rationale: joinSentences(
     'Operators derive the names of Kubernetes objects from datacenter and rack names.',
     'They reject a name that does not produce a valid object name.',

@@ -11,7 +11,8 @@ export default defineRule({
   versions: 'all',
   title: 'two clusters that share a seed service',
   description:
-    'Reports two clusters in one Kubernetes namespace whose names the operator converts to the same object name.',
+    'Reports two clusters in one Kubernetes namespace that get the same object name. The Kubernetes operator ' +
+    'derives that name from the cluster name.',
   rationale: joinSentences(
     'The operator names the seed service after the cluster,',
     'in lowercase and without the parts that Kubernetes does not allow.',
@@ -54,7 +55,8 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
       yield {
         span,
         message: joinSentences(
-          msg`The operator converts both this cluster name and "${otherName.value}" to "${sharedName}",`,
+          msg`The operator converts this cluster name to "${sharedName}".`,
+          msg`It does the same with the name of cluster "${otherName.value}",`,
           'so the two clusters will share a seed service.',
           'A node that finds only seeds of the other cluster will not start. Use another name or another namespace.',
         ),

@@ -72,7 +72,7 @@ seed_provider:
         span,
         message: joinSentences(
           msg`The container of node ${node} will exit at startup.`,
-          msg`The entrypoint must write to ${baseName(target)}, which is mounted read-only.`,
+          msg`The entrypoint script must write to ${baseName(target)}, which is mounted read-only.`,
           isAlwaysReadOnly
             ? 'A file from a ConfigMap or Compose config is always read-only, so copy it to a volume before startup.'
             : 'Mount the file as writable.',

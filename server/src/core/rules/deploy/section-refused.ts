@@ -11,7 +11,8 @@ export default defineRule({
   versions: 'all',
   title: 'config section that the operator rejects for this version',
   description:
-    'Reports a config section in an operator resource that belongs to another Cassandra version or server type.',
+    'Reports a config section that belongs to another Cassandra version or server type. Checks Kubernetes operator ' +
+    'resources.',
   rationale: joinSentences(
     'JVM options belong in jvm-options up to Cassandra 3.11, and in jvm-server-options from 4.0 on.',
     'The webhook of the operator rejects a resource that uses the wrong section.',

@@ -11,7 +11,8 @@ export default defineRule({
   versions: 'all',
   title: 'setting that the operator overwrites',
   description:
-    'Reports a cassandra.yaml setting in an operator resource that the operator replaces with its own value.',
+    'Reports a cassandra.yaml setting that has no effect in a Kubernetes operator resource. The operator replaces ' +
+    'the value with its own.',
   rationale: joinSentences(
     'The operator sets the addresses, the seeds, the snitch and the cluster name itself.',
     'Values for these settings in the resource have no effect.',

@@ -11,14 +11,17 @@ export default defineRule({
   versions: 'all',
   title: 'environment variable that the entrypoint corrupts',
   description: joinSentences(
-    'Reports an environment variable whose value changes, or breaks the file,',
-    'when the entrypoint of the image writes it into a configuration file.',
+    'Reports an environment variable that the entrypoint script of the image cannot copy correctly into a',
+    'configuration file.',
+    'Either the value changes, or the file becomes invalid.',
   ),
   rationale: joinSentences(
     'The entrypoint of the official image writes the values of its variables with sed and without quotes.',
     'Characters that are special in YAML or sed (` #`, `: `, `&`, `/`) change the value or make the container exit.',
   ),
-  remedy: 'Use only letters, digits, spaces, dots, hyphens and underscores, or include quotes in the value.',
+  remedy:
+    'Use only letters, digits, spaces, dots, hyphens and underscores. Alternatively, make quotes part of the value ' +
+    'itself, as in `"\'Shop #2\'"`.',
   sources: [
     "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
@@ -59,7 +62,8 @@ services:
             effect: 'refuses',
             message: joinSentences(
               msg`Node ${node} will not start.`,
-              msg`The entrypoint writes ${variable} without quotes, which makes the configuration file invalid.`,
+              msg`The entrypoint script writes ${variable} into a configuration file without quotes.`,
+              'This makes the file invalid.',
               'Remove `#`, `: `, `&` and `/` from the value.',
             ),
           }
@@ -67,8 +71,10 @@ services:
             span,
             effect: 'never-works',
             message: joinSentences(
-              msg`The entrypoint writes ${variable} without quotes, so Cassandra will read it as "${actualValue}".`,
-              'Include quotes in the value, or remove the characters that are special in YAML.',
+              msg`The entrypoint script writes ${variable} into a configuration file without quotes,`,
+              msg`so Cassandra will read it as "${actualValue}".`,
+              'Make quotes part of the value itself, as in `"\'Shop #2\'"`,',
+              'or remove the characters that are special in YAML.',
             ),
           }
   },

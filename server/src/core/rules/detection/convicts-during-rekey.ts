@@ -23,10 +23,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'failure detection faster than tunnel recovery',
-  description: joinSentences(
-    'Reports a phi_convict_threshold below 7 in a cluster whose nodes have WireGuard peers without',
-    'PersistentKeepalive.',
-  ),
+  description: 'Reports a phi_convict_threshold below 7 when nodes have WireGuard peers without PersistentKeepalive.',
   rationale: joinSentences(
     'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',
     'Without keepalive, traffic stalls for up to 16.1 seconds.',
@@ -82,8 +79,8 @@ AllowedIPs = 10.20.1.11/32
       span: findFactSpan(phi) ?? first.span,
       message: joinSentences(
         msg`[Node|Nodes] ${lowPhiNodes} will mark other nodes down after only ${formatDecimal(value * Math.LN10)} s`,
-        `(phi_convict_threshold is ${formatDecimal(value)}),`,
-        `but a restarted tunnel without keepalive can stall for up to ${maxStallSeconds} s.`,
+        `(phi_convict_threshold is ${formatDecimal(value)}).`,
+        `A restarted WireGuard tunnel without keepalive can stall for longer, up to ${maxStallSeconds} s.`,
         'Set `PersistentKeepalive = 25`, or raise phi_convict_threshold to 10.',
       ),
       related: [{ span: peer.section.header, message: `no keepalive on host ${peer.iface.host.name}` }],

@@ -22,7 +22,8 @@ export default defineRule({
   appliesTo: 'production',
   title: 'commit log and data on the same volume',
   description:
-    'Reports a commitlog_directory on the same volume as a data directory, according to the volumes in foretell.yaml.',
+    'Reports a commitlog_directory on the same volume as a data directory. Uses the `volumes` of each node from ' +
+    'foretell.yaml.',
   rationale: joinSentences(
     'Writes have to wait when a commit log sync is late.',
     'This happens more often on a volume that also serves compactions and reads.',

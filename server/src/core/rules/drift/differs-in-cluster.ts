@@ -42,8 +42,8 @@ export default defineRule({
   versions: 'all',
   title: 'cluster-wide setting that differs between nodes',
   description: joinSentences(
-    'Reports a setting that should be the same on all nodes but is not, such as the authenticator or a guardrail.',
-    'Also reports differing cassandra-topology.properties files.',
+    'Reports a cluster-wide setting that differs between nodes, such as the authenticator or a guardrail.',
+    'Also reports cassandra-topology.properties files that differ.',
   ),
   rationale: joinSentences(
     'The node that a client connects to decides on authentication, guardrails, Paxos and schema features.',

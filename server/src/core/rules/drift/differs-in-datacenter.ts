@@ -69,8 +69,8 @@ export default defineRule({
   versions: 'all',
   title: 'setting that differs from the rest of its datacenter',
   description: joinSentences(
-    'Reports a node whose performance settings, heap size, garbage collector,',
-    'JVM flags or wireguard-tools version differ from those of at least two thirds of the nodes in its datacenter.',
+    'Reports a node that is configured differently from at least two thirds of the nodes in its datacenter.',
+    'Compares performance settings, heap size, garbage collector, JVM flags and the wireguard-tools version.',
   ),
   rationale: joinSentences(
     'The nodes of a datacenter carry the same load.',

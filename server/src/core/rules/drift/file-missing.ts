@@ -33,7 +33,9 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'node without a file that all other nodes have',
-  description: 'Reports the only node of a cluster that has no cassandra-rackdc.properties or no WireGuard file.',
+  description:
+    'Reports a node without cassandra-rackdc.properties or without a WireGuard file, when all other nodes of the ' +
+    'cluster have that file.',
   rationale: joinSentences(
     'If the file is not in the repository, the node is configured manually or not at all.',
     'Foretell cannot tell which datacenter and rack the node is in, or how it is reached.',

@@ -23,10 +23,11 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'workload that fails with one datacenter down',
+  title: 'requests that fail with one datacenter down',
   description: joinSentences(
-    'Reports a workload whose requests fail while another datacenter is down or unreachable,',
-    'or that still fails after its clients have failed over.',
+    'Reports client requests that fail while another datacenter is down or unreachable.',
+    'Also reports requests that still fail after the clients have failed over.',
+    'Uses the consistency levels under `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'QUORUM counts the replicas in all datacenters.',

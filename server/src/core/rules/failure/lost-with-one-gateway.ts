@@ -86,8 +86,10 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'workload that fails with one gateway down',
-  description: 'Reports a workload whose requests fail while a single WireGuard gateway is down.',
+  title: 'requests that fail with one gateway down',
+  description:
+    'Reports client requests that fail while a single WireGuard gateway is down. Uses the consistency levels under ' +
+    '`workloads` in foretell.yaml.',
   rationale: joinSentences(
     'WireGuard selects the peer for an address from AllowedIPs and never tries another route.',
     'While a gateway is down, the hosts behind it stay unreachable, even if a second gateway could reach them.',

@@ -25,7 +25,9 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'consistency level that fails with one node down',
-  description: 'Reports a workload whose requests fail for part of the data while any single node is down.',
+  description:
+    'Reports client requests that fail for part of the data while any single node is down. Uses the consistency ' +
+    'levels under `workloads` in foretell.yaml.',
   rationale: joinSentences(
     'A request fails if its consistency level needs every replica.',
     'That is the case for ALL with any replication factor, for a quorum with RF 1 or 2,',
@@ -33,9 +35,10 @@ export default defineRule({
     'Even a restart of one node then causes errors.',
   ),
   remedy: joinSentences(
-    'Use RF 3 for a quorum or TWO and RF 4 for THREE, with at least that many nodes,',
-    'or use a weaker consistency level.',
-    'No replication factor helps ALL.',
+    'For a quorum or TWO, use RF 3 and at least 3 nodes.',
+    'For THREE, use RF 4 and at least 4 nodes.',
+    'Alternatively, use a weaker consistency level.',
+    'With ALL, no replication factor helps.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, tunable consistency'],

@@ -47,8 +47,10 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'workload that fails with one tunnel down',
-  description: 'Reports a workload whose requests fail while a single WireGuard tunnel between gateways is down.',
+  title: 'requests that fail with one tunnel down',
+  description:
+    'Reports client requests that fail while a single WireGuard tunnel between gateways is down. Uses the ' +
+    'consistency levels under `workloads` in foretell.yaml.',
   rationale: joinSentences(
     'Two gateways are connected by one tunnel, and WireGuard never tries another route.',
     'While that tunnel is down, the datacenters cannot reach each other.',
