@@ -17,8 +17,8 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'hint size limit reached before the hint window ends',
   description: joinSentences(
-    'Reports a max_hints_size_per_host that the declared write load reaches during a datacenter outage before',
-    'max_hint_window ends.',
+    'Reports hints that will reach max_hints_size_per_host before max_hint_window ends, if a datacenter goes down.',
+    'Uses the write load from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'max_hints_size_per_host limits the hints that a coordinator stores for each node that is down.',
@@ -26,8 +26,8 @@ export default defineRule({
     'Clients see successful writes, but the node misses them until it is repaired.',
   ),
   remedy: joinSentences(
-    'Raise max_hints_size_per_host to the amount of data that is written during max_hint_window,',
-    'or run a repair after shorter outages too.',
+    'Raise max_hints_size_per_host to the amount of data that is written during max_hint_window.',
+    'Alternatively, run a repair even after an outage that is shorter than max_hint_window.',
   ),
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hints_size_per_host, max_hint_window'],
   invalid: `

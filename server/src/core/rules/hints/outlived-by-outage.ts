@@ -17,10 +17,13 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'outage longer than the hint window',
-  description: 'Reports a longestOutage in foretell.yaml that is longer than the max_hint_window of at least one node.',
+  description: joinSentences(
+    'Reports that an outage may last longer than max_hint_window on at least one node.',
+    'Uses `longestOutage` in foretell.yaml, the longest outage that you expect.',
+  ),
   rationale: joinSentences(
     'When a node has been down for longer than max_hint_window, coordinators stop storing hints for it.',
-    'After it comes back, it serves reads without those writes.',
+    'When the node comes back, it serves reads without the writes that it missed.',
     'If the outage was longer than gc_grace_seconds, it can also return deleted rows.',
   ),
   remedy: joinSentences(
@@ -64,7 +67,7 @@ longestOutage: 2h
     yield {
       span: outage.span,
       message: joinSentences(
-        `An outage may last ${formatDuration(outage.value)} (longestOutage),`,
+        `An outage may last ${formatDuration(outage.value)} (longestOutage in foretell.yaml),`,
         `but hints are stored for only ${formatDuration(minWindow)}`,
         affectedNodes.length === cluster.nodes.length ? 'on all nodes.' : msg`on [node|nodes] ${affectedNodes}.`,
         tablesAtRisk.length > 0 &&

@@ -17,14 +17,15 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'hint delivery that takes longer than the outage',
   description: joinSentences(
-    'Reports a cluster in which hints take longer to deliver than the longestOutage in foretell.yaml,',
-    'given the declared write load.',
+    'Reports a cluster where delivering hints after an outage takes longer than the outage itself.',
+    'Uses `longestOutage` and the write load from foretell.yaml.',
   ),
   rationale: joinSentences(
-    'A coordinator sends hints at hinted_handoff_throttle divided by the number of other nodes in the cluster,',
-    'and to at most max_hints_delivery_threads nodes at a time.',
-    'Until delivery ends, the recovered nodes miss writes.',
-    'Reads that only they answer can return stale data.',
+    'A coordinator sends hints at a limited rate, which is hinted_handoff_throttle divided by the number of other',
+    'nodes in the cluster.',
+    'It sends to at most max_hints_delivery_threads nodes at a time.',
+    'Until delivery ends, the recovered nodes are missing writes.',
+    'A read can return stale data if only those nodes answer it.',
   ),
   remedy: joinSentences(
     'Raise hinted_handoff_throttle.',
@@ -66,8 +67,8 @@ longestOutage: 2h
       message: joinSentences(
         `After datacenter ${worst.failedDatacenter} has been down for ${formatDuration(outage.value)},`,
         'its hints will take',
-        `${formatEstimate({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })} to deliver,`,
-        'and it will be missing writes until then.',
+        `${formatEstimate({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })} to deliver.`,
+        'The datacenter will be missing writes until then.',
         `Cassandra divides ${getNodeSettingName(node, 'hinted_handoff_throttle')} by the number of other nodes.`,
         'Raise this setting before the nodes come back.',
       ),

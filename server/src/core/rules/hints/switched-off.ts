@@ -28,7 +28,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'A coordinator stores writes for a replica that is down and replays them when the replica is back.',
-    'Without hints, a node misses the writes made during every restart until it is repaired.',
+    'Without hints, a node misses writes every time it restarts. Only a repair restores them.',
   ),
   remedy: 'Set hinted_handoff_enabled to true. If hints are disabled on purpose, run a repair after every outage.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Apache Cassandra documentation: Hints'],

@@ -19,7 +19,8 @@ export default defineRule({
   supersededBy: [supersededByEntrypointBypassed],
   title: 'loopback address in a multi-node cluster',
   description: joinSentences(
-    'Reports a node of a multi-node cluster that announces a loopback address to other nodes or to clients.',
+    'Reports a node that announces a loopback address to other nodes or to clients.',
+    'Only multi-node clusters are checked.',
     'Test clusters that run on one host are not reported.',
   ),
   rationale: joinSentences(

@@ -19,8 +19,8 @@ export default defineRule({
   versions: 'all',
   title: 'two services of a node on the same port',
   description: joinSentences(
-    'Reports two services of one node, such as internode messaging, the native transport or JMX,',
-    'that listen on the same address and port.',
+    'Reports two services of one node that listen on the same address and port.',
+    'Examples of services are internode messaging, the native transport and JMX.',
   ),
   rationale: joinSentences(
     'Only one service can listen on an address and port.',

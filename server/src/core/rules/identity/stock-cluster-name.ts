@@ -59,7 +59,7 @@ seed_provider:
       span: span ?? first.span,
       message: joinSentences(
         msg`${defaultNamed.length} nodes use the default cluster_name "Test Cluster".`,
-        'Two clusters with the same name will merge if a node of one is given a seed of the other.',
+        'If a node is given a seed from another cluster with the same name, the two clusters will merge.',
         'Choose a unique name before the first start, because it cannot be changed later.',
       ),
       entities: [cluster],

@@ -15,12 +15,13 @@ export default defineRule({
   appliesTo: 'production',
   title: 'system property that disables a safety check',
   description: joinSentences(
-    'Reports a system property for emergencies, such as `-Dcassandra.ignore_rack=true`,',
-    'that is set in a configuration file.',
+    'Reports a configuration file that sets a system property for emergencies, such as',
+    '`-Dcassandra.ignore_rack=true`.',
   ),
   rationale: joinSentences(
-    'Such a property is meant for a single supervised start.',
-    'In a file, it applies to every start, including one at which the check would have prevented data loss.',
+    'Such a property disables a safety check and is meant for a single supervised start.',
+    'In a file, it applies to every start.',
+    'The check is then skipped even when it would have prevented data loss.',
   ),
   remedy: 'Remove the line. Pass the property on the command line only for the start that needs it.',
   sources: ['Cassandra: StartupChecks', 'Cassandra: StorageService', 'Cassandra: CassandraRelevantProperties'],

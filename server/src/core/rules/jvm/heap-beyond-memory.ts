@@ -14,7 +14,10 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'heap larger than half of the memory',
-  description: 'Reports a heap that is larger than half of the memory that foretell.yaml declares for the node.',
+  description: joinSentences(
+    "Reports a heap that takes more than half of the node's memory.",
+    "Uses the node's `memory` in foretell.yaml.",
+  ),
   rationale: joinSentences(
     'Cassandra also needs memory outside the heap for memtables, bloom filters, buffers and the page cache.',
     'Without enough of it, the node swaps or is killed by the operating system.',

@@ -17,9 +17,10 @@ export default defineRule({
   versions: 'all',
   title: 'JVM option that has no effect',
   description: joinSentences(
-    'Reports a JVM option that does not start with a dash, is in a file that this Cassandra version does not read,',
-    'or is overridden by a later line.',
-    'Also reports `-Dcassandra.settings.*` properties that are not enabled.',
+    'Reports a JVM option that has no effect.',
+    'Its line does not start with a dash, a later line overrides it, or this Cassandra version does not read its',
+    'file.',
+    'Also reports `-Dcassandra.settings.*` properties when Cassandra is not configured to read them.',
   ),
   rationale: joinSentences(
     'The startup script reads only the option files of its own Cassandra version,',

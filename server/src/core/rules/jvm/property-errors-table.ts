@@ -45,6 +45,7 @@ function findReplacementConflict(node: Node, name: string): string | undefined {
   const isSeed =
     ownAddress !== undefined && (knownValue(node.seeds) ?? []).some(({ value }) => value.address === ownAddress)
   return isSeed
-    ? 'A seed does not bootstrap, so it cannot replace a node. Remove it from its own seed list until it has joined.'
+    ? 'A seed does not bootstrap, so it cannot replace a node. ' +
+        'Remove this node from its own seed list until it has joined.'
     : undefined
 }

@@ -32,13 +32,15 @@ export default defineRule({
   versions: 'all',
   title: 'JVM options that prevent startup',
   description: joinSentences(
-    'Reports JVM options, heap settings and system properties that Java, the startup script or Cassandra rejects.',
+    'Reports JVM options, heap settings and system properties that keep a node from starting.',
+    'Java, the startup script or Cassandra itself rejects them.',
     'Also reports a Java version that this Cassandra version does not support.',
   ),
   rationale: joinSentences(
-    'Java exits at the first option that is unknown, is locked or has an invalid value.',
-    'cassandra-env.sh requires heap sizes to be set in pairs.',
-    'In both cases, the node stops before Cassandra writes anything to its log.',
+    'Java exits at the first option that is unknown or has an invalid value.',
+    'It also exits at an experimental or diagnostic option that was not unlocked.',
+    'The script cassandra-env.sh requires heap sizes in pairs, such as -Xms with -Xmx.',
+    'In all these cases, the node stops before Cassandra writes anything to its log.',
   ),
   remedy: 'Use only options that your Java version supports, one per line. Set both -Xms and -Xmx, to the same size.',
   errorMessages: [

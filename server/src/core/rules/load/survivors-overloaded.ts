@@ -15,8 +15,9 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'nodes overloaded with reads after a failure',
   description: joinSentences(
-    'Reports a datacenter whose nodes will exceed the read capacity in foretell.yaml while one node,',
-    'one rack or another datacenter is down.',
+    'Reports a datacenter whose nodes will get more reads than they can serve during an outage.',
+    'Checks the outage of one node, one rack or another datacenter.',
+    'Uses `capacity` and the read load from foretell.yaml.',
   ),
   rationale: joinSentences(
     'While a node is down, the other replicas serve its reads.',

@@ -37,8 +37,9 @@ export default defineRule({
   versions: 'all',
   title: 'default that changes in the planned upgrade',
   description: joinSentences(
-    'Reports a notable setting that cassandra.yaml does not set and whose default changes in the version that',
-    'upgradeTo in foretell.yaml names.',
+    'Reports a notable setting whose default changes when you upgrade.',
+    'Only settings that are not set in cassandra.yaml are reported.',
+    'The target version is `upgradeTo` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'A setting that the file does not set takes the default of the running version. After the upgrade, the node will',

@@ -19,8 +19,8 @@ export default defineRule({
     'rejects the settings that were added in 3.11.',
   ),
   remedy: joinSentences(
-    'Keep this in mind when you read findings about individual settings, or upgrade to 3.11, which can read the data',
-    'of 3.0.',
+    'When you read findings about individual settings, remember that they are based on 3.11.',
+    'Alternatively, upgrade to 3.11, which can read the data of 3.0.',
   ),
   sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],
   invalid: `

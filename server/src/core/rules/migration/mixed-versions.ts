@@ -16,16 +16,19 @@ export default defineRule({
   versions: 'all',
   title: 'nodes of one cluster on different Cassandra versions',
   description: joinSentences(
-    'Reports a cluster whose nodes are declared with different Cassandra versions. It is a warning if a node with 5.0',
-    'or later uses `storage_compatibility_mode: NONE` while other nodes run an older version than 5.0.',
+    'Reports a cluster whose nodes run different Cassandra versions, for example according to `cassandra` in',
+    'foretell.yaml.',
+    'The finding is a warning if some nodes are older than 5.0 and a node with 5.0 or later uses',
+    '`storage_compatibility_mode: NONE`.',
   ),
   rationale: joinSentences(
-    'While versions are mixed, schema changes, repairs and adding nodes must wait, because each of them may fail',
-    'between nodes of different versions.',
+    'Schema changes, repairs and adding nodes may fail between nodes of different versions.',
+    'They must wait until all nodes run the same version.',
   ),
   remedy: joinSentences(
-    'Finish the upgrade. Until then, keep 5.0 nodes in the compatibility mode `CASSANDRA_4`. Do not switch back a',
-    'node that has already run with `UPGRADING` or `NONE`, because it would not start.',
+    'Finish the upgrade.',
+    'Until then, keep `storage_compatibility_mode: CASSANDRA_4` on the 5.0 nodes.',
+    'If a node has already run with `UPGRADING` or `NONE`, do not switch it back, because it would not start.',
   ),
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: StorageCompatibilityMode'],
   invalid: `

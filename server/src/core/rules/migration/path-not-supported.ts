@@ -12,8 +12,9 @@ export default defineRule({
   versions: 'all',
   title: 'upgrade that skips a required version',
   description: joinSentences(
-    'Reports an upgradeTo in foretell.yaml that a rolling upgrade cannot reach directly. This is the case from 3.x to',
-    '5.0 or later, and from 3.0.12 or earlier to 4.x.',
+    'Reports a planned upgrade that skips a required version.',
+    'A rolling upgrade cannot go directly from 3.x to 5.0 or later, or from 3.0.12 or earlier to 4.x.',
+    'The target version is `upgradeTo` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'During a rolling upgrade, old and new nodes must communicate. Cassandra 5.0 and later can communicate only with',

@@ -26,8 +26,9 @@ export default defineRule({
   versions: 'all',
   title: 'setting, schema or JVM option that the planned version rejects',
   description: joinSentences(
-    'Reports settings, CQL statements and JVM options that work now, but that the version in upgradeTo in',
-    'foretell.yaml rejects or ignores. It also reports settings that have a new name in that version.',
+    'Reports settings, CQL statements and JVM options that work now but will be rejected or ignored after an upgrade.',
+    'Also reports settings that have a new name in the target version.',
+    'The target version is `upgradeTo` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'An upgraded node starts with the old files and the old schema. If the new version rejects any of them, the first',

@@ -14,8 +14,8 @@ export default defineRule({
   versions: 'all',
   title: 'configuration of another product or of a version before 3.0',
   description: joinSentences(
-    'Reports a cassandra.yaml that belongs to DataStax Enterprise, ScyllaDB, or Cassandra 2 or older, when no',
-    'Cassandra version is declared.',
+    'Reports a cassandra.yaml that belongs to DataStax Enterprise, ScyllaDB, or Cassandra 2 or older.',
+    'The file is not reported if you specify a Cassandra version, for example with `cassandra` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'The settings differ from those of Apache Cassandra 3.11 and later, so Foretell cannot tell which of them would',

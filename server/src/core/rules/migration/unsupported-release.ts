@@ -13,8 +13,9 @@ export default defineRule({
   appliesTo: 'production',
   title: 'end-of-life Cassandra version',
   description: joinSentences(
-    'Reports a cluster whose declared Cassandra version has reached its end of life, unless foretell.yaml already',
-    'plans an upgrade.',
+    'Reports a cluster whose Cassandra version has reached its end of life.',
+    'The version must be specified, for example with `cassandra` in foretell.yaml.',
+    'The cluster is not reported if `upgradeTo` in foretell.yaml already plans an upgrade.',
   ),
   rationale: joinSentences(
     'The Apache Cassandra project maintains three version series at a time. Bugs and vulnerabilities that are found',

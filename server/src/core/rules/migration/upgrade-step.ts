@@ -17,8 +17,9 @@ export default defineRule({
   versions: 'all',
   title: 'manual steps of a major upgrade',
   description: joinSentences(
-    'Reports the steps that a planned upgrade to a new major version needs in addition to changes in the',
-    'configuration files.',
+    'Reports the manual steps of an upgrade to a new major version.',
+    'You need these steps in addition to any changes in the configuration files.',
+    'The target version is `upgradeTo` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'An upgrade takes more than new binaries and edited files. It may need another Java version, and new storage',

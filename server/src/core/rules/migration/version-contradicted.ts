@@ -14,16 +14,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'cassandra.yaml for a different version than the declared one',
+  title: 'cassandra.yaml for a different version than the specified one',
   description: joinSentences(
-    'Reports a cassandra.yaml with three or more keys that the declared Cassandra version rejects, when another',
-    'version accepts all keys of the file.',
+    'Reports a cassandra.yaml that seems to be written for another Cassandra version.',
+    'The version that you specified, for example in foretell.yaml, rejects three or more keys of the file.',
+    'Another version accepts all of its keys.',
   ),
   rationale: joinSentences(
-    'The declared version rejects several keys, but another version accepts all of them. Either the declared version',
-    'is wrong, or the file belongs to another node.',
+    'The version that you specified rejects several keys, but another version accepts all of them.',
+    'Either the specified version is wrong, or the file belongs to another node.',
   ),
-  remedy: 'Declare the version that the node runs, in foretell.yaml or with `--cassandra`.',
+  remedy: 'Specify the version that the node runs, with `cassandra` in foretell.yaml or with the `--cassandra` flag.',
   errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],
   sources: ['Cassandra: Config of each release'],
   invalid: `
@@ -62,8 +63,10 @@ seed_provider:
     yield {
       span: anchor.key.span,
       message: joinSentences(
-        msg`The declared version, ${version.series}, rejects ${rejected.length} keys in this file (${rejected}),`,
-        `but Cassandra ${matchingSeries.join(' or ')} accepts all of them. Declare the version that the node runs.`,
+        msg`This file is checked as Cassandra ${version.series},`,
+        msg`which rejects ${rejected.length} keys in it (${rejected}).`,
+        `Cassandra ${matchingSeries.join(' or ')} accepts all of them.`,
+        'Specify the version that the node runs, in foretell.yaml or with `--cassandra`.',
       ),
       entities: [fileEntity(yaml.file)],
       relatedEntities: rejected.map(name => nodeSettingEntity(node, name)),

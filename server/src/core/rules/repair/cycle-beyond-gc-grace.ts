@@ -29,13 +29,15 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'repair cycle that exceeds gc_grace_seconds',
   description: joinSentences(
-    'Reports tables whose gc_grace_seconds is shorter than the repair interval in foretell.yaml plus the estimated',
-    'minimum duration of a repair.',
+    'Reports tables whose gc_grace_seconds is shorter than one repair cycle.',
+    'A cycle is the time between repairs (`repair.interval` in foretell.yaml) plus the estimated minimum duration of',
+    'a repair.',
   ),
   rationale: joinSentences(
-    'A deletion that is written just after its token range was validated must wait for the next repair of that range.',
+    'A row can be deleted just after a repair has checked its token range.',
+    'The tombstone must then wait for the next repair of that range.',
     'That wait is the repair interval plus the duration of a whole repair.',
-    'If it exceeds gc_grace_seconds, the tombstone is purged first and the deleted row can come back.',
+    'If the wait exceeds gc_grace_seconds, the tombstone is purged first and the deleted row can come back.',
   ),
   remedy: joinSentences(
     'Repair more often or in smaller parts, or raise gc_grace_seconds above the repair interval',

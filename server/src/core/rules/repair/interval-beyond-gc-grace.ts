@@ -16,8 +16,9 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'repair interval that is not shorter than gc_grace_seconds',
   description: joinSentences(
-    'Reports tables whose gc_grace_seconds is not longer than the repair interval in foretell.yaml.',
-    'For a keyspace with no known tables, the default of 10 days is assumed.',
+    'Reports tables whose gc_grace_seconds is shorter than or equal to the time between repairs.',
+    'Uses `repair.interval` in foretell.yaml.',
+    'For a keyspace with no known tables, Foretell assumes the default gc_grace_seconds of 10 days.',
   ),
   rationale: joinSentences(
     'A deletion leaves a tombstone, which is kept for gc_grace_seconds.',

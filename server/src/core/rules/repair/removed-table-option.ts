@@ -27,7 +27,7 @@ export default defineRule({
   versions: 'all',
   title: 'table option that Cassandra rejects',
   description: joinSentences(
-    'Reports a table or materialized view statement with an option or value that the Cassandra version rejects.',
+    'Reports a table or materialized view option that your Cassandra version rejects because of its name or value.',
     'Also reports an invalid primary key, clustering order, static column or table name.',
   ),
   rationale: joinSentences(

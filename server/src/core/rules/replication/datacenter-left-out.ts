@@ -20,16 +20,19 @@ export default defineRule({
   title: 'keyspace without replicas in a datacenter',
   description: joinSentences(
     'Reports a keyspace that has no replicas in a datacenter that serves clients.',
-    'Analytics, search and joining datacenters are not reported.',
+    'A datacenter is not reported if foretell.yaml marks it as analytics or search (`role`), or as new or joining',
+    '(`state`).',
   ),
   rationale: joinSentences(
     'Clients in that datacenter have to read and write across the WAN,',
     'and their LOCAL_QUORUM and LOCAL_ONE requests always fail.',
   ),
   remedy: joinSentences(
-    'Add the datacenter to the replication map and run `nodetool rebuild -- SOURCE_DC` on each of its nodes,',
-    'where SOURCE_DC is a datacenter that has the data. Without it, a node can stream from replicas that are empty.',
-    'If the datacenter does not serve clients, declare its role in foretell.yaml instead.',
+    'Add the datacenter to the replication map.',
+    'Then run `nodetool rebuild -- SOURCE_DC` on each of its nodes, where SOURCE_DC is a datacenter that has the',
+    'data.',
+    'Without SOURCE_DC, a node can stream from replicas that are empty.',
+    'If the datacenter does not serve clients, set its `role` in foretell.yaml instead.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Apache Cassandra documentation: Adding a datacenter to a cluster', 'Cassandra: ConsistencyLevel.blockFor'],

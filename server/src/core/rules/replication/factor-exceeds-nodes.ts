@@ -24,8 +24,8 @@ export default defineRule({
   versions: 'all',
   title: 'replication factor above the number of nodes',
   description: joinSentences(
-    'Reports a replication factor that is higher than the number of nodes in the datacenter or, with SimpleStrategy,',
-    'in the cluster.',
+    'Reports a replication factor that is higher than the number of nodes in the datacenter.',
+    'With SimpleStrategy, the nodes of the whole cluster are counted.',
   ),
   rationale: joinSentences(
     'Cassandra stores at most one replica per node, but calculates a quorum from the configured replication factor.',

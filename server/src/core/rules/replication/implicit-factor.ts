@@ -28,8 +28,8 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'replication factor that is not set per datacenter',
   description: joinSentences(
-    'Reports NetworkTopologyStrategy with the replication_factor option,',
-    'or with no datacenters when default_keyspace_rf is 1.',
+    'Reports a keyspace that uses NetworkTopologyStrategy with the replication_factor option.',
+    'Also reports NetworkTopologyStrategy without any datacenter, if default_keyspace_rf is 1.',
   ),
   rationale: joinSentences(
     'Cassandra applies such a replication factor only to the datacenters that exist when the statement runs.',

@@ -29,8 +29,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'keyspace statement that Cassandra rejects or ignores',
-  description:
-    'Reports a CREATE, ALTER or DROP KEYSPACE statement with valid syntax that Cassandra rejects, ignores or misreads.',
+  description: joinSentences(
+    'Reports a CREATE, ALTER or DROP KEYSPACE statement that Cassandra rejects, ignores or misreads, although its',
+    'syntax is valid.',
+  ),
   rationale: joinSentences(
     'A rejected statement changes nothing.',
     'The keyspace is missing or keeps its previous replication, and later statements that depend on it fail too.',

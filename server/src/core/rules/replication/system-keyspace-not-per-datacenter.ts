@@ -48,16 +48,17 @@ export default defineRule({
   versions: 'all',
   title: 'system_auth with too few replicas for logins',
   description: joinSentences(
-    'Reports replication of `system_auth` with which logins fail while one node is down or depend',
-    'on another datacenter.',
-    'This includes the default replication if no file changes it.',
+    'Reports that keyspace `system_auth` has too few replicas for logins.',
+    'Logins then fail while one node is down, or they depend on another datacenter.',
+    'If no file changes the replication of `system_auth`, its default replication is checked.',
   ),
   rationale: joinSentences(
-    'With authentication enabled, every login reads its role from `system_auth`,',
-    'which has SimpleStrategy and RF 1 by default.',
-    'The read uses LOCAL_ONE before 4.1 and auth_read_consistency_level (LOCAL_QUORUM by default) since then.',
-    'The default superuser `cassandra` is always read at QUORUM.',
+    'With authentication enabled, every login reads its role from `system_auth`.',
     'If that read fails, the user cannot log in.',
+    'By default, the keyspace has SimpleStrategy and RF 1.',
+    'Before 4.1, the read uses LOCAL_ONE.',
+    'In 4.1 and later, it uses auth_read_consistency_level (LOCAL_QUORUM by default).',
+    'The role of the default superuser `cassandra` is always read at QUORUM.',
   ),
   remedy: joinSentences(
     'Use ALTER KEYSPACE to give `system_auth` NetworkTopologyStrategy with RF 3 in every datacenter, then repair it.',
@@ -152,7 +153,8 @@ function checkReads(request: ReplicaAdviceQuery, logins: LoginWorkload, isSetByO
   const facts = `Keyspace \`system_auth\` has ${factors}, and logins read it at ${level}.`
   const weakerLevel =
     isVersionCertainlySince(cluster.version, '4.1') && !withAllUp && findWeakerLevel(request, shortages)
-  const operatorAdvice = 'The operator sets RF to the size of the datacenter, up to 3, so use at least 3 nodes.'
+  const operatorAdvice =
+    'The Kubernetes operator sets RF to the size of the datacenter, up to 3, so use at least 3 nodes.'
   const advice = withAllUp ? adviseOnUnmetLevel(request, withAllUp) : adviseOnNodeFailure(request, shortages)
   // Without a stated version, the level may be LOCAL_ONE, which needs only one replica.
   const dependsOnAssumption = logins.isLevelAssumed && shortages.every(({ remaining }) => remaining > 0)

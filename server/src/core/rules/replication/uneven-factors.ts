@@ -20,11 +20,12 @@ export default defineRule({
   rationale: joinSentences(
     'A datacenter with fewer replicas tolerates fewer failures at LOCAL_ONE, and often at LOCAL_QUORUM too.',
     'Clients that fail over to it can be less protected than before.',
-    'LOCAL_QUORUM tolerates no replica down with RF 1 or 2, one with RF 3 or 4, and two with RF 5 or 6.',
+    'With RF 1 or 2, LOCAL_QUORUM needs every replica.',
+    'One replica can be down with RF 3 or 4, and two with RF 5 or 6.',
   ),
   remedy: joinSentences(
     'Use the same replication factor in all datacenters that serve clients.',
-    'If a datacenter is used for analytics or search, declare its role in foretell.yaml.',
+    'If a datacenter is used for analytics or search, set its `role` in foretell.yaml.',
   ),
   sources: [
     'Cassandra: ConsistencyLevel.localQuorumFor',

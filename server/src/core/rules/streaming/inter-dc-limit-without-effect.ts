@@ -18,8 +18,9 @@ export default defineRule({
   appliesTo: 'production',
   title: 'cross-datacenter streaming limit that has no effect',
   description: joinSentences(
-    'Reports an inter_dc_stream_throughput_outbound that is not lower than stream_throughput_outbound,',
-    'when both are set.',
+    'Reports that inter_dc_stream_throughput_outbound has no effect because it is at least as high as',
+    'stream_throughput_outbound.',
+    'The rule applies only when both are set.',
   ),
   rationale: joinSentences(
     'Streams to another datacenter are throttled by both limits, and the overall limit applies first.',

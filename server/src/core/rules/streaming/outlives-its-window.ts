@@ -19,10 +19,10 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'rebuild or node replacement that takes longer than its window',
+  title: 'rebuild or node replacement that takes longer than planned',
   description: joinSentences(
-    'Reports a rebuild or replacement window in foretell.yaml that is shorter than the minimum time',
-    'needed to stream the data.',
+    'Reports a datacenter rebuild or a node replacement that cannot stream its data in the planned time.',
+    'The planned time is `windows.rebuild` or `windows.replace` of the datacenter in foretell.yaml.',
   ),
   rationale: joinSentences(
     'Each node streams at no more than stream_throughput_outbound, however fast the network is.',

@@ -14,7 +14,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'expired suppression',
-  description: 'Reports a suppression whose `until` date has passed.',
+  description: joinSentences(
+    'Reports a suppression whose `until` date has passed.',
+    'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
+  ),
   rationale: joinSentences(
     'The problem was expected to be resolved by that date.',
     'The suppression no longer applies, so the findings that it hid are reported again.',

@@ -16,12 +16,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'unused suppression',
-  description: 'Reports a suppression that matches no finding, or whose entity name is ambiguous.',
+  description: joinSentences(
+    'Reports a `foretell: ignore` comment or a `suppress` entry in foretell.yaml that hides no finding.',
+    'Also reports an entry whose `entity` is ambiguous.',
+    'That key names the node, keyspace or other object that the entry applies to.',
+  ),
   rationale: joinSentences(
     'The finding that the suppression was written for is gone.',
     'If the suppression stays, it will hide the next finding of the same rule here before anyone has reviewed it.',
   ),
-  remedy: 'Delete the suppression. If its entity name is ambiguous, use one of the names that the finding lists.',
+  remedy: 'Delete the suppression. If its `entity` is ambiguous, set that key to one of the names in the message.',
   sources: ['Foretell: suppressions'],
   invalid: `
 #- db1/cassandra-rackdc.properties
@@ -44,7 +48,7 @@ export function reportAmbiguousSuppression(span: Span, names: readonly string[])
   return {
     span,
     message: joinSentences(
-      'This suppression has no effect because its entity name is ambiguous.',
+      'This suppression has no effect because the name in its `entity` key is ambiguous.',
       `It matches ${formatList(names, 4)}. Use one of these names.`,
     ),
   }

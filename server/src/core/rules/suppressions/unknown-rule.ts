@@ -15,8 +15,9 @@ export default defineRule({
   versions: 'all',
   title: 'suppression of an unknown rule',
   description: joinSentences(
-    'Reports a suppression or severity override for a rule id that does not exist.',
-    'Also reports a suppression that tries to hide an error with a pattern instead of the exact rule id.',
+    'Reports a rule id that does not exist, in a suppression or a severity override.',
+    'Also reports a pattern, such as `seeds/*`, that is used to hide an error.',
+    'Only the exact rule id can hide an error.',
   ),
   rationale: joinSentences(
     'A suppression with an unknown rule id hides nothing, so the finding is still reported.',
