@@ -20,8 +20,8 @@ export default defineRule({
   versions: 'all',
   title: 'unencrypted client connections',
   description: joinSentences(
-    'Reports nodes of a multi-datacenter cluster that accept unencrypted client connections on an address that other',
-    'hosts can reach and that is not a WireGuard address.',
+    'Reports nodes that accept unencrypted client connections from other hosts.',
+    'Applies only to clusters with several datacenters. Skips nodes that listen for clients on a WireGuard address.',
   ),
   rationale: joinSentences(
     'Without TLS, anyone on the network path can read queries, data and passwords. A tunnel between the nodes',
@@ -120,7 +120,7 @@ function describeRemedy(node: Node): string {
   if (hasSeparateTlsPort(node))
     return joinSentences(
       'native_transport_port_ssl encrypts only its own port. Remove it to use TLS on the regular port,',
-      'and set `optional: true` until all clients use TLS on that port.',
+      'and set `optional: true` in client_encryption_options until all clients use TLS on that port.',
     )
   return knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true
     ? 'When all clients use TLS, set `optional: false` in client_encryption_options.'

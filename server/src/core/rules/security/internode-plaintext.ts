@@ -23,8 +23,8 @@ export default defineRule({
   versions: 'all',
   title: 'unencrypted traffic between datacenters',
   description: joinSentences(
-    'Reports nodes with `internode_encryption: none` whose traffic to another datacenter does not go through a',
-    'WireGuard tunnel.',
+    'Reports nodes that send unencrypted traffic to another datacenter.',
+    'These nodes have `internode_encryption: none`, and the traffic does not go through a WireGuard tunnel.',
   ),
   rationale: joinSentences(
     'Traffic between datacenters crosses networks that you do not control. Without TLS or a tunnel, anyone on the',

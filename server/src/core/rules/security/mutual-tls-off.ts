@@ -17,7 +17,8 @@ export default defineRule({
   appliesTo: 'production',
   title: 'TLS without client certificates',
   description:
-    'Reports `internode_encryption: all`, or mandatory TLS for clients, without `require_client_auth: true`.',
+    'Reports TLS without `require_client_auth: true`. ' +
+    'Applies to `internode_encryption: all` and mandatory client TLS.',
   rationale: joinSentences(
     'Without require_client_auth, only the side that accepts a connection presents a certificate. The side that',
     'connects needs no certificate, even if it connects as another node.',

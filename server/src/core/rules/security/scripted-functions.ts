@@ -15,10 +15,13 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesBefore('5.0'),
   title: 'JavaScript user-defined functions that can escape the sandbox',
-  description: 'Reports a node that enables user-defined functions (UDFs) and scripted UDFs, and disables UDF threads.',
+  description: joinSentences(
+    'Reports a node that runs JavaScript user-defined functions (UDFs) without separate threads.',
+    'This takes three settings: UDFs enabled, scripted UDFs enabled, and UDF threads disabled.',
+  ),
   rationale: joinSentences(
-    'With this combination of three settings, anyone who is allowed to create a function can escape the JavaScript',
-    'sandbox and run commands on the host (CVE-2021-44521).',
+    'If UDFs and scripted UDFs are enabled and UDF threads are disabled, a function can escape the JavaScript sandbox.',
+    'Anyone who is allowed to create a function can then run commands on the host (CVE-2021-44521).',
   ),
   remedy: joinSentences(
     'Remove `user_defined_functions_threads_enabled: false` (`enable_user_defined_functions_threads: false` before',
@@ -53,7 +56,7 @@ scripted_user_defined_functions_enabled: true
       span,
       message: joinSentences(
         `Anyone who can create a function on ${describeNode(node)} can run commands on its host (CVE-2021-44521).`,
-        'Set this value to `true`, and disable JavaScript user-defined functions.',
+        'Set this value to `true` to enable UDF threads, and disable JavaScript user-defined functions (UDFs).',
       ),
       entities: [nodeSettingEntity(node, 'user_defined_functions_threads_enabled')],
       relatedEntities: [node],

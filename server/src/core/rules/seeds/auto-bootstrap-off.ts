@@ -20,8 +20,8 @@ export default defineRule({
   versions: 'all',
   title: 'node that joins without bootstrapping',
   description: joinSentences(
-    'Reports `auto_bootstrap: false` on a node that is not a seed, unless foretell.yaml marks its datacenter as new',
-    'or joining.',
+    'Reports `auto_bootstrap: false` on a node that is not a seed.',
+    'Skips datacenters that have `state: new` or `state: joining` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'With `auto_bootstrap: false`, a new node takes over its token ranges without streaming their data, so it returns',

@@ -23,8 +23,9 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter without a local seed',
   description: joinSentences(
-    'Reports a datacenter whose nodes list only seeds in other datacenters. It skips datacenters that are marked as',
-    'new or joining, and Cassandra 6.0 and later.',
+    'Reports a datacenter whose nodes list only seeds in other datacenters.',
+    'Skips datacenters that have `state: new` or `state: joining` in foretell.yaml.',
+    'Does not apply to Cassandra 6.0 and later.',
   ),
   rationale: joinSentences(
     'While the other datacenters are unreachable, a new node in this datacenter cannot contact a seed, so it cannot',

@@ -19,8 +19,8 @@ export default defineRule({
   versions: 'all',
   title: 'cluster in which every node is a seed',
   description: joinSentences(
-    'Reports a cluster of four or more nodes in which every seed list names every node, unless each datacenter has',
-    'only one node.',
+    'Reports a cluster in which every seed list names every node.',
+    'Applies to clusters of four or more nodes, unless each datacenter has only one node.',
   ),
   rationale: joinSentences(
     'A node that finds its own address in its seed list does not bootstrap, so it joins without data. Cassandra also',

@@ -21,14 +21,15 @@ export default defineRule({
   versions: 'all',
   title: 'seed lists that split a cluster',
   description: joinSentences(
-    'Reports groups of nodes that no seed list connects, and templates that make each node its own only seed. It also',
-    'reports nodes that listen on the network but have only loopback seeds.',
+    'Reports seed lists that split a cluster into separate groups of nodes.',
+    'Also reports a template that gives each node only itself as a seed.',
+    'Also reports a node that listens on the network but has only loopback seeds, such as 127.0.0.1.',
   ),
   rationale: joinSentences(
-    'On its first start, a node finds the cluster only through its seeds. If no seed list in one group of nodes names',
-    'a node of the other group, the groups form two clusters with the same name. Nodes that have already joined',
-    'remember each other, but a new node depends on its seed list. A node that listens on a network address but keeps',
-    'the default seed 127.0.0.1 reaches no seed and will not start.',
+    'On its first start, a node finds the cluster only through its seeds.',
+    'If two groups of nodes list no seeds from each other, they form two clusters with the same name.',
+    'Nodes that have already joined remember each other, but a new node depends on its seed list.',
+    'A node that listens on a network address but keeps the default seed 127.0.0.1 reaches no seed and will not start.',
   ),
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter.',
   errorMessages: ['Unable to gossip with any peers'],
@@ -96,7 +97,7 @@ seed_provider:
         span: findFactSpan(group[0]!.seeds) ?? group[0]!.span,
         message: joinSentences(
           msg`[Node|Nodes] ${group} [has|have] no seed in common with the other nodes.`,
-          'On first start, this will create a second cluster with the same name.',
+          'On first start, the nodes will split into separate clusters with the same name.',
           'Use the same seed list on all nodes.',
         ),
         related: [

@@ -18,7 +18,8 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seed listed by its listen address instead of its broadcast address',
-  description: 'Reports a seed entry that is the listen_address of a node with a different broadcast_address.',
+  description:
+    'Reports a seed list that names a node by its listen_address, although the node has a different broadcast_address.',
   rationale: joinSentences(
     'A node recognizes itself as a seed only if its broadcast address is in the seed list. If the list has its listen',
     'address instead, the node behaves like a non-seed. When all nodes start at the same time, it waits for another',

@@ -20,16 +20,16 @@ export default defineRule({
   versions: 'all',
   title: 'seed address that belongs to no node',
   description: joinSentences(
-    'Reports a seed address that matches no node of the cluster, in a seed list that also names known nodes. It',
-    'applies only when the addresses of all nodes are known.',
+    'Reports a seed address that matches no node of the cluster.',
+    'Applies only when Foretell knows the addresses of all nodes. Skips seed lists that name no known node at all.',
   ),
   rationale: joinSentences(
     'A new node contacts its seeds first, and gets no answer from a wrong address. While the other seeds are down,',
     'the node cannot find the cluster.',
   ),
   remedy: joinSentences(
-    'Replace the entry with the address of an existing node, or remove it. If the node is configured in another',
-    'repository, declare it in foretell.yaml.',
+    'Replace the entry with the address of an existing node, or remove it.',
+    'If the node is configured in another repository, add it with its address under `nodes` in foretell.yaml.',
   ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.sendGossip'],
@@ -56,8 +56,8 @@ seed_provider:
     yield {
       span: locations[0].span,
       message: joinSentences(
-        msg`No node in these files has the seed [address|addresses] ${addresses}.`,
-        'New nodes will get no answer there.',
+        msg`No node in the checked files has the seed [address|addresses] ${addresses}.`,
+        'New nodes will get no answer from such a seed.',
         'Use the address of an existing node, or remove the entry from the seed lists.',
       ),
       related: locations

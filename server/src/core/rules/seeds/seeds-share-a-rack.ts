@@ -18,7 +18,10 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'datacenter with all its seeds in one rack',
-  description: 'Reports a datacenter that has several racks and several seeds, with all of those seeds in one rack.',
+  description: joinSentences(
+    'Reports a datacenter whose seeds are all in one rack.',
+    'Applies when the datacenter has several racks and several seeds.',
+  ),
   rationale: joinSentences(
     'If that rack fails, all seeds of the datacenter are down at the same time, and new nodes in the datacenter have',
     'no local seed.',

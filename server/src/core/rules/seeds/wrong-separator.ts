@@ -25,9 +25,11 @@ export default defineRule({
   description:
     'Reports a seed list, or a template for one, that separates seeds with spaces or semicolons instead of commas.',
   rationale: joinSentences(
-    'Cassandra splits the seed list only at commas. It looks up the text between two commas as one host name and skips',
-    'it if the lookup fails. If no seed is left, the node will not start. The official, Bitnami and Google sample',
-    'images copy CASSANDRA_SEEDS into cassandra.yaml without changing its separators.',
+    'Cassandra splits the seed list only at commas.',
+    'It looks up the text between two commas as one host name and skips it if the lookup fails.',
+    'If no seed is left, the node will not start.',
+    'The official, Bitnami and Google sample container images copy CASSANDRA_SEEDS into',
+    'cassandra.yaml without changing its separators.',
   ),
   remedy: 'Separate the seeds with commas.',
   errorMessages: ['The seed provider lists no seeds.', "Seed provider couldn't lookup host …"],

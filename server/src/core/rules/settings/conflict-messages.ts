@@ -44,7 +44,8 @@ const formattersByCheck: { readonly [check: string]: ConflictFormatter } = {
     ),
   'shared-keystore-without-password': (a, b) =>
     joinSentences(
-      `${a.split('.')[0]} also opens the keystore of ${b.split('.')[0]}, but has no password for it.`,
+      `Cassandra also opens the keystore of ${b.split('.')[0]} for ${a.split('.')[0]},`,
+      'which has no password for that keystore.',
       `Set \`optional: false\` in ${a.split('.')[0]}.`,
     ),
   'factory-repeats-option': (a, _b, error) =>

@@ -27,8 +27,8 @@ export default defineRule({
   versions: 'all',
   title: 'setting from another Cassandra version',
   description: joinSentences(
-    'Reports a key in cassandra.yaml that the Cassandra version of the node rejects, but that an earlier or later',
-    'version accepts.',
+    'Reports a key in cassandra.yaml that belongs to an earlier or later Cassandra version.',
+    'The version that the node runs rejects the key.',
   ),
   rationale: joinSentences(
     'Cassandra will not start if cassandra.yaml has a key that it does not know, even if an earlier or later version',

@@ -41,8 +41,8 @@ export default defineRule({
   versions: 'all',
   title: 'missing required setting',
   description: joinSentences(
-    'Reports a cassandra.yaml that is empty, that lacks a setting that Cassandra needs in order to start, or whose',
-    'seed list has no usable seed.',
+    'Reports a cassandra.yaml that lacks a setting required for startup.',
+    'Also reports an empty cassandra.yaml, and a seed list with no usable seed.',
   ),
   rationale: joinSentences(
     'These settings have no default. Cassandra will not start without a partitioner, a commit log sync mode, a snitch',

@@ -74,7 +74,7 @@ const mistakenKeys: { readonly [key: string]: UnknownSettingAdvice } = {
   },
   read_repair_chance: { advice: 'It was a CQL table option, and was removed in Cassandra 4.0.', remove: true },
   dclocal_read_repair_chance: { advice: 'It was a CQL table option, and was removed in Cassandra 4.0.', remove: true },
-  gc_grace_seconds: { advice: 'It is a CQL table option.', remove: true },
+  gc_grace_seconds: { advice: 'It is a table option that you set in CQL.', remove: true },
   max_hints_size_per_host_in_mb: {
     advice: 'Since Cassandra 4.1, use max_hints_size_per_host, with a unit in the value.',
   },

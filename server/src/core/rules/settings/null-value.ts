@@ -19,8 +19,8 @@ export default defineRule({
   versions: 'all',
   title: 'setting without a value',
   description: joinSentences(
-    'Reports a key in cassandra.yaml that has an empty or null value, when the Cassandra version of the node rejects',
-    'that.',
+    'Reports a key in cassandra.yaml with an empty or null value.',
+    'Applies only if the Cassandra version of the node rejects null for that key.',
   ),
   rationale: joinSentences(
     'An empty value sets the setting to null. If the setting has a default, Cassandra treats null as a mistake and',

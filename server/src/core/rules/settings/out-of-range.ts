@@ -16,7 +16,7 @@ export default defineRule({
   versions: 'all',
   title: 'setting value out of range',
   description:
-    'Reports a number in cassandra.yaml that is outside the range that the Cassandra version of the node accepts.',
+    'Reports a number in cassandra.yaml that is too small or too large for the Cassandra version of the node.',
   rationale: 'Cassandra checks these ranges before it opens any port, and will not start if a value is out of range.',
   remedy: 'Set a value within the range that the message gives.',
   errorMessages: [

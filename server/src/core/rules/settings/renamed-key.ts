@@ -17,8 +17,8 @@ export default defineRule({
   versions: listSeriesSince('4.0'),
   title: 'old name of a setting',
   description: joinSentences(
-    'Reports an old setting name that the Cassandra version of the node still accepts but has replaced with a new',
-    'name.',
+    'Reports a setting that uses its old name.',
+    'The Cassandra version of the node has a new name for the setting, but still accepts the old one.',
   ),
   rationale: joinSentences(
     'Cassandra 4.1 renamed most settings that had a unit in their name. The old names still work, but Cassandra logs',

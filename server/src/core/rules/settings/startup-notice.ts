@@ -26,10 +26,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'setting that Cassandra adjusts, ignores or warns about at startup',
-  description: 'Reports a value that does not prevent startup, but that Cassandra adjusts, ignores or warns about.',
+  description: 'Reports a value that Cassandra adjusts, ignores or warns about at startup. The node still starts.',
   rationale: joinSentences(
-    'The node starts, and at most a log line that is easy to miss shows the problem. Cassandra may have raised the',
-    'value, the setting may have no effect, or it may allow a protection to be bypassed.',
+    'The node starts, so the problem is easy to miss. At most, Cassandra logs one line about it.',
+    'Cassandra may raise the value or ignore the setting. Some settings also let users bypass a protection.',
   ),
   remedy: 'Set the value that Cassandra will actually use, or remove the line.',
   errorMessages: [

@@ -22,8 +22,8 @@ export default defineRule({
   versions: 'all',
   title: 'setting value of the wrong type',
   description: joinSentences(
-    'Reports a value in cassandra.yaml that has the wrong type, is not one of the allowed values, or names a class',
-    'that Cassandra does not include.',
+    'Reports a value in cassandra.yaml that has the wrong type or is not one of the allowed values.',
+    'Also reports the name of a class that Cassandra does not include.',
   ),
   rationale: joinSentences(
     'Cassandra reads every value into a typed field. It will not start if it finds text where it expects a number, a',

@@ -26,9 +26,10 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter and rack that the snitch ignores',
   description: joinSentences(
-    'Reports a datacenter and rack in cassandra-rackdc.properties or in container variables that the snitch does not',
-    'read. Before Cassandra 6.0, it also reports an entry of cassandra-topology.properties that contradicts the',
-    'cassandra-rackdc.properties of a node.',
+    'Reports datacenter and rack names that the snitch does not read.',
+    'The names can be in cassandra-rackdc.properties or in the environment variables of a container.',
+    'Before Cassandra 6.0, also reports a node whose location differs between',
+    'cassandra-topology.properties and its own cassandra-rackdc.properties.',
   ),
   rationale: joinSentences(
     'Only GossipingPropertyFileSnitch reads dc and rack from cassandra-rackdc.properties. SimpleSnitch, which is also',
@@ -96,8 +97,8 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
             msg`${snitch} does not read the cassandra-rackdc.properties of [node|nodes] ${nodes}.`,
             describeEffectiveLocation(nodes),
             'On new nodes, use GossipingPropertyFileSnitch.',
-            'A node with data will not start in another datacenter or rack,',
-            'so first put its current names in the file.',
+            'A node with data will not start if its datacenter or rack changes,',
+            'so first put its current datacenter and rack in cassandra-rackdc.properties.',
           ),
       related: [
         ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),

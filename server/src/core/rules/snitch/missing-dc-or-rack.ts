@@ -24,8 +24,8 @@ export default defineRule({
   versions: 'all',
   title: 'cassandra-rackdc.properties without dc or rack',
   description: joinSentences(
-    'Reports a cassandra-rackdc.properties that lacks the key dc or rack, or misspells it, when the snitch reads that',
-    'file.',
+    'Reports a missing or misspelled `dc` or `rack` key in cassandra-rackdc.properties.',
+    'Applies only when the snitch reads that file.',
   ),
   rationale: joinSentences(
     'GossipingPropertyFileSnitch (RackDCFileLocationProvider in Cassandra 6.0) needs both keys, in lowercase. The',
@@ -86,7 +86,7 @@ function reportMisspelledKey(node: Node, { file }: ParsedSnitchProperties, { key
       msg`Node ${node} will not start because ${baseName(file.path)} has no key ${code(key)}.`,
       entry.key.startsWith('ï»¿')
         ? 'The file begins with a byte order mark, which becomes part of the first key.'
-        : msg`The key ${code(entry.key)} does not match it exactly.`,
+        : msg`The file has ${code(entry.key)}, but the spelling must match exactly.`,
       msg`Change the line to ${code(`${key}=…`)}.`,
     ),
     entities: [fileEntity(file)],

@@ -14,8 +14,8 @@ export default defineRule({
   versions: 'all',
   title: 'line in cassandra-rackdc.properties that has no effect',
   description: joinSentences(
-    'Reports a prefer_local value that is neither `true` nor `false`, and keys in cassandra-rackdc.properties that',
-    'the snitch does not read.',
+    'Reports a key in cassandra-rackdc.properties that the snitch does not read.',
+    'Also reports a prefer_local value that is neither `true` nor `false`.',
   ),
   rationale: joinSentences(
     'Only the value `true` enables prefer_local. Values such as `yes`, `1`, or `true` with a trailing space mean',

@@ -23,13 +23,14 @@ export default defineRule({
   versions: 'all',
   title: 'SimpleSnitch in a multi-datacenter cluster',
   description: joinSentences(
-    'Reports SimpleSnitch when a keyspace replicates to a datacenter other than datacenter1, or when',
-    'cassandra-rackdc.properties files and foretell.yaml name several datacenters.',
+    'Reports SimpleSnitch in a cluster that needs a datacenter other than datacenter1.',
+    'Either a keyspace replicates to such a datacenter, or the cassandra-rackdc.properties',
+    'files and foretell.yaml together name several datacenters.',
   ),
   rationale: joinSentences(
-    'SimpleSnitch puts every node in datacenter1, rack1, regardless of other files. Any other datacenter that a',
-    'keyspace names has no nodes. Cassandra 4.0 and later reject the keyspace statement, and LOCAL_QUORUM requests',
-    'never succeed.',
+    'SimpleSnitch puts every node in datacenter1, rack1, regardless of other files.',
+    'If a keyspace names any other datacenter, that datacenter has no nodes.',
+    'Cassandra 4.0 and later reject the keyspace statement, and LOCAL_QUORUM requests never succeed.',
   ),
   remedy: joinSentences(
     'On nodes without data, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties. A node',

@@ -22,8 +22,9 @@ export default defineRule({
   versions: 'all',
   title: 'missing or invalid entry in cassandra-topology.properties',
   description: joinSentences(
-    'Reports a cassandra-topology.properties that has neither an entry for the node nor a default, or that has an',
-    'invalid host, location or escape sequence. It applies when the snitch reads that file.',
+    'Reports a cassandra-topology.properties that has no entry for the node and no `default` entry.',
+    'Also reports an invalid host, location or escape sequence in the file.',
+    'Applies only when the snitch reads that file.',
   ),
   rationale: joinSentences(
     'With PropertyFileSnitch (TopologyFileLocationProvider in Cassandra 6.0), a node will not start if the file has',

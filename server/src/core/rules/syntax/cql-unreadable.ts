@@ -18,7 +18,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'CQL syntax error',
-  description: 'Reports a keyspace or table statement that the CQL parser of the Cassandra version rejects.',
+  description: joinSentences(
+    'Reports a syntax error in a CQL statement for a keyspace or table.',
+    'Uses the CQL grammar of your Cassandra version.',
+  ),
   rationale: joinSentences(
     'Cassandra responds with a syntax error and changes nothing.',
     'In a schema script, the later statements either do not run or run against a keyspace that does not exist.',

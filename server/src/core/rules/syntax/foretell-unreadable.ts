@@ -27,12 +27,14 @@ export default defineRule({
   versions: 'all',
   title: 'invalid content in foretell.yaml',
   description: joinSentences(
-    'Reports a YAML syntax error, an unknown key, an invalid value or an invalid assertion in foretell.yaml.',
-    'Also reports a file that foretell.yaml refers to and that cannot be read.',
+    'Reports invalid YAML, unknown keys and invalid values in foretell.yaml.',
+    'Also reports invalid assertions (statements for Foretell to check, such as `shop survives any 1 datacenter`).',
+    'If foretell.yaml refers to a file that cannot be read, the rule reports that too.',
   ),
   rationale: joinSentences(
     'Foretell ignores the parts of foretell.yaml that it cannot understand.',
-    'An invalid assertion is not checked, and an invalid suppression does not apply.',
+    'It does not check an invalid entry under `assertions`.',
+    'If an entry that should hide a finding is invalid, Foretell still reports the finding.',
   ),
   remedy:
     'Correct the entry as the finding describes. `foretell schema foretell.yaml` prints the accepted keys and values.',

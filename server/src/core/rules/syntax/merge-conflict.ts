@@ -14,7 +14,8 @@ export default defineRule({
   description: 'Reports merge conflict markers in a configuration file.',
   rationale: joinSentences(
     'The file contains two versions of the same lines, with conflict markers between them.',
-    'Cassandra will not start with such a cassandra.yaml. No program reads the other kinds of files as either version.',
+    'Cassandra will not start with such a cassandra.yaml.',
+    'In other kinds of files, the program that reads the file does not get either version as it was intended.',
   ),
   remedy: 'Resolve the conflict, and remove the conflict markers.',
   errorMessages: ['Invalid yaml: …'],

@@ -22,12 +22,12 @@ export default defineRule({
     'Reports a `#` or `!` comment after a value in cassandra-rackdc.properties or cassandra-topology.properties.',
   rationale: joinSentences(
     'In a properties file, `#` and `!` start a comment only at the start of a line.',
-    'After a value, they are part of the value.',
-    'The datacenter is then named `dc1 # Berlin`, which matches the replication settings of no keyspace.',
+    'After a value, they are part of the value. For example, `dc=dc1 # Berlin` names the datacenter `dc1 # Berlin`.',
+    'No keyspace has that name in its replication settings.',
   ),
   remedy: joinSentences(
-    'Move the comment to its own line. If that changes the name of its datacenter or rack,',
-    'a node that already has data will not start afterward.',
+    'Move the comment to its own line. This can change the datacenter or rack name.',
+    'A node that already has data will not start with a changed name.',
   ),
   sources: ['Java: java.util.Properties.load'],
   invalid: `

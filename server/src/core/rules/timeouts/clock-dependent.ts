@@ -44,7 +44,7 @@ cross_node_timeout: true
     yield {
       span: setting.span,
       message: joinSentences(
-        `With cross_node_timeout, ${describeNode(node)} uses the clock of the sender to drop expired requests,`,
+        `With cross_node_timeout, ${describeNode(node)} expires requests by the timestamp of the sender,`,
         'so clock skew can cause timeouts. Run NTP or chrony on every node.',
       ),
       entities: [nodeSettingEntity(node, 'cross_node_timeout')],

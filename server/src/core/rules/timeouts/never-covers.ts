@@ -22,8 +22,9 @@ export default defineRule({
   versions: 'all',
   title: 'lightweight transactions that always time out',
   description: joinSentences(
-    'Reports a workload in foretell.yaml whose lightweight transactions need more time for their cross-datacenter',
-    'round trips than the timeout on a coordinator allows.',
+    'Reports lightweight transactions that always time out.',
+    'Their round trips between datacenters take longer than the timeout on the coordinator.',
+    'Uses the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
   ),
   rationale: joinSentences(
     'A lightweight transaction (LWT) at SERIAL takes four consecutive round trips with Paxos v1,',

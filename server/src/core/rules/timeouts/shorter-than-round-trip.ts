@@ -36,8 +36,9 @@ export default defineRule({
   versions: 'all',
   title: 'timeout that is too short for the cross-datacenter round trip',
   description: joinSentences(
-    'Reports a request or connection timeout that is at most twice the round trip to a datacenter that a workload must',
-    'wait for. The workloads and round trips come from foretell.yaml.',
+    'Reports a request or connection timeout that is too short for requests that wait for another datacenter.',
+    'A timeout is too short if it is at most twice the round trip to that datacenter.',
+    'Uses the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
   ),
   rationale: joinSentences(
     'If a consistency level needs replicas in another datacenter,',
@@ -198,8 +199,8 @@ function checkTimeout(cluster: Cluster, setting: string, wait: WorkloadWait): Vi
     span: first.span ?? link.span,
     effect: alwaysTimesOut ? 'never-works' : 'breaks-later',
     message: joinSentences(
-      `${description} waits for datacenter ${wait.remote},`,
-      `a round trip of ${formatDuration(wait.millis)} from datacenter ${wait.client}.`,
+      `${description} waits for datacenter ${wait.remote}.`,
+      `The round trip from datacenter ${wait.client} takes ${formatDuration(wait.millis)}.`,
       `On ${nodesText}, ${setting} is only ${formatDuration(first.millis)},`,
       alwaysTimesOut ? `so ${attempts} will always time out.` : `so a short delay will make ${attempts} time out.`,
       'Raise the timeout to several times the round trip.',

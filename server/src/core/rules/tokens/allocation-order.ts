@@ -23,12 +23,13 @@ export default defineRule({
   versions: listSeriesSince('4.0'),
   title: 'new nodes whose join order matters for token allocation',
   description: joinSentences(
-    'Reports a datacenter with new nodes for which token allocation fails if they join before enough racks are in the',
-    'ring. The state of nodes and datacenters comes from foretell.yaml.',
+    'Reports a datacenter whose new nodes must join in a certain order.',
+    'Token allocation fails if they join before the ring has enough racks.',
+    'Uses the `state` of nodes and datacenters in foretell.yaml to tell which nodes are new.',
   ),
   rationale: joinSentences(
-    'With `allocate_tokens_for_local_replication_factor: 3`,',
-    'a node cannot join while exactly two racks are in the ring and the node is in one of them.',
+    'With `allocate_tokens_for_local_replication_factor: 3`, token allocation fails while the',
+    'ring has exactly two racks. No more nodes can join those two racks until a third rack has joined.',
     'The first node of a rack can always join.',
   ),
   remedy: 'First start one node in each new rack, one at a time. Then start the other nodes.',
@@ -90,7 +91,8 @@ nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
       span: (rfSetting.kind === 'known' && rfSetting.span) || first.span,
       message: joinSentences(
         msg`While only ${rackRange} of datacenter ${datacenter.name} are in the ring,`,
-        msg`further nodes in those racks will fail to join, because token allocation for RF ${rf} needs ${rf} racks.`,
+        'more nodes will fail to join those racks.',
+        msg`Token allocation for RF ${rf} needs ${rf} racks.`,
         msg`Start ${formatList(firstNodes, maxListedNodes)} first, one at a time, and then the other nodes.`,
       ),
       entities: [datacenter],

@@ -34,8 +34,9 @@ export default defineRule({
     'and the next node in one of those racks cannot join.',
   ),
   remedy: joinSentences(
-    'Set allocate_tokens_for_local_replication_factor to the number of racks if no keyspace has a higher replication',
-    'factor in the datacenter. Otherwise, add a rack.',
+    'Check the replication factors of all keyspaces in the datacenter.',
+    'If none is higher than the number of racks, set',
+    'allocate_tokens_for_local_replication_factor to the number of racks. Otherwise, add a rack.',
   ),
   errorMessages: [
     'Token allocation failed: the number of racks … in datacenter … is lower than its replication factor …',

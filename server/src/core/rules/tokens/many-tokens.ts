@@ -20,7 +20,7 @@ export default defineRule({
   rationale: joinSentences(
     'Each token makes a node share token ranges with its neighbors on the ring.',
     'With 256 tokens, a node shares ranges with every node in the other racks.',
-    'Any two nodes down in different racks then leave some data without a quorum.',
+    'If any two nodes in different racks are down, some data then has no quorum.',
     'Repair and streaming are also split into many small ranges.',
   ),
   remedy: joinSentences(

@@ -21,8 +21,8 @@ export default defineRule({
   versions: 'all',
   title: 'few tokens without token allocation',
   description: joinSentences(
-    'Reports nodes with 32 or fewer tokens that use neither initial_token nor token allocation,',
-    'unless their actual tokens are known.',
+    'Reports nodes that pick 32 or fewer tokens at random.',
+    'These nodes use neither initial_token nor token allocation. Skips nodes whose actual tokens Foretell knows.',
   ),
   rationale: joinSentences(
     'Without initial_token or token allocation, a node picks its tokens at random.',

@@ -19,15 +19,17 @@ export default defineRule({
   versions: 'all',
   title: 'datacenters with the same replication factor but different topologies',
   description: joinSentences(
-    'Reports two operational datacenters that have the same replication factor for a keyspace,',
-    'when their numbers of racks differ or one has more than twice as many nodes.',
+    'Reports two datacenters that have the same replication factor for a keyspace but different layouts.',
+    'Either their numbers of racks differ, or one has more than twice as many nodes.',
+    'Skips datacenters that have a `state`, or a `role` other than `operational`, in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'A datacenter that takes over the clients of another should tolerate the same failures.',
-    'It does not if it has a different number of racks, or fewer than half as many nodes.',
+    'After a failover, one datacenter serves the clients of another, so both should tolerate the same failures.',
+    'They do not tolerate the same failures if their numbers of racks differ, or if one has',
+    'fewer than half as many nodes.',
   ),
   remedy: joinSentences(
-    'Give operational datacenters the same number of racks and about the same number of nodes.',
+    'Give the datacenters that serve your applications the same number of racks and about the same number of nodes.',
     'For an analytics datacenter, set `role: analytics` in foretell.yaml.',
   ),
   sources: ['Cassandra: NetworkTopologyStrategy'],

@@ -108,7 +108,7 @@ function reportVariant(
     message: joinSentences(
       msg`Node ${node} is in ${kind} "${name}", but other nodes are in "${expected}".`,
       msg`Cassandra treats these as two different ${kind}s.`,
-      'Use one spelling, but decommission the node first if it already has data.',
+      'Use one spelling. If the node already has data, decommission it before you change the name.',
     ),
     related: referenceSpan ? [{ span: referenceSpan, message: msg`spelled "${expected}" here` }] : [],
     entities: [node],

@@ -14,8 +14,9 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter with a single rack',
   description: joinSentences(
-    'Reports a datacenter with three or more nodes that are all in one rack,',
-    'when a keyspace has a replication factor of 2 or more there. Datacenters that use SimpleSnitch are not reported.',
+    'Reports a datacenter whose nodes are all in one rack.',
+    'Applies when the datacenter has three or more nodes, and a keyspace has a replication factor of 2 or more there.',
+    'Skips datacenters that use SimpleSnitch.',
   ),
   rationale: joinSentences(
     'Cassandra spreads replicas across racks to tolerate the failure of a power supply,',

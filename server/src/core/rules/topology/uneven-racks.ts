@@ -15,8 +15,9 @@ export default defineRule({
   versions: 'all',
   title: 'racks with different numbers of nodes',
   description: joinSentences(
-    'Reports a datacenter whose racks have different numbers of nodes,',
-    'when the replication factor of a keyspace is at least the number of racks and less than the number of nodes.',
+    'Reports a datacenter whose racks have different numbers of nodes.',
+    'Applies when a keyspace has at least as many replicas as the datacenter has racks, but',
+    'fewer replicas than it has nodes.',
   ),
   rationale: joinSentences(
     'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',
@@ -80,7 +81,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         msg`In datacenter ${name}, rack ${smallest} has ${pluralize(smallest.nodes.length, 'node')},`,
         msg`but rack ${largest} has ${String(largest.nodes.length)}.`,
         'Each rack stores a replica of all data,',
-        msg`so a node in rack ${smallest} holds up to ${formatDecimal(ratio)} times as much data.`,
+        msg`so a node in rack ${smallest} holds up to ${formatDecimal(ratio)} times as much data`,
+        'as a node in the larger rack.',
       ),
       entities: [datacenter],
     }

@@ -53,7 +53,7 @@ rack="r3"
         span,
         message: joinSentences(
           msg`The ${kind} name of node ${node} is ${quoteName(fact.value)}. ${problem}`,
-          'Use only ASCII letters and digits, unless the node already has data and must keep the name.',
+          'If the node already has data, it must keep the name. Otherwise, use only ASCII letters and digits.',
         ),
         entities: [node],
         relatedEntities: [kind === 'datacenter' ? claimedDatacenterEntity(node) : claimedRackEntity(node)],
