@@ -27,7 +27,7 @@ const outputFile = value('FILE', 'Write to this file instead of standard output'
 
 const workspaceOptions = {
   cassandra: {
-    ...value('VERSION', 'Cassandra version to assume, with an optional patch number'),
+    ...value('VERSION', 'Cassandra version to assume, such as 4.1 or 4.1.10'),
     suggestions: allVersionSeries,
   },
   config: value('FILE', 'Use this foretell.yaml instead of searching for one'),
@@ -35,7 +35,10 @@ const workspaceOptions = {
 } as const satisfies CliOptionSpecs
 
 export const scenarioOptions = {
-  replication: value('SPEC', 'Override the replication in the schema, as dc1:3,dc2:2 or 3 or SimpleStrategy:3'),
+  replication: value(
+    'SPEC',
+    'Replication to use instead of the schema, such as "dc1:3,dc2:2", "3" or "SimpleStrategy:3"',
+  ),
   keyspace: value('NAME', 'Only this keyspace'),
   level: value('LEVEL', 'Only this consistency level'),
   operation: {
@@ -88,8 +91,9 @@ export const commandTable = {
     summary: 'Report problems in the configuration',
     description:
       'Reports configuration problems, their effects, and how to fix them.\n\n' +
-      'Each path is checked as part of its workspace, which is the nearest parent directory with a foretell.yaml, ' +
-      'or else the working directory. Only findings in the given paths are shown.',
+      'Foretell reads the whole workspace, but shows only the findings in the given paths. ' +
+      'The workspace is the nearest parent directory with a foretell.yaml. ' +
+      'If there is none, it is the working directory.',
     maxPositionals: Number.POSITIVE_INFINITY,
     options: {
       format: format('pretty', 'concise', 'json', 'sarif', 'github', 'gitlab', 'junit', 'markdown'),
@@ -100,11 +104,11 @@ export const commandTable = {
       'fail-on': choice('SEVERITY', 'Lowest severity that causes exit status 1', severityThresholds),
       fix: flag('Apply safe fixes, then report the remaining findings'),
       diff: flag('With --fix, print a patch instead of changing files'),
-      baseline: value('FILE', 'Hide the findings recorded in this file'),
-      'update-baseline': flag(`Record all findings in the baseline file, which is ${defaultBaselinePath} by default`),
+      baseline: value('FILE', 'Hide the known findings that --update-baseline saved in this file'),
+      'update-baseline': flag(`Save all current findings in the --baseline file (default: ${defaultBaselinePath})`),
       ...workspaceOptions,
       stdin: flag('Read one file from standard input'),
-      'stdin-filename': value('NAME', 'Path of the file that --stdin reads'),
+      'stdin-filename': value('NAME', 'File path to assume for the text from --stdin'),
       isolated: flag('Check each file on its own, without the rest of the workspace'),
       'allow-empty': flag('Succeed even if there is nothing to check'),
     },
@@ -119,7 +123,7 @@ export const commandTable = {
   nodes: {
     synopsis: '[PATH]',
     summary: 'List clusters, nodes and keyspaces',
-    description: 'Lists the clusters, nodes and keyspaces that were found, and which files were skipped and why.',
+    description: 'Lists the clusters, nodes and keyspaces in your files. Also lists each skipped file with the reason.',
     maxPositionals: 1,
     options: {
       settings: {
@@ -171,7 +175,7 @@ export const commandTable = {
     maxPositionals: 1,
     options: {
       keyspace: value('NAME', 'Keyspace to look up. Required if there are several'),
-      key: { ...value('VALUE', 'Partition key, or one column of a composite key'), multiple: true },
+      key: { ...value('VALUE', 'Partition key. For a composite key, repeat --key for each column'), multiple: true },
       type: { ...value('TYPE', 'CQL type of each --key, such as text, int, bigint or uuid'), multiple: true },
       format: format('pretty', 'json'),
       ...workspaceOptions,
@@ -182,13 +186,13 @@ export const commandTable = {
     synopsis: 'PROCEDURE [PATH]',
     summary: 'Plan a change to a running cluster',
     description:
-      'Prints a step-by-step procedure for your cluster. Each step lists its file edits, commands and conditions, ' +
-      'and simulates which client requests succeed after it.',
+      'Prints a step-by-step procedure for your cluster. Each step lists its file edits, commands and conditions. ' +
+      'A simulation shows which client requests will succeed after the step.',
     maxPositionals: 2,
     requiredArgument: 'procedure',
     listFirstArguments: () => allProcedures.map(({ name }) => name),
     options: {
-      to: value('VALUE', 'Target value of the change'),
+      to: value('VALUE', 'New value, such as a version or a port. See the procedures below'),
       dc: value('NAME', 'Datacenter to change'),
       node: value('NAME', 'Node to change'),
       keyspace: value('NAME', 'Keyspace to change'),
@@ -206,8 +210,8 @@ export const commandTable = {
     synopsis: '--nodes N',
     summary: 'Plan the tokens of a new ring',
     description:
-      'Allocates tokens as Cassandra 4.0 and later do when nodes join in round-robin rack order, ' +
-      'and shows how evenly the nodes share the ring.',
+      'Allocates tokens for a new ring and shows how evenly the nodes share it. ' +
+      'Uses the algorithm of Cassandra 4.0 and later, and assumes that nodes join from each rack in turn.',
     maxPositionals: 0,
     options: {
       nodes: { ...integer(1, 1000, 'Number of nodes in the datacenter'), required: true },
@@ -244,7 +248,7 @@ export const commandTable = {
   calculate: {
     synopsis: 'NAME --input FILE',
     summary: 'Calculate latencies, loads and sizes',
-    description: 'Calculates latencies, durations, loads and sizes from a JSON object of inputs. No workspace is read.',
+    description: 'Calculates latencies, durations, loads and sizes from inputs in JSON. Reads no configuration files.',
     maxPositionals: 1,
     requiredArgument: 'calculation',
     listFirstArguments: () => calculationNames,
@@ -259,8 +263,9 @@ export const commandTable = {
     synopsis: '-o FILE.html [PATH]',
     summary: 'Write a self-contained HTML report',
     description:
-      'Writes an HTML page that works offline. It contains the cluster map, the effect of each single failure, ' +
-      'findings and assertions, and the same data as JSON.',
+      'Writes an HTML page that works offline. It shows the cluster map, the effect of each single failure, ' +
+      'the findings, and the results of your own checks (assertions) from foretell.yaml. ' +
+      'The page also contains the same data as JSON.',
     maxPositionals: 1,
     options: {
       output: { ...value('FILE', 'File to write'), short: 'o', required: true },
@@ -275,9 +280,9 @@ export const commandTable = {
     summary: 'Explain a rule, or find the rules for an error message',
     description:
       'Shows what a rule checks, why it matters, how to fix it, an example and its sources.\n\n' +
-      'If the argument is not a rule id, lists the rules whose error messages, ids or titles match it. ' +
-      'You can paste a whole log line, in quotes. The exit status is 2 unless the argument is a rule id or matches ' +
-      'an error message.',
+      'If you pass other text instead of a rule id, Foretell searches the error messages, ids and titles of all ' +
+      'rules. You can paste a whole log line, in quotes. ' +
+      'The exit status is 0 for a rule id or a matching error message, and 2 otherwise.',
     maxPositionals: 1,
     listFirstArguments: () => listRuleEntries().map(({ id }) => id),
     options: { format: format('pretty', 'markdown') },
@@ -312,7 +317,7 @@ export const commandTable = {
     description: 'Prints a foretell.yaml for the clusters and keyspaces that were found.',
     maxPositionals: 1,
     options: {
-      write: flag('Save it as foretell.yaml in PATH, unless that file exists'),
+      write: flag('Save the output as foretell.yaml in PATH, unless that file exists'),
       cassandra: workspaceOptions.cassandra,
     },
     examples: [],

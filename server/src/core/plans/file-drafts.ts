@@ -87,6 +87,6 @@ export function validateNodesEditable({ snapshot }: PlanClusterState, nodes: rea
     ? msg`No cassandra.yaml was found for [node|nodes] ${names}.`
     : joinSentences(
         'This plan supports only nodes that have their own cassandra.yaml.',
-        msg`[Node|Nodes] ${names} [is|are] declared in ${deploymentPath}.`,
+        msg`[Node|Nodes] ${names} [is|are] defined only in ${deploymentPath}.`,
       )
 }

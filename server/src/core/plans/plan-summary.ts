@@ -61,7 +61,7 @@ function buildSuccessLine(steps: readonly PlannedStep[]): PlanSummaryLine {
     ? `${prefix}, failure tolerance is the same as now. ${joinResults(first.result.tolerance)}`
     : joinSentences(
         `${prefix}, requests that succeed now will still succeed.`,
-        'Requests that tolerate the failure of any one node will still tolerate it.',
+        'Requests that now succeed with any one node down will also continue to do so.',
       )
   return { kind: 'good', text }
 }

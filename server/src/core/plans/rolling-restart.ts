@@ -42,7 +42,7 @@ export function listRestartPreconditions({ cluster }: PlanClusterState): readonl
   const loginCheck = {
     description: joinSentences(
       'Keyspace `system_auth` has enough replicas for logins while a node is down.',
-      'The files do not state its replication.',
+      'Foretell cannot check this, because your files do not state its replication.',
     ),
   }
   return [

@@ -40,7 +40,8 @@ export const addDatacenterProcedure: Procedure = {
       title: `Add datacenter ${datacenter}`,
       rationale: joinSentences(
         `Datacenter ${datacenter} has none of the existing data until it is rebuilt.`,
-        'Until its last node is done, no client may read from it, and no read may count its replicas.',
+        'Until all of its nodes are rebuilt, clients must not read from it,',
+        'and its replicas must not count toward the consistency level of any read.',
       ),
       steps: [
         ...(state.cluster.mesh ? [createTunnelStep(state, `datacenter ${datacenter}`, params)] : []),
@@ -99,7 +100,7 @@ const createStartStep = ({ datacenter, hosts, reference }: PlanParameters): Plan
       description: `The new nodes and all other nodes can reach each other on storage_port ${getStoragePort(cluster)}.`,
     },
     checkReadLevels(cluster),
-    { description: `Drivers have their local datacenter set, so that they do not start using ${datacenter}.` },
+    { description: `Every driver has its local datacenter set, so that it will not start using ${datacenter}.` },
   ],
   edit(state) {
     const drafts = createPlanFileDrafts(state)

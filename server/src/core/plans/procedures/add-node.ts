@@ -115,7 +115,7 @@ const createCleanupStep = (datacenter: string): PlanStep => ({
     },
   ],
   outOfOrder: joinSentences(
-    'Without a cleanup, the data that moved keeps using disk space.',
-    'A cleanup while a node is joining may remove data that the node is still streaming.',
+    'Without a cleanup, the moved data still uses disk space on the old nodes.',
+    'If a node is still joining, a cleanup may remove data that is being streamed to it.',
   ),
 })

@@ -34,7 +34,7 @@ export const changeAddressProcedure: Procedure = {
       title: `Change the address of node ${name} to ${to}`,
       rationale: joinSentences(
         'The other nodes identify a node by its host ID, and learn its new address when it starts.',
-        'Nodes that start in the meantime rely on their seeds.',
+        'A node that starts during the change relies on its seeds to find the cluster.',
       ),
       steps: [createMoveStep(name, to)],
     })
@@ -75,7 +75,7 @@ const createMoveStep = (name: string, to: string): PlanStep => ({
     ...listRecoveryActions(state, [`node:${name}`]),
   ],
   outOfOrder: joinSentences(
-    'If the old address is the only entry in a seed list, the node with that list may not start.',
+    'A node may fail to start if its only seed is the old address.',
     'It then logs "Unable to gossip with any peers".',
   ),
 })

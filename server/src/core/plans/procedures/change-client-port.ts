@@ -30,8 +30,8 @@ export const changeClientPortProcedure: Procedure = {
     return ok({
       title: `Change the client port to ${to}`,
       rationale: joinSentences(
-        'A node has one client port, and a driver that has learned the old port will no longer reach the node.',
-        'So the port changes in one datacenter at a time, while its clients use another datacenter.',
+        'A node has only one client port. After the change, drivers that use the old port cannot reach the node.',
+        'So this plan changes one datacenter at a time, while its clients use another datacenter.',
       ),
       steps: datacenters.map(({ name }) => createPortStep(name, port)),
     })
@@ -62,8 +62,8 @@ const createPortStep = (datacenter: string, port: number): PlanStep => ({
     {
       description: getDatacenterNodes(state, datacenter).every(({ version }) => isVersionCertainlySince(version, '4.0'))
         ? joinSentences(
-            'You know from their documentation whether your drivers read the port of each node',
-            'from `system.peers_v2` or use one port for all nodes.',
+            'You have checked in the driver documentation how your drivers find the port.',
+            "A driver either reads each node's port from `system.peers_v2`, or uses one port for all nodes.",
           )
         : 'You can change the port in your drivers, which use one port for all nodes.',
     },
@@ -78,5 +78,8 @@ const createPortStep = (datacenter: string, port: number): PlanStep => ({
     ...buildRestartActions(state, getDatacenterNodes(state, datacenter)),
     { kind: 'do', instruction: `Move the clients back to datacenter ${datacenter}, using port ${port}.` },
   ],
-  outOfOrder: 'Clients that stay in the datacenter lose each node as it restarts, until they use the new port.',
+  outOfOrder: joinSentences(
+    'If clients stay in this datacenter, they lose their connection to each node when it restarts.',
+    'They cannot reconnect until they use the new port.',
+  ),
 })

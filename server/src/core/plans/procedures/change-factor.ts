@@ -135,7 +135,7 @@ const createLowerStep = (params: PlanParameters): PlanStep => ({
     },
   ],
   outOfOrder: joinSentences(
-    'Without the repair, writes that only the dropped replicas have will be lost.',
+    'Without the repair, a write will be lost if only the removed replicas have it.',
     'Without the cleanup, no disk space is freed.',
   ),
 })

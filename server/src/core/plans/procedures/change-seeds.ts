@@ -27,7 +27,7 @@ export const changeSeedsProcedure: Procedure = {
     const isNewSeed = (seed: string) => newSeeds.includes(seed)
     return ok({
       title: `Change the seeds to ${formatList(newSeeds, 6)}`,
-      rationale: 'A starting node asks its seeds for the other nodes. If no seed responds, it may not start.',
+      rationale: 'A starting node finds the other nodes through its seeds. If no seed responds, it may fail to start.',
       steps: [
         createSeedStep(
           'Add the new seeds and keep the old ones',
@@ -35,7 +35,7 @@ export const changeSeedsProcedure: Procedure = {
             newSeeds.every(seed => seeds.includes(seed))
               ? seeds
               : [...seeds, ...newSeeds.filter(seed => !seeds.includes(seed))],
-          'If you replace all seeds at once, a node that restarts while the new seeds are down may not start.',
+          'If you replace all seeds at once and the new seeds are down, a node may fail to restart.',
         ),
         createSeedStep(
           'Remove the old seeds',

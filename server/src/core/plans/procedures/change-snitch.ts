@@ -86,7 +86,7 @@ const switchSnitchStep = createRollingStep({
   ],
   outOfOrder: joinSentences(
     'A node that keeps the old snitch continues to report its old datacenter and rack names.',
-    'They match the new names only as long as nobody edits them.',
+    'The old and new names match only as long as nobody edits them.',
   ),
   write: (drafts, state: PlanClusterState) =>
     draftSettingEdit(drafts, state.cluster.nodes, ['endpoint_snitch'], targetSnitch),

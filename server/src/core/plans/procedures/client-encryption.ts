@@ -29,8 +29,9 @@ export const clientEncryptionProcedure: Procedure = {
     return ok({
       title: to === 'on' ? 'Enable TLS for clients' : 'Disable TLS for clients',
       rationale: joinSentences(
-        'A node that accepts only TLS, or only unencrypted connections, rejects all other clients after its restart.',
-        'So the nodes accept both kinds until every client has switched.',
+        'A node that requires TLS rejects unencrypted clients, and a node without TLS rejects TLS clients.',
+        'The setting takes effect when the node restarts.',
+        'So in this plan, the nodes accept both kinds of connection until every client has switched.',
       ),
       steps: [createAcceptBothStep(to === 'on' ? 'off' : 'on'), createSwitchClientsStep(to), createEnforceStep(to)],
     })

@@ -57,7 +57,7 @@ export const internodeEncryptionProcedure: Procedure = {
       title: mode === 'none' ? 'Disable TLS between nodes' : `Enable TLS between nodes (${mode})`,
       rationale: joinSentences(
         'Restarted nodes must stay connected to the nodes that have not restarted yet.',
-        'So each rolling restart changes only what the other side already accepts.',
+        'So at each step, a restarted node connects only in a way that the other nodes already accept.',
       ),
       steps: mode === 'none' ? disableSteps : createEnableSteps(mode, nodes.every(supportsTlsFallback)),
     })
@@ -94,7 +94,7 @@ const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): reado
       ],
       outOfOrder: joinSentences(
         'Without this step, the first node that connects with TLS reaches no peer.',
-        'Before 5.0 it will not start, even with `optional: true`, and logs "Unable to gossip with any peers".',
+        'Before 5.0, that node will not start, even with `optional: true`, and logs "Unable to gossip with any peers".',
         'In 5.0 and later, a node with `optional: true` retries without TLS.',
       ),
     },
@@ -135,7 +135,7 @@ const disableSteps: readonly PlanStep[] = [
   createOptionsStep(
     {
       title: 'Also accept unencrypted connections',
-      outOfOrder: 'Without this step, all other nodes reject the first node that connects without TLS.',
+      outOfOrder: 'Without this step, the first node to connect without TLS will be rejected by all other nodes.',
     },
     node => connectsWithTls(node) && isOptional(node) !== true,
     () => [['optional', 'true']],
@@ -143,7 +143,7 @@ const disableSteps: readonly PlanStep[] = [
   createOptionsStep(
     {
       title: 'Connect without TLS, and still accept TLS',
-      outOfOrder: 'A node that stops accepting TLS in this step rejects the nodes that have not restarted yet.',
+      outOfOrder: 'If a node stops accepting TLS in this step, it will reject the nodes that have not restarted yet.',
     },
     connectsWithTls,
     () => [

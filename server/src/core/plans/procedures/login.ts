@@ -110,7 +110,10 @@ function createFirstNodeStep({ isEnabled, key, value, describeSetup, ...step }: 
     preconditions: state => [
       buildOutagePrecondition(state, `node ${getFirstNode(state).name}`, [`node:${getFirstNode(state).name}`]),
       {
-        description: `No client uses node ${getFirstNode(state).name}, which rejects clients until they are set up.`,
+        description: joinSentences(
+          `No client uses node ${getFirstNode(state).name}.`,
+          'This node will reject clients until their roles, permissions and credentials are set up.',
+        ),
       },
     ],
     edit(state) {
@@ -137,7 +140,8 @@ const createRolesStep = createFirstNodeStep({
       'Then log in as your superuser, and set `LOGIN = false` and `SUPERUSER = false` for the role `cassandra`.',
     ),
   outOfOrder: joinSentences(
-    'Roles can be created only on a node with authentication enabled, because all users are anonymous elsewhere.',
+    'You can create roles only on a node with authentication enabled.',
+    'On the other nodes, all users are anonymous.',
     'Until the roles exist, this node rejects clients.',
   ),
 })

@@ -155,7 +155,8 @@ const createDropReplicasStep = (datacenter: string): PlanStep => ({
     },
   ],
   outOfOrder: joinSentences(
-    `While keyspaces have replicas in datacenter ${datacenter}, a leaving node streams its data to the others there.`,
+    `Without this step, keyspaces still have replicas in datacenter ${datacenter}.`,
+    'Each leaving node then streams its data to the remaining nodes of that datacenter.',
     'In 4.0 and later, `nodetool decommission` eventually fails',
     'with "Not enough live nodes to maintain replication factor".',
   ),

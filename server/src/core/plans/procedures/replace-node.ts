@@ -69,7 +69,7 @@ const createReplaceStep = (name: string, address: string): PlanStep => ({
       verifyWith: nodetoolCommands.status,
     },
     buildOutagePrecondition(state, `node ${name}`, [`node:${name}`]),
-    { description: 'The data, commit log, hints and saved caches directories of the new node are empty.' },
+    { description: 'On the new node, the directories for data, commit log, hints and saved caches are empty.' },
   ],
   edit(state) {
     const drafts = createPlanFileDrafts(state)
@@ -116,5 +116,5 @@ const createRemoveFlagStep = (name: string): PlanStep => ({
     return drafts.contents
   },
   actions: () => [{ kind: 'do', instruction: `From now on, start node ${name} without this JVM option.` }],
-  outOfOrder: 'If you used the older option replace_address and leave it set, the node will not start again.',
+  outOfOrder: 'If the older option replace_address is still set, the node will fail at its next start.',
 })

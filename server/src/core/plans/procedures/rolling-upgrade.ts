@@ -50,7 +50,7 @@ export const rollingUpgradeProcedure: Procedure = {
       title: `Upgrade from Cassandra ${from} to ${target.series}`,
       rationale: joinSentences(
         'Old and new nodes serve requests together during the upgrade.',
-        'Until the last node is upgraded, nothing may be written that an old node cannot read.',
+        'Until the last node is upgraded, new nodes must write only data that old nodes can read.',
       ),
       steps: [createPreparationStep(from), ...createUpgradeSteps(state, from, target), ...finalSteps],
     })
@@ -263,6 +263,6 @@ const compatibilitySteps: readonly PlanStep[] = [
   createModeStep(
     'NONE',
     node => !isInFinalMode(node),
-    'Setting NONE before every node is in mode UPGRADING enables features that other nodes do not support.',
+    'Every node must be in mode UPGRADING first. Otherwise, NONE enables features that some nodes do not support.',
   ),
 ]

@@ -119,13 +119,16 @@ function listCatchUpPreconditions(state: PlanClusterState, from: string): readon
       ? []
       : [
           {
-            description: `If ${from} was down for less than ${hintWindow}, the other nodes have delivered their hints.`,
+            description: joinSentences(
+              `The other nodes have delivered their hints to datacenter ${from}.`,
+              `This applies if the outage was shorter than ${hintWindow}.`,
+            ),
             ...hintCheck,
           },
         ]),
     {
       description:
-        `If ${from} was down for longer than the hint window, ` +
+        `If datacenter ${from} was down for longer than the hint window, ` +
         'you have run `nodetool repair -full` on each of its nodes.',
     },
     ...(gcGrace === undefined
@@ -133,7 +136,7 @@ function listCatchUpPreconditions(state: PlanClusterState, from: string): readon
       : [
           {
             description: joinSentences(
-              `If ${from} was down for more than ${gcGrace}, you have wiped and rebuilt it.`,
+              `If datacenter ${from} was down for more than ${gcGrace}, you have wiped and rebuilt it.`,
               'Otherwise, deleted data can come back.',
             ),
           },

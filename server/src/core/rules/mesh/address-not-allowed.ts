@@ -21,8 +21,8 @@ export default defineRule({
   versions: 'all',
   title: "WireGuard address that is missing from the peer's AllowedIPs",
   description: joinSentences(
-    'Reports an interface address of a host that is not covered by the AllowedIPs in the [Peer] section for that host',
-    'at the other end of the tunnel.',
+    'Reports a [Peer] section whose AllowedIPs does not cover an address of that peer.',
+    'The addresses of the peer come from Address in its own WireGuard file.',
   ),
   rationale: joinSentences(
     'AllowedIPs applies in both directions.',

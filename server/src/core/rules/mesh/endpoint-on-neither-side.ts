@@ -18,8 +18,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard tunnel with no Endpoint on either side',
-  description:
-    'Reports two hosts that list each other as peers when neither [Peer] section has an Endpoint and no hook sets one.',
+  description: joinSentences(
+    'Reports a tunnel where neither host has an Endpoint for the other.',
+    'It is not reported if a hook, such as PostUp, sets an Endpoint.',
+  ),
   rationale: joinSentences(
     'A host learns the address of a peer from Endpoint or from the first packet that the peer sends.',
     'If neither side has an Endpoint, neither can send the first packet. A keepalive does not help.',

@@ -19,8 +19,8 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard endpoint in the private network of another datacenter',
   description: joinSentences(
-    'Reports an Endpoint that is a container bridge address or a private address in another datacenter,',
-    'when another host of the mesh uses a public address for the same peer.',
+    'Reports an Endpoint that is a container bridge address, or a private address in another datacenter.',
+    'It is reported only if another host of the mesh uses a public address for the same peer.',
   ),
   rationale: joinSentences(
     'A private address or a container bridge address reaches its host only from within the same network.',

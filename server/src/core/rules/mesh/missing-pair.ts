@@ -24,8 +24,9 @@ export default defineRule({
   versions: 'all',
   title: 'pair of Cassandra nodes without a tunnel',
   description: joinSentences(
-    'Reports two nodes of the same cluster and tunnel network that do not list each other as peers,',
-    'when the AllowedIPs of no other peer covers their addresses.',
+    'Reports two Cassandra nodes that do not list each other as WireGuard peers.',
+    'Both nodes must be in the same cluster and tunnel network.',
+    'They are not reported if the AllowedIPs of another peer, such as a gateway, covers their addresses.',
   ),
   rationale: joinSentences(
     'Every node in a cluster connects to every other node for gossip, writes to replicas and streaming.',

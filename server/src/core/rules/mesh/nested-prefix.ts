@@ -17,7 +17,7 @@ export default defineRule({
   title: 'WireGuard prefix inside a wider prefix of another peer',
   description: joinSentences(
     'Reports an AllowedIPs prefix that lies inside a wider prefix of another peer.',
-    'The single address of the peer itself and prefixes inside a default route are not reported.',
+    "It is not reported if it is just the peer's own address, or if the wider prefix is a default route.",
   ),
   rationale: joinSentences(
     'The longest matching prefix wins in both directions.',

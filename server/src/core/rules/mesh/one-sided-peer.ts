@@ -15,7 +15,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peer that is listed on only one side',
-  description: 'Reports a [Peer] section for a host whose own file has no [Peer] section in return.',
+  description: 'Reports a host that lists another host as a peer, while the other host has no [Peer] section for it.',
   rationale: joinSentences(
     'A host ignores handshakes from public keys that its own file does not list.',
     'On the other side, `wg show` reports bytes sent and none received. Neither side shows an error.',

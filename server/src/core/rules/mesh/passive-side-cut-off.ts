@@ -20,11 +20,11 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard tunnel with an Endpoint on one side and no keepalive',
-  description:
-    'Reports a tunnel in which only one side has an Endpoint for the other, and that side sends no keepalives.',
+  description: 'Reports a tunnel where only one side has an Endpoint, and that side sends no keepalives.',
   rationale: joinSentences(
-    'A host with no Endpoint for a peer learns the address of the peer only when a packet arrives from it.',
-    'After a restart, the host cannot reach the peer until that happens. A keepalive from the peer ends the wait.',
+    "A host with no Endpoint for a peer learns the peer's address only from incoming packets.",
+    'After the host restarts, it cannot reach the peer until the peer sends a packet.',
+    'A keepalive from the peer ends the wait.',
   ),
   remedy: 'Set `PersistentKeepalive = 25` on the side that has the Endpoint, or set an Endpoint on both sides.',
   sources: [
@@ -109,7 +109,7 @@ PersistentKeepalive = 25
         effect: initiator.iface.node || passive.iface.node ? 'breaks-later' : 'informs',
         message: joinSentences(
           msg`Host ${passiveName} has no Endpoint for host ${initiatorName}.`,
-          msg`After a restart, ${passiveName} cannot reach ${initiatorName} until ${initiatorName} sends a packet.`,
+          msg`After ${passiveName} restarts, it cannot reach ${initiatorName} until ${initiatorName} sends a packet.`,
           'Set `PersistentKeepalive = 25` in this [Peer] section.',
         ),
         related: [{ span: passive.section.header, message: msg`no Endpoint for host ${initiatorName} here` }],

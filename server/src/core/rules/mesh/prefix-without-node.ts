@@ -19,14 +19,19 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'WireGuard prefix that contains no node',
-  description:
-    'Reports an AllowedIPs prefix on a Cassandra node that contains no address of any node or host in the mesh.',
+  description: joinSentences(
+    'Reports an AllowedIPs prefix that contains no node or host of the mesh.',
+    'Only the WireGuard files of Cassandra nodes are checked.',
+  ),
   rationale: joinSentences(
     'WireGuard routes every prefix in AllowedIPs into the tunnel and accepts packets from it.',
     'A prefix that contains no node of the mesh either opens the mesh to other machines or is left',
     'over from a removed node.',
   ),
-  remedy: 'Remove the prefix, or add the configuration of the hosts in that prefix to the workspace.',
+  remedy: joinSentences(
+    'Remove the prefix from AllowedIPs.',
+    'Or, if the prefix contains hosts, add their configuration files to the directory that Foretell checks.',
+  ),
   sources: [
     'Linux: drivers/net/wireguard/allowedips.c',
     'digitalis.io: Meshing with Cassandra, advertise only the Cassandra subnets',

@@ -16,8 +16,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peers with the same endpoint',
-  description:
-    'Reports two peers of one interface that have different public keys but the same Endpoint address and port.',
+  description: joinSentences(
+    'Reports two different peers of one interface with the same address and port in Endpoint.',
+    'Peers count as different if their public keys differ.',
+  ),
   rationale: joinSentences(
     'A UDP port leads to one interface, and an interface has one key.',
     'If two peers have the same address and port, only one can respond, and handshakes for the other are dropped.',

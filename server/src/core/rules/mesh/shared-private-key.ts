@@ -18,8 +18,9 @@ export default defineRule({
   title: 'same WireGuard private key on two hosts',
   description: 'Reports two different hosts that have the same PrivateKey.',
   rationale: joinSentences(
-    'Peers identify a host by its key. If two hosts share a key, the peers send to the host that they heard from last,',
-    'so the two hosts keep taking the tunnel from each other.',
+    'Peers identify a host by its key.',
+    'If two hosts share a key, each peer sends to whichever host contacted it last.',
+    'The two hosts then keep taking the tunnel from each other.',
   ),
   remedy: 'Generate a new key for one of the two hosts, and update its PublicKey on all of its peers.',
   sources: ['Measured with three nodes: a cloned private key, 0 of 6 packets reach the real node'],
@@ -62,7 +63,7 @@ PersistentKeepalive = 25
           span: findFactSpan(iface.file.interface.privateKey) ?? iface.span,
           message: joinSentences(
             msg`Host ${localName} has the same PrivateKey as host ${firstName}.`,
-            'The other hosts will send the traffic for both to the one that they heard from last.',
+            'Each peer will send the traffic for both hosts to whichever host contacted it last.',
             msg`Generate a new key for ${localName}.`,
           ),
           related: [

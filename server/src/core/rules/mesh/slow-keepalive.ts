@@ -21,11 +21,11 @@ export default defineRule({
     'Also reports a missing keepalive between two Cassandra nodes.',
   ),
   rationale: joinSentences(
-    'A Linux NAT router forgets an idle UDP connection after 30 s,',
-    'or after 120 s if packets have gone both ways for a while.',
-    'A peer with no Endpoint for this host then cannot reach it until this host sends a packet.',
+    'A Linux NAT router forgets an idle UDP connection after 30 s, or after 120 s if packets have gone both ways for',
+    'a while.',
+    'If the peer has no Endpoint for this host, the peer must then wait until this host sends a packet.',
     'Between Cassandra nodes, a keepalive also makes a restarted node reconnect immediately.',
-    'Without one, its peers wait for up to 16 s.',
+    'Without a keepalive, its peers wait for up to 16 s.',
   ),
   remedy: 'Set `PersistentKeepalive = 25`.',
   sources: [

@@ -18,8 +18,8 @@ export default defineRule({
   versions: 'all',
   title: 'same route on two WireGuard interfaces of a host',
   description: joinSentences(
-    'Reports two WireGuard interfaces of one Cassandra node that need a route for the same prefix,',
-    'from Address or from AllowedIPs.',
+    'Reports a Cassandra node where two WireGuard interfaces need a route for the same prefix.',
+    'The prefix can come from Address or from AllowedIPs.',
   ),
   rationale: joinSentences(
     'wg-quick adds a route for every prefix in AllowedIPs that lies outside the network in Address.',

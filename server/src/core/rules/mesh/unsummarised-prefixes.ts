@@ -84,7 +84,7 @@ PersistentKeepalive = 25
           yield {
             span: settings[0]!.valueSpan,
             message: joinSentences(
-              msg`AllowedIPs of this peer lists ${count} prefixes that together equal ${formatIpPrefix(summary)}.`,
+              msg`This peer has ${count} prefixes in AllowedIPs that together equal ${formatIpPrefix(summary)}.`,
               'Replace them with that one prefix.',
             ),
             entities: [ipPrefixEntity(iface.file, formatIpPrefix(summary))],

@@ -26,8 +26,9 @@ export default defineRule({
   versions: 'all',
   title: 'unreachable WireGuard endpoint',
   description: joinSentences(
-    'Reports an Endpoint that is an unspecified, multicast or broadcast address, an address of the host itself,',
-    'or an address inside the tunnel.',
+    'Reports an Endpoint that cannot lead to the peer.',
+    'This includes an unspecified address (0.0.0.0 or ::), a multicast or broadcast address, an address of this host,',
+    'and an address inside the tunnel.',
   ),
   rationale: joinSentences(
     'wg accepts any address as an endpoint.',

@@ -17,8 +17,10 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard endpoint port that the peer does not listen on',
   description: joinSentences(
-    'Reports an Endpoint whose port differs from the ListenPort of the peer, or whose peer has no fixed ListenPort.',
-    'The rule applies only if the address is known to belong to the peer, so that port forwarding is unlikely.',
+    "Reports an Endpoint port that differs from the peer's ListenPort.",
+    'Also reports an Endpoint for a peer that has no fixed ListenPort.',
+    'Both are reported only if the Endpoint address is known to belong to the peer, because port forwarding is then',
+    'unlikely.',
   ),
   rationale: joinSentences(
     'Packets to the wrong port do not reach the peer.',

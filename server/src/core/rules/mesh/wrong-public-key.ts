@@ -13,14 +13,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peer with the wrong public key',
-  description:
-    'Reports a [Peer] section that is meant for a known host, but whose PublicKey is not the public key of that host.',
+  description: joinSentences(
+    'Reports a [Peer] section with the wrong PublicKey for its host.',
+    'It is reported only if Foretell can tell which host the section is meant for.',
+  ),
   rationale: joinSentences(
     'A handshake is encrypted for the key in the [Peer] section.',
     'If that key is wrong, the other host cannot read the handshake and silently drops it.',
     'This happens when a key is rotated on only one side, or when the private key is pasted instead of the public key.',
   ),
-  remedy: 'Set PublicKey to the public key that belongs to the PrivateKey of the other host.',
+  remedy: 'Set PublicKey to the public key of the other host. That key is derived from the PrivateKey of that host.',
   errorMessages: ['Received packet with invalid mac1'],
   sources: [
     'Measured with three nodes: a wrong PublicKey, "Received packet with invalid mac1" only in the debug log',
@@ -52,7 +54,7 @@ PersistentKeepalive = 25
         message: joinSentences(
           reason === 'private-key'
             ? msg`This [Peer] section has the private key of host ${remoteName} instead of its public key.`
-            : msg`This [Peer] section on host ${localName} is for host ${remoteName}, but has a different public key.`,
+            : msg`This [Peer] section on host ${localName} is for host ${remoteName}, but has the wrong public key.`,
           msg`Host ${remoteName} will ignore the handshakes.`,
           msg`Set PublicKey to the public key of ${remoteName}.`,
         ),

@@ -15,8 +15,8 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard MTU that is too large for the network',
   description: joinSentences(
-    'Reports a tunnel MTU whose encrypted packets are larger than the MTU of the underlying network.',
-    'The network MTU comes from foretell.yaml, or is 1500 bytes for the internet.',
+    'Reports a tunnel MTU that is too large, so that encrypted packets do not fit the underlying network.',
+    'Uses the network MTU from foretell.yaml, or else 1500 bytes for the internet.',
   ),
   rationale: joinSentences(
     'WireGuard adds 60 bytes to each packet, or 80 bytes over IPv6.',

@@ -17,8 +17,9 @@ export default defineRule({
   versions: 'all',
   title: 'TCP MSS clamp that is too large for the network',
   description: joinSentences(
-    'Reports an iptables `--set-mss` value in a hook that is too large for the network,',
-    'on an interface whose MTU is also too large.',
+    'Reports a TCP maximum segment size (MSS) that is too large for the network.',
+    'Checks the iptables `--set-mss` value in hooks such as PostUp.',
+    'It is reported only if the MTU of the interface is also too large.',
   ),
   rationale: joinSentences(
     'If the tunnel MTU is too large for the path, clamping the TCP maximum segment size (MSS) can help.',
@@ -26,8 +27,10 @@ export default defineRule({
     'If the clamp leaves no room for that padding, full-size segments still do not fit.',
   ),
   remedy: joinSentences(
-    'Set the correct MTU. Otherwise, subtract the WireGuard overhead from the path MTU and round down to a multiple of',
-    '16. Then subtract 40 (60 for IPv6), and clamp the MSS to the result.',
+    'Set the correct MTU.',
+    'To keep the clamp instead, take the path MTU and subtract the WireGuard overhead.',
+    'Round down to a multiple of 16, then subtract 40 (60 for IPv6).',
+    'Use the result for `--set-mss`.',
   ),
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',
@@ -109,7 +112,7 @@ function* checkClamps(
           'WireGuard pads packets to a multiple of 16 bytes.',
           isConfigured
             ? msg`Clamp the MSS to ${code(maxMss)}, or set \`MTU = ${String(maxMtu)}\`.`
-            : 'Lower MTU to fit the path instead.',
+            : 'Instead of clamping the MSS, lower the MTU setting to fit the path.',
         ),
         entities: [settingEntity(iface.file, 'MTU')],
         relatedEntities: [hostEntity(iface)],

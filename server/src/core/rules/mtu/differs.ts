@@ -17,8 +17,8 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard tunnel with a different MTU at each end',
   description: joinSentences(
-    'Reports a tunnel whose two interfaces set different MTUs,',
-    'when foretell.yaml does not give the MTU of the network between them.',
+    'Reports a tunnel with a different MTU at each end.',
+    'It is not reported if foretell.yaml gives the MTU of the network between the two hosts.',
   ),
   rationale: joinSentences(
     'TCP uses the smaller of the two MTUs, but WireGuard pads each packet to a multiple of 16 bytes,',

@@ -17,7 +17,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard interface without an MTU on a Cassandra node',
-  description: 'Reports a WireGuard interface of a Cassandra node whose MTU is set neither in the file nor by a hook.',
+  description: joinSentences(
+    'Reports a WireGuard interface on a Cassandra node that has no MTU setting.',
+    'It is not reported if a hook, such as PostUp, sets the MTU.',
+  ),
   rationale: joinSentences(
     'If MTU is not set, wg-quick uses the MTU of a local network card minus 80, and ignores the rest of the path.',
     'On a card with jumbo frames, the result can be 8921 even if the traffic crosses the internet.',

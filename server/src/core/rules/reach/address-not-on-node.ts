@@ -17,8 +17,8 @@ export default defineRule({
   versions: 'all',
   title: 'listen address that the node does not have',
   description: joinSentences(
-    'Reports a listen_address or rpc_address that is in the tunnel network,',
-    'but is not an Address of any WireGuard interface of the node.',
+    'Reports a listen_address or rpc_address in the tunnel network that the node does not have.',
+    'Compares it with Address in each WireGuard file of the node.',
   ),
   rationale: joinSentences(
     'A process can only bind to addresses of its own host.',

@@ -25,8 +25,9 @@ export default defineRule({
   versions: 'all',
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(
-    'Reports a node in a mesh with several datacenters whose broadcast address is outside the tunnel,',
-    'and is either a public address or the WireGuard endpoint of the node.',
+    'Reports a node whose broadcast address is outside the WireGuard tunnel.',
+    "It is reported only if it is a public address or the node's WireGuard endpoint.",
+    'Only meshes with several datacenters are checked.',
   ),
   rationale: joinSentences(
     'Other nodes connect to the broadcast address of a node.',

@@ -21,13 +21,13 @@ export default defineRule({
   versions: 'all',
   title: 'Cassandra node that cannot reach another node through the tunnel',
   description: joinSentences(
-    'Reports a node whose WireGuard peers do not have the broadcast address of another node of the cluster in',
-    'AllowedIPs, although that address is in the tunnel network.',
+    'Reports a node that cannot reach another node of its cluster through WireGuard.',
+    'The broadcast address of the other node is in the tunnel network, but no peer has that address in AllowedIPs.',
   ),
   rationale: joinSentences(
     'A node connects to the other nodes at their broadcast addresses.',
-    'If such an address is in the tunnel network but in the AllowedIPs of no peer,',
-    'the packets are dropped before they leave the host.',
+    'An address in the tunnel network must be in the AllowedIPs of a peer.',
+    'Otherwise, packets for it are dropped before they leave the host.',
     'The two nodes see each other as down, even if the rest of the cluster is healthy.',
   ),
   remedy: 'Add the address to AllowedIPs in the [Peer] section for the other node, or add that section.',

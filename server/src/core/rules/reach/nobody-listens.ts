@@ -16,8 +16,9 @@ export default defineRule({
   versions: 'all',
   title: 'tunnel broadcast address that Cassandra does not listen on',
   description: joinSentences(
-    'Reports nodes whose broadcast_address is their own WireGuard address,',
-    'while Cassandra listens only on a different listen_address.',
+    'Reports a node that does not listen on its broadcast_address.',
+    "The broadcast_address is the node's own WireGuard address, but Cassandra listens only on a different",
+    'listen_address.',
   ),
   rationale: joinSentences(
     'Cassandra listens only on listen_address, unless listen_on_broadcast_address is true.',

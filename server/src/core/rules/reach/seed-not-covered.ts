@@ -22,12 +22,13 @@ export default defineRule({
   versions: 'all',
   title: 'seed that is unreachable through the tunnel',
   description: joinSentences(
-    'Reports a seed address in the tunnel network that is in the AllowedIPs of none of the peers of the node.',
-    'Seeds that are the address of a known node are left to reach/missing-path.',
+    'Reports a seed that a node cannot reach through WireGuard.',
+    'The seed address is in the tunnel network, but no peer of the node has it in AllowedIPs.',
+    'If the seed is a known node, the rule reach/missing-path reports it instead.',
   ),
   rationale: joinSentences(
     'A node contacts its seeds when it starts.',
-    'It can never reach a seed in the tunnel network that is in the AllowedIPs of no peer.',
+    'It can reach a seed in the tunnel network only if a peer has the seed address in AllowedIPs.',
     'The node starts if it can reach another seed, and fails to start otherwise.',
   ),
   remedy: 'Add the address to the AllowedIPs of a peer, or remove it from the seed list.',

@@ -15,8 +15,8 @@ export default defineRule({
   versions: 'all',
   title: 'firewall rule in a WireGuard hook that blocks the storage port',
   description: joinSentences(
-    'Reports a firewall command in a WireGuard hook that drops incoming traffic to the storage port of the',
-    'node on the tunnel interface.',
+    "Reports a firewall command that drops incoming traffic to Cassandra's storage port on the tunnel interface.",
+    'Checks the commands in WireGuard hooks, such as PostUp.',
   ),
   rationale: joinSentences(
     'Gossip, writes and streaming all arrive on the storage port.',
@@ -75,7 +75,7 @@ PersistentKeepalive = 25
           msg`This hook blocks TCP port ${String(port)} on interface ${iface.interfaceName},`,
           msg`so other nodes will see node ${node} as down.`,
           port === 7000 && opensLegacyTlsPort(iface) && 'Since Cassandra 4.0, TLS also uses this port instead of 7001.',
-          'Add a firewall rule that accepts the port first.',
+          'Add a firewall rule that accepts the port, before the rule that blocks it.',
         ),
         entities: [node],
         fixes: () => [

@@ -17,7 +17,8 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard default route on a Cassandra node',
   description: joinSentences(
-    'Reports a default route in the AllowedIPs of a Cassandra node: 0.0.0.0/0, ::/0, or both /1 halves of either.',
+    'Reports a default route in AllowedIPs on a Cassandra node.',
+    'That is 0.0.0.0/0, ::/0, or a pair of /1 prefixes such as 0.0.0.0/1 and 128.0.0.0/1.',
     'Files with `Table = off` are not reported.',
   ),
   rationale: joinSentences(

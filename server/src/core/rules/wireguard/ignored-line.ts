@@ -16,8 +16,8 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard line that has no effect',
   description: joinSentences(
-    'Reports an empty Address, MTU, Table, DNS or hook, and a DNS setting that has search',
-    'domains but no server address.',
+    'Reports Address, MTU, Table, DNS or a hook (such as PostUp) without a value.',
+    'Also reports a DNS setting that has search domains but no server address.',
   ),
   rationale: joinSentences(
     'wg-quick silently ignores its own settings when they are empty.',

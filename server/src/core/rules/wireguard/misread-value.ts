@@ -22,15 +22,15 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard value that does not mean what it appears to',
   description: joinSentences(
-    'Reports an address, prefix or port that wg or wg-quick accepts,',
-    'but interprets in a way that the text does not show.',
+    'Reports an address, prefix or port that wg or wg-quick accepts, but reads differently than you would expect.',
+    'For example, wg reads `10.30.2.7/24` in AllowedIPs as the whole network 10.30.2.0/24.',
   ),
   rationale: joinSentences(
     'WireGuard accepts shortened, octal and hexadecimal addresses, prefixes with host bits,',
     'addresses without a prefix length, and service names as ports.',
     'In each case, the value that takes effect is not the one that the file shows.',
   ),
-  remedy: 'Replace the value with the full, explicit form of the value that you intend.',
+  remedy: 'Write out the intended value in full. The finding shows how the current value is interpreted.',
   errorMessages: ['Warning: AllowedIP has nonzero host part: …'],
   sources: [
     'wireguard-tools: src/config.c, validate_netmask',

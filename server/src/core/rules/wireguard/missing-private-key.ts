@@ -75,7 +75,7 @@ PersistentKeepalive = 25
       span: header ?? parsed.peers[0]?.header ?? createSpan(parsed.file, 0, 0),
       message: joinSentences(
         header ? 'This interface has no PrivateKey.' : 'This file has no [Interface] section with a PrivateKey.',
-        'The interface will come up, but none of its tunnels will. Add the key, or a hook that sets it.',
+        'The interface will come up, but its tunnels will stay down. Add the key, or a hook that sets it.',
       ),
       entities: [settingEntity(parsed, 'PrivateKey')],
       fixes: () =>

@@ -14,8 +14,9 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard line that needs newer wireguard-tools',
   description: joinSentences(
-    'Reports a `+` or `-` before a prefix, a quoted `#` in a hook, and a PreUp hook that sets the private key.',
-    'They are not reported if foretell.yaml gives a version of wireguard-tools that supports them.',
+    'Reports three things that older wireguard-tools do not support: a `+` or `-` before a prefix, a quoted `#` in a',
+    'hook, and setting the private key in PreUp.',
+    'They are not reported if `wireguardTools` in foretell.yaml is a version that supports them.',
   ),
   rationale: joinSentences(
     'Debian 12 and OpenWrt 24.10 include wireguard-tools from 2021.',
@@ -24,7 +25,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Use the syntax that older versions support.',
-    'If every host has a newer version, set `wireguardTools` in foretell.yaml.',
+    'If every host has a newer version, set `wireguardTools` in foretell.yaml to that version.',
   ),
   errorMessages: ['Unable to parse IP address: …', 'unexpected EOF while looking for matching …'],
   sources: [

@@ -15,13 +15,13 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard peer that is the host itself',
   description: joinSentences(
-    'Reports a [Peer] section that has the public key of the host itself,',
-    'or an address of the host itself as a single address in AllowedIPs.',
+    'Reports a [Peer] section that describes this host instead of another one.',
+    "Either PublicKey is this host's own key, or AllowedIPs lists this host's own address as a /32 or /128.",
   ),
   rationale: joinSentences(
-    'wg silently ignores a [Peer] section whose public key belongs to the PrivateKey of the same file.',
-    'An address of the host itself has no effect in AllowedIPs, because its traffic is delivered locally.',
-    'It usually means that a section was copied and not fully edited.',
+    "wg silently ignores a [Peer] section that has the host's own public key.",
+    "The host's own address has no effect in AllowedIPs, because traffic for it is delivered locally.",
+    'Such an address usually means that a section was copied and not fully edited.',
   ),
   remedy: 'Delete the [Peer] section, or use the public key and address of the other host.',
   sources: [

@@ -33,8 +33,8 @@ export default defineRule({
   versions: 'all',
   title: 'invalid WireGuard value',
   description: joinSentences(
-    'Reports a value that wg, wg-quick or ip(8) rejects, and a file name in /etc/wireguard that is',
-    'not a valid interface name.',
+    'Reports a value that wg, wg-quick or the `ip` command rejects.',
+    'Also reports a file in /etc/wireguard whose name is not a valid interface name.',
   ),
   rationale: joinSentences(
     'wg validates its values when it loads the file, and one invalid value makes the whole interface fail.',

@@ -29,8 +29,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard setting that is set twice',
-  description:
-    'Reports a single-valued setting that appears more than once in a section, and a second [Interface] section.',
+  description: joinSentences(
+    'Reports a setting that takes one value but appears more than once in a section.',
+    'Also reports a second [Interface] section.',
+  ),
   rationale: joinSentences(
     'If a single-valued setting appears twice, the last line silently wins.',
     'Several [Interface] sections are read as one. Editing the earlier line has no effect.',

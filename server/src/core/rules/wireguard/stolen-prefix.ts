@@ -22,7 +22,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'same WireGuard prefix on several peers',
-  description: 'Reports a prefix that is in the AllowedIPs of more than one peer in the same file, ignoring host bits.',
+  description: joinSentences(
+    'Reports a prefix that is in the AllowedIPs of more than one peer in the same file.',
+    'Host bits are ignored, so 10.0.0.2/24 and 10.0.0.3/24 count as the same prefix.',
+  ),
   rationale: joinSentences(
     'wg assigns a prefix to only one peer, the last one in the file that lists it.',
     'The other peers get no traffic for the prefix, and their packets from it are dropped.',

@@ -15,8 +15,9 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard file with values that are not filled in',
   description: joinSentences(
-    'Reports an empty key, or placeholder text instead of a key, address or port,',
-    'in a WireGuard file that is not a template.',
+    'Reports an empty key in a WireGuard file.',
+    'Also reports placeholder text where a key, address or port should be.',
+    'Templates are not reported.',
   ),
   rationale:
     'wg rejects an empty key, and placeholder text instead of a key, address or port. The whole interface then fails.',
