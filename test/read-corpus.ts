@@ -39,8 +39,8 @@ export const corpus: FileCollection | undefined = process.env.FORETELL_CORPUS
   ? openCorpus(resolve(process.env.FORETELL_CORPUS))
   : undefined
 
-/** The fixtures, and the corpus if there is one. */
-export const availableCollections: readonly FileCollection[] = corpus ? [fixtures, corpus] : [fixtures]
+/** The corpus if there is one, and the fixtures. The stress test uses only the first workspaces. */
+export const availableCollections: readonly FileCollection[] = corpus ? [corpus, fixtures] : [fixtures]
 
 function openCorpus(root: string): FileCollection {
   // A mistyped path must not look like a run without findings.
