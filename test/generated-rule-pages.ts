@@ -72,6 +72,9 @@ function renderGroupPage(group: string, rules: readonly AnyRule[]): string {
   ])
 }
 
+/** A test mark of the fixture, which the output quotes when it is next to a finding. */
+const markLinePattern = /^ +\d+ │ *(?:#|--) *\^.*\n/gm
+
 /**
  * Returns the terminal output for a rule's invalid example, limited to that rule's findings. Omits the rationale and
  * remedy, which the page already shows.
@@ -90,5 +93,7 @@ function printExampleOutput(rule: AnyRule): string {
     quiet: true,
     explainRules: false,
     formatPath: path => path,
-  }).trimEnd()
+  })
+    .replace(markLinePattern, '')
+    .trimEnd()
 }

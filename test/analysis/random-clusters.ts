@@ -9,7 +9,7 @@ import {
 } from '../../server/src/core/analysis/network/reachability.ts'
 import {
   createPairwiseRoutes,
-  createRouteTableFromGroups,
+  createRouteTableFromNodeGroups,
   getRouteBetweenNodes,
 } from '../../server/src/core/analysis/network/route-table.ts'
 import {
@@ -164,7 +164,7 @@ function groupEquivalentNodes(network: NetworkModel): NetworkModel {
     if (existing) existing.push(node)
     else groups.push([node])
   }
-  const routes = createRouteTableFromGroups(groups, (from, to) =>
+  const routes = createRouteTableFromNodeGroups(groups, (from, to) =>
     way(groups[from]![0]!, groups[to]![from === to ? 1 : 0] ?? 0),
   )
   return { ...network, routes }

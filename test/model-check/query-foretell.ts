@@ -4,7 +4,7 @@
  */
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
-import { computeKeyspaceSurvival } from '../../server/src/core/simulation/keyspace-survival.ts'
+import { computeSingleFailureTolerance } from '../../server/src/core/simulation/keyspace-survival.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
@@ -35,7 +35,7 @@ export function queryResilience(snapshot: Snapshot, operation?: Operation) {
 /** Returns the table in a keyspace's hover, or a string with the reason why there is none. */
 export function queryHoverTable(snapshot: Snapshot, name: string) {
   const keyspace = snapshot.keyspaces.find(candidate => candidate.name === name)
-  const survival = keyspace && computeKeyspaceSurvival(keyspace)
+  const survival = keyspace && computeSingleFailureTolerance(keyspace)
   return survival?.ok ? survival.value.levels : (survival?.error ?? 'no such keyspace')
 }
 

@@ -10,7 +10,7 @@ import { buildFailureReport } from '../../server/src/core/reports/failure-report
 import { listFailureTargets } from '../../server/src/core/reports/failure-target-list.ts'
 import { summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
-import { computeKeyspaceSurvival } from '../../server/src/core/simulation/keyspace-survival.ts'
+import { computeSingleFailureTolerance } from '../../server/src/core/simulation/keyspace-survival.ts'
 import { handleSimulate } from '../../server/src/lsp/simulate-handler.ts'
 import { buildSnapshot, getFindings } from '../check.ts'
 import { exampleMesh, exampleKeys as keys } from '../example-mesh.ts'
@@ -59,7 +59,7 @@ function queryFrontEnds(text: string, config: string, level: string, unit: Unit)
   const [row] = unwrap(buildResilienceReport(snapshot, request)).report.clusters[0]!.rows
   const { size, basis, atLeast } = row!.smallestFatal[`${unit}s`]
   const keyspace = snapshot.keyspaces.find(({ name }) => name === 'shop')!
-  const survival = unwrap(computeKeyspaceSurvival(keyspace))
+  const survival = unwrap(computeSingleFailureTolerance(keyspace))
   const hoverRow = survival.levels.find(
     candidate => candidate.level === level && (candidate.clientDatacenter ?? 'dc1') === 'dc1',
   )!

@@ -9,7 +9,7 @@ import { listFailureTargets } from '../../server/src/core/reports/failure-target
 import { renderKeyspaceHover, summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
 import { getClusterAnalysisInput } from '../../server/src/core/simulation/cluster-projection.ts'
 import { parseFailure } from '../../server/src/core/simulation/failure-targets.ts'
-import { computeKeyspaceSurvival } from '../../server/src/core/simulation/keyspace-survival.ts'
+import { computeSingleFailureTolerance } from '../../server/src/core/simulation/keyspace-survival.ts'
 import { simulateFailure } from '../../server/src/core/simulation/simulate-failure.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
@@ -66,7 +66,7 @@ test('the hover table agrees with the simulator', () => {
     fc.property(layouts, layout => {
       const snapshot = createSnapshot(layout)
       const keyspace = snapshot.keyspaces[0]!
-      const survival = unwrap(computeKeyspaceSurvival(keyspace))
+      const survival = unwrap(computeSingleFailureTolerance(keyspace))
       const targets = listFailureTargets(snapshot)
       const getRacks = (name: string) =>
         snapshot.clusters[0]!.datacenters.find(datacenter => datacenter.name === name)?.racks ?? []

@@ -1,7 +1,7 @@
 /** Handler for `foretell/plan`, which returns the plan of a procedure and the file edits of its next step. */
 import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
 import { allProcedures } from '../core/plans/all-procedures.ts'
-import { generatePlan, type PlannedFile } from '../core/plans/generate-plan.ts'
+import { generatePlan, type PlannedFileChange } from '../core/plans/generate-plan.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
 import { parsePlanRequest } from '../core/plans/plan-request.ts'
@@ -47,7 +47,7 @@ export function handlePlanRequest(
 }
 
 /** Converts planned files to a workspace edit. Returns undefined if a file has no URI. */
-function toPlanEdit(files: readonly PlannedFile[], toUri: UriResolver): WorkspaceEdit | undefined {
+function toPlanEdit(files: readonly PlannedFileChange[], toUri: UriResolver): WorkspaceEdit | undefined {
   const documentChanges: (CreateFile | DeleteFile | TextDocumentEdit)[] = []
   const start = { line: 0, character: 0 }
   for (const { path, before, text, edits } of files) {

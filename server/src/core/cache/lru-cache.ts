@@ -1,4 +1,4 @@
-/** A bounded cache that evicts the least recently used entry, for string keys and for values too large to keep. */
+/** A least recently used (LRU) cache that is bounded by the total size of its entries, and a memoizer based on it. */
 
 interface Entry<K, V> {
   readonly key: K

@@ -18,7 +18,7 @@ export class TooManyNodesError extends Error {
 }
 
 /** Maps declarations that create nodes. Throws `TooManyNodesError` as soon as their total exceeds the limit. */
-export function mapWithinNodeLimit<T, R>(
+export function mapOrThrowAtNodeLimit<T, R>(
   declarations: readonly T[],
   read: (declaration: T) => R,
   getNodes: (result: R) => readonly DeployedNode[],
@@ -33,10 +33,10 @@ export function mapWithinNodeLimit<T, R>(
   })
 }
 
-/** Like `mapWithinNodeLimit`, for results that have `nodes`. Undefined results are dropped. */
+/** Like `mapOrThrowAtNodeLimit`, for results that have `nodes`. Undefined results are dropped. */
 export function readDeploymentsWithinNodeLimit<T, R extends { readonly nodes: readonly DeployedNode[] }>(
   declarations: readonly T[],
   read: (declaration: T) => R | undefined,
 ): R[] {
-  return mapWithinNodeLimit(declarations, read, result => result?.nodes ?? []).filter(result => result !== undefined)
+  return mapOrThrowAtNodeLimit(declarations, read, result => result?.nodes ?? []).filter(result => result !== undefined)
 }

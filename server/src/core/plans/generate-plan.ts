@@ -39,7 +39,7 @@ export interface Plan {
 export interface PlannedStep {
   readonly title: string
   readonly preconditions: readonly PlanPrecondition[]
-  readonly files: readonly PlannedFile[]
+  readonly files: readonly PlannedFileChange[]
   /** True if the step edits files and they already have the intended content. */
   readonly isApplied: boolean
   readonly actions: readonly PlanStepAction[]
@@ -51,7 +51,7 @@ export interface PlannedStep {
 }
 
 /** A file that a step changes. `before` is undefined for a new file, and `text` is undefined for a deleted file. */
-export interface PlannedFile {
+export interface PlannedFileChange {
   readonly path: string
   readonly before: SourceFile | undefined
   readonly text: string | undefined
@@ -59,7 +59,7 @@ export interface PlannedFile {
   readonly edits: readonly TextEdit[]
 }
 
-export function getPlannedFileChangeKind({ before, text }: PlannedFile): 'new' | 'edited' | 'removed' {
+export function getPlannedFileChangeKind({ before, text }: PlannedFileChange): 'new' | 'edited' | 'removed' {
   if (!before) return 'new'
   return text === undefined ? 'removed' : 'edited'
 }
@@ -100,7 +100,7 @@ function applyStep(step: PlanStep, before: PlanClusterState, start: PlanClusterS
   const written = mapRenderedContentsToSources(before.snapshot, step.edit?.(before) ?? new Map())
   if (!written.ok) return err(`Cannot generate the edits for step "${step.title}". ${written.error}`)
   const contents = written.value
-  const files = [...contents].flatMap(([path, text]): readonly PlannedFile[] => {
+  const files = [...contents].flatMap(([path, text]): readonly PlannedFileChange[] => {
     const file = before.snapshot.parsed.get(path)?.file
     if (file?.text === text) return []
     return [{ path, before: file, text, edits: file && text !== undefined ? computeLineEdits(file, text) : [] }]

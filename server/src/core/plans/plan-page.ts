@@ -7,7 +7,7 @@
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { containsSecret } from '../source/redact-secrets.ts'
-import { getPlannedFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './generate-plan.ts'
+import { getPlannedFileChangeKind, type Plan, type PlannedFileChange, type PlannedStep } from './generate-plan.ts'
 import { type PlanSummaryLine, summarizePlan } from './plan-summary.ts'
 import type { PlanStepAction } from './procedure.ts'
 
@@ -69,7 +69,7 @@ function buildStepPage(steps: readonly PlannedStep[], index: number): PlanStepPa
   }
 }
 
-function buildFileLines(files: readonly PlannedFile[]): readonly PlanLine[] {
+function buildFileLines(files: readonly PlannedFileChange[]): readonly PlanLine[] {
   const shown = files.length > maxListedFiles ? files.slice(0, maxListedFiles - 1) : files
   const entries = shown.map(file => `${changeSymbols[getPlannedFileChangeKind(file)]} ${file.path}`)
   const omitted = files.length - shown.length

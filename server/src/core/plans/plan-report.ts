@@ -3,7 +3,7 @@
  * null.
  */
 import { toOneBasedRange } from '../source/one-based-range.ts'
-import { getPlannedFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './generate-plan.ts'
+import { getPlannedFileChangeKind, type Plan, type PlannedFileChange, type PlannedStep } from './generate-plan.ts'
 import { isFreeOfSecrets } from './plan-page.ts'
 import { listPlannedFilePlaceholders } from './plan-summary.ts'
 import type { PlanStepAction } from './procedure.ts'
@@ -51,7 +51,7 @@ function toStepJson({ title, preconditions, files, actions, guarantee, result, o
   }
 }
 
-function toFileJson(file: PlannedFile) {
+function toFileJson(file: PlannedFileChange) {
   const { path, before, text, edits } = file
   const change = getPlannedFileChangeKind(file)
   const isPrintable = before ? edits.every(({ newText }) => isFreeOfSecrets(newText)) : isFreeOfSecrets(text ?? '')

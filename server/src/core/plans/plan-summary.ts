@@ -4,7 +4,7 @@
  */
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
-import type { Plan, PlannedFile, PlannedStep } from './generate-plan.ts'
+import type { Plan, PlannedFileChange, PlannedStep } from './generate-plan.ts'
 
 export interface PlanSummaryLine {
   readonly kind: 'good' | 'bad' | 'unknown' | 'to do'
@@ -86,7 +86,7 @@ function buildToDoLines(steps: readonly PlannedStep[]): readonly PlanSummaryLine
 }
 
 /** Lists the placeholders that a step adds to a file, which only the operator can fill in. */
-export function listPlannedFilePlaceholders({ before, text }: PlannedFile): readonly string[] {
+export function listPlannedFilePlaceholders({ before, text }: PlannedFileChange): readonly string[] {
   const oldText = before?.text ?? ''
   const names = text?.match(/\$\{[A-Z][A-Z0-9_]*\}/g) ?? []
   return names.filter(name => !oldText.includes(name))

@@ -62,7 +62,7 @@ function writeAlterScript(
 }
 
 /** Builds the ALTER KEYSPACE statement to run on the cluster, from the keyspace as it is after the step. */
-export function buildAlterAction(keyspace: Keyspace): PlanStepAction | undefined {
+export function buildAlterKeyspaceAction(keyspace: Keyspace): PlanStepAction | undefined {
   const factors = findRfByDatacenter(keyspace)
   if (!factors) return undefined
   const nonZero = [...factors].filter(([, rf]) => rf > 0)

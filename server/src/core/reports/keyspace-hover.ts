@@ -18,13 +18,17 @@ import {
   findHighestMinLatency,
   formatMinLatency,
 } from '../simulation/estimates/keyspace-latencies.ts'
-import { computeKeyspaceSurvival, type KeyspaceSurvival, type LevelSurvival } from '../simulation/keyspace-survival.ts'
+import {
+  computeSingleFailureTolerance,
+  type KeyspaceSurvival,
+  type LevelSurvival,
+} from '../simulation/keyspace-survival.ts'
 import { renderMarkdownTable } from './document.ts'
 import { formatAlternatives } from './table-selection.ts'
 
 /** Renders the hover of a keyspace as Markdown. */
 export function renderKeyspaceHover(keyspace: Keyspace): string {
-  const result = computeKeyspaceSurvival(keyspace)
+  const result = computeSingleFailureTolerance(keyspace)
   const inCluster = keyspace.cluster ? ` in cluster **${escapeMarkdownText(keyspace.cluster.name)}**` : ''
   const title = `Keyspace **${escapeMarkdownText(keyspace.name)}**${inCluster}`
   if (!result.ok) return `${title}\n\nIts failure tolerance is unknown, because ${renderMarkdownText(result.error)}.`
@@ -157,7 +161,7 @@ function mergeLevelRows(
  * where these differ.
  */
 export function describeLevelRequirements(keyspace: Keyspace, level: ConsistencyLevel): readonly string[] {
-  const result = computeKeyspaceSurvival(keyspace)
+  const result = computeSingleFailureTolerance(keyspace)
   if (!result.ok) return []
   const survival = result.value
   return mergeLevelRows(listRelevantLevels(survival).filter(row => row.level === level)).map(
@@ -237,7 +241,7 @@ function renderReadAfterWrite({ replication, datacenters }: KeyspaceSurvival): s
  * LOCAL_QUORUM, or QUORUM if no datacenter is known.
  */
 export function summarizeKeyspaceTolerance(keyspace: Keyspace): string | undefined {
-  const result = computeKeyspaceSurvival(keyspace)
+  const result = computeSingleFailureTolerance(keyspace)
   if (!result.ok) return undefined
   const survival = result.value
   const levels = listRelevantLevels(survival).filter(({ required }) => required.some(({ rf }) => rf > 0))

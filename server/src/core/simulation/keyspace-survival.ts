@@ -87,7 +87,7 @@ function resolveReplication(keyspace: Keyspace): Result<RingReplication> {
   return err(`its strategy (${replication.name}) is unknown or not supported`)
 }
 
-export function computeKeyspaceSurvival(keyspace: Keyspace): Result<KeyspaceSurvival> {
+export function computeSingleFailureTolerance(keyspace: Keyspace): Result<KeyspaceSurvival> {
   const resolved = resolveReplication(keyspace)
   if (!resolved.ok) return resolved
   const replication = resolved.value

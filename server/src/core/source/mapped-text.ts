@@ -40,7 +40,7 @@ export function createComputedMappedText(text: string, origin: Span, via: readon
  * Creates mapped text for a default that no workspace file contains. `origin` names its provider, such as the line that
  * selects the image.
  */
-export function createDefaultMappedText(text: string, origin: Span): MappedText {
+export function createBuiltInDefaultText(text: string, origin: Span): MappedText {
   return createSingleSegment(text, 'shipped', [origin])
 }
 

@@ -7,7 +7,7 @@
  */
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
 import {
-  createRouteTableFromGroups,
+  createRouteTableFromNodeGroups,
   filterUsedGroupRoutes,
   getRouteBetweenNodes,
   type NodeRouteTable,
@@ -187,7 +187,7 @@ export function listUsedTunnels(network: NetworkModel): readonly number[] {
 export function createFullMesh(topology: ClusterTopology): NetworkModel {
   return {
     hosts: topology.nodes.map(node => node.name),
-    routes: createRouteTableFromGroups([topology.nodes.map((_, node) => node)], () => routeCodes.tunnel),
+    routes: createRouteTableFromNodeGroups([topology.nodes.map((_, node) => node)], () => routeCodes.tunnel),
     chains: [],
     assumptions: [],
   }

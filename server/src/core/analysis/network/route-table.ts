@@ -83,13 +83,13 @@ export function isolateNodes(
   const newGroups = [...remaining, ...[...isolated].map(node => ({ nodes: [node], oldGroup: undefined }))]
   const getOldRoute = (from: number | undefined, to: number | undefined) =>
     from === undefined || to === undefined ? none : matrix[from * groups.length + to]!
-  return createRouteTableFromGroups(
+  return createRouteTableFromNodeGroups(
     newGroups.map(({ nodes }) => nodes),
     (from, to) => getOldRoute(newGroups[from]!.oldGroup, newGroups[to]!.oldGroup),
   )
 }
 
-export function createRouteTableFromGroups(
+export function createRouteTableFromNodeGroups(
   groups: readonly (readonly number[])[],
   getGroupRoute: (from: number, to: number) => number,
 ): NodeRouteTable {

@@ -6,7 +6,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { parseYamlDocument } from '../../syntax/yaml/yaml-document.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { parseEnvFile } from './env-file.ts'
-import type { ComposeEnvironment } from './interpolation.ts'
+import type { ComposeInterpolationVariables } from './interpolation.ts'
 import { buildStableComposeTree } from './stable-tree.ts'
 import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
@@ -15,7 +15,7 @@ export interface ComposeFile {
   readonly file: SourceFile
   /** The folder that relative paths are resolved against. */
   readonly folder: string
-  readonly environment: ComposeEnvironment
+  readonly environment: ComposeInterpolationVariables
   /** A token that stays the same object until something outside `services` changes. */
   readonly changeToken: object
 }
@@ -54,12 +54,15 @@ export function getYamlSequenceItems(node: YamlNode | undefined): readonly YamlN
  * Adds the variables of a `.env` file to an environment, which takes precedence. A name without a value is skipped,
  * because its value in the caller's shell is unknown.
  */
-export function loadDotEnv(file: SourceFile | undefined, outer: ComposeEnvironment): ComposeEnvironment {
+export function loadDotEnv(
+  file: SourceFile | undefined,
+  outer: ComposeInterpolationVariables,
+): ComposeInterpolationVariables {
   return file ? getDotEnvLoader(outer)(file) : outer
 }
 
-const getDotEnvLoader = memoize((outer: ComposeEnvironment) =>
-  memoize((file: SourceFile): ComposeEnvironment => {
+const getDotEnvLoader = memoize((outer: ComposeInterpolationVariables) =>
+  memoize((file: SourceFile): ComposeInterpolationVariables => {
     const fileVariables = parseEnvFile(file, outer).flatMap(({ name, value }) =>
       value ? [[name.text, value] as const] : [],
     )
@@ -67,4 +70,4 @@ const getDotEnvLoader = memoize((outer: ComposeEnvironment) =>
   }),
 )
 
-export const emptyComposeEnvironment: ComposeEnvironment = new Map()
+export const emptyComposeEnvironment: ComposeInterpolationVariables = new Map()

@@ -7,7 +7,7 @@ import { dirName, joinPath } from '../../source/source-file.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { type ComposeFile, getYamlSequenceItems, loadComposeFile, loadDotEnv } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
-import type { ComposeEnvironment } from './interpolation.ts'
+import type { ComposeInterpolationVariables } from './interpolation.ts'
 import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 /** Returns the given files, preceded by all files that they include, which have lower precedence. */
@@ -34,7 +34,7 @@ function loadIncludedFiles(
   item: YamlNode,
 ): readonly ComposeFile[] {
   const { paths, folder, envFiles } = parseComposeInclude(parent, item)
-  const environment = envFiles.reduceRight<ComposeEnvironment>(
+  const environment = envFiles.reduceRight<ComposeInterpolationVariables>(
     (outer, path) => loadDotEnv(sources.byPath.get(path), outer),
     parent.environment,
   )

@@ -6,10 +6,13 @@
 import { createComputedMappedText, type MappedText } from '../../source/mapped-text.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { type ComposeEnvironment, interpolateCompose } from './interpolation.ts'
+import { type ComposeInterpolationVariables, interpolateCompose } from './interpolation.ts'
 
 /** Returns the interpolated text of a scalar. Returns undefined for a missing, null or non-scalar node. */
-export function readComposeScalar(node: YamlNode | undefined, environment: ComposeEnvironment): MappedText | undefined {
+export function readComposeScalar(
+  node: YamlNode | undefined,
+  environment: ComposeInterpolationVariables,
+): MappedText | undefined {
   if (node?.kind !== 'scalar') return undefined
   if (node.style !== 'plain' || node.tag === '!!str') return interpolateCompose(toMappedScalar(node), environment)
   if (/^(?:~|null|Null|NULL)?$/.test(node.text)) return undefined

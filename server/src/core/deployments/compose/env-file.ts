@@ -11,7 +11,7 @@ import {
   sliceMappedText,
 } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type ComposeEnvironment, interpolateCompose } from './interpolation.ts'
+import { type ComposeInterpolationVariables, interpolateCompose } from './interpolation.ts'
 
 export interface EnvFileEntry {
   readonly name: MappedText
@@ -23,7 +23,7 @@ const entryPattern =
   /(?:^|(?<=\n))[ \t]*(?:export[ \t]+)?(?<name>[A-Za-z_][\w.-]*)[ \t]*(?:(?<sign>[=:])[ \t]*|(?=\r?\n|$))/g
 
 /** Returns the variables in file order. The last definition of a name wins. */
-export function parseEnvFile(file: SourceFile, outer: ComposeEnvironment): readonly EnvFileEntry[] {
+export function parseEnvFile(file: SourceFile, outer: ComposeInterpolationVariables): readonly EnvFileEntry[] {
   const text = mapWholeFile(file)
   const variables: EnvFileEntry[] = []
   const scope = new Map(outer)

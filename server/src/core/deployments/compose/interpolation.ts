@@ -14,17 +14,17 @@ import {
 import type { Span } from '../../source/span.ts'
 
 /** The known variables, by name. */
-export type ComposeEnvironment = ReadonlyMap<string, MappedText>
+export type ComposeInterpolationVariables = ReadonlyMap<string, MappedText>
 
 const referencePattern = /\$(?:\$|(?<name>[A-Za-z_]\w*)|\{(?<braced>[A-Za-z_]\w*)(?<sign>:?[-?+])?)/g
 const maxDepth = 10
 
-export function interpolateCompose(text: MappedText, environment: ComposeEnvironment): MappedText {
+export function interpolateCompose(text: MappedText, environment: ComposeInterpolationVariables): MappedText {
   return interpolate(text, { environment, hasRoom: createInterpolationBudget(text) }, 0)
 }
 
 interface InterpolationContext {
-  readonly environment: ComposeEnvironment
+  readonly environment: ComposeInterpolationVariables
   readonly hasRoom: (value: MappedText) => boolean
 }
 

@@ -9,7 +9,7 @@ import type { DeployedNode } from '../deployment.ts'
 import { type ComposeFile, findChildMapping, getYamlSequenceItems } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
 import { type ComposeService, getComposeLayerValues, getServiceScalar } from './compose-service.ts'
-import type { ComposeEnvironment } from './interpolation.ts'
+import type { ComposeInterpolationVariables } from './interpolation.ts'
 import type { ServiceInProject } from './service-in-project.ts'
 
 const clientPort = 9042
@@ -75,7 +75,10 @@ export function listContainerPorts(service: ComposeService): readonly number[] {
 }
 
 /** Returns where one `ports` item publishes the client port, or `none` if the item is for another port. */
-function classifyPublishedPort(item: YamlNode, environment: ComposeEnvironment): DeployedNode['clientScope'] | 'none' {
+function classifyPublishedPort(
+  item: YamlNode,
+  environment: ComposeInterpolationVariables,
+): DeployedNode['clientScope'] | 'none' {
   const longSyntax = item.kind === 'mapping' ? item : undefined
   const readField = (key: string) =>
     readComposeScalar(longSyntax && findYamlEntry(longSyntax, key)?.value, environment)?.text

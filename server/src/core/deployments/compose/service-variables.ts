@@ -12,7 +12,7 @@ import { getYamlSequenceItems } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
 import { type ComposeLayerValue, type ComposeService, getComposeLayerValues } from './compose-service.ts'
 import { parseEnvFile } from './env-file.ts'
-import type { ComposeEnvironment } from './interpolation.ts'
+import type { ComposeInterpolationVariables } from './interpolation.ts'
 import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export interface ServiceVariables {
@@ -50,7 +50,7 @@ export function readServiceVariables(
 function createVariable(
   name: MappedText,
   value: MappedText | undefined,
-  environment: ComposeEnvironment,
+  environment: ComposeInterpolationVariables,
 ): ContainerVariable {
   const span: Span = findMappedSpan(name)!
   return {
@@ -71,7 +71,7 @@ function listEnvFiles({ node, composeFile }: ComposeLayerValue) {
 }
 
 /** Parses both `NAME: value` and `- NAME=value`. */
-export function parseComposeVariableEntries(node: YamlNode, environment: ComposeEnvironment) {
+export function parseComposeVariableEntries(node: YamlNode, environment: ComposeInterpolationVariables) {
   if (node.kind === 'mapping')
     return node.entries.flatMap(({ key, value }) => {
       const name = readComposeScalar(key, new Map())

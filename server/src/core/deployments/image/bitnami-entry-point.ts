@@ -2,7 +2,7 @@
  * Simulates the entrypoint of the Bitnami image. It has its own variables and defaults, quotes the values that it
  * writes, and does not modify a cassandra.yaml that is mounted in its configuration folder.
  */
-import { concatMappedText, createDefaultMappedText, type MappedText } from '../../source/mapped-text.ts'
+import { concatMappedText, createBuiltInDefaultText, type MappedText } from '../../source/mapped-text.ts'
 import type { Container } from './container.ts'
 import { findNonEmptyVariable, getContainerAddress, getSelfSeed } from './container-variables.ts'
 import { type EntrypointEditedFile, type LineSubstitution, substituteLines } from './line-substitution.ts'
@@ -14,7 +14,7 @@ const dataFolder = '/bitnami/cassandra/data'
 /** Builds the Bitnami image's cassandra.yaml, of which only the uncommented settings are known. */
 export function buildBitnamiYaml(defaultYaml: MappedText, { image }: Container): MappedText {
   const lines = [...commentedSettings, 'saved_caches_directory'].map(name => `# ${name}:\n`)
-  return concatMappedText([defaultYaml, createDefaultMappedText(lines.join(''), image.span)])
+  return concatMappedText([defaultYaml, createBuiltInDefaultText(lines.join(''), image.span)])
 }
 
 interface Setting {
@@ -34,7 +34,7 @@ export function writeBitnamiYaml(container: Container, yaml: EntrypointEditedFil
 }
 
 function listSettings(container: Container): readonly Setting[] {
-  const imageDefault = (text: string) => createDefaultMappedText(text, container.image.span)
+  const imageDefault = (text: string) => createBuiltInDefaultText(text, container.image.span)
   const setting = (name: string, variable: string, defaultValue: MappedText | string): Setting => {
     const fromFile = container.variables.has(`${variable}_FILE`)
     const value = fromFile ? imageDefault(`\${${variable}_FILE}`) : findNonEmptyVariable(container, variable)
@@ -115,7 +115,7 @@ export function writeBitnamiRackdc(container: Container, rackdc: EntrypointEdite
       format: 'properties',
       script,
     })
-  const imageDefault = (text: string) => createDefaultMappedText(text, container.image.span)
+  const imageDefault = (text: string) => createBuiltInDefaultText(text, container.image.span)
   writeProperty(
     'dc',
     'CASSANDRA_DATACENTER',

@@ -8,8 +8,8 @@ import { getDefaultYamlFiles } from '../../catalog/default-config-files.ts'
 import { latestStableSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import {
   concatMappedText,
+  createBuiltInDefaultText,
   createComputedMappedText,
-  createDefaultMappedText,
   emptyMappedText,
   type MappedText,
   mapWholeFile,
@@ -87,10 +87,10 @@ export function createUnknownFileText(name: string, span: Span): MappedText {
  */
 export function getImageCassandraYaml({ image }: Container, version: string | undefined): MappedText {
   const series = version === undefined ? undefined : parseCassandraVersion(version)?.series
-  if (series) return createDefaultMappedText(getDefaultYamlFiles(series).usual, image.span)
+  if (series) return createBuiltInDefaultText(getDefaultYamlFiles(series).usual, image.span)
   const common = getCommonSettings(latestStableSeries)
   return concatMappedText([
-    createDefaultMappedText(common, image.span),
+    createBuiltInDefaultText(common, image.span),
     createUnknownYaml('the cassandra.yaml of the image', image.span, common),
   ])
 }
@@ -120,5 +120,5 @@ function createUnknownYaml(description: string, span: Span, knownText = ''): Map
     : 'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n' +
       `    parameters:\n      - seeds: "\${seeds of ${description}}"\n`
   const broadcastLines = knownText.includes('# broadcast') ? '' : '# broadcast_address:\n# broadcast_rpc_address:\n'
-  return createDefaultMappedText(`${lines.join('')}${seeds}${broadcastLines}{% include "${description}" %}\n`, span)
+  return createBuiltInDefaultText(`${lines.join('')}${seeds}${broadcastLines}{% include "${description}" %}\n`, span)
 }

@@ -2,7 +2,7 @@
  * Simulates docker-entrypoint.sh of the official image. It uses sed to write variables, unquoted, into cassandra.yaml
  * and cassandra-rackdc.properties, on every line that starts with the setting's name.
  */
-import { createDefaultMappedText, emptyMappedText, type MappedText } from '../../source/mapped-text.ts'
+import { createBuiltInDefaultText, emptyMappedText, type MappedText } from '../../source/mapped-text.ts'
 import type { Container } from './container.ts'
 import { findContainerVariable, findNonEmptyVariable, getContainerAddress, getSelfSeed } from './container-variables.ts'
 import { type EntrypointEditedFile, type LineSubstitution, substituteLines } from './line-substitution.ts'
@@ -99,13 +99,13 @@ function resolveVariables(container: Container): ReadonlyMap<string, MappedText>
   const broadcast = resolveAuto(read('CASSANDRA_BROADCAST_ADDRESS') ?? listen)
   const hasLinkName = (container.variables.get('CASSANDRA_NAME')?.value.text ?? '') !== ''
   const getDefaultSeeds = () => {
-    if (hasLinkName) return createDefaultMappedText('cassandra', container.image.span)
+    if (hasLinkName) return createBuiltInDefaultText('cassandra', container.image.span)
     return broadcast === containerAddress ? getSelfSeed(container) : broadcast
   }
   const values = new Map<string, MappedText>([
     [
       'CASSANDRA_RPC_ADDRESS',
-      read('CASSANDRA_RPC_ADDRESS') ?? createDefaultMappedText('0.0.0.0', container.image.span),
+      read('CASSANDRA_RPC_ADDRESS') ?? createBuiltInDefaultText('0.0.0.0', container.image.span),
     ],
     ['CASSANDRA_LISTEN_ADDRESS', listen],
     ['CASSANDRA_BROADCAST_ADDRESS', broadcast],

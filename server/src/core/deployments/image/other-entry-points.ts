@@ -4,8 +4,8 @@
  */
 import {
   concatMappedText,
+  createBuiltInDefaultText,
   createComputedMappedText,
-  createDefaultMappedText,
   emptyMappedText,
   findMappedSpan,
   type MappedText,
@@ -65,7 +65,7 @@ function isSet(variables: Variables, name: string): boolean {
 
 function setGossipingSnitch({ image }: Container, variables: Variables): void {
   variables.set(snitchVariable, {
-    value: createDefaultMappedText('GossipingPropertyFileSnitch', image.span),
+    value: createBuiltInDefaultText('GossipingPropertyFileSnitch', image.span),
     name: image.span,
   })
 }
@@ -79,6 +79,6 @@ export function renderJvmEnvAssignments({ variables }: Container): readonly Mapp
     const value = variables.get(name)?.value ?? emptyMappedText
     const span = findMappedSpan(value)
     if (!span || /["\\`\n]/.test(value.text)) return []
-    return [createDefaultMappedText(`${name}="`, span), value, createDefaultMappedText('"\n', span)]
+    return [createBuiltInDefaultText(`${name}="`, span), value, createBuiltInDefaultText('"\n', span)]
   })
 }

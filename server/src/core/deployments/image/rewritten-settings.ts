@@ -2,7 +2,7 @@
 import { getLatestSettingName } from '../../catalog/settings-catalog.ts'
 import {
   concatMappedText,
-  createDefaultMappedText,
+  createBuiltInDefaultText,
   type MappedText,
   sliceMappedText,
 } from '../../source/mapped-text.ts'
@@ -15,7 +15,7 @@ import type { Span } from '../../source/span.ts'
 export function markSettingsUnknown(yaml: MappedText, names: ReadonlySet<string>, span: Span): MappedText {
   if (names.size === 0) return yaml
   const createUnknownLine = (name: string) =>
-    createDefaultMappedText(`${name}: \${${name} as a script writes it}\n`, span)
+    createBuiltInDefaultText(`${name}: \${${name} as a script writes it}\n`, span)
   const parts: MappedText[] = []
   const missing = new Set(names)
   let offset = 0
@@ -29,6 +29,6 @@ export function markSettingsUnknown(yaml: MappedText, names: ReadonlySet<string>
     offset = index + match.length
   }
   const rest = sliceMappedText(yaml, offset)
-  const finalNewline = rest.text === '' || rest.text.endsWith('\n') ? [] : [createDefaultMappedText('\n', span)]
+  const finalNewline = rest.text === '' || rest.text.endsWith('\n') ? [] : [createBuiltInDefaultText('\n', span)]
   return concatMappedText([...parts, rest, ...finalNewline, ...[...missing].map(createUnknownLine)])
 }

@@ -5,7 +5,7 @@
 import { defaultRackdcText } from '../../catalog/default-config-files.ts'
 import {
   concatMappedText,
-  createDefaultMappedText,
+  createBuiltInDefaultText,
   type MappedText,
   mapWholeFile,
   toRenderedFile,
@@ -158,7 +158,7 @@ function getInitialRackdc(startup: Startup): MappedText {
     startup.rackdc,
     hasUnknownEntryPoint(startup)
       ? createUnknownFileText(name, span)
-      : createDefaultMappedText(defaultRackdcText, span),
+      : createBuiltInDefaultText(defaultRackdcText, span),
   )
 }
 

@@ -8,7 +8,7 @@ import { joinPath } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, Deployment, DeploymentFault } from '../deployment.ts'
-import { mapWithinNodeLimit } from '../node-limit.ts'
+import { mapOrThrowAtNodeLimit } from '../node-limit.ts'
 import { parseImplicitSettingsYaml, trackImplicitSettings } from './implicit-settings.ts'
 import { isGoZeroValue, mergeYamlMappings } from './merge-mappings.ts'
 import type { KubernetesObject } from './objects.ts'
@@ -53,7 +53,7 @@ export function readCasskopDeployment(object: KubernetesObject): Deployment | un
   )
   const seeds = explicitSeeds.length > 0 ? explicitSeeds.map(({ value }) => value) : clusters.flatMap(listSeeds)
   const racks = clusters.flatMap(cluster => cluster.racks.map(rack => ({ cluster, rack })))
-  const nodes = mapWithinNodeLimit(
+  const nodes = mapOrThrowAtNodeLimit(
     racks,
     ({ cluster, rack }) => buildRackNodes(cluster, rack, seeds),
     rackNodes => rackNodes,

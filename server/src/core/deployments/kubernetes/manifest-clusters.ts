@@ -7,7 +7,7 @@ import { memoize } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
-import { mapWithinNodeLimit } from '../node-limit.ts'
+import { mapOrThrowAtNodeLimit } from '../node-limit.ts'
 import { resolveConfigMaps } from './config-maps.ts'
 import { detectKubernetesEnvironments } from './environments.ts'
 import { generateConfigMaps } from './kustomize/config-map-generator.ts'
@@ -58,7 +58,7 @@ export function readManifestDeployments(
   if (objects.length === 0) return []
   const manifests = collectSupportingManifests(sources)
   const generated = generateConfigMaps(sources)
-  const workloads = mapWithinNodeLimit(
+  const workloads = mapOrThrowAtNodeLimit(
     objects,
     object => ({ object, workload: getCachedWorkload(object, { manifests, generated }, sources) }),
     ({ workload }) => workload.nodes.map(({ node }) => node),

@@ -8,7 +8,7 @@ import type {
   DeploymentSources,
   NonCassandraService,
 } from '../deployment.ts'
-import { mapWithinNodeLimit, readDeploymentsWithinNodeLimit } from '../node-limit.ts'
+import { mapOrThrowAtNodeLimit, readDeploymentsWithinNodeLimit } from '../node-limit.ts'
 import { readCassOperatorDatacenter } from './cass-operator.ts'
 import { buildOperatorDatacenterNodes, listSeedServiceNames } from './datacenter-nodes.ts'
 import { detectKubernetesEnvironments } from './environments.ts'
@@ -112,7 +112,7 @@ function createDeployment(
     const build = () => buildOperatorDatacenterNodes(datacenter, seedNames)
     return cache.getOrCompute(key, [objectName.span, seedNames.join()], build)
   }
-  const nodes = mapWithinNodeLimit(datacenters, getNodes, built => built).flat()
+  const nodes = mapOrThrowAtNodeLimit(datacenters, getNodes, built => built).flat()
   return {
     kind,
     scope: `${scope}:${datacenters[0]!.clusterName.value}`,

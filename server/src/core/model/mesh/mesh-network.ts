@@ -7,7 +7,11 @@
  */
 
 import { type GatewayChain, getTunnelId, type NetworkModel, routeCodes } from '../../analysis/network/reachability.ts'
-import { createRouteTableFromGroups, isolateNodes, type NodeRouteTable } from '../../analysis/network/route-table.ts'
+import {
+  createRouteTableFromNodeGroups,
+  isolateNodes,
+  type NodeRouteTable,
+} from '../../analysis/network/route-table.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import {
   getAddressWidth,
@@ -100,7 +104,7 @@ function buildClassRoutes(
   classes: readonly (readonly number[])[],
   findRoute: (from: number, to: number) => number,
 ): NodeRouteTable {
-  return createRouteTableFromGroups(classes, (from, to) => {
+  return createRouteTableFromNodeGroups(classes, (from, to) => {
     const target = from === to ? classes[to]![1] : classes[to]![0]
     return target === undefined ? routeCodes.underlay : findRoute(classes[from]![0]!, target)
   })

@@ -1,7 +1,4 @@
-/**
- * Notes on the network model of a mesh: the assumptions that it makes and the faults that it knows, by kind, with the
- * affected hosts.
- */
+/** Collects the assumptions and known faults of a mesh's network model, grouped by kind, with the affected hosts. */
 
 /** Assumptions. The real network may differ. */
 const assumptionKinds = ['foreign-peers', 'unread-peers', 'no-files', 'several-gateways', 'beside-tunnels'] as const

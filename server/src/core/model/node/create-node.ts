@@ -18,7 +18,7 @@ import { resolveNodeLocation } from './location.ts'
 import type { Node, NodeAddresses } from './node.ts'
 import type { NodeDraft } from './node-draft.ts'
 import { readNodeTokens } from './node-tokens.ts'
-import { getNumberSetting, getRawClassSetting, getRawNodeSetting, type NodeSettings } from './setting.ts'
+import { getNumberSetting, getRawNodeSetting, getRawSettingClassName, type NodeSettings } from './setting.ts'
 
 /** Recreates a node with one of its files replaced and everything else unchanged. */
 export function replaceNodeFile(node: Node, oldFile: ParsedFile, newFile: ParsedFile): Node {
@@ -35,8 +35,8 @@ export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
   const { yaml, config } = draft
   const settings: NodeSettings = { yaml, version }
   const addresses = readNodeAddresses(settings, draft.wireguard)
-  const snitch = getRawClassSetting(settings, 'endpoint_snitch')
-  const provider = getRawClassSetting(settings, 'initial_location_provider')
+  const snitch = getRawSettingClassName(settings, 'endpoint_snitch')
+  const provider = getRawSettingClassName(settings, 'initial_location_provider')
   const parsed = [yaml, draft.rackdc, draft.topology, draft.environmentScript, ...draft.jvmOptions, ...draft.wireguard]
   const ownFiles = [...parsed.map(file => file?.file), draft.tokenFile].filter(file => file !== undefined)
   const files = draft.deployed ? [...new Set(ownFiles.flatMap(listOriginFiles))] : ownFiles
@@ -73,7 +73,7 @@ export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
     seeds: readSeeds(settings),
     clusterName: getRawNodeSetting(settings, 'cluster_name'),
     snitch: snitch.kind === 'absent' ? provider : snitch,
-    partitioner: getRawClassSetting(settings, 'partitioner'),
+    partitioner: getRawSettingClassName(settings, 'partitioner'),
     tokenCount: readTokenCount(settings, tokens),
     tokens,
     storagePort: readNumber(settings, 'storage_port'),

@@ -14,7 +14,7 @@ import { findYamlEntry, type YamlMapping, type YamlNode, type YamlScalar } from 
 import { splitMalformedSeedEntry } from '../../validation/cassandra-yaml/startup/addresses.ts'
 import { resolveInterfaceAddress } from '../mesh/wireguard-addresses.ts'
 import type { NodeAddresses, SeedEntry } from './node.ts'
-import { getRawClassSetting, getRawNodeSetting, type NodeSettings } from './setting.ts'
+import { getRawNodeSetting, getRawSettingClassName, type NodeSettings } from './setting.ts'
 
 /** Finds the scalar that holds the seed list, in any of the forms of `seed_provider`. */
 export function findSeedsScalar(yaml: ParsedCassandraYaml | undefined): YamlScalar | undefined {
@@ -40,7 +40,7 @@ const listBasedProviders: ReadonlySet<string> = new Set(['SimpleSeedProvider', '
 export function readSeeds(settings: NodeSettings): Fact<readonly Located<SeedEntry>[]> {
   const { yaml } = settings
   if (!yaml) return unknown('no cassandra.yaml was found')
-  const provider = getRawClassSetting(settings, 'seed_provider')
+  const provider = getRawSettingClassName(settings, 'seed_provider')
   if (provider.kind === 'known' && !listBasedProviders.has(provider.value))
     return unknown(`the seeds come from the seed provider ${provider.value}`, provider.span)
   const scalar = findSeedsScalar(yaml)

@@ -110,7 +110,7 @@ export function getRawNodeSetting({ yaml, version }: NodeSettings, name: string)
 }
 
 /** Like `getRawNodeSetting`, but returns the class that the setting names. */
-export function getRawClassSetting({ yaml, version }: NodeSettings, name: string): Fact<string> {
+export function getRawSettingClassName({ yaml, version }: NodeSettings, name: string): Fact<string> {
   return getRawClassName(yaml, version.series, name)
 }
 

@@ -13,7 +13,7 @@ import { createPlanFileDrafts, draftSettingEdit, writeProjectConfig } from '../f
 import { draftNewNodeFiles, type NewNode, validateNodeCopyable } from '../new-node-files.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
+import { buildAlterKeyspaceAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
 import { buildSeedReloadActions, chooseSeeds, writeSeeds } from '../seed-lists.ts'
 import { createTunnelStep } from './add-site.ts'
 
@@ -181,7 +181,7 @@ const createReplicationStep = ({ datacenter }: PlanParameters): PlanStep => ({
     const replicated = cluster.keyspaces.filter(keyspace => (findRfByDatacenter(keyspace)?.get(datacenter) ?? 0) > 0)
     const missing = replicatedSystemKeyspaces.filter(name => !replicated.some(keyspace => keyspace.name === name))
     return [
-      ...replicated.flatMap(keyspace => buildAlterAction(keyspace) ?? []),
+      ...replicated.flatMap(keyspace => buildAlterKeyspaceAction(keyspace) ?? []),
       ...(missing.length === 0
         ? []
         : [

@@ -10,7 +10,7 @@ import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
+import { buildAlterKeyspaceAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
 
 interface PlanParameters {
   readonly keyspace: string
@@ -87,7 +87,7 @@ const findKeyspace = ({ cluster }: PlanClusterState, name: string): Keyspace | u
 
 const findAlterAction = (state: PlanClusterState, name: string) => {
   const keyspace = findKeyspace(state, name)
-  return (keyspace && buildAlterAction(keyspace)) ?? []
+  return (keyspace && buildAlterKeyspaceAction(keyspace)) ?? []
 }
 
 const createRaiseStep = (params: PlanParameters): PlanStep => ({

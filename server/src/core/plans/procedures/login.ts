@@ -12,7 +12,7 @@ import { knownValue } from '../../source/fact.ts'
 import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable } from '../file-drafts.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
+import { buildAlterKeyspaceAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
 import { buildRestartActions, createRollingStep } from '../rolling-restart.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
 
@@ -78,7 +78,7 @@ const replicateAuthStep: PlanStep = {
   actions({ cluster }) {
     const systemAuth = cluster.keyspaces.find(({ name }) => name === 'system_auth')
     return [
-      (systemAuth && buildAlterAction(systemAuth)) ?? {
+      (systemAuth && buildAlterKeyspaceAction(systemAuth)) ?? {
         kind: 'do',
         instruction: joinSentences(
           `Use ${code('ALTER KEYSPACE')} to give keyspace ${code('system_auth')}`,

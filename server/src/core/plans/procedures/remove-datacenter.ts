@@ -12,7 +12,7 @@ import { includesSeed } from '../node-removal.ts'
 import { getClientStatsCommand, nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
 import { removeConfiguredDatacenterLinks, writeWorkloadClients } from '../project-config-edits.ts'
-import { buildAlterAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
+import { buildAlterKeyspaceAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
 import { createDecommissionStep, createSeedRemovalStep } from './decommission.ts'
 
 export const removeDatacenterProcedure: Procedure = {
@@ -55,7 +55,7 @@ export const removeDatacenterProcedure: Procedure = {
           actions: ({ cluster }) =>
             requiresAuthEverywhere(state)
               ? cluster.keyspaces.flatMap(keyspace =>
-                  keyspace.name === 'system_auth' ? (buildAlterAction(keyspace) ?? []) : [],
+                  keyspace.name === 'system_auth' ? (buildAlterKeyspaceAction(keyspace) ?? []) : [],
                 )
               : [],
         }),
@@ -143,7 +143,7 @@ const createDropReplicasStep = (datacenter: string): PlanStep => ({
     return drafts.contents
   },
   actions: state => [
-    ...state.cluster.keyspaces.flatMap(keyspace => buildAlterAction(keyspace) ?? []),
+    ...state.cluster.keyspaces.flatMap(keyspace => buildAlterKeyspaceAction(keyspace) ?? []),
     {
       kind: 'do',
       instruction: joinSentences(

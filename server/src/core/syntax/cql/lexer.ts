@@ -42,7 +42,7 @@ export interface CqlComment {
 }
 
 /** The state of the lexer. */
-export interface CqlLexer {
+export interface CqlLexerState {
   /** The source text, truncated at the end of the range to scan. */
   readonly text: string
   /** The offset of the next character to scan. */
@@ -67,13 +67,13 @@ export function tokenizeCql(source: string, start: number, end: number): readonl
 }
 
 /** Creates a lexer positioned at `start`. A word or number that continues past `end` is truncated there. */
-export function createCqlLexer(source: string, start: number, end: number): CqlLexer {
+export function createCqlLexer(source: string, start: number, end: number): CqlLexerState {
   const text = end < source.length ? source.slice(0, end) : source
   return { text, offset: start, tokens: [], comments: [], searchCache: new Map() }
 }
 
 /** Scans up to an offset. A token that starts before the offset is scanned in full. */
-export function scanCqlToOffset(lexer: CqlLexer, end: number): void {
+export function scanCqlToOffset(lexer: CqlLexerState, end: number): void {
   while (lexer.offset < end) {
     if (lexer.tokens.length < maxTokens) scanNext(lexer)
     else addToken(lexer, 'refused', lexer.text.length, lexer.text.charAt(lexer.offset))
@@ -81,13 +81,13 @@ export function scanCqlToOffset(lexer: CqlLexer, end: number): void {
 }
 
 /** Adds a token from the lexer's current offset to `end`, and advances past it. */
-function addToken(lexer: CqlLexer, kind: CqlTokenKind, end: number, text: string): void {
+function addToken(lexer: CqlLexerState, kind: CqlTokenKind, end: number, text: string): void {
   lexer.tokens.push({ kind, start: lexer.offset, end, text })
   lexer.offset = end
 }
 
 /** Scans one whitespace character, comment or token. */
-function scanNext(lexer: CqlLexer): void {
+function scanNext(lexer: CqlLexerState): void {
   const code = lexer.text.charCodeAt(lexer.offset)
   if (code === 32 || code === 9 || code === 10 || code === 13) {
     lexer.offset++
@@ -101,7 +101,7 @@ function scanNext(lexer: CqlLexer): void {
   scanSymbol(lexer, code)
 }
 
-function matchSticky(pattern: RegExp, { text, offset }: CqlLexer): string | undefined {
+function matchSticky(pattern: RegExp, { text, offset }: CqlLexerState): string | undefined {
   pattern.lastIndex = offset
   return pattern.exec(text)?.[0]
 }
@@ -128,7 +128,7 @@ export function findLineEnd(text: string, offset: number): number {
   return i
 }
 
-function scanComment(lexer: CqlLexer, code: number): boolean {
+function scanComment(lexer: CqlLexerState, code: number): boolean {
   if (code !== 45 && code !== 47) return false
   const { text, offset } = lexer
   const end = findCqlCommentEnd(text, offset)
@@ -153,7 +153,7 @@ export function findCqlQuotedEnd(text: string, offset: number): { readonly end: 
   }
 }
 
-function scanQuoted(lexer: CqlLexer, code: number): boolean {
+function scanQuoted(lexer: CqlLexerState, code: number): boolean {
   const { text, offset } = lexer
   const isQuote = code === 39 || code === 34 || (code === 36 && text.charCodeAt(offset + 1) === 36)
   if (!isQuote) return false
@@ -190,7 +190,7 @@ const placeholderDelimiters: readonly (readonly [open: string, close: string, se
 const maxPlaceholderLength = 1000
 const collectionTypePattern = /^(?:map|list|set|tuple|frozen|vector)$/
 
-function scanPlaceholder(lexer: CqlLexer, code: number): boolean {
+function scanPlaceholder(lexer: CqlLexerState, code: number): boolean {
   // { < $ @ _
   if (code !== 123 && code !== 60 && code !== 36 && code !== 64 && code !== 95) return false
   const end =
@@ -201,7 +201,7 @@ function scanPlaceholder(lexer: CqlLexer, code: number): boolean {
 }
 
 /** Returns the end of a `<words>` placeholder. Type arguments do not count, even after a misspelled `map` or `list`. */
-function findAnglePlaceholderEnd(lexer: CqlLexer, code: number): number | undefined {
+function findAnglePlaceholderEnd(lexer: CqlLexerState, code: number): number | undefined {
   const previous = lexer.tokens.at(-1)
   if (code !== 60 || (previous?.kind === 'word' && collectionTypePattern.test(previous.text))) return undefined
   const match = matchSticky(anglePlaceholderPattern, lexer)
@@ -211,7 +211,7 @@ function findAnglePlaceholderEnd(lexer: CqlLexer, code: number): number | undefi
   return lexer.offset + match.length
 }
 
-function findDelimitedPlaceholderEnd(lexer: CqlLexer): number | undefined {
+function findDelimitedPlaceholderEnd(lexer: CqlLexerState): number | undefined {
   const { text, offset } = lexer
   for (const [open, close, multiline] of placeholderDelimiters) {
     if (!text.startsWith(open, offset)) continue
@@ -223,7 +223,7 @@ function findDelimitedPlaceholderEnd(lexer: CqlLexer): number | undefined {
   return undefined
 }
 
-function findNamedPlaceholderEnd(lexer: CqlLexer): number | undefined {
+function findNamedPlaceholderEnd(lexer: CqlLexerState): number | undefined {
   for (const pattern of namedPlaceholderPatterns) {
     const match = matchSticky(pattern, lexer)
     if (match !== undefined) return lexer.offset + match.length
@@ -232,7 +232,7 @@ function findNamedPlaceholderEnd(lexer: CqlLexer): number | undefined {
 }
 
 /** Returns the offset of a string at or after `from`, or infinity if it does not occur. */
-function cachedIndexOf({ text, searchCache }: CqlLexer, search: string, from: number): number {
+function cachedIndexOf({ text, searchCache }: CqlLexerState, search: string, from: number): number {
   const cached = searchCache.get(search)
   if (cached !== undefined && cached >= from) return cached
   const index = text.indexOf(search, from)
@@ -258,7 +258,7 @@ const numberPatterns: readonly { readonly kind: CqlTokenKind; readonly pattern: 
 
 const isLetter = (code: number): boolean => (code >= 65 && code <= 90) || (code >= 97 && code <= 122)
 
-function scanNumber(lexer: CqlLexer, code: number): boolean {
+function scanNumber(lexer: CqlLexerState, code: number): boolean {
   const isDigit = code >= 48 && code <= 57
   const isHexLetter = isLetter(code) && (code | 32) <= 102
   // A literal can also start with `-` (45) or the `P` of a duration (80).
@@ -274,7 +274,7 @@ function scanNumber(lexer: CqlLexer, code: number): boolean {
 
 const wordPattern = /[A-Za-z][A-Za-z0-9_]*/y
 
-function scanWord(lexer: CqlLexer, code: number): boolean {
+function scanWord(lexer: CqlLexerState, code: number): boolean {
   if (!isLetter(code)) return false
   const raw = matchSticky(wordPattern, lexer)!
   addToken(lexer, 'word', lexer.offset + raw.length, raw.toLowerCase())
@@ -288,7 +288,7 @@ const symbols: ReadonlySet<string> = new Set([...'(){}[]<>=,;:.*+-/%?'])
  * Scans a symbol. Any other character is a lexical error. The error for a `#`, which was meant as a comment, covers the
  * rest of the line.
  */
-function scanSymbol(lexer: CqlLexer, code: number): void {
+function scanSymbol(lexer: CqlLexerState, code: number): void {
   const { text, offset } = lexer
   if (code === 35) {
     addToken(lexer, 'refused', findLineEnd(text, offset), '#')
