@@ -1,9 +1,9 @@
 /**
  * Tests that a new version series initially behaves like the newest one.
  *
- * Foretell is bundled with an extra series that is a copy of the newest. Every rule example and every
- * configuration repository must give the same findings for both: no finding disappears, none is added, and no other code
- * needs to know about the new series.
+ * Foretell is bundled with an extra series that is a copy of the newest. Every rule example and every configuration
+ * repository must give the same findings for both: no finding disappears, none is added, and no other code needs to
+ * know about the new series.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

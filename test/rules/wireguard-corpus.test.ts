@@ -1,6 +1,7 @@
 /**
- * Tests the findings for unrelated WireGuard files in one folder, and for the meshes in whole repositories. Each expected
- * error is a real problem, and working meshes have no findings. The expected values for the corpus are model-labelled.
+ * Tests the findings for unrelated WireGuard files in one folder, and for the meshes in whole repositories. Each
+ * expected error is a real problem, and working meshes have no findings. The expected values for the corpus are
+ * model-labelled.
  */
 import { describe, expect, test } from 'vitest'
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'

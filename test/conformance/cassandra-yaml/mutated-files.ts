@@ -1,6 +1,7 @@
 /**
  * Generates mutations of whole cassandra.yaml files, and gives Foretell's results for them. The edits come from a seed
- * and imitate those that people make, both valid and invalid. `ask-mutations.mjs` runs the same files through Cassandra.
+ * and imitate those that people make, both valid and invalid. `ask-mutations.mjs` runs the same files through
+ * Cassandra.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
