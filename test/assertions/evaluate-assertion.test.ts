@@ -107,8 +107,8 @@ describe('parsing assertions', () => {
     ['shop survives', 'any 1'],
     ['shop survives any 0 nodes', 'any 1 rack'],
     ['shop survives any 1 planet', 'any 1 rack'],
-    ['shop survives any 1 node today', 'nothing more'],
-    ['shop from survives any 1 node', 'name of a datacenter'],
+    ['shop survives any 1 node today', 'the end of the assertion'],
+    ['shop from survives any 1 node', 'a datacenter name'],
     ['every rack reaches every other', 'every datacenter'],
     ['', 'keyspace'],
   ])('%s', (text, expected) => {

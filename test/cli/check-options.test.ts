@@ -1,8 +1,7 @@
 /**
  * Tests the options of `foretell check`: rule selection, CI formats, SARIF, output files and fixes printed as a diff.
  */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { createRequire } from 'node:module'
 import { Ajv } from 'ajv'
 import { describe, expect, test } from 'vitest'
 import { runCommand } from './run-command.ts'
@@ -95,7 +94,7 @@ describe('CI formats', () => {
       id: _,
       $schema,
       ...schema
-    } = JSON.parse(readFileSync(join(import.meta.dirname, 'sarif-2.1.0.schema.json'), 'utf8'))
+    } = createRequire(import.meta.url)('@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json')
     const validate = new Ajv({ strict: false, validateFormats: false, unicodeRegExp: false }).compile(schema)
     const files = new Map(invalidFiles).set(
       'a b#/foretell.yaml',

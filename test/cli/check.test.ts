@@ -74,7 +74,7 @@ describe('JSON output', () => {
     expect(first.range).toEqual({ start: { line: 1, column: 16 }, end: { line: 1, column: 20 } })
     expect(second.range).toEqual({ start: { line: 2, column: 1 }, end: { line: 2, column: 10 } })
     const edits = [{ file: 'foretell.yaml', range: second.range, newText: 'assertions' }]
-    expect(second.fixes).toEqual([{ title: 'Write assertions', safe: false, edits }])
+    expect(second.fixes).toEqual([{ title: 'Replace with assertions', safe: false, edits }])
     expect(second.docs).toMatch(/docs\/rules\/syntax\.md#syntaxforetell-unreadable$/)
   })
   test('counts nodes and clusters, but not with --isolated', async () => {
@@ -183,7 +183,7 @@ describe('pretty output', () => {
       ),
     )
     const { output } = await runCommand(['check'], files)
-    expect(output.match(/identity\/none is no rule/g)).toHaveLength(1)
+    expect(output.match(/Unknown rule `identity\/none`/g)).toHaveLength(1)
     expect(output).toContain('more locations')
   })
   test('crops a one-megabyte line and prints no terminal escape sequences', async () => {

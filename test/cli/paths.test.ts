@@ -118,7 +118,7 @@ describe('workspace of a path', () => {
     const outsideText = 'a precious file'
     writeFiles({ 'own.txt': outsideText, 'work/foretell.yaml': 'baseline: ../own.txt\n' })
     const workspace = join(root, 'work')
-    expect((await runCli(workspace, ['check'])).output).toContain('a path below the folder of this file')
+    expect((await runCli(workspace, ['check'])).output).toContain('Expected a relative path inside')
     expect((await runCli(workspace, ['check', '--update-baseline'])).status).toBe(2)
     writeFileSync(join(workspace, 'foretell.yaml'), 'baseline: known.json\n')
     symlinkSync(join(root, 'own.txt'), join(workspace, 'known.json'))

@@ -75,7 +75,7 @@ test('describes the changes when --base is given', async () => {
   const files = new Map([...copyToFolder('old'), ...copyToFolder('new')])
   files.set('new/dc1/db3/cassandra-rackdc.properties', 'dc=dc1\nrack=<img>\n')
   const page = (await runCommand(['report', '-o', 'page.html', '--base', 'old', 'new'], files)).files.get('page.html')!
-  expect(page).toContain('Changes since old: db3 refuses to start with this edit.')
+  expect(page).toContain('Changes since old: Node db3 will not start after this edit.')
   expect(page).not.toContain('<img')
   expect(parseEmbeddedJson(page, 'data').diff.changes).toMatchObject([{ key: 'rack', takesEffect: 'refused' }])
 })

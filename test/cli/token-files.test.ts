@@ -75,7 +75,7 @@ test('an unreadable token file leaves the tokens unknown and gives the reason', 
   workspace.apply({ set: [{ path: 'tokens.txt', text: ringOutput.split('\n')[0]! }] })
   expect(getReasons()).toEqual([
     'known',
-    ...Array.from({ length: 3 }, () => "tokens.txt has no row of this node's address"),
+    ...Array.from({ length: 3 }, () => "tokens.txt has no row for this node's address"),
   ])
   // Editing only the token file updates the nodes.
   workspace.apply({ set: [{ path: 'tokens.txt', text: ringOutput }] })

@@ -130,5 +130,5 @@ test('omits hint estimates when the mean write size is missing', async () => {
   const outputs = await renderOutputs(buildFixture(', writesPerSecond: 4000'))
   for (const [name, text] of outputs)
     expect(text, name).not.toMatch(/hint delivery (?:takes|after)|delivering the hints|of hints are stored/i)
-  expect(outputs.get('simulate')).toContain('How long hints take: foretell.yaml does not state meanWriteSize of shop')
+  expect(outputs.get('simulate')).toContain('the files do not state meanWriteSize for keyspace shop')
 })

@@ -25,7 +25,7 @@ test.each([
 test('rejects a Latin-1 byte even in a comment', async () => {
   const folder = createTempFolder({ 'cassandra.yaml': Buffer.from(yaml, 'latin1') })
   expect((await folder.foretell(...checkArgv)).output).toMatch(
-    /cassandra.yaml:4:6: error syntax\/yaml-unreadable .*not UTF-8/,
+    /cassandra.yaml:4:6: error syntax\/yaml-unreadable .*not valid UTF-8/,
   )
   writeFileSync(
     join(folder.path, 'cassandra.yaml'),

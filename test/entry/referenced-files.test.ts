@@ -26,7 +26,9 @@ test.each([
   })
   mkdirSync(join(folder.path, 'folder'))
   const { output } = await folder.foretell(...checkArgv)
-  expect(output).toContain(`foretell.yaml:2:18: error syntax/foretell-unreadable ${tokens} is not read: ${reason}.`)
+  expect(output).toContain(
+    `foretell.yaml:2:18: error syntax/foretell-unreadable Cannot read the file ${tokens}: ${reason}.`,
+  )
 })
 
 test.each(['../x', '/dev/zero', String.raw`..\x`, String.raw`C:\x`, String.raw`\\server\x`, 'a/../../x'])(
@@ -37,8 +39,8 @@ test.each(['../x', '/dev/zero', String.raw`..\x`, String.raw`C:\x`, String.raw`\
       'foretell.yaml': `baseline: '${path}'\nnodes: { db1: { tokens: '${path}' } }\n`,
     })
     const { output } = await folder.foretell(...checkArgv)
-    expect(output).toContain('foretell.yaml:1:11: error syntax/foretell-unreadable baseline takes a path below')
-    expect(output).toContain('foretell.yaml:2:25: error syntax/foretell-unreadable nodes.db1.tokens takes a path below')
+    expect(output).toMatch(/:1:11: error syntax\/foretell-unreadable .* baseline\. Expected a relative path/)
+    expect(output).toMatch(/:2:25: error syntax\/foretell-unreadable .* nodes\.db1\.tokens\. Expected a relative path/)
     expect(await folder.foretell('check', '--update-baseline')).toMatchObject({ status: 2 })
   },
 )
@@ -51,7 +53,7 @@ test('neither reads nor writes a baseline through a symbolic link', async () => 
     'known.json': { to: join(outside.path, 'victim') },
   })
   const { output } = await folder.foretell(...checkArgv)
-  expect(output).toContain('foretell.yaml:1:11: error syntax/foretell-unreadable known.json is not read')
+  expect(output).toContain('foretell.yaml:1:11: error syntax/foretell-unreadable Cannot read the file known.json')
   expect(output).not.toContain('precious')
   expect(await folder.foretell('check', '--update-baseline')).toMatchObject({ status: 2 })
   expect(readFileSync(join(outside.path, 'victim'), 'utf8')).toBe('precious')

@@ -100,7 +100,7 @@ test('a fix that throws is reported once, and its finding and other code actions
   const argv = ['check', '--fail-on', 'never', '.']
   const { output, errorOutput } = await runCommand(argv, Object.entries(files))
   expect(output).toContain('This one cannot be fixed.')
-  expect(errorOutput.match(/internal\/fix-failed: no fixes of broken\/fix/g)).toHaveLength(1)
+  expect(errorOutput.match(/The fixes of these rules crashed: broken\/fix/g)).toHaveLength(1)
   expect(output + errorOutput).not.toContain('hunter2')
   const editor = await startLspSession(files)
   const textDocument = { uri: editor.uri('db1/cassandra.yaml') }

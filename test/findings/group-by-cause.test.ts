@@ -48,7 +48,7 @@ describe('grouping by cause', () => {
     ])
     expect(quickFixes.slice(0, 2)).toEqual([
       ['Rename to concurrent_reads', ['dc1/db2/cassandra.yaml']],
-      ['Everywhere (2 places): Rename to concurrent_reads', ['dc1/db1/cassandra.yaml', 'dc1/db2/cassandra.yaml']],
+      ['Rename to concurrent_reads (all 2 occurrences)', ['dc1/db1/cassandra.yaml', 'dc1/db2/cassandra.yaml']],
     ])
   })
 

@@ -162,7 +162,7 @@ describe('edits', () => {
     expect(await lsp.request('textDocument/prepareRename', params)).toMatchObject({ placeholder: 'dc2' })
     for (const newName of ['two words', "o'clock", 'a:b', '', 'x#'])
       await expect(lsp.request('textDocument/rename', { ...params, newName }), newName).rejects.toThrow(
-        /^Write letters/,
+        /^Use only letters/,
       )
     const keywordParams = locate(lsp, 'schema.cql', 'CREATE')
     expect(await lsp.request('textDocument/prepareRename', keywordParams)).toBeNull()

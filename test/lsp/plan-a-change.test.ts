@@ -19,7 +19,9 @@ test('lists procedures, reports missing options, and edits the files of the next
   expect(procedures.find(({ name }) => name === 'internode-encryption')?.usage).toContain('--to')
   expect([clusters.length, next]).toEqual([1, undefined])
   expect((await requestPlan({ name: 'change-factor', options: '' })).problem).toContain('--keyspace')
-  expect((await requestPlan({ name: 'change-factor', options: '--keyspace' })).problem).toContain('needs a value')
+  expect((await requestPlan({ name: 'change-factor', options: '--keyspace' })).problem).toContain(
+    'Expected an option and its value',
+  )
   expect((await requestPlan({ name: 'nothing' })).problem).toContain('nothing')
 
   const result = await requestPlan({ name: 'internode-encryption', options: '--to all' })

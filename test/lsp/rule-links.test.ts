@@ -14,10 +14,15 @@ test.each<[string, string, LspSessionOptions, string | undefined]>([
   [
     'another editor opens the page in the package',
     '',
-    { host: { findPackageFile: path => `file:///package/${path}` } },
+    { initializationOptions: {}, host: { findPackageFile: path => `file:///package/${path}` } },
     `file:///package/${pagePath}`,
   ],
-  ['there is no link if the page is missing', '', { host: { findPackageFile: () => undefined } }, undefined],
+  [
+    'there is no link if the page is missing',
+    '',
+    { initializationOptions: {}, host: { findPackageFile: () => undefined } },
+    undefined,
+  ],
   ['a repository takes precedence', 'https://example.org/a/b', vscode, `https://example.org/a/b/blob/HEAD/${pagePath}`],
 ])('%s', async (_, repository, options, url) => {
   vi.stubGlobal('PACKAGE_REPOSITORY', repository)

@@ -172,7 +172,9 @@ describe('requests', () => {
       position: getPosition(text, 'num_tokens', 2),
     })
     expect(hover?.contents.value).toContain('num_tokens')
-    expect(hover?.contents.value).toContain('On 5 other nodes of prod: **16** (db13, db21 and 2 more), **8** (db12).')
+    expect(hover?.contents.value).toContain(
+      'Values on the 5 other nodes in cluster prod: **16** (db13, db21 and 2 more), **8** (db12).',
+    )
     await lsp.open('dc1/db11/cassandra.yaml')
     await lsp.edit('dc1/db11/cassandra.yaml', `${text}phi_\n`)
     const { items } = await lsp.request<{ items: { label: string }[] }>('textDocument/completion', {
@@ -202,7 +204,7 @@ describe('requests', () => {
       'Simulate outage of rack r2… {"lose":["rack:dc1/r2"],"cluster":"prod"}',
     )
     expect(await listLenses('dc1/db12/cassandra.yaml')).toContain(
-      'Simulate outage of db12… {"lose":["node:db12"],"cluster":"prod"}',
+      'Simulate outage of node db12… {"lose":["node:db12"],"cluster":"prod"}',
     )
   })
 
@@ -235,9 +237,9 @@ describe('requests', () => {
     })
     const titles = actions.map(({ title }) => title)
     expect(titles).toEqual(
-      expect.arrayContaining(['Suppress settings/unknown-key here, with a reason', 'Explain settings/unknown-key']),
+      expect.arrayContaining(['Suppress settings/unknown-key for this line', 'Explain settings/unknown-key']),
     )
-    const suppress = actions.find(({ title }) => title === 'Suppress settings/unknown-key here, with a reason')!
+    const suppress = actions.find(({ title }) => title === 'Suppress settings/unknown-key for this line')!
     const edit = Object.values(suppress.edit!.changes)[0]![0]!
     expect(edit.newText).toMatch(/^# foretell: ignore settings\/unknown-key \S/)
     const text = lsp.disk.get('dc1/db11/cassandra.yaml')!

@@ -187,7 +187,7 @@ describe('undecided assertions', () => {
   test('reports a workload without clients only if there are several datacenters', () => {
     const workload = '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: LOCAL_QUORUM }\n'
     expect(listMessages(`${twoDatacenters}${workload}`)).toEqual([
-      expect.stringContaining('the workload does not say which datacenter its clients are in'),
+      expect.stringContaining('does not say which datacenter its clients are in'),
     ])
     expect(listMessages(`#- cluster: 1x3\n${schema("'dc1': 3")}${workload}`)).toEqual([])
   })

@@ -227,9 +227,9 @@ test('keys and clustering order must name columns of the table', () => {
     'repair/removed-table-option',
     `#- schema.cql
 CREATE TABLE a.t (id int, day date, note text, PRIMARY KEY (id, dai));
---                                                              ^^^ error[repair/removed-table-option]: no column
+--                                                              ^^^ error[repair/removed-table-option]: unknown column
 CREATE TABLE a.u (id int, day date, note text, PRIMARY KEY (id, day)) WITH CLUSTERING ORDER BY (note DESC);
---                                                                                              ^^^^ error[repair/removed-table-option]: \`day\` before \`note\`
+--                                                                                              ^^^^ error[repair/removed-table-option]: \`day\` at the position of \`note\`
 CREATE TABLE a.v (id int PRIMARY KEY, note text STATIC);
 --                                    ^^^^ error[repair/removed-table-option]: static
 CREATE TABLE a.w (id int, day date, hour int, PRIMARY KEY (id, day, hour)) WITH CLUSTERING ORDER BY (day DESC);

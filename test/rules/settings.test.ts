@@ -97,7 +97,7 @@ commitlog_sync_period: 10s
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 `,
   )
-  expect(finding?.message).toContain('`endpoint_snitch` and `seed_provider`')
+  expect(finding?.message).toContain('endpoint_snitch and seed_provider')
   const [edit] = finding!.fixes()[0]!.edits
   expect(edit?.newText).toContain('- seeds: "10.20.1.11,10.20.1.12"')
 })
@@ -267,9 +267,9 @@ describe('the fix for a missing setting uses the most common value', () => {
   }
   test('counts all nodes', () => {
     const policies = Array.from({ length: 450 }, (_, i) => (i % 3 === 0 ? 'best_effort' : 'die'))
-    expect(getFixTitle(policies)).toBe('Insert disk_failure_policy: die')
+    expect(getFixTitle(policies)).toBe('Add disk_failure_policy: die')
   })
   test('ignores nodes that have the same problem', () => {
-    expect(getFixTitle(['ignore', 'ignore'])).toBe('Insert disk_failure_policy: stop')
+    expect(getFixTitle(['ignore', 'ignore'])).toBe('Add disk_failure_policy: stop')
   })
 })

@@ -26,7 +26,7 @@ test('local levels wait for no other datacenter', () => {
 
 test('a round trip of half the timeout is a warning, and of the whole timeout an error', () => {
   expect(listMessages('read: QUORUM, clients: [dc1]', { read_request_timeout: '500ms' })).toEqual([
-    'warning QUORUM on keyspace `shop` waits for datacenter dc2, a round trip of 300 ms from datacenter dc1. On node db1, read_request_timeout is only 500 ms, so a short delay will make requests time out. Raise the timeout to several times the round trip.',
+    'warning QUORUM on keyspace `shop` waits for datacenter dc2. The round trip from datacenter dc1 takes 300 ms. On node db1, read_request_timeout is only 500 ms, so a short delay will make requests time out. Raise the timeout to several times the round trip.',
   ])
   expect(listMessages('read: QUORUM, clients: [dc1]', { read_request_timeout: '300ms' })).toEqual([
     expect.stringMatching(/^error .* will always time out/),

@@ -54,7 +54,7 @@ describe('without a schema', () => {
 
   test('a plan does not rely on the assumed keyspace', async () => {
     const plan = JSON.parse(await runText(noSchema, 'plan replace-node --node east2 --format json'))
-    const conditions = JSON.stringify(plan).match(/\{"says":"clients go on without east2[^}]*\}/g)
+    const conditions = JSON.stringify(plan).match(/\{"says":"[^"]*succeed while node east2 is down[^}]*\}/g)
     expect(conditions).toHaveLength(1)
     expect(conditions![0]).not.toMatch(/"holds":(true|false)/)
   })

@@ -19,7 +19,10 @@ function hover(text: string): string | undefined {
 test.each([
   ['longest$0Outage: 6h', '**longestOutage**: duration (ms, s, m, h, d, w)\n\nThe longest outage'],
   ['network: { links: [{ between: [dc1, dc2], round$0Trip: 8ms }] }', '**roundTrip**: duration (ms, s, m, h, d, w)'],
-  ['nodes:\n  db1:\n    mem$0ory: 64GiB', '**memory**: size (MiB, GiB, TiB, MB, GB, TB)\n\nMemory of the machine.'],
+  [
+    'nodes:\n  db1:\n    mem$0ory: 64GiB',
+    '**memory**: size (MiB, GiB, TiB, MB, GB, TB)\n\nThe memory (RAM) of the machine.',
+  ],
   ['workloads: [{ keyspace: shop, clients: [d$0c1] }]', 'Datacenter **dc1** in cluster **prod**: 3 nodes'],
   ['workloads: [{ keyspace: sh$0op }]', '**shop**'],
   ['suppress: [{ rule: seeds/too-$0few, reason: x }]', '**'],
@@ -49,7 +52,7 @@ test('hover on a link lists the requests that cross it and their minimum latency
   const link = 'network: { links: [{ between: [dc1, dc2], round$0Trip: 80ms }] }'
   const workload = (serial: string) => `workloads: [{ keyspace: shop, serial: ${serial}, clients: [dc1] }]`
   expect(hover(`${link}\n${workload('SERIAL')}`)).toContain(
-    '- lightweight transactions of shop at SERIAL from dc1: at least 320 ms',
+    '- SERIAL lightweight transactions of keyspace shop, clients in dc1: at least 320 ms',
   )
   expect(hover(`${link}\n${workload('LOCAL_SERIAL')}`)).toContain('No workload in foretell.yaml waits for the link')
 })

@@ -40,7 +40,7 @@ describe('a file named exactly cassandra.yaml', () => {
 })
 
 test('reports the missing settings of an empty file', () => {
-  check('#- conf/cassandra.yaml\n# nothing yet\n#^^^^^^^^^^^^ error[settings/missing-key]: sets nothing\n')
+  check('#- conf/cassandra.yaml\n# nothing yet\n#^^^^^^^^^^^^ error[settings/missing-key]: has no settings\n')
 })
 
 test('reports binary content as unreadable YAML', () => {

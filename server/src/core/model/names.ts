@@ -1,7 +1,7 @@
 /**
  * Branded string types for the names of nodes, datacenters, racks and keyspaces, which are easy to confuse.
  *
- * Names are compared exactly, as Cassandra compares them. Every front end displays them, so a key that was pasted into
+ * Names are compared exactly, as Cassandra compares them. Every front end displays them, so a WireGuard key pasted into
  * a name is redacted here.
  */
 import { redactWireGuardKeysInName } from '../source/redact-secrets.ts'

@@ -7,15 +7,15 @@
  * All functions in the analysis module are pure, take plain data and return data. The text for users is in simulation/.
  * The main entry points are:
  *
- * - Replica placement: `createTopology`, `resolveTokenRing`, `getPlacementParts`, and `computePartitionKeyToken` for one key
+ * - Replica placement: `createTopology`, `resolveTokenRing`, `getPlacementParts`, `computePartitionKeyToken`
  * - Requirements and responses: `getRequestRequirements`, `evaluateRequirements`, `isStronglyConsistent`
  * - Requests while a datacenter is joining: `resolveClientRequest`
  * - Reachability during a failure: `resolveFailureUnits`, `getLiveCoordinators`
- * - Effects of a failure: `computeFailureOutcomes`, `createRequestEvaluator` for one request, `evaluateTokenFreeBounds` for
- *   unknown tokens
+ * - Effects of a failure: `computeFailureOutcomes`, `createRequestEvaluator` for one request,
+ *   `evaluateTokenFreeBounds` for unknown tokens
  * - Resilience: `computeResilienceRows`, `planRestartBatches`, `evaluateClusterExpansions`
  * - Token allocation: `allocateTokens`
- * - Events after a failure: `buildTimeline`
+ * - Events after a failure: `listFailureTimelineEvents`
  * - Estimates: `computeMinLatency`, `estimateHintBacklog`, `estimateStreamingTime`, `computeReadLoad`,
  *   `estimateRepairCycleSeconds`
  */

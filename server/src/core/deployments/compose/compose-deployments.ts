@@ -1,4 +1,4 @@
-/** Reads Compose projects as deployments, along with images that are built next to their configuration files. */
+/** Reads deployments from Compose projects, and from Dockerfiles that copy Cassandra configuration into an image. */
 
 import { memoizeByKey } from '../../cache/memoize.ts'
 import type { MappedText } from '../../source/mapped-text.ts'

@@ -1,6 +1,6 @@
 /**
- * Finds images that are built next to their configuration files. Nothing declares how many nodes run such an image, or
- * what its scripts write into the files at startup, so the files belong to the image and do not count as a node.
+ * Finds Dockerfiles that have Cassandra configuration next to them. Nothing declares how many nodes run such an image,
+ * or what its scripts write into the files at startup, so the files belong to the image and do not count as a node.
  */
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
