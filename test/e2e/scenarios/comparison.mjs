@@ -28,11 +28,11 @@ export async function comparison({ editor, step, picture, whatIf, status }) {
   await step('Compare with Branch… lists the edits by kind, and marks the line that is refused', async () => {
     await status('6 nodes in 2 datacenters')
     await runCommand('Foretell: Compare with Branch…')
-    await quickInput.locator('.monaco-list-row', { hasText: 'by its name' }).click()
+    await quickInput.locator('.monaco-list-row', { hasText: 'Enter a branch' }).click()
     await quickInput.getByPlaceholder('A branch, tag or commit').waitFor()
     await typeInPalette('main')
     await page.keyboard.press('Enter')
-    await page.locator('.tab.active', { hasText: 'Change against main' }).waitFor()
+    await page.locator('.tab.active', { hasText: 'Changes since main' }).waitFor()
     await rowOf(page, 'db3 will not start').waitFor()
     await openFile(rackdc)
     await lens('Node db3 will not start').waitFor()
