@@ -25,8 +25,10 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'phi_convict_threshold too low for multiple datacenters',
-  description:
-    'Reports a phi_convict_threshold below 10 in a cluster with several datacenters. A value below 8 is a warning.',
+  description: joinSentences(
+    'Reports a phi_convict_threshold below 10 in a cluster with several datacenters.',
+    'The finding is a warning if the value is below 8. Otherwise, it is informational.',
+  ),
   rationale: joinSentences(
     'phi_convict_threshold determines how long a node can be silent before other nodes mark it down.',
     'The default of 8 means about 18 seconds.',

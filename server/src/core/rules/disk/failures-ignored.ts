@@ -19,7 +19,7 @@ export default defineRule({
   title: 'node that ignores disk failures',
   description: 'Reports `disk_failure_policy: ignore`, and a missing disk_failure_policy, which has the same effect.',
   rationale: joinSentences(
-    'With this policy, a node stays in service although it cannot read or write its disk.',
+    'With the policy `ignore`, a node stays in service although it cannot read or write its disk.',
     'Requests to it fail, but the other nodes still consider it healthy.',
   ),
   remedy: joinSentences(

@@ -69,7 +69,8 @@ export default defineRule({
   versions: 'all',
   title: 'setting that differs from the rest of its datacenter',
   description: joinSentences(
-    'Reports a node that is configured differently from at least two thirds of the nodes in its datacenter.',
+    'Reports a node with a setting that differs from the usual value in its datacenter.',
+    'The usual value is one that at least two thirds of the nodes share.',
     'Compares performance settings, heap size, garbage collector, JVM flags and the wireguard-tools version.',
   ),
   rationale: joinSentences(

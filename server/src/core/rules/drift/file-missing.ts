@@ -37,11 +37,16 @@ export default defineRule({
     'Reports a node without cassandra-rackdc.properties or without a WireGuard file, when all other nodes of the ' +
     'cluster have that file.',
   rationale: joinSentences(
-    'If the file is not in the repository, the node is configured manually or not at all.',
-    'Foretell cannot tell which datacenter and rack the node is in, or how it is reached.',
+    'If a file of a node is not in the repository, the node is configured manually or not at all.',
+    'Without cassandra-rackdc.properties, Foretell cannot tell which datacenter and rack the node is in.',
+    'Without the WireGuard file, Foretell cannot tell how the node is reached.',
     'The node also cannot be recreated from the repository.',
   ),
-  remedy: 'Add the file. Alternatively, declare the datacenter and rack of the node, or its address, in foretell.yaml.',
+  remedy: joinSentences(
+    'Add the missing file.',
+    'Instead of cassandra-rackdc.properties, you can declare the datacenter and rack of the node in foretell.yaml.',
+    'Instead of the WireGuard file, you can declare the address of the node there.',
+  ),
   sources: [
     'Montecristo (Apache Cassandra health checks): configuration drift',
     'Cassandra: GossipingPropertyFileSnitch',

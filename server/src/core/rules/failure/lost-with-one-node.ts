@@ -29,10 +29,11 @@ export default defineRule({
     'Reports client requests that fail for part of the data while any single node is down. Uses the consistency ' +
     'levels under `workloads` in foretell.yaml.',
   rationale: joinSentences(
-    'A request fails if its consistency level needs every replica.',
-    'That is the case for ALL with any replication factor, for a quorum with RF 1 or 2,',
-    'for TWO with RF 2 and for THREE with RF 3.',
+    'If a consistency level needs every replica, a request fails while one of its replicas is down.',
     'Even a restart of one node then causes errors.',
+    'ALL always needs every replica.',
+    'A quorum needs every replica with RF 1 or 2.',
+    'So do TWO with RF 2 and THREE with RF 3.',
   ),
   remedy: joinSentences(
     'For a quorum or TWO, use RF 3 and at least 3 nodes.',

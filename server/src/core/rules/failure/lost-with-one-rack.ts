@@ -122,11 +122,12 @@ function describeReplicasInRack(failure: SinglePointOfFailure): string {
   const replicas = `${failedReplicas} of ${placed} replicas`
   const shortage = describeReplicaShortage(short)
   const portion = share !== undefined && share < 0.9995 && ` for ${formatShare(share)} of the data`
-  if (certainty === 'exact') return msg`Rack ${units[0]} in ${datacenter} holds ${replicas}${portion} (${shortage}).`
+  if (certainty === 'exact')
+    return msg`Rack ${units[0]} in ${datacenter} holds ${replicas}${portion}. That is too many: ${shortage}.`
   const rack = `${units.length === 1 ? `rack ${units[0]}` : 'one rack'} in ${datacenter}`
   return certainty === 'certain'
-    ? `${capitalize(rack)} holds at least ${replicas} (${shortage}).`
-    : `Depending on the tokens, ${rack} may hold ${replicas} (${shortage}).`
+    ? `${capitalize(rack)} holds at least ${replicas}. That is too many: ${shortage}.`
+    : `Depending on the tokens, ${rack} may hold ${replicas}. That would be too many: ${shortage}.`
 }
 
 function keepFirstPerDatacenter(failures: readonly SinglePointOfFailure[]): readonly SinglePointOfFailure[] {

@@ -123,9 +123,9 @@ workloads:
         ...locateWorkloadUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`While [tunnel|any of the tunnels] ${tunnels} is down,`,
+          msg`While [WireGuard tunnel|any one of the WireGuard tunnels] ${tunnels} is down,`,
           msg`${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
-          gateways.length > 0 && msg`The same will happen while [gateway|any of the gateways] ${gateways} is down.`,
+          gateways.length > 0 && msg`The same will happen while [gateway|any one of the gateways] ${gateways} is down.`,
           workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not fail over to another route.',
         ),
         ...getFailureEntities(keyspace, uses, failures),

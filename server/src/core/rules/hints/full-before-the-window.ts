@@ -76,9 +76,10 @@ workloads:
       span: lowestCap.span,
       message: joinSentences(
         `If datacenter ${forecast.failedDatacenter} goes down, hints will reach max_hints_size_per_host`,
-        `after ${timeToCap}, although the hint window is ${formatDuration(window)}.`,
-        'The nodes in that datacenter will miss all later writes until they are repaired.',
-        `Raise the limit, or run a repair after any outage that is longer than ${timeToCap}.`,
+        `after ${timeToCap}. That is before the hint window of ${formatDuration(window)} ends.`,
+        'Further hints will be dropped.',
+        'The nodes in that datacenter will miss those writes until they are repaired.',
+        `Raise max_hints_size_per_host, or run a repair after any outage that is longer than ${timeToCap}.`,
       ),
       entities: [nodeSettingEntity(lowestCap.node, 'max_hints_size_per_host')],
       relatedEntities: [lowestCap.node],

@@ -26,7 +26,7 @@ export default defineRule({
   rationale: joinSentences(
     'A hint expires after the smallest gc_grace_seconds of the tables that it writes to.',
     'If that is shorter than max_hint_window, hints expire before the window ends.',
-    'With 0, no hint is ever replayed.',
+    'If gc_grace_seconds is 0, no hint is ever replayed.',
     'Only a repair restores the missed writes.',
   ),
   remedy: joinSentences(

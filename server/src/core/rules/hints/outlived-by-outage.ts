@@ -70,6 +70,7 @@ longestOutage: 2h
         `An outage may last ${formatDuration(outage.value)} (longestOutage in foretell.yaml),`,
         `but hints are stored for only ${formatDuration(minWindow)}`,
         affectedNodes.length === cluster.nodes.length ? 'on all nodes.' : msg`on [node|nodes] ${affectedNodes}.`,
+        'Nodes that are down for longer will miss writes.',
         tablesAtRisk.length > 0 &&
           msg`Deleted rows may reappear in [table|tables] ${tablesAtRisk.map(({ name }) => code(name.value))}.`,
         'Repair the nodes that were down before they serve clients again,',

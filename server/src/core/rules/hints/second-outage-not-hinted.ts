@@ -20,8 +20,8 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'no hints for a second outage',
   description: joinSentences(
-    'Reports a cluster that would store no hints during a second outage.',
-    'This happens when hints from the first outage are older than max_hint_window and still undelivered.',
+    'Reports a cluster that may need a repair after a second outage, because no hints would be stored for it.',
+    'Undelivered hints from the first outage block new hints once they are older than max_hint_window.',
     'Uses `longestOutage` and the write load from foretell.yaml.',
   ),
   rationale: joinSentences(
@@ -72,12 +72,13 @@ longestOutage: 2h
     yield {
       span: outage.span,
       message: joinSentences(
-        `After an outage of ${formatDuration(outage.value)}, some hints for datacenter ${firstGap.failedDatacenter}`,
-        'will still be undelivered when they are older than max_hint_window.',
-        `This will last from ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
-        `to ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })} after the outage began.`,
-        'If the datacenter goes down again during that time, no new hints will be stored.',
-        'Run a repair after such a second outage.',
+        `A second outage of datacenter ${firstGap.failedDatacenter} may need a repair, because`,
+        'old hints block new ones.',
+        'Cassandra stores no new hints for a node while an undelivered hint for it is older than max_hint_window.',
+        `A first outage of ${formatDuration(outage.value)} will leave such old hints.`,
+        `They will block new hints from ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
+        `to ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })} after the first outage began.`,
+        'If the datacenter goes down again during that time, run a repair afterward.',
       ),
       entities: [cluster],
     }

@@ -69,8 +69,9 @@ longestOutage: 2h
         'its hints will take',
         `${formatEstimate({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })} to deliver.`,
         'The datacenter will be missing writes until then.',
-        `Cassandra divides ${getNodeSettingName(node, 'hinted_handoff_throttle')} by the number of other nodes.`,
-        'Raise this setting before the nodes come back.',
+        `The delivery rate is limited to ${getNodeSettingName(node, 'hinted_handoff_throttle')}`,
+        'divided by the number of other nodes.',
+        'Raise that throttle before the datacenter comes back.',
       ),
       related:
         throttle.kind === 'known' && throttle.span ? [{ span: throttle.span, message: 'hint delivery throttle' }] : [],

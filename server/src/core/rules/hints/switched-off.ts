@@ -85,8 +85,9 @@ hinted_handoff_disabled_datacenters: [dc1]
           span,
           effect: 'informs',
           message: joinSentences(
-            `No hints are stored for the nodes in datacenter ${value}.`,
-            'Only a repair will restore the writes that they miss while they are down.',
+            `No hints are stored for the nodes in datacenter ${value},`,
+            'because it is listed in hinted_handoff_disabled_datacenters.',
+            'Only a repair will restore the writes that these nodes miss while they are down.',
           ),
           entities: [datacenterEntity(cluster, value)],
           relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')],

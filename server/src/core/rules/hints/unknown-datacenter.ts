@@ -44,7 +44,8 @@ hinted_handoff_disabled_datacenters:
           span,
           message: joinSentences(
             `There is no datacenter "${value}" (known datacenters: ${formatList([...datacenterNames], 5)}).`,
-            'Cassandra does not validate the name, so this entry has no effect.',
+            'This entry in hinted_handoff_disabled_datacenters disables no hints.',
+            'Cassandra does not validate the name.',
           ),
           entities: [datacenterEntity(cluster, value)],
           relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')],

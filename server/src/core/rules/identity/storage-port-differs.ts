@@ -54,7 +54,7 @@ storage_port: 7010
             span: span ?? node.span,
             message: joinSentences(
               msg`Node ${node} has ${name} ${String(group.value)}, but the other nodes have ${String(majority.value)}.`,
-              'Cassandra 3.x assumes that all nodes use the same port, so they will not be able to connect.',
+              'Cassandra 3.x assumes that all nodes use the same port, so nodes with different ports will not connect.',
               'Use the same port on all nodes.',
             ),
             entities: [nodeSettingEntity(node, name)],

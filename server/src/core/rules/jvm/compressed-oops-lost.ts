@@ -24,9 +24,10 @@ export default defineRule({
     'which is too large for compressed object pointers (compressed oops).',
   ),
   rationale: joinSentences(
-    'With a heap just below 32 GiB, Java stores object references in 4 bytes.',
-    'With a larger heap, it needs 8 bytes.',
-    'A 32 GiB heap then holds about as much as a 20 GiB heap, and garbage collections take longer.',
+    'Up to a heap size just below 32 GiB, Java compresses each object pointer to 4 bytes.',
+    'With a larger heap, each pointer needs 8 bytes.',
+    'A 32 GiB heap therefore holds about as much data as a 20 GiB heap with compressed pointers.',
+    'Garbage collections also take longer.',
   ),
   remedy: 'Use at most 31 GiB, or well over 48 GiB with a garbage collector that is designed for large heaps.',
   sources: [

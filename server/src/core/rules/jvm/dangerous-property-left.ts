@@ -19,8 +19,8 @@ export default defineRule({
     '`-Dcassandra.ignore_rack=true`.',
   ),
   rationale: joinSentences(
-    'Such a property disables a safety check and is meant for a single supervised start.',
-    'In a file, it applies to every start.',
+    'A system property for emergencies disables a safety check and is meant for a single supervised start.',
+    'In a configuration file, the property applies to every start.',
     'The check is then skipped even when it would have prevented data loss.',
   ),
   remedy: 'Remove the line. Pass the property on the command line only for the start that needs it.',

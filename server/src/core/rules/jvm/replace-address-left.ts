@@ -16,8 +16,8 @@ export default defineRule({
   title: 'replace_address left in the JVM options',
   description: 'Reports `-Dcassandra.replace_address` in the JVM options of a node.',
   rationale: joinSentences(
-    'This property makes a node replace a dead node at its first start.',
-    'If it is still set at the next restart, the node has already bootstrapped and will not start.',
+    'At its first start, a node with replace_address takes the place of a dead node.',
+    'If replace_address is still set at the next restart, the node has already bootstrapped and will not start.',
   ),
   remedy:
     'Use replace_address_first_boot, which is ignored at later starts, or remove the line after the node has joined.',
@@ -41,9 +41,10 @@ export default defineRule({
     yield {
       span: flag.span,
       message: joinSentences(
-        `The next restart of ${describeNode(node)} will fail,`,
-        `because a node that has already joined cannot replace ${flag.placeholder ? 'another node' : flag.value}.`,
-        'Use replace_address_first_boot, or remove the line after the first start.',
+        `The next restart of ${describeNode(node)} will fail if replace_address is still set.`,
+        'A node that has already joined cannot replace',
+        flag.placeholder ? 'another node.' : `the node at ${flag.value}.`,
+        'Use replace_address_first_boot instead, or remove replace_address after the first start.',
       ),
       entities: [node],
       relatedEntities: [settingEntity(node, getJavaOptionName(flag.span))],

@@ -16,8 +16,10 @@ import { defineRule, type Violation } from '../rule.ts'
 
 /** Settings whose changed default an operator would notice, with the effect of the new default. */
 const notableSettings: { readonly [setting: string]: string } = {
-  internode_timeout:
-    "Nodes will then drop late requests based on the sender's clock. Keep all clocks in sync, or set the old value.",
+  internode_timeout: joinSentences(
+    "Nodes will then drop late requests based on the sender's clock.",
+    'Keep all clocks in sync, or add this setting to cassandra.yaml with its old default.',
+  ),
   compaction_throughput: 'Compaction may then use more disk bandwidth.',
   materialized_views_enabled: 'Cassandra will then reject new materialized views. Existing views keep working.',
   start_native_transport: 'Clients will then be able to connect as soon as the node is up.',

@@ -65,9 +65,9 @@ storage_compatibility_mode: NONE
       span: spans[0] ?? nodes[0]!.span,
       message: joinSentences(
         msg`All ${nodes.length} nodes run Cassandra 5.0, but storage_compatibility_mode is still \`CASSANDRA_4\`.`,
-        'TTLs cannot extend past 2038, and the BTI SSTable format is not allowed.',
-        'When you no longer need to roll back to 4.x, set `UPGRADING` on all nodes.',
-        'After all nodes run with that value, set `NONE`.',
+        'In this mode, TTLs cannot extend past 2038, and the BTI SSTable format is not allowed.',
+        'When you no longer need to roll back to 4.x, set the mode to `UPGRADING` on all nodes.',
+        'After all nodes run with that value, set it to `NONE`.',
       ),
       entities: [cluster],
     }

@@ -13,13 +13,16 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesBefore('4.0'),
   title: 'version 3.0 that is checked as 3.11',
-  description: 'Reports a cluster that runs Cassandra 3.0, which Foretell checks with the settings of 3.11.',
+  description: joinSentences(
+    'Reports a cluster that runs Cassandra 3.0.',
+    'Foretell checks it as if it were 3.11, so some results for individual settings may be wrong.',
+  ),
   rationale: joinSentences(
     'The rules are based on Cassandra 3.11 and later. Cassandra 3.0 accepts almost the same configuration, but it',
     'rejects the settings that were added in 3.11.',
   ),
   remedy: joinSentences(
-    'When you read findings about individual settings, remember that they are based on 3.11.',
+    'Remember that results for individual settings are based on 3.11 and may be wrong for 3.0.',
     'Alternatively, upgrade to 3.11, which can read the data of 3.0.',
   ),
   sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],

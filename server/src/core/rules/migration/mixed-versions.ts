@@ -18,12 +18,12 @@ export default defineRule({
   description: joinSentences(
     'Reports a cluster whose nodes run different Cassandra versions, for example according to `cassandra` in',
     'foretell.yaml.',
-    'The finding is a warning if some nodes are older than 5.0 and a node with 5.0 or later uses',
-    '`storage_compatibility_mode: NONE`.',
+    'The finding is usually informational.',
+    'It is a warning if a node with 5.0 or later uses `storage_compatibility_mode: NONE` while others are below 5.0.',
   ),
   rationale: joinSentences(
     'Schema changes, repairs and adding nodes may fail between nodes of different versions.',
-    'They must wait until all nodes run the same version.',
+    'Postpone these operations until all nodes run the same version.',
   ),
   remedy: joinSentences(
     'Finish the upgrade.',
@@ -79,10 +79,11 @@ storage_compatibility_mode: NONE
       message:
         incompatible && hasPre50Nodes
           ? joinSentences(
-              `Node ${incompatible.name} runs Cassandra ${incompatible.version.series} with`,
+              `Node ${incompatible.name} has Cassandra ${incompatible.version.series} and is configured with`,
               '`storage_compatibility_mode: NONE`, so older nodes cannot read the data that it streams.',
-              'If the node has not run with `UPGRADING` or `NONE` yet, set `CASSANDRA_4` until all nodes are upgraded.',
-              'Otherwise, finish the upgrade, because the node will not start if you switch back.',
+              'If the node has never been started with `UPGRADING` or `NONE`,',
+              'set the mode to `CASSANDRA_4` until all nodes are upgraded.',
+              'Otherwise, finish the upgrade, because the node will not start if you switch back to `CASSANDRA_4`.',
             )
           : joinSentences(
               msg`[Node|Nodes] ${nodes} [runs|run] Cassandra ${minority},`,

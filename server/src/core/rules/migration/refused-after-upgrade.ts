@@ -34,7 +34,11 @@ export default defineRule({
     'An upgraded node starts with the old files and the old schema. If the new version rejects any of them, the first',
     'node that you upgrade will not start.',
   ),
-  remedy: 'Make the change before the upgrade if both versions accept it. Otherwise, make it as part of the upgrade.',
+  remedy: joinSentences(
+    'Change the reported setting, statement or JVM option.',
+    'If both Cassandra versions accept the new form, change it before the upgrade.',
+    'Otherwise, change it as part of the upgrade.',
+  ),
   errorMessages: [
     'Invalid yaml. Please remove properties […] from your cassandra.yaml',
     "Unable to find compaction strategy class '…'",
@@ -164,8 +168,8 @@ function* checkRenamedSettings(node: Node, target: VersionSeries): Iterable<Viol
       span: entry.key.span,
       effect: 'tidies',
       message: joinSentences(
-        `In Cassandra ${target}, this setting is called ${property.name}.`,
-        'The old name will still work, with a warning at every start.',
+        `In Cassandra ${target}, this setting has the new name ${property.name}.`,
+        'Renaming it is optional. The old name will still work, but Cassandra will log a warning at every start.',
       ),
       entities: [nodeSettingEntity(node, entry.key.text)],
       fixes: () =>

@@ -18,12 +18,13 @@ export default defineRule({
     'The file is not reported if you specify a Cassandra version, for example with `cassandra` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'The settings differ from those of Apache Cassandra 3.11 and later, so Foretell cannot tell which of them would',
-    'be rejected.',
+    'Other products and older versions have different settings than Apache Cassandra 3.11 and later.',
+    'Foretell cannot tell which settings they would reject, so it does not check the settings in this cassandra.yaml.',
   ),
   remedy: joinSentences(
-    'No action is needed, because addresses, seeds, topology and tunnels are still checked. To check the file against',
-    'Apache Cassandra, set `cassandra` in foretell.yaml to a version.',
+    'No action is needed. Foretell skips the settings in this cassandra.yaml, but still checks addresses, seeds,',
+    'topology and tunnels.',
+    'To check the settings against Apache Cassandra, set `cassandra` in foretell.yaml to a version.',
   ),
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',

@@ -105,8 +105,8 @@ export function* checkJavaOptionsForUpgrade(target: VersionSeries, node: Node): 
       yield {
         span: flag.span,
         message: joinSentences(
+          'After the upgrade, Java will reject this JVM option.',
           `Cassandra ${target} needs ${findJavaSupport(target)?.description ?? java}.`,
-          'Java will then reject this option.',
           describeJavaOptionError(error, java),
         ),
         entities: [settingEntity(node, getJavaOptionName(flag.span))],

@@ -56,7 +56,8 @@ cluster_name: prod
         `Until all nodes run Cassandra ${target}, do not change the schema, run repair or add nodes.`,
       isSince(target, '5.0') &&
         joinSentences(
-          'Finally, set storage_compatibility_mode to `UPGRADING` on all nodes, and then to `NONE`.',
+          'As the last step of the upgrade,',
+          'set storage_compatibility_mode to `UPGRADING` on all nodes, and then to `NONE`.',
           `Once you set \`UPGRADING\`, you cannot roll back to ${first.version.series}.`,
         ),
     )
@@ -75,7 +76,10 @@ function describeJavaStep({ version, config }: Node, target: VersionSeries): str
   const tooOld = currentJavas.find(java => support?.accepts(java) === false)
   return tooOld === undefined
     ? undefined
-    : `Java ${tooOld} is too old for Cassandra ${target}, which needs ${support!.description}. Change Java first.`
+    : joinSentences(
+        `Java ${tooOld} is too old for Cassandra ${target}, which needs ${support!.description}.`,
+        'Upgrade Java before Cassandra.',
+      )
 }
 
 /**

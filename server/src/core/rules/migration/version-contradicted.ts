@@ -16,12 +16,13 @@ export default defineRule({
   versions: 'all',
   title: 'cassandra.yaml for a different version than the specified one',
   description: joinSentences(
-    'Reports a cassandra.yaml that seems to be written for another Cassandra version.',
-    'The version that you specified, for example in foretell.yaml, rejects three or more keys of the file.',
-    'Another version accepts all of its keys.',
+    'Reports a cassandra.yaml that seems to be written for another Cassandra version than the one you specified,',
+    'for example in foretell.yaml.',
+    'The specified version rejects three or more setting names in the file. Another version accepts all of the names.',
   ),
   rationale: joinSentences(
-    'The version that you specified rejects several keys, but another version accepts all of them.',
+    'The Cassandra version that you specified rejects several setting names in cassandra.yaml.',
+    'Another version accepts all of them.',
     'Either the specified version is wrong, or the file belongs to another node.',
   ),
   remedy: 'Specify the version that the node runs, with `cassandra` in foretell.yaml or with the `--cassandra` flag.',
@@ -63,8 +64,9 @@ seed_provider:
     yield {
       span: anchor.key.span,
       message: joinSentences(
-        msg`This file is checked as Cassandra ${version.series},`,
-        msg`which rejects ${rejected.length} keys in it (${rejected}).`,
+        'This file seems to be written for another Cassandra version.',
+        msg`It is checked as Cassandra ${version.series},`,
+        msg`which rejects ${rejected.length} of its settings (${rejected}).`,
         `Cassandra ${matchingSeries.join(' or ')} accepts all of them.`,
         'Specify the version that the node runs, in foretell.yaml or with `--cassandra`.',
       ),
