@@ -1,6 +1,6 @@
 /** Messages for the assumptions in the network model of a mesh, and for hosts that are known to be unreachable. */
 
-import { msg } from '../format/message-template.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import type { NetworkNote } from '../model/mesh/network-notes.ts'
 
 export function describeNetworkNote({ kind, names }: NetworkNote): string {
@@ -16,7 +16,10 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
     case 'beside-tunnels':
       return msg`Hosts without a WireGuard route to ${names} are assumed to reach [it|them] outside WireGuard.`
     case 'likely-peers':
-      return msg`Without private keys, the WireGuard peers of ${names} were matched by address, endpoint or comment.`
+      return joinSentences(
+        msg`The WireGuard files of some peers of ${names} have no PrivateKey that Foretell can read.`,
+        'Those peers were matched by address, endpoint or comment instead.',
+      )
     case 'refused-files':
       return msg`${names} [has|have] no tunnel, because the WireGuard file is rejected.`
     case 'blocked-ports':

@@ -114,7 +114,7 @@ function createViolation(mesh: Mesh, first: AddressOwner, second: AddressOwner):
   return {
     span: offender.assigned.span,
     message: joinSentences(
-      msg`Host ${remoteName} also has the address ${addressText}.`,
+      msg`This host has the same address as host ${remoteName}, ${addressText}.`,
       'The other hosts will send packets for this address to only one of the two hosts.',
       intended
         ? msg`Change the address to ${code(formatIpAddress(intended))}, which the cassandra.yaml of ${localName} uses.`

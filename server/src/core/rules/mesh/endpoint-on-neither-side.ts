@@ -28,8 +28,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Add an Endpoint and `PersistentKeepalive = 25` on the side that can reach the other.',
-    'If a gateway should carry the traffic, delete both [Peer] sections,',
-    'because they override the route to the gateway.',
+    'If a gateway should carry the traffic, delete the [Peer] sections that the two hosts have for each other.',
+    'While those sections exist, WireGuard uses them instead of the gateway.',
   ),
   errorMessages: ['Destination address required'],
   sources: [

@@ -19,8 +19,9 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard endpoint in the private network of another datacenter',
   description: joinSentences(
-    'Reports an Endpoint that is a container bridge address, or a private address in another datacenter.',
-    'It is reported only if another host of the mesh uses a public address for the same peer.',
+    'Reports an Endpoint that is a container bridge address, or the private address of a peer in another datacenter.',
+    'The Endpoint is reported only if the peer is known to have a public address.',
+    'Foretell learns that address from the Endpoint that another host of the mesh uses for the peer.',
   ),
   rationale: joinSentences(
     'A private address or a container bridge address reaches its host only from within the same network.',
@@ -82,7 +83,7 @@ PersistentKeepalive = 25
               ? msg`${address} is usually a container bridge, so host ${local} will reach itself, not host ${remote}.`
               : msg`Host ${local} cannot reach ${address}, which is in the private network of host ${remote}.`,
             msg`Set Endpoint to the public address of ${remote}.`,
-            msg`Host ${otherHost} uses ${code(getSpanText(alternative.endpoint!.span))}.`,
+            msg`Host ${otherHost} already uses ${code(getSpanText(alternative.endpoint!.span))} for ${remote}.`,
           ),
           related: [
             { span: alternative.endpoint!.span, message: msg`the Endpoint that host ${otherHost} uses for ${remote}` },

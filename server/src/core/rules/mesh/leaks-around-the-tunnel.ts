@@ -25,7 +25,10 @@ export default defineRule({
     'Traffic for an address outside the network of the interface then takes the default route.',
     'It bypasses the tunnel and is not encrypted, even though the AllowedIPs of a peer lists the address.',
   ),
-  remedy: 'Add a route with a hook, such as `PostUp = ip route add PREFIX dev %i`, or remove `Table = off`.',
+  remedy: joinSentences(
+    'Add a route with a hook, or remove `Table = off`.',
+    'An example of a hook is `PostUp = ip route add PREFIX dev %i`, where PREFIX covers the address of the other node.',
+  ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured with wireguard-tools 1.0.20210914: ip route get shows the default gateway',

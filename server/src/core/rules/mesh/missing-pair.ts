@@ -26,7 +26,7 @@ export default defineRule({
   description: joinSentences(
     'Reports two Cassandra nodes that do not list each other as WireGuard peers.',
     'Both nodes must be in the same cluster and tunnel network.',
-    'They are not reported if the AllowedIPs of another peer, such as a gateway, covers their addresses.',
+    'The nodes are not reported if either node routes the address of the other to a third peer, such as a gateway.',
   ),
   rationale: joinSentences(
     'Every node in a cluster connects to every other node for gossip, writes to replicas and streaming.',

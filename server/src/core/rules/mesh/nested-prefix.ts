@@ -17,13 +17,14 @@ export default defineRule({
   title: 'WireGuard prefix inside a wider prefix of another peer',
   description: joinSentences(
     'Reports an AllowedIPs prefix that lies inside a wider prefix of another peer.',
-    "It is not reported if it is just the peer's own address, or if the wider prefix is a default route.",
+    'A prefix is not reported if it is only the address of the peer that it is listed for.',
+    'A default route does not count as a wider prefix.',
   ),
   rationale: joinSentences(
     'The longest matching prefix wins in both directions.',
-    'Traffic for the narrower prefix goes only to its own peer,',
-    'and packets from that prefix are dropped if they arrive through the other peer.',
-    'This is harmless unless you rely on the peer with the wider prefix for failover.',
+    'Traffic for the narrower prefix goes only to the peer with the narrower prefix.',
+    'Packets from the narrower prefix are dropped if they arrive through the peer with the wider prefix.',
+    'The overlap is harmless unless you rely on the peer with the wider prefix for failover.',
   ),
   remedy: 'No change is needed if the overlap is intended. Otherwise, give the peers prefixes that do not overlap.',
   sources: [

@@ -93,8 +93,9 @@ PersistentKeepalive = 25
           yield {
             span: entry.span,
             message: joinSentences(
-              msg`Prefix ${formatIpPrefix(prefix)} contains no node of this mesh,`,
-              msg`and lets other machines reach node ${formatInterfaceName(iface)}.`,
+              msg`Prefix ${formatIpPrefix(prefix)} contains no node of this mesh.`,
+              msg`Machines outside the mesh that have an address in this prefix`,
+              msg`can reach node ${formatInterfaceName(iface)}.`,
               'Remove the prefix from AllowedIPs if it is not needed.',
             ),
             entities: [ipPrefixEntity(iface.file, formatIpPrefix(prefix))],

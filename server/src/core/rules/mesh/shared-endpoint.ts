@@ -17,7 +17,7 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard peers with the same endpoint',
   description: joinSentences(
-    'Reports two different peers of one interface with the same address and port in Endpoint.',
+    'Reports two different peers in one WireGuard file that have the same Endpoint (address and port).',
     'Peers count as different if their public keys differ.',
   ),
   rationale: joinSentences(

@@ -17,15 +17,15 @@ export default defineRule({
   versions: 'all',
   title: 'missing or slow WireGuard keepalive',
   description: joinSentences(
-    'Reports a PersistentKeepalive above 25 seconds when the peer has no Endpoint for this host.',
+    'Reports a PersistentKeepalive above 25 seconds if the other side of the tunnel has no Endpoint for the sender.',
     'Also reports a missing keepalive between two Cassandra nodes.',
   ),
   rationale: joinSentences(
-    'A Linux NAT router forgets an idle UDP connection after 30 s, or after 120 s if packets have gone both ways for',
-    'a while.',
-    'If the peer has no Endpoint for this host, the peer must then wait until this host sends a packet.',
-    'Between Cassandra nodes, a keepalive also makes a restarted node reconnect immediately.',
-    'Without a keepalive, its peers wait for up to 16 s.',
+    'A Linux NAT router forgets an idle UDP connection after 30 s.',
+    'If packets have gone both ways for a while, the limit is 120 s.',
+    'After that, a peer that has no Endpoint for a host must wait until that host sends a packet.',
+    'A keepalive also makes a restarted Cassandra node reconnect immediately.',
+    'Without a keepalive, the other nodes wait up to 16 s for the tunnel.',
   ),
   remedy: 'Set `PersistentKeepalive = 25`.',
   sources: [
@@ -106,8 +106,9 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
     effect: 'breaks-later',
     message: joinSentences(
       msg`Host ${remoteName} has no Endpoint for host ${localName} and depends on this keepalive.`,
-      'NAT routers forget an idle connection after 30 s (some after 120 s),',
-      msg`so with an interval of ${String(interval)} s, ${remoteName} may be unable to reach ${localName}.`,
+      'NAT routers forget an idle connection after 30 s (some after 120 s).',
+      msg`This keepalive is sent only every ${String(interval)} s,`,
+      msg`so ${remoteName} may be unable to reach ${localName}.`,
       'Set PersistentKeepalive to `25`.',
     ),
     related: [{ span: reverse.section.header, message: 'no Endpoint here' }],
@@ -133,7 +134,8 @@ function reportMissingKeepalives(iface: MeshInterface, silentPeers: readonly Mes
     span: first!.section.header,
     effect: 'tidies',
     message: joinSentences(
-      msg`After node ${formatInterfaceName(iface)} restarts, its tunnels may take 16 s to come up.`,
+      msg`Node ${formatInterfaceName(iface)} sends no keepalives to this peer.`,
+      'After the node restarts, its tunnels without a keepalive may take 16 s to come up.',
       'Set `PersistentKeepalive = 25` so that the node reconnects immediately.',
     ),
     related: rest

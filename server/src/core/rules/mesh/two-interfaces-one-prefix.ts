@@ -118,7 +118,7 @@ function* checkHost(host: MeshHost): Generator<Violation> {
       yield {
         span: offender.span,
         message: joinSentences(
-          msg`Interface ${other.iface.interfaceName} on host ${host} also has a route for ${prefix}.`,
+          msg`On host ${host}, this interface and interface ${other.iface.interfaceName} both route ${prefix}.`,
           failsToStart
             ? 'The interface that starts second will fail with "File exists", and wg-quick will remove it.'
             : 'All packets for this prefix will go to only one of the two interfaces.',

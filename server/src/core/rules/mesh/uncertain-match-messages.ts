@@ -18,6 +18,10 @@ export function downgradeIfPeerUncertain(violation: Violation, ...peers: readonl
     ...violation,
     effect: 'breaks-later',
     certainty: 'advice',
-    message: joinSentences(violation.message, '(The keys are not in the files, so the hosts were matched by address.)'),
+    message: joinSentences(
+      violation.message,
+      "(Foretell cannot read the PrivateKey of at least one of these hosts from that host's WireGuard file.",
+      'The [Peer] sections were matched by address, endpoint or comment instead, so this finding may be wrong.)',
+    ),
   }
 }

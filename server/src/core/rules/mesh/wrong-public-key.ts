@@ -55,7 +55,7 @@ PersistentKeepalive = 25
           reason === 'private-key'
             ? msg`This [Peer] section has the private key of host ${remoteName} instead of its public key.`
             : msg`This [Peer] section on host ${localName} is for host ${remoteName}, but has the wrong public key.`,
-          msg`Host ${remoteName} will ignore the handshakes.`,
+          msg`Host ${remoteName} will ignore handshakes from this host.`,
           msg`Set PublicKey to the public key of ${remoteName}.`,
         ),
         related: [{ span: intended.span, message: msg`the WireGuard file of host ${remoteName}` }],

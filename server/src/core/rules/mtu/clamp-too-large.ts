@@ -19,7 +19,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a TCP maximum segment size (MSS) that is too large for the network.',
     'Checks the iptables `--set-mss` value in hooks such as PostUp.',
-    'It is reported only if the MTU of the interface is also too large.',
+    'The value is reported only if the MTU of the interface is also too large.',
   ),
   rationale: joinSentences(
     'If the tunnel MTU is too large for the path, clamping the TCP maximum segment size (MSS) can help.',
@@ -27,9 +27,9 @@ export default defineRule({
     'If the clamp leaves no room for that padding, full-size segments still do not fit.',
   ),
   remedy: joinSentences(
-    'Set the correct MTU.',
-    'To keep the clamp instead, take the path MTU and subtract the WireGuard overhead.',
-    'Round down to a multiple of 16, then subtract 40 (60 for IPv6).',
+    'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+    'To keep the clamp instead, round that number down to a multiple of 16.',
+    'Then subtract 40, or 60 for IPv6 inside the tunnel.',
     'Use the result for `--set-mss`.',
   ),
   sources: [
@@ -109,7 +109,7 @@ function* checkClamps(
         message: joinSentences(
           msg`With a TCP MSS of ${size}, encrypted packets from host ${formatInterfaceName(iface)} will be larger than`,
           msg`the network MTU of ${String(underlayMtu)}.`,
-          'WireGuard pads packets to a multiple of 16 bytes.',
+          'The packet size includes padding, because WireGuard pads packets to a multiple of 16 bytes.',
           isConfigured
             ? msg`Clamp the MSS to ${code(maxMss)}, or set \`MTU = ${String(maxMtu)}\`.`
             : 'Instead of clamping the MSS, lower the MTU setting to fit the path.',

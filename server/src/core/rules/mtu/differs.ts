@@ -21,9 +21,10 @@ export default defineRule({
     'It is not reported if foretell.yaml gives the MTU of the network between the two hosts.',
   ),
   rationale: joinSentences(
-    'TCP uses the smaller of the two MTUs, but WireGuard pads each packet to a multiple of 16 bytes,',
-    'up to the MTU of the sender. On a path with a small MTU,',
-    'packets from the side with the larger MTU are then slightly too long and are dropped.',
+    'TCP sizes its packets for the smaller of the two MTUs.',
+    'WireGuard then pads each packet to a multiple of 16 bytes, but never beyond the MTU of the sender.',
+    'The side with the larger MTU can therefore send slightly longer packets.',
+    'A path with a small MTU drops those packets.',
   ),
   remedy: 'Use the smallest MTU on all hosts of the mesh, or set `network.underlayMtu` in foretell.yaml.',
   sources: [
@@ -101,7 +102,8 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
     message: joinSentences(
       msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
       msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
-      msg`If the path MTU between them is below ${String(pathMtu)}, large packets will be dropped in one direction.`,
+      msg`If the path MTU between them is below ${String(pathMtu)},`,
+      'large packets from the host with the larger MTU will be dropped.',
       msg`Set \`MTU = ${String(smaller)}\` on all hosts.`,
     ),
     related: remotes

@@ -23,8 +23,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'If MTU is not set, wg-quick uses the MTU of a local network card minus 80, and ignores the rest of the path.',
-    'On a card with jumbo frames, the result can be 8921 even if the traffic crosses the internet.',
+    'On a card with jumbo frames, the result can be 8921, which is too large for traffic that crosses the internet.',
     'If there are several cards, versions of wg-quick from 2026 choose a different card than older versions.',
+    'An upgrade can therefore change the MTU.',
   ),
   remedy: joinSentences(
     'Find the path MTU, for example with `tracepath`.',
@@ -98,10 +99,10 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
     message: joinSentences(
       msg`MTU is not set on node ${formatInterfaceName(iface)},`,
       msg`so wg-quick will probably use ${String(computeInterfaceAutoMtu(mesh, iface))}.`,
-      'That is the MTU of a local network card minus 80, regardless of any smaller links on the path.',
+      'wg-quick derives that value from a local network card (its MTU minus 80) and ignores smaller links on the path.',
       safeMtu === undefined
-        ? 'Find the path MTU, and set MTU to the path MTU minus 60 (minus 80 with IPv6 endpoints).'
-        : msg`Set \`MTU = ${String(safeMtu)}\`.`,
+        ? 'Find the path MTU. Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.'
+        : msg`Set \`MTU = ${String(safeMtu)}\`, the largest value that fits the network MTU in foretell.yaml.`,
     ),
     entities: [settingEntity(iface.file, 'MTU')],
     relatedEntities: [hostEntity(iface)],

@@ -26,7 +26,7 @@ export default defineRule({
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(
     'Reports a node whose broadcast address is outside the WireGuard tunnel.',
-    "It is reported only if it is a public address or the node's WireGuard endpoint.",
+    "The node is reported only if that address is a public address or the node's WireGuard endpoint.",
     'Only meshes with several datacenters are checked.',
   ),
   rationale: joinSentences(

@@ -120,7 +120,7 @@ function buildFixes(mesh: Mesh, { kind, member, others }: MissingPeerGroup): rea
   const isBothSided = edits.some(({ length }) => length > 1)
   const added = (kind === 'unknown' ? [member] : firstOthers).map(({ node }) => node)
   const files = [...new Set(pairs.map(([{ interfaces }]) => interfaces[0]!.file.file.path))]
-  const title = isBothSided ? msg`Add ${added} on both sides` : msg`Add ${added} to ${files}`
+  const title = isBothSided ? msg`Add ${added} as [a peer|peers] on both sides` : msg`Add ${added} to ${files}`
   return [{ title, safe: false, edits: edits.flat() }]
 }
 

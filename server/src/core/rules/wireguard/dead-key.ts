@@ -19,7 +19,10 @@ export default defineRule({
     'An interface or a peer with such a key never completes a handshake,',
     'and an all-zero preshared key adds no protection.',
   ),
-  remedy: 'Generate a key with `wg genkey` or `wg genpsk`. For PublicKey, use the public key of the peer.',
+  remedy: joinSentences(
+    'For PrivateKey, generate a key with `wg genkey`. For PresharedKey, generate a key with `wg genpsk`.',
+    'For PublicKey, use the public key of the peer.',
+  ),
   sources: ['Measured with wireguard-tools 1.0.20210914: all-zero PrivateKey, PublicKey and PresharedKey'],
   invalid: `
 #- wg0.conf

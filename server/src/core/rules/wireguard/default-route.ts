@@ -23,8 +23,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'With 0.0.0.0/0, wg-quick sends all traffic of the host into the tunnel.',
-    'The pair 0.0.0.0/1 and 128.0.0.0/1 also captures the encrypted packets to the endpoints.',
-    'While that one peer is down, the node also loses access to backups, package mirrors and monitoring.',
+    "With the pair 0.0.0.0/1 and 128.0.0.0/1, even WireGuard's own encrypted packets are routed back into the tunnel.",
+    'While the peer with the default route is down, the node also loses access to backups, package mirrors and',
+    'monitoring.',
   ),
   remedy: 'List only the networks of the mesh in AllowedIPs, or set `Table = off` and add the routes yourself.',
   sources: [

@@ -20,7 +20,7 @@ export default defineRule({
     'Also reports a DNS setting that has search domains but no server address.',
   ),
   rationale: joinSentences(
-    'wg-quick silently ignores its own settings when they are empty.',
+    'wg-quick silently ignores an empty Address, MTU, Table, DNS or hook.',
     'The interface comes up without the intended address, MTU or routing table.',
   ),
   remedy: 'Add the value, or delete the line.',

@@ -129,7 +129,10 @@ function createViolation(parsed: ParsedWireGuard, key: WireGuardSettingName, mis
   return {
     span,
     effect: isCosmetic ? 'tidies' : 'breaks-later',
-    message: msg`${code(value)} is interpreted as ${interpretation}. Specify the intended value explicitly.`,
+    message: joinSentences(
+      msg`WireGuard interprets ${code(value)} as ${interpretation}.`,
+      'Write out the value that you intend in full.',
+    ),
     entities: [settingEntity(parsed, key)],
     fixes: () => [
       ...(intended === undefined ? [] : [createFix(intended, false)]),

@@ -19,7 +19,11 @@ export default defineRule({
     'wg accepts a file without a PrivateKey.',
     'The interface comes up with its address and routes, but never completes a handshake.',
   ),
-  remedy: 'Add a PrivateKey. To keep the key out of the file, use the hook `PostUp = wg set %i private-key FILE`.',
+  remedy: joinSentences(
+    'Add a PrivateKey.',
+    'To keep the key out of the WireGuard file, use the hook `PostUp = wg set %i private-key FILE`.',
+    'FILE is the path of a file that contains the key.',
+  ),
   sources: ['Measured with wireguard-tools 1.0.20210914: no [Interface], no PrivateKey, key by hook'],
   invalid: `
 #- wg0.conf

@@ -20,8 +20,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Debian 12 and OpenWrt 24.10 include wireguard-tools from 2021.',
-    'That version rejects `+` and `-` before a prefix, and cuts off a hook at a `#` even inside quotes.',
-    'It also runs PreUp before the interface exists, so PreUp cannot set a key.',
+    'The 2021 version rejects `+` and `-` before a prefix.',
+    'In a hook, that version ignores everything after a `#`, even inside quotes.',
+    'That version also runs PreUp before the interface exists, so PreUp cannot set the private key.',
   ),
   remedy: joinSentences(
     'Use the syntax that older versions support.',
@@ -108,8 +109,9 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           span: setting.keySpan,
           effect: 'breaks-later',
           message: joinSentences(
-            'With wireguard-tools before 1.0.20260223, a key that is set in PreUp is lost.',
-            'Either the interface does not exist yet, or loading the file clears the key. Use PostUp instead.',
+            'With wireguard-tools before 1.0.20260223, a private key that is set in PreUp is lost.',
+            'Depending on the version, PreUp runs before the interface exists, or loading the file clears the key.',
+            'Use PostUp instead.',
           ),
           entities: [settingEntity(parsed, 'PreUp')],
           fixes: () => [

@@ -22,7 +22,7 @@ export default defineRule({
   title: 'very long line in a WireGuard file',
   description: joinSentences(
     'Reports a line with thousands of characters, which wg-quick is slow to parse.',
-    'Lines other than AllowedIPs are reported only for wireguard-tools 1.0.20260223 and later.',
+    'Lines other than AllowedIPs are reported only if `wireguardTools` in foretell.yaml is 1.0.20260223 or later.',
   ),
   rationale: joinSentences(
     'wg-quick trims each line with shell patterns, and the time for that grows with the square of the line length.',

@@ -15,14 +15,17 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard file with values that are not filled in',
   description: joinSentences(
-    'Reports an empty key in a WireGuard file.',
+    'Reports a cryptographic key, such as PrivateKey, that is empty in a WireGuard file.',
     'Also reports placeholder text where a key, address or port should be.',
-    'Templates are not reported.',
+    'Template files are not reported, because their values are filled in later.',
   ),
   rationale:
     'wg rejects an empty key, and placeholder text instead of a key, address or port. The whole interface then fails.',
-  remedy:
-    'Fill in the values. To keep the private key out of the file, use the hook `PostUp = wg set %i private-key FILE`.',
+  remedy: joinSentences(
+    'Fill in the values.',
+    'To keep the private key out of the WireGuard file, use the hook `PostUp = wg set %i private-key FILE`.',
+    'FILE is the path of a file that contains the key.',
+  ),
   errorMessages: [
     'Line unrecognized: …',
     'Key is not the correct length or format: …',
