@@ -29,7 +29,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Cassandra stores at most one replica per node, but calculates a quorum from the configured replication factor.',
-    'With two nodes and RF 3, LOCAL_QUORUM needs both nodes.',
+    'With two nodes and RF 3, LOCAL_QUORUM needs both nodes, so it fails while either node is down.',
   ),
   remedy: 'Add nodes, or lower the replication factor to the number of nodes.',
   errorMessages: [
@@ -67,7 +67,7 @@ CREATE KEYSPACE shop WITH replication =
         span,
         message: joinSentences(
           msg`Keyspace ${code(name)} has RF ${rf}, but ${scope} has only ${pluralize(nodeCount, 'node')}.`,
-          msg`${level} needs ${computeQuorum(rf)} replicas${computeQuorum(rf) > nodeCount && ' and will always fail'}.`,
+          msg`${level} needs ${computeQuorum(rf)} replicas${describeOutcome(computeQuorum(rf), nodeCount)}.`,
           'Add nodes or lower the replication factor.',
         ),
         entities: [keyspace, ...(datacenter ? keyspaceDatacenterEntities(keyspace, datacenter) : [])],
@@ -88,6 +88,11 @@ CREATE KEYSPACE shop WITH replication =
 })
 
 const computeQuorum = (rf: number) => Math.floor(rf / 2) + 1
+
+function describeOutcome(quorum: number, nodeCount: number): string {
+  if (quorum > nodeCount) return ' and will always fail'
+  return quorum === nodeCount ? ', so it will fail while any of these nodes is down' : ''
+}
 
 interface NodeShortage {
   readonly rf: number

@@ -29,12 +29,13 @@ export default defineRule({
   title: 'replication factor that is not set per datacenter',
   description: joinSentences(
     'Reports a keyspace that uses NetworkTopologyStrategy with the replication_factor option.',
-    'Also reports NetworkTopologyStrategy without any datacenter, if default_keyspace_rf is 1.',
+    'If default_keyspace_rf is 1, also reports a NetworkTopologyStrategy keyspace that lists no datacenters.',
   ),
   rationale: joinSentences(
-    'Cassandra applies such a replication factor only to the datacenters that exist when the statement runs.',
+    'Cassandra applies replication_factor or default_keyspace_rf only to the datacenters that exist when the',
+    'statement runs.',
     'A datacenter that is added later gets no replicas until the keyspace is altered.',
-    'The schema file does not show this.',
+    'The schema file does not show which datacenters have replicas.',
   ),
   remedy: 'List every datacenter with its replication factor.',
   sources: ['Cassandra: NetworkTopologyStrategy.prepareOptions', 'NEWS.txt of 4.0 and 4.1'],
@@ -109,8 +110,8 @@ CREATE KEYSPACE shop WITH replication =
       span: map.span,
       effect: 'breaks-later',
       message: joinSentences(
-        msg`Keyspace ${code(name)} lists no datacenters, so default_keyspace_rf applies.`,
-        `The keyspace will get RF 1 ${scopeText}. List each datacenter with its replication factor.`,
+        msg`Keyspace ${code(name)} lists no datacenters, so Cassandra will use the default_keyspace_rf setting.`,
+        `The keyspace will get only RF 1 ${scopeText}. List each datacenter with its replication factor.`,
       ),
       entities: [keyspace],
       fixes,

@@ -16,8 +16,10 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'user keyspace with SimpleStrategy',
-  description:
-    'Reports a user keyspace that uses SimpleStrategy. This is a warning if the cluster has more than one datacenter.',
+  description: joinSentences(
+    'Reports a user keyspace that uses SimpleStrategy.',
+    'The severity is warning if the cluster has more than one datacenter, and info otherwise.',
+  ),
   rationale: joinSentences(
     'SimpleStrategy places replicas on the next nodes in the token ring and ignores racks and datacenters.',
     'All replicas of a row may be in one rack or one datacenter, so LOCAL_QUORUM can fail for some rows.',
@@ -76,7 +78,8 @@ CREATE KEYSPACE shop WITH replication =
         isMultiDatacenter
           ? joinSentences(
               `places replicas on any nodes in ${formatDatacenters(names, 5)}.`,
-              'LOCAL_QUORUM and LOCAL_ONE count only the replicas that happen to be local.',
+              'LOCAL_QUORUM and LOCAL_ONE count only the replicas that happen to be local,',
+              'so they can fail for some rows.',
               'Use NetworkTopologyStrategy.',
             )
           : joinSentences(

@@ -54,10 +54,10 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'With authentication enabled, every login reads its role from `system_auth`.',
-    'If that read fails, the user cannot log in.',
-    'By default, the keyspace has SimpleStrategy and RF 1.',
-    'Before 4.1, the read uses LOCAL_ONE.',
-    'In 4.1 and later, it uses auth_read_consistency_level (LOCAL_QUORUM by default).',
+    'If too few replicas are up for that read, the user cannot log in.',
+    'By default, the keyspace has SimpleStrategy and RF 1, so each role is stored on only one node.',
+    'Before Cassandra 4.1, the read uses LOCAL_ONE.',
+    'In 4.1 and later, the read uses auth_read_consistency_level (LOCAL_QUORUM by default).',
     'The role of the default superuser `cassandra` is always read at QUORUM.',
   ),
   remedy: joinSentences(
@@ -150,7 +150,7 @@ function checkReads(request: ReplicaAdviceQuery, logins: LoginWorkload, isSetByO
   const shortages = withAllUp ? [withAllUp] : withNodeDown
   if (shortages.length === 0) return undefined
   const factors = formatFactors(replication, shortages)
-  const facts = `Keyspace \`system_auth\` has ${factors}, and logins read it at ${level}.`
+  const facts = `Keyspace \`system_auth\` has ${factors}, and logins read this keyspace at ${level}.`
   const weakerLevel =
     isVersionCertainlySince(cluster.version, '4.1') && !withAllUp && findWeakerLevel(request, shortages)
   const operatorAdvice =
@@ -179,7 +179,7 @@ function checkSuperuserReads({ cluster, replication }: ReplicaAdviceQuery): Prob
     message: joinSentences(
       msg`Keyspace \`system_auth\` has ${formatFactors(replication, withNodeDown)},`,
       'and the default superuser `cassandra` is read at QUORUM.',
-      'One node down can block its login. Other roles are not affected.',
+      'Its login can fail while one node is down. Other roles are not affected.',
       adviseOnNodeFailure(request, withNodeDown),
     ),
   }
@@ -200,13 +200,15 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload | undefined): Viol
   const altersSystemKeyspace = cluster.keyspaces.some(({ name }) => replicatedSystemKeyspaces.includes(name))
   if (!logins && (!userKeyspace || altersSystemKeyspace)) return undefined
   const [node] = cluster.nodes as [Node]
-  const consequence = toleratesNodeDown ? 'logins depend on other datacenters' : 'one node down will block some logins'
+  const consequence = toleratesNodeDown
+    ? 'logins depend on other datacenters'
+    : 'some logins will fail while one node is down'
   return {
     span: userKeyspace?.nameSpan ?? findFactSpan(getClassSetting(node, 'authenticator')) ?? node.span,
     // Administrators often run this one statement manually, so the default is only an assumption.
     effect: 'informs',
     message: joinSentences(
-      msg`Keyspace \`system_auth\` has SimpleStrategy with RF ${rf} by default, and no file here changes it.`,
+      msg`Keyspace \`system_auth\` has SimpleStrategy with RF ${rf} by default, and no checked file changes it.`,
       `${logins ? 'Unless it was changed manually' : 'With authentication enabled'}, ${consequence}.`,
       'Use ALTER KEYSPACE to replicate `system_auth`, `system_distributed` and `system_traces` to every datacenter,',
       'then repair them.',

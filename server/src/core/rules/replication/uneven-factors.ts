@@ -21,7 +21,8 @@ export default defineRule({
     'A datacenter with fewer replicas tolerates fewer failures at LOCAL_ONE, and often at LOCAL_QUORUM too.',
     'Clients that fail over to it can be less protected than before.',
     'With RF 1 or 2, LOCAL_QUORUM needs every replica.',
-    'One replica can be down with RF 3 or 4, and two with RF 5 or 6.',
+    'With RF 3 or 4, it tolerates one replica down.',
+    'With RF 5 or 6, it tolerates two.',
   ),
   remedy: joinSentences(
     'Use the same replication factor in all datacenters that serve clients.',
@@ -65,7 +66,7 @@ CREATE KEYSPACE shop WITH replication =
       message: joinSentences(
         `Keyspace ${code(keyspace)} has ${formatList(factorLabels, 6)}.`,
         compareTolerance(lowest, highest),
-        `This also affects clients that fail over to ${lowest.name}.`,
+        `The lower tolerance also affects clients that fail over to ${lowest.name}.`,
       ),
       entities: [keyspace],
     }
@@ -83,6 +84,6 @@ function compareTolerance(lowest: DatacenterRf, highest: DatacenterRf): string {
   const [min, max] = [countTolerated(lowest), countTolerated(highest)]
   const tolerance = `LOCAL_QUORUM tolerates ${min === 0 ? 'no replica' : pluralize(min, 'replica')} down`
   return min < max
-    ? `${tolerance} in datacenter ${lowest.name}, but ${max} in ${highest.name}.`
+    ? `${tolerance} in datacenter ${lowest.name}, but ${pluralize(max, 'replica')} down in ${highest.name}.`
     : `${tolerance} in each datacenter, but LOCAL_ONE tolerates fewer failures in datacenter ${lowest.name}.`
 }

@@ -77,7 +77,10 @@ CREATE KEYSPACE shop WITH replication =
           `No node is in datacenter "${name}" (known datacenters: ${formatList([...nodeCounts.keys()], 6)}).`,
           isRejected
             ? 'Cassandra will reject this statement.'
-            : 'Cassandra 3.x will store no replicas for it, and 4.0 and later will reject this statement.',
+            : joinSentences(
+                'Cassandra 3.x will store no replicas for that datacenter.',
+                'Cassandra 4.0 and later will reject this statement.',
+              ),
           suggestion && `Did you mean "${suggestion}"?`,
         ),
         entities: [keyspace, ...keyspaceDatacenterEntities(keyspace, name)],

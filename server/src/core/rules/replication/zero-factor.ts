@@ -20,9 +20,9 @@ export default defineRule({
   title: 'datacenter with replication factor 0',
   description: 'Reports a datacenter with replication factor 0 in a replication map.',
   rationale: joinSentences(
-    'Cassandra 3.x keeps the entry.',
+    'Cassandra 3.x keeps a datacenter with RF 0 in the replication map.',
     'EACH_QUORUM then needs one response from a datacenter without replicas, so it always fails.',
-    'Cassandra 4.0 and later drop the entry.',
+    'Cassandra 4.0 and later drop the datacenter from the map.',
   ),
   remedy: 'Remove the datacenter from the replication map.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level EACH_QUORUM in DC …'],

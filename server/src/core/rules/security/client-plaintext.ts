@@ -29,9 +29,9 @@ export default defineRule({
     'regular client port stays open and unencrypted.',
   ),
   remedy: joinSentences(
-    'Set `enabled: true` in client_encryption_options and remove native_transport_port_ssl, because one port can',
-    'serve both encrypted and unencrypted clients. While you migrate clients, `optional: true` still allows',
-    'unencrypted connections.',
+    'Set `enabled: true` in client_encryption_options.',
+    'While you migrate clients, `optional: true` in the same section still allows unencrypted connections.',
+    'Remove native_transport_port_ssl, because the regular port can serve both encrypted and unencrypted clients.',
   ),
   sources: [
     'cassandra.yaml: client_encryption_options',
@@ -119,8 +119,8 @@ function describeExposure(isOpen: boolean, isOutsideMesh: boolean): string {
 function describeRemedy(node: Node): string {
   if (hasSeparateTlsPort(node))
     return joinSentences(
-      'native_transport_port_ssl encrypts only its own port. Remove it to use TLS on the regular port,',
-      'and set `optional: true` in client_encryption_options until all clients use TLS on that port.',
+      'native_transport_port_ssl encrypts only its own port. Remove that setting to use TLS on the regular port.',
+      'Also set `optional: true` in client_encryption_options until all clients use TLS on the regular port.',
     )
   return knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true
     ? 'When all clients use TLS, set `optional: false` in client_encryption_options.'

@@ -27,6 +27,7 @@ export default defineRule({
   remedy: joinSentences(
     'Generate a new key on the host and keep it there. Load it with `PostUp = wg set %i private-key FILE`. Load a',
     'preshared key with `PostUp = wg set %i peer KEY preshared-key FILE`.',
+    'FILE is the path of the key file on the host, and KEY is the public key of the peer.',
   ),
   sources: [
     'noseyparker: rules np.wireguard.1 and np.wireguard.2',

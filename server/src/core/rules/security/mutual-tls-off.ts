@@ -16,12 +16,14 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'TLS without client certificates',
-  description:
-    'Reports TLS without `require_client_auth: true`. ' +
-    'Applies to `internode_encryption: all` and mandatory client TLS.',
+  description: joinSentences(
+    'Reports TLS without `require_client_auth: true`.',
+    'Checks connections between nodes if internode_encryption is `all`.',
+    'Checks client connections if the node requires TLS from clients.',
+  ),
   rationale: joinSentences(
-    'Without require_client_auth, only the side that accepts a connection presents a certificate. The side that',
-    'connects needs no certificate, even if it connects as another node.',
+    'Without require_client_auth, only the side that accepts a connection presents a certificate.',
+    'Any host can therefore connect without a certificate, even as another cluster node.',
   ),
   remedy: joinSentences(
     'Set `require_client_auth: true`. Give each side a certificate and a truststore that contains the certificate',

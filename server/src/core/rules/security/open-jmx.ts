@@ -30,7 +30,10 @@ export default defineRule({
     'JMX can stop a node, delete its data and make it load code. With remote access and no authentication, anyone who',
     'can reach the JMX port can do all of this.',
   ),
-  remedy: 'Keep `LOCAL_JMX=yes`, or keep `authenticate=true` with a password file and TLS.',
+  remedy: joinSentences(
+    'Allow only local JMX with `LOCAL_JMX=yes` in cassandra-env.sh.',
+    'Alternatively, set the JMX option `authenticate=true`, with a password file and TLS.',
+  ),
   sources: ['cassandra-env.sh: LOCAL_JMX', 'Apache Cassandra documentation: Security, JMX access', 'CVE-2015-0225'],
   invalid: `
 #- cluster: 1x1
@@ -60,7 +63,9 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
         span: authFlag.span,
         message: joinSentences(
           describeOpenJmx(node, /^\d+$/.test(remotePort.value) ? remotePort.value : undefined),
-          isSetByEnvScript ? 'Set `authenticate=true` or `LOCAL_JMX=yes`.' : 'Set `authenticate=true`.',
+          isSetByEnvScript
+            ? 'Set `authenticate=true` in this JVM option, or set `LOCAL_JMX=yes` in cassandra-env.sh.'
+            : 'Set `authenticate=true` in this JVM option.',
         ),
         related: [{ span: remotePort.span, message: 'remote JMX is enabled here' }],
         entities: [node],

@@ -27,11 +27,14 @@ export default defineRule({
     'all data.',
   ),
   remedy: joinSentences(
-    'Follow this order, or clients will be locked out. Replicate keyspace `system_auth` to every datacenter and',
-    'repair it. Set `authenticator: PasswordAuthenticator` on one node that no client uses. On that node, create the',
-    'roles and change the password of the `cassandra` role. Give all clients their credentials, and then set the',
-    'authenticator on the other nodes, one at a time. Finally, set `authorizer: CassandraAuthorizer` in the same way,',
-    'and grant the permissions on the first node before you continue.',
+    'Follow this order, or clients will be locked out.',
+    '(1) Replicate keyspace `system_auth` to every datacenter and repair it.',
+    '(2) Choose one node that no client uses, and set `authenticator: PasswordAuthenticator` on it.',
+    '(3) On that node, create the roles and change the password of the `cassandra` role.',
+    '(4) Give all clients their credentials.',
+    '(5) Set the authenticator on the other nodes, one at a time.',
+    '(6) Set `authorizer: CassandraAuthorizer` on one node that no client uses, and grant the permissions there.',
+    '(7) Set the authorizer on the other nodes, one at a time.',
   ),
   sources: ['cassandra.yaml: authenticator', 'Apache Cassandra documentation: Security, internal authentication'],
   supersededBy: [supersededByMisspelledKey],
@@ -70,13 +73,15 @@ authorizer: CassandraAuthorizer
     if (!first) return
     const [node] = first.nodes
     const port = knownValue(getNumberSetting(node!, 'native_transport_port')) ?? 9042
+    const address = knownValue(node!.addresses.rpc)
     yield {
       span: first.span,
       effect: exposed.length > 0 ? 'exposes' : 'informs',
       message: joinSentences(
-        msg`Authentication is disabled on [node|nodes] ${nodes}, so anyone who can reach`,
-        knownValue(node!.addresses.rpc),
-        `port ${port} can read and change all data.`,
+        msg`Authentication is disabled on [node|nodes] ${nodes}.`,
+        `Anyone who can reach client port ${port}`,
+        address !== undefined && `(bound to ${address})`,
+        'can read and change all data.',
         'Create the roles and give clients their passwords before you enable PasswordAuthenticator on all nodes.',
       ),
       related: rest.slice(0, 20).map(group => ({

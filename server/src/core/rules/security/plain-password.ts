@@ -13,8 +13,9 @@ export default defineRule({
   versions: 'all',
   title: 'password in plain text',
   description: joinSentences(
-    'Reports a password that is written in a configuration file. The default password is reported only if encryption',
-    'uses it.',
+    'Reports a password that is written in a configuration file.',
+    'The default keystore or truststore password, `cassandra`, is reported only if the encryption that uses it is',
+    'enabled.',
   ),
   rationale: joinSentences(
     'Configuration files are copied, backed up and stored in repositories. Anyone who has both a keystore and its',

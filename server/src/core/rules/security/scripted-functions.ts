@@ -24,8 +24,10 @@ export default defineRule({
     'Anyone who is allowed to create a function can then run commands on the host (CVE-2021-44521).',
   ),
   remedy: joinSentences(
-    'Remove `user_defined_functions_threads_enabled: false` (`enable_user_defined_functions_threads: false` before',
-    'Cassandra 4.1), and disable JavaScript UDFs.',
+    'Remove `user_defined_functions_threads_enabled: false`.',
+    'Also disable JavaScript UDFs with `scripted_user_defined_functions_enabled: false`.',
+    'Before Cassandra 4.1, these settings are named enable_user_defined_functions_threads and',
+    'enable_scripted_user_defined_functions.',
   ),
   sources: ['CVE-2021-44521', 'CASSANDRA-17352'],
   supersededBy: [{ rule: 'settings/startup-conflict', sharing: 'setting' }],
@@ -56,7 +58,7 @@ scripted_user_defined_functions_enabled: true
       span,
       message: joinSentences(
         `Anyone who can create a function on ${describeNode(node)} can run commands on its host (CVE-2021-44521).`,
-        'Set this value to `true` to enable UDF threads, and disable JavaScript user-defined functions (UDFs).',
+        'Set this line to `true` to enable threads for user-defined functions (UDFs). Also disable JavaScript UDFs.',
       ),
       entities: [nodeSettingEntity(node, 'user_defined_functions_threads_enabled')],
       relatedEntities: [node],

@@ -75,8 +75,8 @@ seed_provider:
     yield {
       span: findFactSpan(first.seeds) ?? first.span,
       message: joinSentences(
-        msg`All seeds of datacenter ${name} are in [datacenter|datacenters] ${[...seedDatacenters]}.`,
-        msg`While ${name} is cut off from its seeds, no new node can join it.`,
+        msg`The nodes of datacenter ${name} list only seeds in [datacenter|datacenters] ${[...seedDatacenters]}.`,
+        msg`While ${name} is cut off from those seeds, no new node can join ${name}.`,
         isSeriesBefore(cluster.version.series, '6.0') &&
           'If all of its nodes restart during that time, they will not start.',
         msg`Add two nodes of ${name} to every seed list.`,

@@ -20,11 +20,13 @@ export default defineRule({
   title: 'cluster in which every node is a seed',
   description: joinSentences(
     'Reports a cluster in which every seed list names every node.',
-    'Applies to clusters of four or more nodes, unless each datacenter has only one node.',
+    'Skips clusters with fewer than four nodes, and clusters with only one node in each datacenter.',
   ),
   rationale: joinSentences(
-    'A node that finds its own address in its seed list does not bootstrap, so it joins without data. Cassandra also',
-    'does not allow such a node to replace a dead node.',
+    'A node is a seed if its own address is in its seed list.',
+    'A seed does not bootstrap, so it joins without data.',
+    'Cassandra also does not allow a seed to replace a dead node.',
+    'If every node is a seed, no node can be replaced while that seed list is in use.',
   ),
   remedy: 'Keep two seeds per datacenter, and use the same seed list on all nodes.',
   errorMessages: [

@@ -27,9 +27,10 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'On its first start, a node finds the cluster only through its seeds.',
-    'If two groups of nodes list no seeds from each other, they form two clusters with the same name.',
-    'Nodes that have already joined remember each other, but a new node depends on its seed list.',
-    'A node that listens on a network address but keeps the default seed 127.0.0.1 reaches no seed and will not start.',
+    'If each of two groups of nodes lists only its own members as seeds, they form two clusters with the same name.',
+    'Nodes that have already joined remember each other, so the problem may appear only when you add a node.',
+    'A node that listens on a network address but keeps the default seed 127.0.0.1 reaches no seed and will not',
+    'start.',
   ),
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter.',
   errorMessages: ['Unable to gossip with any peers'],
@@ -155,7 +156,8 @@ function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Violation 
     span: first!,
     message: joinSentences(
       msg`[Node|Nodes] ${nodes} will not start ("Unable to gossip with any peers").`,
-      msg`${nodes.length > 1 ? 'They listen' : 'It listens'} on the network, so no node answers at the seed ${seed}.`,
+      msg`The seed ${seed} is a loopback address, and no node listens there.`,
+      `${nodes.length > 1 ? 'These nodes listen' : 'This node listens'} on the network instead.`,
       'Set the seeds to the addresses of real nodes.',
     ),
     related: others.slice(0, 20).map(span => ({ span, message: 'this seed list has the same problem' })),

@@ -20,13 +20,12 @@ export default defineRule({
   title: 'nodes of one cluster with different seed lists',
   description: joinSentences(
     'Reports a node whose seed list differs from the most common list in the cluster.',
-    'Also reports a node that lists itself as a seed when no other node lists it.',
+    'Also reports a node that is a seed only in its own seed list.',
   ),
   rationale: joinSentences(
-    'A new node discovers the cluster through its seeds, and every node gossips with its seeds',
-    'more often than with other nodes.',
-    'If all nodes have the same seed list, discovery and gossip work the same way on every node.',
-    'Nodes that have already joined remember their peers.',
+    'If seed lists differ, discovery and gossip do not work the same way on every node.',
+    'A new node discovers the cluster through its seeds, while nodes that have already joined remember their peers.',
+    'Every node also gossips with its seeds more often than with other nodes.',
     'A node that is in its own seed list does not bootstrap, so it joins without data.',
   ),
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter, in different racks.',

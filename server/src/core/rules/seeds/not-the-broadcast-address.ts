@@ -21,9 +21,9 @@ export default defineRule({
   description:
     'Reports a seed list that names a node by its listen_address, although the node has a different broadcast_address.',
   rationale: joinSentences(
-    'A node recognizes itself as a seed only if its broadcast address is in the seed list. If the list has its listen',
-    'address instead, the node behaves like a non-seed. When all nodes start at the same time, it waits for another',
-    'seed.',
+    'A node recognizes itself as a seed only if its broadcast address is in the seed list.',
+    'If the list has its listen address instead, the node behaves like a non-seed.',
+    'When all nodes start at the same time, this node has to wait until another seed is up.',
   ),
   remedy: 'Replace the listen address in the seed list with the broadcast address.',
   errorMessages: ['Unable to gossip with any peers'],
@@ -64,9 +64,9 @@ seed_provider:
       yield {
         span: spans[0]!,
         message: joinSentences(
-          msg`Seed ${address} is the listen address of node ${target}, but its broadcast address is ${replacement}.`,
+          msg`Seed ${address} is the listen address of node ${target}, not its broadcast address ${replacement}.`,
           msg`Node ${target} will not recognize itself as a seed.`,
-          'When all nodes start at once, it will wait for another seed.',
+          'When all nodes start at once, this node will wait until another seed is up.',
           msg`Replace the seed with ${code(replacement)}.`,
         ),
         related: spans.slice(1, 20).map(span => ({ span, message: 'same seed in another list' })),

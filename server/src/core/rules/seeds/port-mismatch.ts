@@ -26,9 +26,10 @@ export default defineRule({
     'seed entry that has a port.',
   ),
   rationale: joinSentences(
-    'A node cannot contact a seed on the wrong port. Since Cassandra 4.0, an entry without a port uses the',
-    'storage_port of the node that reads the list. Before 4.0, an entry with a port is looked up as a host name, and',
-    'is skipped when the lookup fails.',
+    'A node cannot contact a seed on the wrong port.',
+    'Since Cassandra 4.0, if an entry has no port, a node assumes that the seed uses the same storage_port as itself.',
+    'Before Cassandra 4.0, a node looks up the whole entry as a host name, including the port.',
+    'The node skips the entry when the lookup fails.',
   ),
   remedy: 'Use the storage_port of the seed in the entry. Before Cassandra 4.0, remove the port.',
   errorMessages: ['Unable to gossip with any peers', "Seed provider couldn't lookup host …"],
@@ -84,7 +85,8 @@ function checkPortMismatch(node: Node, { entry, target }: ResolvedSeed): Violati
   return {
     span: entry.span,
     message: joinSentences(
-      msg`Node ${node} will contact seed ${text} on port ${String(entryPort)},`,
+      msg`Node ${node} will not reach seed ${text}.`,
+      msg`It will try port ${String(entryPort)},`,
       msg`but node ${target} listens on port ${String(seedPort)}. Replace the seed with ${code(replacement)}.`,
     ),
     related: portSpan ? [{ span: portSpan, message: msg`storage_port of node ${target}` }] : [],

@@ -28,8 +28,9 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'To throttle cross-datacenter streams further, set inter_dc_stream_throughput_outbound below',
-    'stream_throughput_outbound. If you remove the setting, its default of about 24 MiB/s applies,',
-    'which can slow down rebuilds and repairs.',
+    'stream_throughput_outbound.',
+    'If you remove inter_dc_stream_throughput_outbound, its default of about 24 MiB/s applies.',
+    'That default can slow down rebuilds and repairs.',
   ),
   sources: ['Cassandra: StreamManager.StreamRateLimiter'],
   invalid: `
@@ -53,8 +54,9 @@ inter_dc_stream_throughput_outbound: 24MiB/s
     yield {
       span: interDc.span,
       message: joinSentences(
-        'This cross-datacenter streaming limit never slows a stream,',
-        `because the overall streaming limit of ${formatBytes(overall.value)}/s applies first.`,
+        'This cross-datacenter streaming limit has no effect.',
+        `The overall limit, stream_throughput_outbound, already holds streaming to ${formatBytes(overall.value)}/s,`,
+        'and this limit is not lower.',
       ),
       related: [{ span: overall.span, message: 'the overall streaming limit' }],
       entities: [nodeSettingEntity(node, 'inter_dc_stream_throughput_outbound')],

@@ -25,10 +25,10 @@ export default defineRule({
     'The planned time is `windows.rebuild` or `windows.replace` of the datacenter in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'Each node streams at no more than stream_throughput_outbound, however fast the network is.',
-    'Only nodes that share data with the new node send to it.',
-    'A replacement that takes longer than the hint window needs a repair afterward.',
-    'A datacenter must not serve clients before its rebuild has finished.',
+    'Streaming can take longer than planned, because only nodes that share data with the new node send data to it.',
+    'Each of them streams at no more than stream_throughput_outbound, however fast the network is.',
+    'If a node replacement takes longer than the hint window, the new node needs a repair afterward.',
+    'If a rebuild is late, the datacenter must not serve clients until the rebuild has finished.',
   ),
   remedy: joinSentences(
     'Raise the streaming limits during the operation with `nodetool setstreamthroughput` and',
@@ -80,7 +80,8 @@ interface PlannedStreaming {
 }
 
 const bottleneckMessages = {
-  throttle: 'The streaming limits are the bottleneck. Raise them during the operation, or plan a longer window.',
+  throttle:
+    'The streaming throughput limits are the bottleneck. Raise them during the operation, or plan a longer window.',
   link: 'The link between the datacenters is the bottleneck. Plan a longer window.',
   interface: 'The network interface of the receiving node is the bottleneck. Plan a longer window.',
   'nothing known': '',
@@ -97,7 +98,8 @@ function* checkWindow(
     span: window.span,
     message: joinSentences(
       `${description} will take ${duration}, but the planned window is ${formatDuration(window.value)}.`,
-      `It streams ${size} from at most ${pluralize(forecast.senders, 'node')} in datacenter ${forecast.from}.`,
+      `The operation streams ${size}`,
+      `from at most ${pluralize(forecast.senders, 'node')} in datacenter ${forecast.from}.`,
       bottleneckMessages[forecast.limitedBy],
     ),
     entities: [datacenter],

@@ -19,7 +19,7 @@ export default defineRule({
     'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'The problem was expected to be resolved by that date.',
+    'The problem was expected to be resolved by the `until` date of the suppression.',
     'The suppression no longer applies, so the findings that it hid are reported again.',
   ),
   remedy: 'Fix the findings and delete the suppression, or set a new date.',

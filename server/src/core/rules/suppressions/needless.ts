@@ -18,14 +18,18 @@ export default defineRule({
   title: 'unused suppression',
   description: joinSentences(
     'Reports a `foretell: ignore` comment or a `suppress` entry in foretell.yaml that hides no finding.',
-    'Also reports an entry whose `entity` is ambiguous.',
-    'That key names the node, keyspace or other object that the entry applies to.',
+    'Also reports an entry whose `entity` matches several objects.',
+    'The `entity` names the one node, keyspace or other object that the entry applies to.',
   ),
   rationale: joinSentences(
     'The finding that the suppression was written for is gone.',
     'If the suppression stays, it will hide the next finding of the same rule here before anyone has reviewed it.',
   ),
-  remedy: 'Delete the suppression. If its `entity` is ambiguous, set that key to one of the names in the message.',
+  remedy: joinSentences(
+    'Delete the suppression.',
+    'If the finding says that `entity` is ambiguous, keep the suppression and set `entity` to one of the names that',
+    'the finding lists.',
+  ),
   sources: ['Foretell: suppressions'],
   invalid: `
 #- db1/cassandra-rackdc.properties
@@ -58,7 +62,7 @@ export function reportAmbiguousSuppression(span: Span, names: readonly string[])
 export function reportUnusedSuppression(span: Span, ruleId: string, removal: Span | undefined): Violation {
   return {
     span,
-    message: `This suppression is unused because rule ${ruleId} reports nothing here.`,
+    message: `This suppression is unused because rule ${ruleId} reports nothing here. Delete the suppression.`,
     ...(removal
       ? { fixes: () => [{ title: 'Delete the suppression', safe: true, edits: [{ span: removal, newText: '' }] }] }
       : {}),

@@ -21,7 +21,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'A suppression with an unknown rule id hides nothing, so the finding is still reported.',
-    'A pattern cannot hide errors, because it would also hide errors from rules that nobody named.',
+    'A pattern such as `seeds/*` is not allowed to hide errors, because it would hide the errors of every',
+    'matching rule.',
   ),
   remedy: 'Use the exact rule id that the finding shows.',
   sources: ['Foretell: suppressions'],

@@ -1,5 +1,6 @@
 /** Reports a suppression without a reason, which later readers need to decide whether it still applies. */
 
+import { joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
 import { getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
@@ -12,9 +13,15 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'suppression without a reason',
-  description: 'Reports a suppression, in a comment or in foretell.yaml, that gives no reason or names no rule.',
+  description: joinSentences(
+    'Reports a suppression that gives no reason or names no rule.',
+    'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
+  ),
   rationale: 'Without a reason, nobody can review the suppression later or tell whether it is still needed.',
-  remedy: 'In a comment, add the reason after the rule id or after the date. In foretell.yaml, set `reason`.',
+  remedy: joinSentences(
+    'In a `foretell: ignore` comment, add the reason after the rule id, or after the `until` date if there is one.',
+    'In a `suppress` entry in foretell.yaml, set `reason`.',
+  ),
   sources: ['Foretell: suppressions'],
   invalid: `
 #- db1/cassandra-rackdc.properties
